@@ -5,16 +5,16 @@ import { useSession, useTheSession } from '../panels/useSession.ts';
 import styles from './AddRemark.module.css';
 import { remarkAt, startWriting } from './writing.ts';
 
-/** While the run stands still, one can say something about that moment to whoever gets the link. */
+/** Button that adds or edits a remark at the paused time. Remarks are shared with the run's link. */
 export function AddRemark() {
   const session = useTheSession();
   const { isFollowing } = useFollowing();
-  const isOffered = useSession((state) => state.scenario.compare === undefined && !isOnCall(state.scenario));
-  const isThere = useSession(({ scenario, viewMicros }) => remarkAt(scenario, viewMicros) !== undefined);
-  if (!isOffered || isFollowing) return null;
+  const canAddRemark = useSession((state) => state.scenario.compare === undefined && !isOnCall(state.scenario));
+  const hasRemark = useSession(({ scenario, viewMicros }) => remarkAt(scenario, viewMicros) !== undefined);
+  if (!canAddRemark || isFollowing) return null;
   return (
     <Button size="small" kind="quiet" className={styles.add} onClick={() => startWriting(session)}>
-      {isThere ? 'Change the remark' : 'Add a remark'}
+      {hasRemark ? 'Change the remark' : 'Add a remark'}
     </Button>
   );
 }

@@ -6,63 +6,69 @@ import styles from './Ask.module.css';
 import { keepOwnName, ownName, signed } from './own.ts';
 import { plain } from './plain.ts';
 
-const ANSWERS = 3;
+const MIN_ANSWER_FIELDS = 3;
 
-/** The title, and a question with its answers: what others read before they play this run. */
+/** Dialog for editing the title, question and answers that are shown before the run plays. */
 export function Ask({ onClose }: { readonly onClose: () => void }) {
   const session = useTheSession();
   const { scenario } = session.getState();
-  const given = scenario.answers ?? [];
+  const initialAnswers = scenario.answers ?? [];
   const [title, setTitle] = useState(scenario.title);
   const [question, setQuestion] = useState(scenario.question ?? '');
   const [texts, setTexts] = useState(() =>
-    Array.from({ length: Math.max(ANSWERS, given.length) }, (_, at) => given[at]?.text ?? ''),
-  );
-  const [chosen, choose] = useState(() =>
-    Math.max(
-      0,
-      given.findIndex((answer) => answer.right),
+    Array.from(
+      { length: Math.max(MIN_ANSWER_FIELDS, initialAnswers.length) },
+      (_, index) => initialAnswers[index]?.text ?? '',
     ),
   );
-  const [because, setBecause] = useState(given.find((answer) => answer.right)?.because ?? '');
+  const [correctIndex, setCorrectIndex] = useState(() =>
+    Math.max(
+      0,
+      initialAnswers.findIndex((answer) => answer.right),
+    ),
+  );
+  const [because, setBecause] = useState(initialAnswers.find((answer) => answer.right)?.because ?? '');
   const [name, setName] = useState(ownName);
   const group = useId();
 
-  const asks = question.trim() !== '';
-  const isWhole = texts[chosen]!.trim() !== '' && texts.filter((text) => text.trim() !== '').length >= 2;
-  const trouble =
+  const hasQuestion = question.trim() !== '';
+  const hasValidAnswers = texts[correctIndex]!.trim() !== '' && texts.filter((text) => text.trim() !== '').length >= 2;
+  const validationError =
     title.trim() === ''
       ? 'The run needs a title.'
-      : asks && !isWhole
+      : hasQuestion && !hasValidAnswers
         ? 'A question needs two answers, and the right one.'
         : undefined;
 
-  const finish = () => {
+  const submit = () => {
     keepOwnName(plain(name));
-    const answers = texts.flatMap((text, at): readonly Answer[] => {
-      const right = at === chosen && { right: true as const, ...(plain(because) && { because: plain(because) }) };
+    const answers = texts.flatMap((text, index): readonly Answer[] => {
+      const right = index === correctIndex && {
+        right: true as const,
+        ...(plain(because) && { because: plain(because) }),
+      };
       return plain(text) === '' ? [] : [{ text: plain(text), ...right }];
     });
-    const words = { ...signed(), title: plain(title) };
-    const isSame = asks
+    const metadata = { ...signed(), title: plain(title) };
+    const isQuestionUnchanged = hasQuestion
       ? plain(question) === scenario.question && JSON.stringify(answers) === JSON.stringify(scenario.answers)
       : scenario.question === undefined;
-    if (isSame) session.getState().write(words);
+    if (isQuestionUnchanged) session.getState().write(metadata);
     else
       session.getState().open({
         ...scenario,
-        ...words,
-        question: asks ? plain(question) : undefined,
-        answers: asks ? answers : undefined,
-        // The library says when its own question is answered, and where to look. Another one is answered when the run has ended.
+        ...metadata,
+        question: hasQuestion ? plain(question) : undefined,
+        answers: hasQuestion ? answers : undefined,
+        // `shownWhen` and `watch` belong to the preset's question. A new question is answered at the end of the run.
         ...(plain(question) !== scenario.question && { shownWhen: undefined, watch: undefined }),
       });
     onClose();
   };
-  const field = (label: string, value: string, set: (value: string) => void, most: number) => (
+  const field = (label: string, value: string, set: (value: string) => void, maxLength: number) => (
     <label className={styles.field}>
       {label}
-      <input value={value} maxLength={most} onChange={({ target }) => set(target.value)} />
+      <input value={value} maxLength={maxLength} onChange={({ target }) => set(target.value)} />
     </label>
   );
   return (
@@ -70,7 +76,7 @@ export function Ask({ onClose }: { readonly onClose: () => void }) {
       title="What people read first"
       onClose={onClose}
       actions={
-        <Button kind="primary" disabled={trouble !== undefined} onClick={finish}>
+        <Button kind="primary" disabled={validationError !== undefined} onClick={submit}>
           Show it
         </Button>
       }
@@ -78,23 +84,23 @@ export function Ask({ onClose }: { readonly onClose: () => void }) {
       <div className={styles.fields}>
         {field('Title', title, setTitle, 200)}
         {field('Question, to bet on before it plays', question, setQuestion, 600)}
-        {asks && (
+        {hasQuestion && (
           <fieldset className={styles.answers}>
             <legend>Answers. Choose the right one.</legend>
-            {texts.map((text, at) => (
-              <div key={at} className={styles.answer}>
+            {texts.map((text, index) => (
+              <div key={index} className={styles.answer}>
                 <input
                   type="radio"
                   name={group}
-                  checked={chosen === at}
-                  aria-label={`Answer ${at + 1} is right`}
-                  onChange={() => choose(at)}
+                  checked={correctIndex === index}
+                  aria-label={`Answer ${index + 1} is right`}
+                  onChange={() => setCorrectIndex(index)}
                 />
                 <input
-                  aria-label={`Answer ${at + 1}`}
+                  aria-label={`Answer ${index + 1}`}
                   value={text}
                   maxLength={300}
-                  onChange={({ target }) => setTexts(texts.with(at, target.value))}
+                  onChange={({ target }) => setTexts(texts.with(index, target.value))}
                 />
               </div>
             ))}
@@ -102,7 +108,7 @@ export function Ask({ onClose }: { readonly onClose: () => void }) {
           </fieldset>
         )}
         {field('Your name, or your team’s', name, setName, 60)}
-        {trouble && <p role="status">{trouble}</p>}
+        {validationError && <p role="status">{validationError}</p>}
       </div>
     </Dialog>
   );

@@ -1,6 +1,6 @@
 import styles from './Signed.module.css';
 
-/** Says whose words these are, beside their title. A name may turn the direction of writing: it turns no words of ours. */
+/** Byline for user-written content. `<bdi>` stops a right-to-left name from reordering the text around it. */
 export function Author({ by }: { readonly by: string | undefined }) {
   return (
     <p className={styles.author}>

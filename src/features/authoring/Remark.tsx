@@ -8,12 +8,12 @@ import { useSession, useTheSession } from '../panels/useSession.ts';
 import styles from './Remark.module.css';
 import { putRemark, remarkAt } from './writing.ts';
 
-const LETTERS_MOST = 300;
+const MAX_REMARK_LENGTH = 300;
 
-/** What somebody was writing when another run was opened. */
-let left: { readonly scenario: Scenario; readonly atMicros: Micros; readonly text: string } | undefined;
+/** The unsaved remark, restored if the author opens another run and comes back. */
+let draft: { readonly scenario: Scenario; readonly atMicros: Micros; readonly text: string } | undefined;
 
-/** The caption as a text field: one writes where others will read. It belongs to the moment at which it was opened. */
+/** Edits a remark in place of the caption. The remark belongs to the time at which the editor was opened. */
 export function Remark() {
   const session = useTheSession();
   const world = useSession((state) => state.world);
@@ -21,41 +21,41 @@ export function Remark() {
   const [opened] = useState(() => session.getState().opened);
   const [text, setText] = useState(() => {
     const { scenario } = session.getState();
-    const isSame = left?.atMicros === atMicros && isSameScenario(left.scenario, scenario);
-    return isSame ? left!.text : (remarkAt(scenario, atMicros)?.why ?? '');
+    const isSame = draft?.atMicros === atMicros && isSameScenario(draft.scenario, scenario);
+    return isSame ? draft!.text : (remarkAt(scenario, atMicros)?.why ?? '');
   });
-  const meant = useRemarkTargets() ?? [];
-  // A press on the stage takes the keys there; the author goes on writing.
-  const field = useRef<HTMLInputElement>(null);
+  const targets = useRemarkTargets() ?? [];
+  // Clicking a process on the stage takes the focus, so return it to the input.
+  const inputRef = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    if (meant.length > 0) field.current?.focus({ preventScroll: true });
-  }, [meant]);
-  const written = useRef({ text, meant });
-  written.current = { text, meant };
+    if (targets.length > 0) inputRef.current?.focus({ preventScroll: true });
+  }, [targets]);
+  const latest = useRef({ text, targets });
+  latest.current = { text, targets };
 
-  const finish = useCallback(() => {
-    const { text, meant } = written.current;
-    left = undefined;
+  const save = useCallback(() => {
+    const { text, targets } = latest.current;
+    draft = undefined;
     stopEditingRemark();
-    putRemark(session, atMicros, text, meant);
+    putRemark(session, atMicros, text, targets);
   }, [session, atMicros]);
-  const done = () => {
-    finish();
-    // So it will stand there for whoever reads it.
+  const submit = () => {
+    save();
+    // Preview the remark as readers will see it.
     const { lookAt, scenario } = session.getState();
-    const said = remarkAt(scenario, atMicros);
-    if (said !== undefined) lookAt(atMicros, said.why, said.at);
+    const remark = remarkAt(scenario, atMicros);
+    if (remark !== undefined) lookAt(atMicros, remark.why, remark.at);
   };
-  // Somebody who plays the run or looks elsewhere has written enough. In another run the words would be wrong: they wait for this one.
+  // Playing or seeking saves the remark. Opening another run closes the editor and keeps the text as a draft.
   useEffect(() => {
     return session.subscribe((state) => {
       if (!isEditingRemark()) return;
       if (state.opened !== opened) stopEditingRemark();
-      else if (state.playing || state.viewMicros !== atMicros) finish();
+      else if (state.playing || state.viewMicros !== atMicros) save();
     });
-  }, [session, atMicros, opened, finish]);
+  }, [session, atMicros, opened, save]);
   useEffect(() => {
-    left = { scenario: session.getState().scenario, atMicros, text };
+    draft = { scenario: session.getState().scenario, atMicros, text };
   }, [session, atMicros, text]);
   useEscape(stopEditingRemark);
   return (
@@ -63,21 +63,21 @@ export function Remark() {
       className={styles.remark}
       onSubmit={(event) => {
         event.preventDefault();
-        done();
+        submit();
       }}
     >
       <input
-        ref={field}
+        ref={inputRef}
         // biome-ignore lint/a11y/noAutofocus: somebody asked to write
         autoFocus
         className={styles.text}
         aria-label="Your remark"
         placeholder="What should people see here?"
-        maxLength={LETTERS_MOST}
+        maxLength={MAX_REMARK_LENGTH}
         value={text}
         onChange={({ target }) => setText(target.value)}
       />
-      {meant.map((address) => (
+      {targets.map((address) => (
         <button
           key={address}
           type="button"

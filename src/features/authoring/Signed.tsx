@@ -3,7 +3,7 @@ import { useSession } from '../panels/useSession.ts';
 import { authorOf } from '../share/authorOf.ts';
 import { Author } from './Author.tsx';
 
-/** Says whose words a run brings along; nothing where they are ours. */
+/** Byline of the current scenario. Renders nothing for built-in text. */
 export function Signed() {
   const scenario = useSession((state) => state.scenario);
   const by = useMemo(() => authorOf(scenario), [scenario]);

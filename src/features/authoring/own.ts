@@ -1,12 +1,12 @@
 import { readStored, writeStored } from '../../state/storage.ts';
 
-const KEY = 'lockstep.author';
+const STORAGE_KEY = 'lockstep.author';
 
 const isName = (value: unknown): value is string => typeof value === 'string' && value.length <= 60;
 
-/** How the person here signs what they write: kept in this browser, and in what they pass on. */
-export const ownName = (): string => readStored(KEY, isName) ?? '';
-export const keepOwnName = (name: string): boolean => writeStored(KEY, name === '' ? undefined : name);
+/** The user's author name, saved in this browser and included in what they share. */
+export const ownName = (): string => readStored(STORAGE_KEY, isName) ?? '';
+export const keepOwnName = (name: string): boolean => writeStored(STORAGE_KEY, name === '' ? undefined : name);
 
-/** Words without a name are nobody's: readers still learn that they are not ours. */
+/** Falls back to a placeholder name, so that user-written text is never mistaken for built-in text. */
 export const signed = (): { readonly by: string } => ({ by: ownName() || 'somebody' });

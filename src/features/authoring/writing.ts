@@ -6,31 +6,31 @@ import { startEditingRemark } from '../panels/remarkStore.ts';
 import { signed } from './own.ts';
 import { plain } from './plain.ts';
 
-/** As many stops as a scenario can have (`scenarios/shape.ts`). */
-const REMARKS_MOST = 20;
+/** Matches the scenario schema's limit on stops. */
+const MAX_REMARKS = 20;
 
-/** The remark at a moment, whether it still holds or not. */
+/** The remark at the given time, even if it is stale. */
 export const remarkAt = ({ stops = [] }: Scenario, micros: Micros): Stop | undefined =>
   stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === micros);
 
-/** Lets somebody write a remark at the moment in view, or change the one that stands there. */
+/** Pauses and opens the remark editor at the current time. */
 export function startWriting(session: Session): void {
   session.getState().pause();
   const { scenario, viewMicros } = session.getState();
   startEditingRemark(remarkAt(scenario, viewMicros)?.at ?? []);
 }
 
-/** Puts a remark at a moment, in the place of the one that stood there; an empty sentence only takes that away. */
+/** Adds or replaces the remark at the given time. Empty text removes it. */
 export function putRemark(session: Session, atMicros: Micros, text: string, at: readonly string[]): void {
   const { scenario, write } = session.getState();
-  const before = remarkAt(scenario, atMicros);
+  const existing = remarkAt(scenario, atMicros);
   const why = plain(text);
-  const isSame = before?.why === why && !before.stale && String(before.at ?? []) === String(at);
-  if (isSame || (before === undefined && why === '')) return;
-  const others = (scenario.stops ?? []).filter((stop) => stop !== before);
-  if (why !== '' && others.length >= REMARKS_MOST)
-    return session.setState({ notice: `A run has room for ${REMARKS_MOST} remarks. Take one away first.` });
-  const own = { when: { atMs: atMicros / 1_000 }, why, ...(at.length > 0 && { at }) };
-  const stops = why === '' ? others : [...others, own];
+  const isUnchanged = existing?.why === why && !existing.stale && String(existing.at ?? []) === String(at);
+  if (isUnchanged || (existing === undefined && why === '')) return;
+  const others = (scenario.stops ?? []).filter((stop) => stop !== existing);
+  if (why !== '' && others.length >= MAX_REMARKS)
+    return session.setState({ notice: `A run has room for ${MAX_REMARKS} remarks. Take one away first.` });
+  const remark = { when: { atMs: atMicros / 1_000 }, why, ...(at.length > 0 && { at }) };
+  const stops = why === '' ? others : [...others, remark];
   write({ ...signed(), stops: stops.length === 0 ? undefined : stops });
 }

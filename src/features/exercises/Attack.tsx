@@ -10,17 +10,20 @@ import { useLessonRoom } from '../lessons/room.ts';
 import styles from './Build.module.css';
 import { runCode } from './codeTries.ts';
 
-const RUNS = 100;
+const RUN_COUNT = 100;
 
 type State = {
   readonly attacked?: StressTestProgress;
-  /** All runs that broke, by their place. */
+  /** The failed runs, by run index. */
   readonly broken: ReadonlyMap<number, BrokenRun>;
   readonly isOver: boolean;
   readonly mistake?: CodeError;
 };
 
-/** A hundred other days for the same rule: other seeds, rough weather, faults. First one bets how many it survives. */
+/**
+ * Stress-tests the learner's rule with 100 runs that vary the seed, network conditions and faults. The learner first
+ * bets how many will pass.
+ */
 export function Attack({
   exercise,
   code,
@@ -28,11 +31,11 @@ export function Attack({
 }: {
   readonly exercise: Exercise;
   readonly code: string;
-  /** The rule holds in the runs that everybody sees. */
+  /** Whether the rule passes the visible checks. */
   readonly isReady: boolean;
 }) {
   const { onOpen } = useLessonRoom();
-  const [bet, setBet] = useState(RUNS);
+  const [bet, setBet] = useState(RUN_COUNT);
   const participant = useParticipant();
   const [state, setState] = useState<State>();
   const stop = useRef(() => {});
@@ -41,32 +44,32 @@ export function Attack({
     setState(undefined);
     return () => stop.current();
   }, [code]);
-  const attack = () => {
+  const start = () => {
     stop.current();
     let last: StressTestProgress | undefined;
     setState({ broken: new Map(), isOver: false });
-    stop.current = runCode({ do: 'attack', exercise: exercise.id, code, runs: RUNS }, (news) => {
-      if (news.kind === 'mistake') setState((before) => before && { ...before, mistake: news.mistake });
-      if (news.kind === 'attacked') {
-        last = news.attacked;
+    stop.current = runCode({ do: 'attack', exercise: exercise.id, code, runs: RUN_COUNT }, (event) => {
+      if (event.kind === 'mistake') setState((previous) => previous && { ...previous, mistake: event.mistake });
+      if (event.kind === 'attacked') {
+        last = event.attacked;
         setState(
-          (before) =>
-            before && {
-              ...before,
-              attacked: news.attacked,
-              broken: new Map([...before.broken, ...news.attacked.broken]),
+          (previous) =>
+            previous && {
+              ...previous,
+              attacked: event.attacked,
+              broken: new Map([...previous.broken, ...event.attacked.broken]),
             },
         );
       }
-      if (news.kind === 'over' && last !== undefined) participant?.reportAttack(exercise.id, last);
-      if (news.kind === 'over') setState((before) => before && { ...before, isOver: true });
+      if (event.kind === 'over' && last !== undefined) participant?.reportAttack(exercise.id, last);
+      if (event.kind === 'over') setState((previous) => previous && { ...previous, isOver: true });
     });
   };
   const watch = ({ scenario, fault }: BrokenRun) => {
     allowCode(code);
     onOpen(toWatch(scenario, fault));
   };
-  const { runs = 0, held: heldInAll = 0, checks = [] } = state?.attacked ?? {};
+  const { runs = 0, held: totalPassed = 0, checks = [] } = state?.attacked ?? {};
   return (
     <div className={styles.attack}>
       {isReady && (
@@ -75,15 +78,15 @@ export function Attack({
           label="How many of 100 runs will hold?"
           value={bet}
           min={0}
-          max={RUNS}
+          max={RUN_COUNT}
           step={1}
           onCommit={setBet}
           disabled={state !== undefined}
         />
       )}
       {state === undefined || state.isOver ? (
-        <Button kind={isReady ? 'primary' : undefined} icon={<PlayIcon />} onClick={attack}>
-          {`Attack it with ${RUNS} runs`}
+        <Button kind={isReady ? 'primary' : undefined} icon={<PlayIcon />} onClick={start}>
+          {`Attack it with ${RUN_COUNT} runs`}
         </Button>
       ) : (
         <Button
@@ -99,15 +102,15 @@ export function Attack({
         <>
           <ul className={styles.runs} aria-label="All runs">
             {Array.from({ length: runs }, (_, run) => {
-              const one = state.broken.get(run);
+              const brokenRun = state.broken.get(run);
               return (
                 <li key={run}>
-                  {one && (
+                  {brokenRun && (
                     <button
                       type="button"
-                      title={one.fault.because}
-                      aria-label={`Run ${run + 1}: ${one.fault.because}`}
-                      onClick={() => watch(one)}
+                      title={brokenRun.fault.because}
+                      aria-label={`Run ${run + 1}: ${brokenRun.fault.because}`}
+                      onClick={() => watch(brokenRun)}
                     />
                   )}
                 </li>
@@ -136,7 +139,7 @@ export function Attack({
             {state.isOver &&
               (state.mistake
                 ? `${state.mistake.line === undefined ? '' : `Line ${state.mistake.line}: `}${state.mistake.sentence}`
-                : `${isReady ? `You said ${bet}. ` : ''}${heldInAll} of ${runs} runs hold. ${triedIn(exercise)}`)}
+                : `${isReady ? `You said ${bet}. ` : ''}${totalPassed} of ${runs} runs hold. ${describeCoverage(exercise)}`)}
           </p>
         </>
       )}
@@ -144,8 +147,8 @@ export function Attack({
   );
 }
 
-/** What was tried, because that is all that the numbers say. */
-function triedIn({ situations, randomFaults }: Exercise): string {
+/** Describes what was tested, since the counts prove nothing beyond that. */
+function describeCoverage({ situations, randomFaults }: Exercise): string {
   const kinds = randomFaults.situation.faults?.kinds.map((kind) => FAULT_KIND_LABELS[kind]) ?? ['random faults'];
-  return `Tried: ${situations.length} situations with ${RUNS} seeds each, and ${RUNS} runs with ${new Intl.ListFormat('en').format(kinds)}.`;
+  return `Tried: ${situations.length} situations with ${RUN_COUNT} seeds each, and ${RUN_COUNT} runs with ${new Intl.ListFormat('en').format(kinds)}.`;
 }

@@ -3,7 +3,7 @@ import { Attack } from './Attack.tsx';
 import styles from './Build.module.css';
 import { useWritten } from './written.ts';
 
-/** The attack on the rule that this person wrote in Implement. */
+/** Stress test of the rule that the learner saved in the Implement stage. */
 export default function AttackWritten({ exercise: id }: { readonly exercise: string }) {
   const exercise = exercises.find((one) => one.id === id)!;
   const { code = exercise.starter.code, hasPassed = false } = useWritten(exercise);

@@ -26,18 +26,18 @@ type Tab = 'typescript' | 'csharp' | 'sliders';
 
 export type BuildProps = {
   readonly exercise: Exercise;
-  /** The code that stands there before one writes any. */
+  /** The code shown until the learner edits it. */
   readonly starter: Pick<GeneratedRule, 'code'> & Partial<GeneratedRule>;
-  /** The same matter with sliders. */
+  /** The slider version of the exercise. */
   readonly sliders: ReactNode;
 };
 
-/** A rule to write: everybody on the stage follows it while it is written, and below it stands what it achieves. */
+/** A coding exercise. The stage runs the learner's rule as they type, and the check results appear below the editor. */
 export function Build({ exercise, starter, sliders }: BuildProps) {
   const [tab, setTab] = useState<Tab>('typescript');
   const [hints, setHints] = useState<readonly Hint[]>([]);
   const tried = useRef<TriedCode>(undefined);
-  const giveHint = () => {
+  const showNextHint = () => {
     const next = nextHint(exercise, hints, tried.current);
     if (next) setHints([...hints, next]);
   };
@@ -58,19 +58,21 @@ export function Build({ exercise, starter, sliders }: BuildProps) {
           ]}
         />
         {tab === 'typescript' && hints.length < exercise.hints.length && (
-          <Button size="small" onClick={giveHint}>
+          <Button size="small" onClick={showNextHint}>
             {hints.length === 0 ? 'Hint' : 'Next hint'}
           </Button>
         )}
       </div>
       {tab === 'csharp' && <CSharp exercise={exercise} lines={starter.csharp} />}
       {tab === 'sliders' && <Sliders exercise={exercise}>{sliders}</Sliders>}
-      {tab === 'typescript' && <Write exercise={exercise} starter={starter} hints={hints} onTried={tried} />}
+      {tab === 'typescript' && <RuleEditor exercise={exercise} starter={starter} hints={hints} onTried={tried} />}
     </section>
   );
 }
 
-/** Sliders that stand for the code are still once somebody has written some: it can say more than they can. */
+/**
+ * Disables sliders that generate the code once the learner has edited it, because they can't represent arbitrary code.
+ */
 function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly children: ReactNode }) {
   const isPassed = useWritten(exercise).code !== undefined && exercise.ruleOf !== undefined;
   return (
@@ -90,46 +92,46 @@ function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly
   );
 }
 
-function Write({
+function RuleEditor({
   exercise,
   starter,
   hints,
   onTried,
 }: Pick<BuildProps, 'exercise' | 'starter'> & {
   readonly hints: readonly Hint[];
-  /** Holds what the code achieves at present. */
+  /** Receives the latest grading result. */
   readonly onTried: RefObject<TriedCode | undefined>;
 }) {
   const session = useTheSession();
   const { onOpen } = useLessonRoom();
-  const written = useWritten(exercise);
-  const code = written.code ?? starter.code.trimEnd();
-  const [isPlain, setPlain] = useState(false);
+  const saved = useWritten(exercise);
+  const code = saved.code ?? starter.code.trimEnd();
+  const [isPlainText, setPlainText] = useState(false);
   const hasOpened = useRef(false);
-  /** The run that was open when the code changed, or that was opened from here since. */
-  const known = useRef<Scenario>(undefined);
+  /** The run that was open when the code last changed, or that this component has opened since. */
+  const expectedRun = useRef<Scenario>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each edit of the code records the run that is open then.
   useEffect(() => {
-    known.current = session.getState().opened;
+    expectedRun.current = session.getState().opened;
   }, [session, code]);
 
   const open = useCallback(
     ({ scenario }: GradedSituation, fault?: CheckFailure) => {
       allowCode(scenario.code!);
-      known.current = toWatch(scenario, fault);
-      onOpen(known.current);
+      expectedRun.current = toWatch(scenario, fault);
+      onOpen(expectedRun.current);
     },
     [onOpen],
   );
-  const tried = useTried(exercise, code, (one) => {
+  const tried = useTried(exercise, code, (graded) => {
     const { edited, scenario, opened } = session.getState();
-    // Somebody who opened another run while the code was tried wants to see that one.
-    if (opened !== known.current) return;
+    // Don't replace a run that the user opened during grading.
+    if (opened !== expectedRun.current) return;
     const isElsewhere = situationOnStage(exercise, scenario) === undefined;
-    if (hasOpened.current || !isElsewhere || edited) return followOnStage(session, exercise, one);
-    // The stage shows what the rule is for, from the beginning.
+    if (hasOpened.current || !isElsewhere || edited) return followOnStage(session, exercise, graded);
+    // Open the exercise's situation on the first result.
     hasOpened.current = true;
-    open(one);
+    open(graded);
   });
   useEffect(() => {
     onTried.current = tried;
@@ -141,11 +143,11 @@ function Write({
 
   const participant = useParticipant();
   const { isOver, situations } = tried;
-  const isOwn = useRef(false);
-  isOwn.current = written.code !== undefined;
-  // Not when the next key is pressed: what was tried is then that of the code before.
+  const isEdited = useRef(false);
+  isEdited.current = saved.code !== undefined;
+  // `code` is not a dependency: right after a keystroke, the results still belong to the previous code.
   useEffect(() => {
-    if (isOver && situations.size > 0 && isOwn.current)
+    if (isOver && situations.size > 0 && isEdited.current)
       participant?.reportChecks(exercise.id, [...situations.values()]);
   }, [exercise, isOver, situations, participant]);
 
@@ -153,7 +155,7 @@ function Write({
   const name = `Your rule: ${exercise.question}`;
   return (
     <>
-      {isPlain ? (
+      {isPlainText ? (
         <textarea
           className={styles.plain}
           aria-label={name}
@@ -183,7 +185,7 @@ function Write({
           )}
         </p>
       )}
-      {tried.printed && <Printed {...tried.printed} />}
+      {tried.printed && <ConsoleOutput {...tried.printed} />}
       <Hints exercise={exercise} given={hints} />
       <Checks exercise={exercise} tried={tried} onOpen={open} />
       <Attack exercise={exercise} code={code} isReady={isPassed} />
@@ -196,17 +198,17 @@ function Write({
         ))}
       </dl>
       <p className={styles.ways}>
-        {written.code !== undefined && (
+        {saved.code !== undefined && (
           <Button size="small" kind="plain" onClick={() => startAgain(exercise)}>
             Start again
           </Button>
         )}
-        {written.before !== undefined && (
+        {saved.before !== undefined && (
           <Button size="small" kind="plain" onClick={() => bringBack(exercise)}>
             Back to what I wrote
           </Button>
         )}
-        <Button size="small" kind="plain" pressed={isPlain} onClick={() => setPlain(!isPlain)}>
+        <Button size="small" kind="plain" pressed={isPlainText} onClick={() => setPlainText(!isPlainText)}>
           Plain text field
         </Button>
       </p>
@@ -214,8 +216,8 @@ function Write({
   );
 }
 
-/** What `console.log` printed, in all situations. */
-function Printed({ lines, count }: NonNullable<TriedCode['printed']>) {
+/** The `console.log` output of all situations. */
+function ConsoleOutput({ lines, count }: NonNullable<TriedCode['printed']>) {
   return (
     <details className={styles.printed} open>
       <summary>{`Your rule printed ${count === 1 ? 'a line' : `${count} lines`}`}</summary>

@@ -5,7 +5,7 @@ import type { Exercise } from '../../worlds/exercise.ts';
 import styles from './Build.module.css';
 import { checkIn, type TriedCode } from './useTried.ts';
 
-/** What the rule must achieve. A press on one shows its situation on the stage. */
+/** The exercise's checks and their results. Clicking one opens its situation on the stage. */
 export function Checks({
   exercise,
   tried,
@@ -16,7 +16,7 @@ export function Checks({
   readonly onOpen: (tried: GradedSituation, fault?: CheckFailure) => void;
 }) {
   const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...checkIn(tried, exercise, id) }));
-  const held = rows.filter(({ state }) => state === 'kept').length;
+  const passedCount = rows.filter(({ state }) => state === 'kept').length;
   return (
     <div className={styles.checks}>
       <ul className={styles.list}>
@@ -44,10 +44,10 @@ export function Checks({
         ))}
       </ul>
       <p role="status" className={styles.count}>
-        {held === rows.length ? (
+        {passedCount === rows.length ? (
           `${rows.length === 2 ? 'Both' : `All ${rows.length}`} hold.`
         ) : (
-          <VisuallyHidden>{`${held} of ${rows.length} hold.`}</VisuallyHidden>
+          <VisuallyHidden>{`${passedCount} of ${rows.length} hold.`}</VisuallyHidden>
         )}
       </p>
     </div>

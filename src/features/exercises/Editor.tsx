@@ -13,15 +13,15 @@ export type EditorProps = {
   readonly label: string;
   readonly value: string;
   readonly language: 'typescript' | 'csharp';
-  /** Hears what somebody typed, and what stood there before. Without it the code is there to read and copy. */
+  /** Called with the new and the previous text when the user types. Without it, the editor is read-only. */
   readonly onChange?: (value: string, before: string) => void;
-  /** What it completes, beside the language. */
+  /** Words to offer in autocompletion. */
   readonly words?: readonly string[];
-  /** The line with the mistake, from 1. */
+  /** The 1-based line to mark as an error. */
   readonly badLine?: number | undefined;
 };
 
-const colours = syntaxHighlighting(
+const highlighting = syntaxHighlighting(
   HighlightStyle.define([
     { tag: [tags.keyword, tags.modifier, tags.operatorKeyword], color: 'var(--state-duplicate-text)' },
     { tag: [tags.typeName, tags.className], color: 'var(--state-active-text)' },
@@ -30,17 +30,17 @@ const colours = syntaxHighlighting(
   ]),
 );
 
-const setBadLine = StateEffect.define<number | undefined>();
-const badLineMark = Decoration.line({ class: styles.bad! });
-const badLineField = StateField.define({
+const setErrorLine = StateEffect.define<number | undefined>();
+const errorLineMark = Decoration.line({ class: styles.bad! });
+const errorLineField = StateField.define({
   create: () => Decoration.none,
   update(marks, transaction) {
     let next = marks.map(transaction.changes);
     for (const effect of transaction.effects) {
-      if (!effect.is(setBadLine)) continue;
-      const isThere = effect.value !== undefined && effect.value <= transaction.state.doc.lines;
-      next = isThere
-        ? Decoration.set([badLineMark.range(transaction.state.doc.line(effect.value!).from)])
+      if (!effect.is(setErrorLine)) continue;
+      const isInRange = effect.value !== undefined && effect.value <= transaction.state.doc.lines;
+      next = isInRange
+        ? Decoration.set([errorLineMark.range(transaction.state.doc.line(effect.value!).from)])
         : Decoration.none;
     }
     return next;
@@ -48,19 +48,19 @@ const badLineField = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** A change that nobody typed here. */
-const isGiven = Annotation.define<true>();
+/** Marks a programmatic change, which must not trigger `onChange`. */
+const externalChange = Annotation.define<true>();
 
 const languages: { readonly [language in EditorProps['language']]: Extension } = {
   typescript: javascript({ typescript: true }),
   csharp: StreamLanguage.define(csharp),
 };
 
-/** A few lines of code to write, or to read. Tab leaves it, as it leaves every field. */
+/** A small CodeMirror editor. Tab moves the focus instead of indenting. */
 export default function Editor({ label, value, language, onChange, words = [], badLine }: EditorProps) {
-  const place = useRef<HTMLDivElement>(null);
+  const containerRef = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
-  const named = useRef(new Compartment());
+  const labelCompartment = useRef(new Compartment());
   const isReadOnly = onChange === undefined;
 
   const onTyped = useEffectEvent((next: string, previous: string) => onChange?.(next, previous));
@@ -73,54 +73,58 @@ export default function Editor({ label, value, language, onChange, words = [], b
       override: [completeFromList(completions.map((word) => ({ label: word })))],
       icons: false,
     });
-    const writing: Extension = isReadOnly
+    const editingExtensions: Extension = isReadOnly
       ? [EditorState.readOnly.of(true)]
       : [
           history(),
           closeBrackets(),
           complete,
           lineNumbers(),
-          badLineField,
+          errorLineField,
           keymap.of([...closeBracketsKeymap, ...historyKeymap, ...defaultKeymap]),
         ];
-    const made = new EditorView({
-      parent: place.current!,
+    const editorView = new EditorView({
+      parent: containerRef.current!,
       state: EditorState.create({
         doc,
         extensions: [
-          writing,
+          editingExtensions,
           languages[language],
-          colours,
+          highlighting,
           bracketMatching(),
           EditorView.lineWrapping,
-          named.current.of([]),
+          labelCompartment.current.of([]),
           EditorView.updateListener.of((update) => {
-            const isTyped = update.docChanged && !update.transactions.some((one) => one.annotation(isGiven));
+            const isTyped =
+              update.docChanged && !update.transactions.some((transaction) => transaction.annotation(externalChange));
             if (isTyped) onTyped(update.state.doc.toString(), update.startState.doc.toString());
           }),
         ],
       }),
     });
-    view.current = made;
-    return () => made.destroy();
+    view.current = editorView;
+    return () => editorView.destroy();
   }, [language, isReadOnly]);
 
   useEffect(() => {
     view.current?.dispatch({
-      effects: named.current.reconfigure(EditorView.contentAttributes.of({ 'aria-label': label })),
+      effects: labelCompartment.current.reconfigure(EditorView.contentAttributes.of({ 'aria-label': label })),
     });
   }, [label]);
 
-  // Another text than the one that was typed: the solution was taken over, the sliders moved, or another tab wrote.
+  // Apply outside changes to `value`, such as from the sliders or another tab.
   useEffect(() => {
-    const made = view.current;
-    if (made === undefined || made.state.doc.toString() === value) return;
-    made.dispatch({ changes: { from: 0, to: made.state.doc.length, insert: value }, annotations: isGiven.of(true) });
+    const editorView = view.current;
+    if (editorView === undefined || editorView.state.doc.toString() === value) return;
+    editorView.dispatch({
+      changes: { from: 0, to: editorView.state.doc.length, insert: value },
+      annotations: externalChange.of(true),
+    });
   }, [value]);
 
   useEffect(() => {
-    if (!isReadOnly) view.current?.dispatch({ effects: setBadLine.of(badLine) });
+    if (!isReadOnly) view.current?.dispatch({ effects: setErrorLine.of(badLine) });
   }, [badLine, isReadOnly]);
 
-  return <div ref={place} className={styles.editor} />;
+  return <div ref={containerRef} className={styles.editor} />;
 }

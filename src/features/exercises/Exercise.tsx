@@ -9,12 +9,12 @@ import type { ExerciseProps } from '../lessons/room.ts';
 import { Build, type BuildProps } from './Build.tsx';
 import { Four } from './Four.tsx';
 
-/** A rule to write; nobody types code on a phone, so there it is one of four to choose. */
+/** A coding exercise, or its multiple-choice version on a phone. */
 export default function Exercise({ id, challenge, children }: ExerciseProps) {
   const isPhone = useIsPhone();
-  const isUnfolded = useContext(IsUnfolded);
+  const isExpanded = useContext(IsUnfolded);
   const exercise = exercises.find((one) => one.id === id);
-  if (exercise === undefined || !isUnfolded) return null;
+  if (exercise === undefined || !isExpanded) return null;
   const sliders = challenge && (
     <>
       {children}
@@ -22,7 +22,7 @@ export default function Exercise({ id, challenge, children }: ExerciseProps) {
     </>
   );
   if (!isPhone && exercise.ruleOf && challenge)
-    return <BuildFromSettings exercise={exercise} challenge={challenge} sliders={sliders} />;
+    return <CodeExerciseFromSliders exercise={exercise} challenge={challenge} sliders={sliders} />;
   if (!isPhone) return <Build exercise={exercise} starter={exercise.starter} sliders={sliders} />;
   return (
     <>
@@ -32,8 +32,8 @@ export default function Exercise({ id, challenge, children }: ExerciseProps) {
   );
 }
 
-/** Until one writes code, it says what the sliders say. */
-function BuildFromSettings({
+/** Generates the starter code from the sliders. */
+function CodeExerciseFromSliders({
   exercise,
   challenge,
   sliders,

@@ -12,17 +12,23 @@ import { Worse } from './Worse.tsx';
 import { notePassed, useWritten, writeCode } from './written.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
-const NOT_TRIED = 'The page could not run this version. Press it again in a moment.';
+const GRADING_FAILED_MESSAGE = 'The page could not run this version. Press it again in a moment.';
 
-/** What was tried stays known while the page is open: on a phone the cards go away with their sheet. */
-const remembered = new Map<string, ReadonlyMap<string, Tried>>();
+/** Results by exercise and version. Module-level because closing the sheet on a phone unmounts the component. */
+const resultCache = new Map<string, ReadonlyMap<string, VersionResult>>();
 
-type Tried = { readonly situations: readonly GradedSituation[]; readonly isOver: boolean; readonly hasFailed?: true };
+type VersionResult = {
+  readonly situations: readonly GradedSituation[];
+  readonly isOver: boolean;
+  readonly hasFailed?: true;
+};
 
-/** Which of four? One way to write the rule keeps every promise. A press on a card is the bet, and runs that version. */
+/** Four versions of the rule, of which one passes every check. Clicking a version grades it. */
 export function Four({ exercise }: { readonly exercise: Exercise }) {
-  const [tried, setTried] = useState<ReadonlyMap<string, Tried>>(() => remembered.get(exercise.id) ?? new Map());
-  const [chosen, setChosen] = useState(() => [...(remembered.get(exercise.id)?.keys() ?? [])].at(-1));
+  const [results, setResults] = useState<ReadonlyMap<string, VersionResult>>(
+    () => resultCache.get(exercise.id) ?? new Map(),
+  );
+  const [chosen, setChosen] = useState(() => [...(resultCache.get(exercise.id)?.keys() ?? [])].at(-1));
   const isPhone = useIsPhone();
   const participant = useParticipant();
   const { onOpen } = useLessonRoom();
@@ -34,32 +40,36 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
 
   const choose = (version: string) => {
     setChosen(version);
-    // What is chosen here is attacked in Test, unless somebody wrote a rule on this device.
-    const isOwn = code !== undefined && versions.every((one) => one.code !== code);
-    if (!isOwn) writeCode(exercise, versions.find(({ id }) => id === version)!.code, code);
-    if (tried.get(version)?.isOver) return;
+    // Save the choice for the stress test in the Test stage, unless that would overwrite the learner's own code.
+    const hasOwnCode = code !== undefined && versions.every((one) => one.code !== code);
+    if (!hasOwnCode) writeCode(exercise, versions.find(({ id }) => id === version)!.code, code);
+    if (results.get(version)?.isOver) return;
     stop.current();
     const situations: GradedSituation[] = [];
-    // What this press stopped is no longer being tried.
-    const over = [...tried].filter(([, { isOver }]) => isOver);
-    setTried(new Map(over).set(version, { situations, isOver: false }));
+    // Drop the results of any grading that this click cancelled.
+    const finished = [...results].filter(([, { isOver }]) => isOver);
+    setResults(new Map(finished).set(version, { situations, isOver: false }));
     stop.current = tryBeside({ exercise: exercise.id, version }, (one) => {
-      if (one === 'failed') return setTried(new Map(over).set(version, { situations, isOver: false, hasFailed: true }));
+      if (one === 'failed')
+        return setResults(new Map(finished).set(version, { situations, isOver: false, hasFailed: true }));
       if (one !== undefined) situations.push(one);
       const result = { situations: [...situations], isOver: one === undefined };
-      setTried((before) => new Map(before).set(version, result));
+      setResults((before) => new Map(before).set(version, result));
       if (one !== undefined) return;
-      if (!isOwn && !situations.some(isBroken)) notePassed(exercise);
+      if (!hasOwnCode && !situations.some(isBroken)) notePassed(exercise);
       participant?.reportChecks(exercise.id, situations);
-      remembered.set(exercise.id, new Map(remembered.get(exercise.id)).set(version, result));
-      // On a phone the run would hide the verdict.
+      resultCache.set(exercise.id, new Map(resultCache.get(exercise.id)).set(version, result));
+      // On a phone, opening the run would hide the result.
       if (!isPhone) watch(situations.find(isBroken) ?? situations[0]!);
     });
   };
-  /** What makes a version right or wrong: a line that the solution doesn't have, or that it alone has. */
-  const isTelling = (line: string, version: Version): boolean => {
+  /**
+   * Whether to highlight a line: in a wrong version, one that the solution lacks; in the solution, one that no other
+   * version has.
+   */
+  const isDistinguishingLine = (line: string, version: Version): boolean => {
     const others = versions.filter((one) => one !== version && (version === solution || one === solution));
-    return others.every(({ code }) => !bodyOf(code).split('\n').includes(line));
+    return others.every(({ code }) => !getFunctionBody(code).split('\n').includes(line));
   };
   const watch = ({ scenario, checks }: GradedSituation) => {
     allowCode(scenario.code!);
@@ -73,8 +83,8 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
         Only one of these four keeps every promise. Which? On a computer you can write your own.
       </p>
       <ol className={styles.cards}>
-        {versions.map((version, place) => {
-          const result = tried.get(version.id);
+        {versions.map((version, index) => {
+          const result = results.get(version.id);
           const faults = result?.situations.flatMap(({ checks }) => checks.filter(({ fault }) => fault)) ?? [];
           const isRight = result?.isOver === true && faults.length === 0;
           return (
@@ -83,12 +93,15 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
               className={cx(styles.card, isRight && styles.right, faults.length > 0 && styles.wrong)}
             >
               <button type="button" aria-pressed={chosen === version.id} onClick={() => choose(version.id)}>
-                <strong className={styles.letter}>{LETTERS[place]}</strong>
+                <strong className={styles.letter}>{LETTERS[index]}</strong>
                 <code>
-                  {bodyOf(version.code)
+                  {getFunctionBody(version.code)
                     .split('\n')
                     .map((line) => (
-                      <span key={line} className={cx(result?.isOver && isTelling(line, version) && styles.telling)}>
+                      <span
+                        key={line}
+                        className={cx(result?.isOver && isDistinguishingLine(line, version) && styles.telling)}
+                      >
                         {line}
                       </span>
                     ))}
@@ -112,7 +125,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
                       </li>
                     )),
                   )}
-                  {!result.isOver && <li>{result.hasFailed ? NOT_TRIED : 'Trying it …'}</li>}
+                  {!result.isOver && <li>{result.hasFailed ? GRADING_FAILED_MESSAGE : 'Trying it …'}</li>}
                 </ul>
               )}
               {isRight && (
@@ -132,7 +145,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
       </ol>
       <dl className={styles.words}>
         {exercise.words
-          .filter(({ word }) => versions.some(({ code }) => code.includes(nameIn(word))))
+          .filter(({ word }) => versions.some(({ code }) => code.includes(getIdentifier(word))))
           .map(({ word, means }) => (
             <div key={word}>
               <dt>
@@ -148,8 +161,8 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
 
 const isBroken = ({ checks }: GradedSituation): boolean => checks.some(({ fault }) => fault !== undefined);
 
-/** What stands between the braces, without comments, which would give the answer away. */
-const bodyOf = (code: string): string =>
+/** The function body, without comments, which would give the answer away. */
+const getFunctionBody = (code: string): string =>
   code
     .trim()
     .split('\n')
@@ -158,5 +171,5 @@ const bodyOf = (code: string): string =>
     .filter((line) => line !== '')
     .join('\n');
 
-/** `worker.waiting` → `waiting`, which our versions ask of whatever they call a worker; `retryAfter(ms)` → `retryAfter`. */
-const nameIn = (word: string): string => word.replace(/\(.*/, '').replace(/.*\./, '');
+/** The bare identifier of an API entry: `worker.waiting` → `waiting`, `retryAfter(ms)` → `retryAfter`. */
+const getIdentifier = (word: string): string => word.replace(/\(.*/, '').replace(/.*\./, '');

@@ -7,10 +7,10 @@ import { inCode } from './inCode.tsx';
 
 const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
 
-/** After so long the solution is offered without all hints. */
-const LONG_MS = 5 * 60_000;
+/** After this long, the solution is offered even if hints remain. */
+const SOLUTION_DELAY_MS = 5 * 60_000;
 
-/** One hint after another; then the solution, below what one wrote and never in its place. */
+/** The hints revealed so far, then the solution, which never overwrites the learner's code. */
 export function Hints({
   exercise: { hints, solution },
   given,
@@ -18,13 +18,13 @@ export function Hints({
   readonly exercise: Exercise;
   readonly given: readonly Hint[];
 }) {
-  const [isLong, setLong] = useState(false);
-  const [isSolved, setSolved] = useState(false);
+  const [hasDelayPassed, setDelayPassed] = useState(false);
+  const [isSolutionShown, setSolutionShown] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setLong(true), LONG_MS);
+    const timer = setTimeout(() => setDelayPassed(true), SOLUTION_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
-  if (given.length === 0 && !isLong) return null;
+  if (given.length === 0 && !hasDelayPassed) return null;
   return (
     <div className={styles.hints}>
       <ol aria-live="polite">
@@ -32,12 +32,12 @@ export function Hints({
           <li key={says}>{inCode(says)}</li>
         ))}
       </ol>
-      {(given.length === hints.length || isLong) && (
-        <Button size="small" pressed={isSolved} onClick={() => setSolved(!isSolved)}>
+      {(given.length === hints.length || hasDelayPassed) && (
+        <Button size="small" pressed={isSolutionShown} onClick={() => setSolutionShown(!isSolutionShown)}>
           Show a solution
         </Button>
       )}
-      {isSolved && <Editor label="A solution" value={solution.code.trimEnd()} language="typescript" />}
+      {isSolutionShown && <Editor label="A solution" value={solution.code.trimEnd()} language="typescript" />}
     </div>
   );
 }

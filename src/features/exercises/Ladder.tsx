@@ -9,42 +9,45 @@ import { OpenScenario } from '../lessons/parts/Open.tsx';
 import styles from '../lessons/parts/parts.module.css';
 import type { OwnRunProps } from './OwnRun.tsx';
 
-const OwnRun = lazyComponent<OwnRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
+const SavedRuleRun = lazyComponent<OwnRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
 
-/** Seven rungs on one seed: what each lost, did twice, and took; below them the rule that this person wrote. The runs are made here and now. */
+/**
+ * Table of lost jobs, duplicates and duration for each step of the reliability ladder and for the learner's rule. All
+ * runs use one seed and are simulated on mount.
+ */
 export function Ladder() {
   const [lines, setLines] = useState<readonly SweepLine[]>([]);
-  const [trouble, setTrouble] = useState<string>();
+  const [errorMessage, setErrorMessage] = useState<string>();
   const preset = usePreset(ladder.preset);
   useEffect(() => {
     if (preset === undefined) return;
-    let isGone = false;
+    let isCancelled = false;
     setLines([]);
-    const wishes = ladder.rungs.map((_, rung) => ({
+    const requests = ladder.rungs.map((_, rung) => ({
       seed: preset.seed,
       vary: createRungScenario(preset, rung).parameters,
     }));
     runMany(
       createRungScenario(preset, 0),
-      wishes,
+      requests,
       (line) => {
-        if (!isGone) setLines((before) => [...before, line]);
+        if (!isCancelled) setLines((previous) => [...previous, line]);
       },
-      () => isGone,
+      () => isCancelled,
     ).catch((error: Error) => {
-      if (!isGone) setTrouble(error.message);
+      if (!isCancelled) setErrorMessage(error.message);
     });
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [preset]);
-  const own = useMemo(() => preset && createCustomRuleScenario(preset), [preset]);
-  if (preset === undefined || own === undefined) return null;
-  const most = Math.max(1, ...lines.flatMap((line) => Object.keys(TONES).map((figure) => figureOf(line, figure))));
+  const customScenario = useMemo(() => preset && createCustomRuleScenario(preset), [preset]);
+  if (preset === undefined || customScenario === undefined) return null;
+  const maxCount = Math.max(1, ...lines.flatMap((line) => Object.keys(TONES).map((figure) => getMetric(line, figure))));
   return (
     <div className={styles.ladder}>
       <p className={styles.soft}>{`All runs use seed ${preset.seed}.`}</p>
-      {trouble && <p role="alert">{`The runs failed to start: ${trouble}`}</p>}
+      {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
       <table className={styles.strip}>
         <thead>
           <tr>
@@ -56,25 +59,25 @@ export function Ladder() {
             ))}
           </tr>
         </thead>
-        {ladder.rungs.map(({ id, title, sentence }, place) => (
+        {ladder.rungs.map(({ id, title, sentence }, index) => (
           <Row
             key={id}
-            {...{ title, sentence, most }}
-            line={lines[place]}
-            scenario={createRungScenario(preset, place)}
+            {...{ title, sentence, most: maxCount }}
+            line={lines[index]}
+            scenario={createRungScenario(preset, index)}
           />
         ))}
-        <OwnRun exercise="after-failure" scenario={own}>
+        <SavedRuleRun exercise="after-failure" scenario={customScenario}>
           {({ scenario, line, mistake }) => (
             <Row
               title="Your rule"
               sentence={
                 mistake === undefined ? 'What you wrote in “Implement”, on the same jobs.' : `It stopped: ${mistake}`
               }
-              {...{ line, scenario, most }}
+              {...{ line, scenario, most: maxCount }}
             />
           )}
-        </OwnRun>
+        </SavedRuleRun>
       </table>
     </div>
   );
@@ -85,7 +88,7 @@ function Row({
   sentence,
   line,
   scenario,
-  most,
+  most: maxCount,
 }: {
   readonly title: string;
   readonly sentence: string;
@@ -99,7 +102,7 @@ function Row({
         <th scope="row">{title}</th>
         {ladder.columns.map(({ figure }) => (
           <td key={figure}>
-            <Outcome line={line} figure={figure} most={most} />
+            <MetricCell line={line} figure={figure} most={maxCount} />
           </td>
         ))}
       </tr>
@@ -119,10 +122,10 @@ function Row({
 
 const TONES: { readonly [figure: string]: string } = { lost: 'failed', duplicates: 'duplicate' };
 
-function Outcome({
+function MetricCell({
   line,
   figure,
-  most,
+  most: maxCount,
 }: {
   readonly line: SweepLine | undefined;
   readonly figure: string;
@@ -137,7 +140,7 @@ function Outcome({
       {tone && value > 0 && (
         <span
           className={styles.countBar}
-          style={{ width: `${(value / most) * 100}%`, background: `var(--state-${tone}-fill)` }}
+          style={{ width: `${(value / maxCount) * 100}%`, background: `var(--state-${tone}-fill)` }}
           aria-hidden="true"
         />
       )}
@@ -145,7 +148,7 @@ function Outcome({
   );
 }
 
-function figureOf(line: SweepLine, id: string): number {
+function getMetric(line: SweepLine, id: string): number {
   const value = line.measures[id];
   return typeof value === 'number' ? value : 0;
 }

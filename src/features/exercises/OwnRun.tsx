@@ -7,46 +7,47 @@ import { runMany } from '../lessons/lab.ts';
 import { runCode } from './codeTries.ts';
 import { useWritten } from './written.ts';
 
-/** What a rule that somebody wrote came to. */
+/** The result of running the learner's rule. */
 export type OwnOutcome = {
-  /** The run with its decisions, to be watched; undefined while they are made. */
+  /** The scenario with the rule's recorded decisions. Undefined while recording. */
   readonly scenario?: Scenario;
   readonly line?: SweepLine;
-  /** Why the rule stopped. */
+  /** The rule's error message. */
   readonly mistake?: string;
 };
 
 export type OwnRunProps = {
   readonly exercise: string;
-  /** The run in which everybody follows the rule. */
+  /** The scenario to run the rule in. */
   readonly scenario: Scenario;
   readonly children: (outcome: OwnOutcome) => ReactNode;
 };
 
-/** Runs a scenario by the rule that this person wrote in Implement. Without one there is nothing to see. */
+/** Runs a scenario with the rule saved in the Implement stage. Renders nothing if there is none. */
 export default function OwnRun({ exercise: id, scenario, children }: OwnRunProps) {
   const exercise = exercises.find((one) => one.id === id)!;
   const { code } = useWritten(exercise);
   const [outcome, setOutcome] = useState<OwnOutcome>({});
   useEffect(() => {
     if (code === undefined) return;
-    let isGone = false;
+    let isCancelled = false;
     setOutcome({});
-    const stop = runCode({ do: 'record', exercise: id, code, scenario }, (news) => {
-      if (news.kind === 'mistake') setOutcome({ mistake: news.mistake.sentence });
-      if (news.kind !== 'recorded') return;
-      const followed = { ...scenario, rule: news.rule, code };
+    const stop = runCode({ do: 'record', exercise: id, code, scenario }, (event) => {
+      if (event.kind === 'mistake') setOutcome({ mistake: event.mistake.sentence });
+      if (event.kind !== 'recorded') return;
+      const recorded = { ...scenario, rule: event.rule, code };
       allowCode(code);
-      setOutcome((before) => ({ ...before, scenario: followed }));
+      setOutcome((previous) => ({ ...previous, scenario: recorded }));
       runMany(
-        followed,
+        recorded,
         [{ seed: scenario.seed, vary: {} }],
-        (line) => isGone || setOutcome((before) => (before.mistake === undefined ? { ...before, line } : before)),
-        () => isGone,
-      ).catch((error: Error) => isGone || setOutcome({ mistake: error.message }));
+        (line) =>
+          isCancelled || setOutcome((previous) => (previous.mistake === undefined ? { ...previous, line } : previous)),
+        () => isCancelled,
+      ).catch((error: Error) => isCancelled || setOutcome({ mistake: error.message }));
     });
     return () => {
-      isGone = true;
+      isCancelled = true;
       stop();
     };
   }, [id, code, scenario]);

@@ -8,36 +8,39 @@ import styles from '../lessons/parts/parts.module.css';
 import { type PolicyRun, runPolicies } from '../lessons/policies.ts';
 import type { OwnRunProps } from './OwnRun.tsx';
 
-const OwnRun = lazyComponent<OwnRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
+const SavedRuleRun = lazyComponent<OwnRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
 
-/** One run of the day, alone. */
-function scenarioOf({ preset }: PolicyBenchmark): Scenario {
-  const { compare: _, ...day } = presetHere(preset)!;
-  return { ...day, untilMs: POLICY_BENCHMARK_MS };
+/** The benchmark's scenario, without its side-by-side comparison. */
+function createBenchmarkScenario({ preset }: PolicyBenchmark): Scenario {
+  const { compare: _, ...benchmark } = presetHere(preset)!;
+  return { ...benchmark, untilMs: POLICY_BENCHMARK_MS };
 }
 
-/** Every policy on every day of Workshop 2. The runs are made here and now; the best of each day is marked, and the rule that this person wrote stands below. */
+/**
+ * Table of every policy on every benchmark of Workshop 2, simulated on mount. Highlights the best result of each
+ * benchmark and adds the learner's rule.
+ */
 export function Policies() {
   const [runs, setRuns] = useState<readonly (readonly PolicyRun[])[]>([]);
-  const [trouble, setTrouble] = useState<string>();
-  const isHere = usePreset(policyBenchmarks[0]!.preset) !== undefined;
+  const [errorMessage, setErrorMessage] = useState<string>();
+  const isLoaded = usePreset(policyBenchmarks[0]!.preset) !== undefined;
   useEffect(() => {
-    if (!isHere) return;
-    let isGone = false;
+    if (!isLoaded) return;
+    let isCancelled = false;
     const runAll = async () => {
-      for (const day of policyBenchmarks) {
-        const done = await runPolicies(scenarioOf(day), () => isGone);
-        if (isGone) return;
-        setRuns((before) => [...before, done]);
+      for (const benchmark of policyBenchmarks) {
+        const done = await runPolicies(createBenchmarkScenario(benchmark), () => isCancelled);
+        if (isCancelled) return;
+        setRuns((previous) => [...previous, done]);
       }
     };
     setRuns([]);
-    runAll().catch((error: Error) => !isGone && setTrouble(error.message));
+    runAll().catch((error: Error) => !isCancelled && setErrorMessage(error.message));
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
-  }, [isHere]);
-  if (trouble) return <p role="alert">{`The runs could not be made: ${trouble}`}</p>;
+  }, [isLoaded]);
+  if (errorMessage) return <p role="alert">{`The runs could not be made: ${errorMessage}`}</p>;
   if (runs.length === 0) return <p className={styles.soft}>The policies are at work …</p>;
   return (
     <table className={cx(styles.strip, styles.policies)}>
@@ -50,22 +53,28 @@ export function Policies() {
           ))}
         </tr>
       </thead>
-      {policyBenchmarks.map((day, place) => (
-        <DayRow key={day.preset} day={day} runs={runs[place]} />
+      {policyBenchmarks.map((benchmark, index) => (
+        <BenchmarkRow key={benchmark.preset} day={benchmark} runs={runs[index]} />
       ))}
     </table>
   );
 }
 
-function DayRow({ day, runs }: { readonly day: PolicyBenchmark; readonly runs: readonly PolicyRun[] | undefined }) {
-  const scenario = useMemo(() => scenarioOf(day), [day]);
-  const values = runs?.map(({ measures }) => inWords(day, Number(measures[day.figure])));
-  const best = values && Math[day.isMoreBetter ? 'max' : 'min'](...values.map(Number));
+function BenchmarkRow({
+  day: benchmark,
+  runs,
+}: {
+  readonly day: PolicyBenchmark;
+  readonly runs: readonly PolicyRun[] | undefined;
+}) {
+  const scenario = useMemo(() => createBenchmarkScenario(benchmark), [benchmark]);
+  const values = runs?.map(({ measures }) => formatMetric(benchmark, Number(measures[benchmark.figure])));
+  const best = values && Math[benchmark.isMoreBetter ? 'max' : 'min'](...values.map(Number));
   return (
     <tbody className={styles.rung}>
       <tr>
         <th scope="rowgroup" colSpan={6}>
-          {day.title} <span className={styles.soft}>{day.says}</span>
+          {benchmark.title} <span className={styles.soft}>{benchmark.says}</span>
         </th>
       </tr>
       <tr>
@@ -76,20 +85,22 @@ function DayRow({ day, runs }: { readonly day: PolicyBenchmark; readonly runs: r
         )) ?? <td colSpan={6}>…</td>}
       </tr>
       {runs && (
-        <OwnRun exercise="choose-worker" scenario={scenario}>
+        <SavedRuleRun exercise="choose-worker" scenario={scenario}>
           {({ line, mistake }) => (
             <tr>
               <td colSpan={6} className={styles.value}>
                 {'Your rule: '}
-                {mistake ?? <strong>{line ? inWords(day, Number(line.measures[day.figure])) : '…'}</strong>}
+                {mistake ?? (
+                  <strong>{line ? formatMetric(benchmark, Number(line.measures[benchmark.figure])) : '…'}</strong>
+                )}
               </td>
             </tr>
           )}
-        </OwnRun>
+        </SavedRuleRun>
       )}
     </tbody>
   );
 }
 
-const inWords = ({ figure }: PolicyBenchmark, value: number): string =>
+const formatMetric = ({ figure }: PolicyBenchmark, value: number): string =>
   figure.endsWith('Ms') ? (value / 1_000).toFixed(1) : String(value);

@@ -7,55 +7,58 @@ import { Checks } from './Checks.tsx';
 import styles from './Four.module.css';
 import { useTried } from './useTried.ts';
 
-const NUMBER = /(\d+(?:\.\d+)?)/;
+const NUMBER_PATTERN = /(\d+(?:\.\d+)?)/;
 
-/** By exercise: on a phone the card goes away with its sheet. */
-const remembered = new Map<string, readonly string[]>();
+/** Edited code by exercise. Module-level because closing the sheet on a phone unmounts the component. */
+const editCache = new Map<string, readonly string[]>();
 
-/** The solution with its numbers to press: what do they have to be? Without a number in it there is nothing to do. */
+/**
+ * Lets the learner change the numbers in the solution to see which check fails first. Renders nothing if it has no
+ * numbers.
+ */
 export function Worse({ exercise, code }: { readonly exercise: Exercise; readonly code: string }) {
-  // Every second part is a number.
+  // Odd indexes hold the numbers.
   const [parts, setParts] = useState<readonly string[]>(
     () =>
-      remembered.get(exercise.id) ??
+      editCache.get(exercise.id) ??
       code
         .replace(/^\s*\/\/.*\n/gm, '')
         .trim()
-        .split(NUMBER),
+        .split(NUMBER_PATTERN),
   );
   const change = (next: readonly string[]) => {
-    remembered.set(exercise.id, next);
+    editCache.set(exercise.id, next);
     setParts(next);
   };
-  return parts.length === 1 ? null : <Numbers exercise={exercise} parts={parts} onParts={change} />;
+  return parts.length === 1 ? null : <NumberEditor exercise={exercise} parts={parts} onParts={change} />;
 }
 
-type NumbersProps = {
+type NumberEditorProps = {
   readonly exercise: Exercise;
   readonly parts: readonly string[];
   readonly onParts: (parts: readonly string[]) => void;
 };
 
-function Numbers({ exercise, parts, onParts }: NumbersProps) {
+function NumberEditor({ exercise, parts, onParts }: NumberEditorProps) {
   const { onOpen } = useLessonRoom();
-  const [place, setPlace] = useState(1);
+  const [selectedIndex, setSelectedIndex] = useState(1);
   const tried = useTried(exercise, parts.join(''), () => {});
-  const number = parts[place]!;
-  const change = (sign: 1 | -1) => onParts(parts.with(place, stepped(number, sign)));
+  const number = parts[selectedIndex]!;
+  const change = (sign: 1 | -1) => onParts(parts.with(selectedIndex, stepNumber(number, sign)));
   return (
     <div className={styles.worse}>
       <p className={styles.ask}>Now make it worse. Press a number and change it. What breaks first?</p>
       <pre className={styles.code}>
-        {parts.map((part, at) =>
-          at % 2 === 0 ? (
+        {parts.map((part, index) =>
+          index % 2 === 0 ? (
             part
           ) : (
             <button
-              key={at}
+              key={index}
               type="button"
               className={styles.number}
-              aria-pressed={at === place}
-              onClick={() => setPlace(at)}
+              aria-pressed={index === selectedIndex}
+              onClick={() => setSelectedIndex(index)}
             >
               {part}
             </button>
@@ -83,8 +86,8 @@ function Numbers({ exercise, parts, onParts }: NumbersProps) {
   );
 }
 
-/** A step that makes a difference: 8000 by 1000, 8 by 1, 0.75 by 0.05. */
-function stepped(number: string, sign: 1 | -1): string {
+/** Steps a number in proportion to its size: 8000 by 1000, 8 by 1, 0.75 by 0.05. */
+function stepNumber(number: string, sign: 1 | -1): string {
   const value = Number(number);
   if (number.includes('.')) return String(Math.max(0, Math.round((value + sign * 0.05) * 100) / 100));
   const size = 10 ** (String(sign < 0 ? value - 1 : value).length - 1);

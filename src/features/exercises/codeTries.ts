@@ -1,102 +1,105 @@
 import type { FromCodeWorker, ToCodeWorker } from '../../grader/codeWorker.ts';
 import type { CodeEvent, CodeRequest } from '../../grader/messages.ts';
 
-type Hearer = (news: CodeEvent) => void;
+type Listener = (event: CodeEvent) => void;
 
-/** A worker that runs the code of one exercise, and what it runs now. */
-type Runner = { readonly run: (wish: CodeRequest, onNews: Hearer) => () => void };
+/** Wraps a worker that handles one request at a time. */
+type Runner = { readonly run: (request: CodeRequest, onEvent: Listener) => () => void };
 
-/** One for each exercise: a new wish takes the place of the one before. */
+/** Runners by exercise. A new request replaces the runner's previous one. */
 const runners = new Map<string, Runner>();
 
-/** Looks this many times, at this distance, before it takes silence for an endless loop. A busy page looks late, but not more often. */
-const LOOKS = 4;
-const LOOK_MS = 500;
+/**
+ * The watchdog assumes an infinite loop after this many silent ticks. Counting ticks instead of time avoids false
+ * alarms when the page is busy.
+ */
+const MAX_SILENT_TICKS = 4;
+const WATCHDOG_INTERVAL_MS = 500;
 
-/** Runs a learner's code beside the page, and hears what comes of it; the last news is `over`. Call what it returns to stop it. */
-export function runCode(wish: CodeRequest, onNews: Hearer): () => void {
-  // Tests have no workers.
-  if (typeof Worker === 'undefined') return runHere(wish, onNews);
-  // What stands on the stage is no reason to stop trying what is written.
-  const key = `${wish.exercise} ${wish.do === 'record'}`;
-  const runner = runners.get(key) ?? startRunner();
+/** Runs a learner's code in a worker. The last event is always `over`. Returns a cancel function. */
+export function runCode(request: CodeRequest, onEvent: Listener): () => void {
+  // Tests have no `Worker`.
+  if (typeof Worker === 'undefined') return runOnMainThread(request, onEvent);
+  // Recording for the stage has its own runner, so that it doesn't cancel grading.
+  const key = `${request.exercise} ${request.do === 'record'}`;
+  const runner = runners.get(key) ?? createRunner();
   runners.set(key, runner);
-  return runner.run(wish, onNews);
+  return runner.run(request, onEvent);
 }
 
-function startRunner(): Runner {
+function createRunner(): Runner {
   let id = 0;
-  let hear: Hearer | undefined;
-  let watch: ReturnType<typeof setInterval> | undefined;
-  let silent = 0;
+  let activeListener: Listener | undefined;
+  let watchdog: ReturnType<typeof setInterval> | undefined;
+  let silentTicks = 0;
   let worker: Worker | undefined;
 
   function start(): Worker {
     const started = new Worker(new URL('../../grader/codeWorker.ts', import.meta.url), { type: 'module' });
     started.addEventListener('message', ({ data }: MessageEvent<FromCodeWorker>) => {
       if (data.id !== id) return;
-      silent = 0;
-      // Not before: the first time it has to load.
-      watch ??= setInterval(look, LOOK_MS);
+      silentTicks = 0;
+      // Start the watchdog at the first message, so that loading time doesn't count.
+      watchdog ??= setInterval(onWatchdogTick, WATCHDOG_INTERVAL_MS);
       if (data.news === undefined) return;
-      const { news } = data;
-      const hearer = hear;
-      if (news.kind === 'over') rest();
-      hearer?.(news);
+      const { news: event } = data;
+      const listener = activeListener;
+      if (event.kind === 'over') reset();
+      listener?.(event);
     });
-    started.addEventListener('error', () => giveUp('The page could not load what runs your code.'));
+    started.addEventListener('error', () => abort('The page could not load what runs your code.'));
     return started;
   }
 
-  /** An engine that is busy with one long step can't be asked to stop. */
-  const look = () => ++silent >= LOOKS && giveUp('This never ends.');
+  /** An engine stuck in one long step can't be interrupted, so the worker is terminated. */
+  const onWatchdogTick = () => ++silentTicks >= MAX_SILENT_TICKS && abort('This never ends.');
 
-  function giveUp(sentence: string): void {
+  function abort(sentence: string): void {
     worker?.terminate();
     worker = undefined;
-    const hearer = hear;
-    rest();
-    hearer?.({ kind: 'mistake', mistake: { sentence } });
-    hearer?.({ kind: 'over' });
+    const listener = activeListener;
+    reset();
+    listener?.({ kind: 'mistake', mistake: { sentence } });
+    listener?.({ kind: 'over' });
   }
 
-  function rest(): void {
-    hear = undefined;
-    clearInterval(watch);
-    watch = undefined;
-    silent = 0;
+  function reset(): void {
+    activeListener = undefined;
+    clearInterval(watchdog);
+    watchdog = undefined;
+    silentTicks = 0;
   }
 
   return {
-    run(wish, onNews) {
-      rest();
-      const mine = ++id;
-      hear = onNews;
+    run(request, onEvent) {
+      reset();
+      const requestId = ++id;
+      activeListener = onEvent;
       worker ??= start();
-      worker.postMessage({ id, wish } satisfies ToCodeWorker);
+      worker.postMessage({ id, wish: request } satisfies ToCodeWorker);
       return () => {
-        if (mine !== id) return;
-        rest();
+        if (requestId !== id) return;
+        reset();
         worker?.postMessage({ id: ++id } satisfies ToCodeWorker);
       };
     },
   };
 }
 
-function runHere(wish: CodeRequest, onNews: Hearer): () => void {
-  let isGone = false;
+function runOnMainThread(request: CodeRequest, onEvent: Listener): () => void {
+  let isCancelled = false;
   const run = async () => {
     const [{ handleCodeRequest }, { fetchEngine }] = await Promise.all([
       import('../../grader/codeRunner.ts'),
       import('../../grader/engine.ts'),
     ]);
-    for await (const news of handleCodeRequest(wish, await fetchEngine())) {
-      if (isGone) return;
-      onNews(news);
+    for await (const event of handleCodeRequest(request, await fetchEngine())) {
+      if (isCancelled) return;
+      onEvent(event);
     }
   };
   run();
   return () => {
-    isGone = true;
+    isCancelled = true;
   };
 }

@@ -1,3 +1,3 @@
-/** What stands between backquotes is code. */
-export const inCode = (hint: string) =>
-  hint.split('`').map((part, place) => (place % 2 === 1 ? <code key={place}>{part}</code> : part));
+/** Renders text between backticks as `<code>`. */
+export const inCode = (text: string) =>
+  text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part));

@@ -7,9 +7,9 @@ import type { CardParts, ExerciseProps } from '../lessons/room.ts';
 import { Ladder } from './Ladder.tsx';
 import { Policies } from './Policies.tsx';
 
-/** Everybody's exercises come with the first of them. */
+/** One lazy chunk holds the exercises of all lessons. */
 const Exercise = lazyComponent<ExerciseProps>('the exercise', () => import('./Exercise.tsx'));
 const Attack = lazyComponent<{ readonly exercise: string }>('the exercise', () => import('./AttackWritten.tsx'));
 
-/** What a card has beside words, as the page shows it. */
+/** The components for the interactive parts of a lesson card. */
 export const lessonParts: CardParts = { Open, Ask, Guess, GuessAgain, Exercise, Attack, Hundred, Ladder, Policies };

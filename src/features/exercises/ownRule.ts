@@ -4,31 +4,31 @@ import { isCodeAllowed } from '../../state/allowedCodeStore.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { runCode } from './codeTries.ts';
 
-/** What decides a run beside its rule: decisions hold for one such run. */
-const keyOf = ({ world, seed, untilMs, parameters, script, start }: Scenario): string =>
+/** Everything except the rule that determines a run. Recorded decisions are valid for one key only. */
+const getRunKey = ({ world, seed, untilMs, parameters, script, start }: Scenario): string =>
   JSON.stringify([world, seed, untilMs, parameters, script, start]);
 
-export const isSameRun = (a: Scenario, b: Scenario): boolean => keyOf(a) === keyOf(b);
+export const isSameRun = (a: Scenario, b: Scenario): boolean => getRunKey(a) === getRunKey(b);
 
-/** For which run these decisions were recorded. */
+/** The run key for which each rule's decisions were recorded. */
 const recordedFor = new WeakMap<RecordedRule, string>();
 
 /**
- * Lets the code decide anew whenever somebody changes a run that follows it: other questions come up then. Call what it returns
- * to end that.
+ * Records the rule's decisions again whenever its scenario changes, since the old ones no longer apply. Returns an
+ * unsubscribe function.
  */
 export function decideAnew(session: Session): () => void {
   let stop = () => {};
   const opened = session.getState().scenario;
-  if (opened.rule !== undefined) recordedFor.set(opened.rule, keyOf(opened));
-  const unsubscribe = session.subscribe((state, before) => {
+  if (opened.rule !== undefined) recordedFor.set(opened.rule, getRunKey(opened));
+  const unsubscribe = session.subscribe((state, previous) => {
     const { scenario } = state;
-    if (scenario === before.scenario || scenario.rule === undefined) return;
+    if (scenario === previous.scenario || scenario.rule === undefined) return;
     stop();
-    const key = keyOf(scenario);
+    const key = getRunKey(scenario);
     if (scenario === state.opened && !recordedFor.has(scenario.rule)) recordedFor.set(scenario.rule, key);
     if (recordedFor.get(scenario.rule) === key) return;
-    stop = recordAnew(session, scenario.code, before.playing);
+    stop = recordAnew(session, scenario.code, previous.playing);
   });
   return () => {
     unsubscribe();
@@ -36,16 +36,18 @@ export function decideAnew(session: Session): () => void {
   };
 }
 
-/** Runs what stands on the stage with this code, and goes on there with what it decided. */
+/**
+ * Runs the current scenario with `code` and applies the recorded decisions to the session. Returns a cancel function.
+ */
 export function recordAnew(session: Session, code: string | undefined, isPlaying: boolean): () => void {
   const { scenario } = session.getState();
   const exercise = exercises.find(({ rule }) => rule === scenario.rule?.name);
   if (exercise === undefined || code === undefined || !isCodeAllowed(code)) return () => {};
-  return runCode({ do: 'record', exercise: exercise.id, code, scenario }, (news) => {
-    if (news.kind === 'mistake') session.setState({ notice: news.mistake.sentence });
-    if (news.kind !== 'recorded') return;
-    recordedFor.set(news.rule, keyOf(scenario));
-    session.getState().setRule(news.rule, code);
+  return runCode({ do: 'record', exercise: exercise.id, code, scenario }, (event) => {
+    if (event.kind === 'mistake') session.setState({ notice: event.mistake.sentence });
+    if (event.kind !== 'recorded') return;
+    recordedFor.set(event.rule, getRunKey(scenario));
+    session.getState().setRule(event.rule, code);
     if (isPlaying) session.getState().play();
   });
 }

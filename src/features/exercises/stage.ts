@@ -5,29 +5,29 @@ import { allowCode } from '../../state/allowedCodeStore.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
 import { isSameRun, recordAnew } from './ownRule.ts';
 
-/** The situation of this exercise that stands on the stage, with whatever rule. */
+/** The id of the exercise situation that the scenario shows, whatever its code. */
 export function situationOnStage(exercise: Exercise, { rule, title }: Scenario): string | undefined {
   if (rule?.name !== exercise.rule) return undefined;
   return exercise.situations.find(({ label }) => label === title)?.id;
 }
 
-/** Lets everybody on the stage follow the new code from the moment in view on, if its situation stands there. */
+/** Applies the new code to the current run without seeking, if that run shows the graded situation. */
 export function followOnStage(session: Session, exercise: Exercise, { situation, scenario }: GradedSituation): void {
-  const { scenario: here, playing, setRule } = session.getState();
+  const { scenario: current, playing, setRule } = session.getState();
   const { rule, code } = scenario;
-  if (rule === undefined || code === undefined || here.code === code) return;
-  if (situationOnStage(exercise, here) !== situation) return;
+  if (rule === undefined || code === undefined || current.code === code) return;
+  if (situationOnStage(exercise, current) !== situation) return;
   allowCode(code);
-  // Somebody may have done something in this run.
-  if (!isSameRun(here, scenario)) return void recordAnew(session, code, playing);
-  const before = outcomeOf(session);
+  // The user may have changed the run, so that the graded decisions don't apply.
+  if (!isSameRun(current, scenario)) return void recordAnew(session, code, playing);
+  const before = getHeadline(session);
   setRule(rule, code);
-  const now = outcomeOf(session);
+  const now = getHeadline(session);
   if (before !== now) session.setState({ notice: `Before: ${before}. Now: ${now}.` });
 }
 
-/** The one number of the run at the moment in view. */
-function outcomeOf(session: Session): string {
+/** The run's headline metric at the current time. */
+function getHeadline(session: Session): string {
   const { world, scenario, frame } = session.getState();
   return world.headline(scenario.headline ?? '', frame.figures, true);
 }

@@ -2,46 +2,46 @@ import type { VersionWorkerResponse } from '../../grader/browserWorker.ts';
 import type { GradedSituation, GradeVersionRequest } from '../../grader/gradeVersion.ts';
 
 /** Gets the result of each situation, and then undefined. `failed` means that no more results will come. */
-type Hearer = (tried: GradedSituation | undefined | 'failed') => void;
+type Listener = (tried: GradedSituation | undefined | 'failed') => void;
 
 let worker: Worker | undefined;
-let count = 0;
-const hearers = new Map<number, Hearer>();
+let lastRequestId = 0;
+const listeners = new Map<number, Listener>();
 
-/** Tries a version of a rule beside the page. */
-export function tryBeside(wish: GradeVersionRequest, onTried: Hearer): () => void {
-  // Tests have no workers.
-  if (typeof Worker === 'undefined') return tryHere(wish, onTried);
+/** Grades a built-in version of a rule in a worker. Returns a cancel function. */
+export function tryBeside(request: GradeVersionRequest, onResult: Listener): () => void {
+  // Tests have no `Worker`.
+  if (typeof Worker === 'undefined') return gradeOnMainThread(request, onResult);
   if (worker === undefined) {
     worker = new Worker(new URL('../../grader/browserWorker.ts', import.meta.url), { type: 'module' });
     worker.addEventListener('message', ({ data: { id, tried } }: MessageEvent<VersionWorkerResponse>) => {
-      hearers.get(id)?.(tried);
-      if (tried === undefined) hearers.delete(id);
+      listeners.get(id)?.(tried);
+      if (tried === undefined) listeners.delete(id);
     });
-    worker.addEventListener('error', fail);
+    worker.addEventListener('error', onWorkerError);
   }
-  const id = ++count;
-  hearers.set(id, onTried);
-  worker.postMessage({ ...wish, id });
-  return () => hearers.delete(id);
+  const id = ++lastRequestId;
+  listeners.set(id, onResult);
+  worker.postMessage({ ...request, id });
+  return () => listeners.delete(id);
 }
 
-/** The next wish starts a new worker. */
-function fail(): void {
+/** Fails all pending requests. The next request starts a new worker. */
+function onWorkerError(): void {
   worker?.terminate();
   worker = undefined;
-  const waiting = [...hearers.values()];
-  hearers.clear();
-  for (const hear of waiting) hear('failed');
+  const waiting = [...listeners.values()];
+  listeners.clear();
+  for (const listener of waiting) listener('failed');
 }
 
-function tryHere(wish: GradeVersionRequest, onTried: Hearer): () => void {
-  let isGone = false;
+function gradeOnMainThread(request: GradeVersionRequest, onResult: Listener): () => void {
+  let isCancelled = false;
   import('../../grader/gradeVersion.ts').then(({ gradeVersion }) => {
-    for (const tried of gradeVersion(wish)) if (!isGone) onTried(tried);
-    if (!isGone) onTried(undefined);
+    for (const tried of gradeVersion(request)) if (!isCancelled) onResult(tried);
+    if (!isCancelled) onResult(undefined);
   });
   return () => {
-    isGone = true;
+    isCancelled = true;
   };
 }

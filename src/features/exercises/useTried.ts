@@ -4,40 +4,40 @@ import type { CodeError } from '../../grader/ruleCodeError.ts';
 import type { Exercise, Hint } from '../../worlds/exercise.ts';
 import { runCode } from './codeTries.ts';
 
-/** So long after the last key the code is run. */
-const SETTLED_MS = 300;
+const DEBOUNCE_MS = 300;
 
 export type TriedCode = {
-  /** By situation: the last run of each, of this code or of the one before. */
+  /** The latest result of each situation, which may be from the previous code. */
   readonly situations: ReadonlyMap<string, GradedSituation>;
-  /** What is wrong with the code that stands there: the workers keep using the last version that could run. */
+  /** The error in the current code. The simulation keeps using the last version that ran. */
   readonly mistake?: CodeError | undefined;
-  /** The run in which the rule stopped, up to there. */
+  /** The run in which the rule failed, up to the error. */
   readonly stopped?: GradedSituation | undefined;
-  /** What the code printed when it was last run: the first lines, and how many there were. */
+  /** The first lines of console output from the last grading, and the total line count. */
   readonly printed?: { readonly lines: readonly string[]; readonly count: number } | undefined;
-  /** This very code was run in every situation. */
+  /** Whether grading of the current code has finished. */
   readonly isOver: boolean;
 };
 
-/** Runs the code in every situation while it is written. `onTried` hears of each run as it comes. */
+/** Grades the code in every situation as it is edited. `onTried` is called with each result. */
 export function useTried(exercise: Exercise, code: string, onTried: (tried: GradedSituation) => void): TriedCode {
   const [state, setState] = useState<TriedCode>({ situations: new Map(), isOver: false });
   const reportTried = useEffectEvent(onTried);
   useEffect(() => {
     let stop = () => {};
-    setState((before) => ({ ...before, isOver: false }));
-    // Where it stops in one situation, another one that went well doesn't make up for it.
+    setState((previous) => ({ ...previous, isOver: false }));
+    // An error in one situation must not be cleared by a later one that succeeds.
     let stopped: Pick<TriedCode, 'mistake' | 'stopped'> = {};
     let printed: TriedCode['printed'];
     const timer = setTimeout(() => {
-      stop = runCode({ do: 'try', exercise: exercise.id, code }, (news) => {
-        if (news.kind === 'mistake') setState((before) => ({ ...before, mistake: news.mistake, stopped: undefined }));
-        if (news.kind === 'tried') {
-          const { tried, mistake } = news;
+      stop = runCode({ do: 'try', exercise: exercise.id, code }, (event) => {
+        if (event.kind === 'mistake')
+          setState((previous) => ({ ...previous, mistake: event.mistake, stopped: undefined }));
+        if (event.kind === 'tried') {
+          const { tried, mistake } = event;
           if (mistake !== undefined) {
             stopped = { mistake, stopped: tried };
-            return setState((before) => ({ ...before, ...stopped }));
+            return setState((previous) => ({ ...previous, ...stopped }));
           }
           setState(({ situations }) => ({
             situations: new Map(situations).set(tried.situation, tried),
@@ -46,10 +46,10 @@ export function useTried(exercise: Exercise, code: string, onTried: (tried: Grad
           }));
           reportTried(tried);
         }
-        if (news.kind === 'printed') printed = news;
-        if (news.kind === 'over') setState((before) => ({ ...before, printed, isOver: true }));
+        if (event.kind === 'printed') printed = event;
+        if (event.kind === 'over') setState((previous) => ({ ...previous, printed, isOver: true }));
       });
-    }, SETTLED_MS);
+    }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
       stop();
@@ -58,13 +58,13 @@ export function useTried(exercise: Exercise, code: string, onTried: (tried: Grad
   return state;
 }
 
-/** The code that stands there breaks nothing. */
+/** Whether the current code passes every check. */
 export const hasPassed = ({ situations, mistake, isOver }: TriedCode): boolean =>
   isOver &&
   mistake === undefined &&
   [...situations.values()].every(({ checks }) => checks.every(({ fault }) => !fault));
 
-/** How a check stands, and the run that shows it. */
+/** A check's state, and the run that demonstrates it. */
 export function checkIn(tried: TriedCode, { checks }: Exercise, id: string) {
   const { situations } = checks.find((check) => check.id === id)!;
   const runs = situations.flatMap((situation) => tried.situations.get(situation) ?? []);
@@ -75,8 +75,8 @@ export function checkIn(tried: TriedCode, { checks }: Exercise, id: string) {
   return { run: broken ?? runs[0], fault, state } as const;
 }
 
-/** The next hint: first for what does not hold yet. */
+/** The next hint, preferring those about checks that don't pass yet. */
 export function nextHint(exercise: Exercise, given: readonly Hint[], tried: TriedCode | undefined): Hint | undefined {
-  const others = exercise.hints.filter((hint) => !given.includes(hint));
-  return others.find(({ about }) => !tried || checkIn(tried, exercise, about).state !== 'kept') ?? others[0];
+  const remaining = exercise.hints.filter((hint) => !given.includes(hint));
+  return remaining.find(({ about }) => !tried || checkIn(tried, exercise, about).state !== 'kept') ?? remaining[0];
 }

@@ -1,59 +1,56 @@
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
 
-/** What this device keeps of an exercise. */
-type Written = {
-  /** The code as it was edited by hand; without it the starter stands there. */
+/** The stored state of an exercise. */
+type SavedRule = {
+  /** The learner's code. If absent, the starter is shown. */
   readonly code?: string;
-  /** The edited code that was left for the starter. */
+  /** A backup of code that was replaced or reset. */
   readonly before?: string;
   readonly hasPassed?: boolean;
 };
 
 export const keyOf = ({ id }: Exercise) => `lockstep.rule.${id}`;
-const isWritten = (value: unknown): value is Written =>
+const isSavedRule = (value: unknown): value is SavedRule =>
   typeof value === 'object' &&
   value !== null &&
-  Object.entries(value).every(([name, one]) =>
-    name === 'hasPassed' ? typeof one === 'boolean' : typeof one === 'string',
+  Object.entries(value).every(([name, field]) =>
+    name === 'hasPassed' ? typeof field === 'boolean' : typeof field === 'string',
   );
 
-const NOTHING: Written = {};
-export const readWritten = (exercise: Exercise): Written => readStored(keyOf(exercise), isWritten) ?? NOTHING;
-const write = (exercise: Exercise, written: Written): void => void writeStored(keyOf(exercise), written);
+const EMPTY: SavedRule = {};
+export const readWritten = (exercise: Exercise): SavedRule => readStored(keyOf(exercise), isSavedRule) ?? EMPTY;
+const write = (exercise: Exercise, saved: SavedRule): void => void writeStored(keyOf(exercise), saved);
 
-/** What this person wrote, in Implement and in Test alike, in whichever tab. */
-export const useWritten = (exercise: Exercise): Written => useStored(() => readWritten(exercise));
+/** The learner's saved code, synchronised across lesson stages and browser tabs. */
+export const useWritten = (exercise: Exercise): SavedRule => useStored(() => readWritten(exercise));
 
-/**
- * Keeps code that took the place of `shown`. Where another tab has written something that was never shown here, that can be
- * brought back.
- */
+/** Saves code that replaces `shown`. If another tab has saved something else meanwhile, that becomes the backup. */
 export function writeCode(exercise: Exercise, code: string, shown: string | undefined): void {
-  const now = readWritten(exercise);
-  const isUnseen = now.code !== undefined && now.code !== shown;
-  write(exercise, { ...now, ...(isUnseen && { before: now.code }), code });
+  const current = readWritten(exercise);
+  const isUnseen = current.code !== undefined && current.code !== shown;
+  write(exercise, { ...current, ...(isUnseen && { before: current.code }), code });
 }
 
-/** Back to the starter. What was written can be brought back. */
+/** Resets to the starter and backs up the current code. */
 export function startAgain(exercise: Exercise): void {
   const { code, ...rest } = readWritten(exercise);
   if (code !== undefined) write(exercise, { ...rest, before: code });
 }
 
-/** Takes over somebody else's code. What was written before can be brought back. */
+/** Saves someone else's code and backs up the current code. */
 export function takeOver(exercise: Exercise, code: string): void {
   const { code: before, ...rest } = readWritten(exercise);
   write(exercise, { ...rest, ...(before !== undefined && { before }), code });
 }
 
-/** What stands there and what was left change places. */
+/** Swaps the current code and the backup. */
 export function bringBack(exercise: Exercise): void {
   const { code, before, ...rest } = readWritten(exercise);
   if (before !== undefined) write(exercise, { ...rest, code: before, ...(code !== undefined && { before: code }) });
 }
 
 export function notePassed(exercise: Exercise): void {
-  const written = readWritten(exercise);
-  if (!written.hasPassed) write(exercise, { ...written, hasPassed: true });
+  const saved = readWritten(exercise);
+  if (!saved.hasPassed) write(exercise, { ...saved, hasPassed: true });
 }

@@ -14,11 +14,14 @@ import { asGiven, besideAPolicy, isAllGiven, isBlind, secondsOf, wasPlayed } fro
 export type GameProps = {
   readonly onOpen: (scenario: Scenario) => void;
   readonly onShare: () => void;
-  /** Leaves the stage to those who want to look at the run. */
+  /** Closes the overlay, so that the user can inspect the run. */
   readonly onClose: () => void;
 };
 
-/** Over the stage of a round: how it goes, *Start*, and in the end the score beside what the policies made of the same jobs. */
+/**
+ * Overlay for a dispatcher round: the instructions before it, and afterwards the score compared with the policies on
+ * the same jobs.
+ */
 export default function Game(props: GameProps) {
   const scenario = useSession((state) => state.opened);
   return isOnCall(scenario) ? <OnCall onClose={props.onClose} /> : <Round {...props} />;
@@ -27,14 +30,14 @@ export default function Game(props: GameProps) {
 function Round(props: GameProps) {
   const isPlaying = useSession((state) => state.playing);
   const over = useSession(isOver);
-  useShortEnd();
-  const rungs = usePolicies(useSession((state) => state.opened));
-  if (over) return <Score {...props} rungs={rungs} />;
-  return isPlaying ? null : <Start onClose={props.onClose} />;
+  useFastForwardAtEnd();
+  const policyScores = usePolicyScores(useSession((state) => state.opened));
+  if (over) return <Score {...props} rungs={policyScores} />;
+  return isPlaying ? null : <StartScreen onClose={props.onClose} />;
 }
 
-/** Once nothing is left to decide, the rest of the round goes by faster. */
-function useShortEnd() {
+/** Speeds up the rest of the round once every job is assigned. */
+function useFastForwardAtEnd() {
   const session = useTheSession();
   const isDecided = useSession(isAllGiven);
   useEffect(() => {
@@ -44,19 +47,19 @@ function useShortEnd() {
   }, [session, isDecided]);
 }
 
-/** The fastest at which one can still see a job go to its worker. */
+/** The highest speed at which a job can still be seen moving to its worker. */
 const END_SPEED = 2;
 
-function Start({ onClose }: Pick<GameProps, 'onClose'>) {
+function StartScreen({ onClose }: Pick<GameProps, 'onClose'>) {
   const session = useTheSession();
   const opened = useSession((state) => state.opened);
-  const isWatched = wasPlayed(opened);
+  const isReplay = wasPlayed(opened);
   const { open, play } = session.getState();
   return (
     <div className={styles.veil}>
       <section className={styles.start} aria-labelledby="game">
-        <h2 id="game">{isWatched ? 'Watch this round' : isBlind(opened) ? 'Round two' : 'Be the dispatcher'}</h2>
-        {isWatched ? (
+        <h2 id="game">{isReplay ? 'Watch this round' : isBlind(opened) ? 'Round two' : 'Be the dispatcher'}</h2>
+        {isReplay ? (
           <p>Somebody has played it. Watch which worker gets each job.</p>
         ) : (
           <>
@@ -75,7 +78,7 @@ function Start({ onClose }: Pick<GameProps, 'onClose'>) {
           <Button kind="primary" size="large" icon={<PlayIcon size={20} />} data-next onClick={play}>
             Start
           </Button>
-          {!isWatched && opened.speed === 1 && (
+          {!isReplay && opened.speed === 1 && (
             <Button
               kind="plain"
               size="large"
@@ -96,20 +99,25 @@ function Start({ onClose }: Pick<GameProps, 'onClose'>) {
   );
 }
 
-type Rung = { readonly id: string; readonly label: string; readonly seconds: number };
+type ScoreEntry = { readonly id: string; readonly label: string; readonly seconds: number };
 
-function Score({ rungs, onOpen, onShare, onClose }: GameProps & { readonly rungs: readonly Rung[] | undefined }) {
+function Score({
+  rungs: policyScores,
+  onOpen,
+  onShare,
+  onClose,
+}: GameProps & { readonly rungs: readonly ScoreEntry[] | undefined }) {
   const session = useTheSession();
   const opened = useSession((state) => state.opened);
   const seconds = useSession(({ frame }) => secondsOf(frame.figures.get('totalWaitMs')?.value));
-  const isWatched = wasPlayed(opened);
-  const given = asGiven(opened);
-  const other = { ...given, parameters: { ...given.parameters, showSizes: isBlind(opened) } };
+  const isReplay = wasPlayed(opened);
+  const unplayed = asGiven(opened);
+  const otherRound = { ...unplayed, parameters: { ...unplayed.parameters, showSizes: isBlind(opened) } };
   const { open, play, scenario } = session.getState();
-  const best = isWatched ? undefined : bestBefore(session, scenario);
+  const best = isReplay ? undefined : bestBefore(session, scenario);
   useEffect(() => {
-    if (!isWatched) keepRound(session, scenario, seconds);
-  }, [session, isWatched, scenario, seconds]);
+    if (!isReplay) keepRound(session, scenario, seconds);
+  }, [session, isReplay, scenario, seconds]);
   useEffect(() => markAnswered(opened), [opened]);
   return (
     <section className={cx(styles.veil, styles.score)} aria-label="The score">
@@ -121,13 +129,13 @@ function Score({ rungs, onOpen, onShare, onClose }: GameProps & { readonly rungs
         onClick={onClose}
       />
       <p className={styles.total} role="status">
-        {isWatched ? 'The customers waited' : 'Your customers waited'} <strong>{seconds}</strong>{' '}
+        {isReplay ? 'The customers waited' : 'Your customers waited'} <strong>{seconds}</strong>{' '}
         {`seconds in all${opened.speed < 1 ? ', at half speed' : ''}.`}
       </p>
-      <Ladder
-        rungs={rungs}
-        asks={!isWatched && !isBlind(opened)}
-        you={{ id: 'you', label: isWatched ? 'This round' : 'You', seconds }}
+      <Leaderboard
+        rungs={policyScores}
+        asks={!isReplay && !isBlind(opened)}
+        you={{ id: 'you', label: isReplay ? 'This round' : 'You', seconds }}
         before={
           best === undefined
             ? []
@@ -140,16 +148,16 @@ function Score({ rungs, onOpen, onShare, onClose }: GameProps & { readonly rungs
           size="large"
           data-next
           onClick={() => {
-            open(given);
-            if (!isWatched) play();
+            open(unplayed);
+            if (!isReplay) play();
           }}
         >
-          {isWatched ? 'Your turn' : 'Again'}
+          {isReplay ? 'Your turn' : 'Again'}
         </Button>
         <Button size="large" icon={<ShareIcon />} onClick={onShare}>
           Share
         </Button>
-        <Button size="large" onClick={() => open(other)}>
+        <Button size="large" onClick={() => open(otherRound)}>
           {isBlind(opened) ? 'Round one: see the sizes' : 'Round two: all cards look alike'}
         </Button>
         <Button size="large" onClick={() => onOpen(besideAPolicy(scenario))}>
@@ -163,62 +171,68 @@ function Score({ rungs, onOpen, onShare, onClose }: GameProps & { readonly rungs
 /** Long enough for the slowest policy to start the last job. */
 const UNTIL_MS = 300_000;
 
-/** What each policy makes of the jobs of a round, run while the person plays; undefined until all are done. */
-function usePolicies(round: Scenario): readonly Rung[] | undefined {
-  const [rungs, setRungs] = useState<readonly Rung[]>();
+/** Scores each policy on the round's jobs while the user plays. Undefined until all have finished. */
+function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
+  const [policyScores, setPolicyScores] = useState<readonly ScoreEntry[]>();
   const { seed } = round;
   const jobs = JSON.stringify({ ...round.parameters, showSizes: true });
   // Only the seed and the jobs decide the results, so another round with the same ones does not run the policies again.
-  const getGivenRound = useEffectEvent(() => asGiven(round));
+  const getUnplayedRound = useEffectEvent(() => asGiven(round));
   useEffect(() => {
-    let isGone = false;
-    runPolicies({ ...getGivenRound(), seed, parameters: JSON.parse(jobs), untilMs: UNTIL_MS }, () => isGone).then(
-      (runs) => !isGone && setRungs(runs.map((run) => ({ ...run, seconds: secondsOf(run.measures.totalWaitMs) }))),
-      // Without the policies there is still the score.
+    let isCancelled = false;
+    runPolicies(
+      { ...getUnplayedRound(), seed, parameters: JSON.parse(jobs), untilMs: UNTIL_MS },
+      () => isCancelled,
+    ).then(
+      (runs) =>
+        !isCancelled && setPolicyScores(runs.map((run) => ({ ...run, seconds: secondsOf(run.measures.totalWaitMs) }))),
+      // The score can be shown without the policies.
       () => {},
     );
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [seed, jobs]);
-  return rungs;
+  return policyScores;
 }
 
-type LadderProps = {
-  readonly rungs: readonly Rung[] | undefined;
-  readonly you: Rung;
-  /** Whether the person knew more than the policies: then they are asked what it was. */
+type LeaderboardProps = {
+  readonly rungs: readonly ScoreEntry[] | undefined;
+  readonly you: ScoreEntry;
+  /**
+   * Whether the player saw the job sizes, which the policies don't. If so, a good score prompts a question about it.
+   */
   readonly asks: boolean;
-  /** What the person did before, if anything. */
-  readonly before: readonly Rung[];
+  /** The player's previous best, if any. */
+  readonly before: readonly ScoreEntry[];
 };
 
-/** The policies on the same jobs with the person among them, the best first. */
-function Ladder({ rungs, you, asks, before }: LadderProps) {
-  if (rungs === undefined) return <p className={styles.beaten}>The policies are doing the same jobs …</p>;
-  const all = [you, ...before, ...rungs].toSorted((a, b) => a.seconds - b.seconds);
-  const most = all.at(-1)!.seconds;
-  const beaten = rungs.filter(({ seconds }) => seconds > you.seconds).length;
+/** Ranks the player among the policies, best first. */
+function Leaderboard({ rungs: policyScores, you, asks, before }: LeaderboardProps) {
+  if (policyScores === undefined) return <p className={styles.beaten}>The policies are doing the same jobs …</p>;
+  const all = [you, ...before, ...policyScores].toSorted((a, b) => a.seconds - b.seconds);
+  const maxSeconds = all.at(-1)!.seconds;
+  const beaten = policyScores.filter(({ seconds }) => seconds > you.seconds).length;
   return (
     <div className={styles.ladder}>
       <ol>
-        {all.map((one, place) => (
+        {all.map((entry, index) => (
           <li
-            key={one.id}
-            className={cx(one === you && styles.you, before.includes(one) && styles.before)}
-            style={{ '--after': all.length - 1 - place } as CSSProperties}
+            key={entry.id}
+            className={cx(entry === you && styles.you, before.includes(entry) && styles.before)}
+            style={{ '--after': all.length - 1 - index } as CSSProperties}
           >
-            <span>{one.label}</span>
-            <i style={{ width: `${(one.seconds / most) * 100}%` }} />
-            <b>{one.seconds}</b>
+            <span>{entry.label}</span>
+            <i style={{ width: `${(entry.seconds / maxSeconds) * 100}%` }} />
+            <b>{entry.seconds}</b>
           </li>
         ))}
       </ol>
       <p className={styles.beaten}>
         {beaten === 0
           ? 'Every policy was faster this time.'
-          : `${you.label} beat ${beaten === rungs.length ? `all ${beaten}` : `${beaten} of ${rungs.length}`} policies.`}
-        {asks && beaten * 2 > rungs.length && ' What did you know that they didn’t?'}
+          : `${you.label} beat ${beaten === policyScores.length ? `all ${beaten}` : `${beaten} of ${policyScores.length}`} policies.`}
+        {asks && beaten * 2 > policyScores.length && ' What did you know that they didn’t?'}
       </p>
     </div>
   );

@@ -16,60 +16,64 @@ import { useSession, useTheSession } from '../panels/useSession.ts';
 import styles from './Game.module.css';
 
 export type OnCallProps = {
-  /** Leaves the stage to those who want to look at the run. */
+  /** Closes the overlay, so that the user can inspect the run. */
   readonly onClose: () => void;
 };
 
-/** Once nothing is left to do, the rest goes by faster. */
+/** Speed multiplier once the player has finished acting. */
 const END_SPEED = 8;
 
-function hurry(session: Session): void {
+function fastForward(session: Session): void {
   const { setSpeed, opened } = session.getState();
   setSpeed(opened.speed * END_SPEED);
 }
 
-/** The round as nobody has played it yet. */
-const givenOf = (opened: Scenario): Scenario => presetHere(opened.preset) ?? opened;
+/** The round's preset, without the player's actions. */
+const getOriginalScenario = (opened: Scenario): Scenario => presetHere(opened.preset) ?? opened;
 
-/** What was done in this round, also before the page was loaded again. */
-function actionsIn({ opened, scenario }: SessionState): readonly ScenarioEntry[] {
-  const given = new Set(givenOf(opened).script.map((entry) => JSON.stringify(entry)));
-  return scenario.script.filter((entry) => !given.has(JSON.stringify(entry)));
+/** The player's actions, including those made before a page reload. */
+function getPlayerActions({ opened, scenario }: SessionState): readonly ScenarioEntry[] {
+  const original = new Set(getOriginalScenario(opened).script.map((entry) => JSON.stringify(entry)));
+  return scenario.script.filter((entry) => !original.has(JSON.stringify(entry)));
 }
 
-const countActions = (state: SessionState): number => actionsIn(state).length;
+const countActions = (state: SessionState): number => getPlayerActions(state).length;
 
-/** The promise that is to be kept. */
-const promiseOf = ({ shownWhen }: Scenario): string => shownWhen?.promise ?? '';
+/** The id of the invariant that the player must preserve. */
+const getInvariantId = ({ shownWhen }: Scenario): string => shownWhen?.promise ?? '';
 
-const isBroken = ({ opened, frame }: SessionState): boolean =>
-  frame.promises.find(({ id }) => id === promiseOf(opened))?.verdict.kind === 'broken';
+const isViolated = ({ opened, frame }: SessionState): boolean =>
+  frame.promises.find(({ id }) => id === getInvariantId(opened))?.verdict.kind === 'broken';
 
-/** Over the stage of an outage that a person can still stop: *Start*, and how many times they may still act. */
+/** Overlay for an on-call round, in which the player has a few actions to prevent an outage. */
 export function OnCall({ onClose }: OnCallProps) {
   const session = useTheSession();
   const isPlaying = useSession((state) => state.playing);
   const hasBegun = useSession(({ viewMicros, opened }) => viewMicros > (opened.opensAtMs ?? 0) * 1_000);
-  const left = Math.max(0, MAX_ON_CALL_ACTIONS - useSession(countActions));
+  const actionsLeft = Math.max(0, MAX_ON_CALL_ACTIONS - useSession(countActions));
   useReferee(session, onClose);
   useEffect(() => {
-    if (left === 0) hurry(session);
-  }, [left, session]);
-  const far = useSession((state) => Math.round((100 * state.viewMicros) / state.untilMicros));
-  if (!isPlaying && !hasBegun) return <Start onClose={onClose} />;
+    if (actionsLeft === 0) fastForward(session);
+  }, [actionsLeft, session]);
+  const progressPercent = useSession((state) => Math.round((100 * state.viewMicros) / state.untilMicros));
+  if (!isPlaying && !hasBegun) return <StartScreen onClose={onClose} />;
   return (
     <div className={styles.left}>
       <span role="status">
-        {left === 0 ? 'Let’s see …' : left === 1 ? 'You can act once more' : `You can act ${formatTimes(left)}`}
+        {actionsLeft === 0
+          ? 'Let’s see …'
+          : actionsLeft === 1
+            ? 'You can act once more'
+            : `You can act ${formatTimes(actionsLeft)}`}
       </span>
-      <progress aria-label="How far the run has come" value={far} max={100} />
+      <progress aria-label="How far the run has come" value={progressPercent} max={100} />
       {!isPlaying ? (
         <Button kind="primary" size="small" data-next onClick={session.getState().play}>
           Go on
         </Button>
       ) : (
-        left > 0 && (
-          <Button size="small" onClick={() => hurry(session)}>
+        actionsLeft > 0 && (
+          <Button size="small" onClick={() => fastForward(session)}>
             Done
           </Button>
         )
@@ -78,9 +82,11 @@ export function OnCall({ onClose }: OnCallProps) {
   );
 }
 
-function Start({ onClose }: OnCallProps) {
+function StartScreen({ onClose }: OnCallProps) {
   const session = useTheSession();
-  const title = useSession(({ world, opened }) => world.watchers?.find(({ id }) => id === promiseOf(opened))?.title);
+  const title = useSession(
+    ({ world, opened }) => world.watchers?.find(({ id }) => id === getInvariantId(opened))?.title,
+  );
   return (
     <div className={styles.veil}>
       <section className={styles.start} aria-labelledby="game">
@@ -102,7 +108,7 @@ function Start({ onClose }: OnCallProps) {
   );
 }
 
-/** Takes back whatever is one action too many, and ends the round as soon as the promise breaks, or else with the run. */
+/** Undoes any action over the limit, and ends the round when the invariant is violated or the run ends. */
 function useReferee(session: Session, onClose: () => void): void {
   useEffect(() => {
     let isOver = false;
@@ -112,44 +118,44 @@ function useReferee(session: Session, onClose: () => void): void {
         state.play();
         return;
       }
-      if (isOver || !(isBroken(state) || state.viewMicros >= state.untilMicros)) return;
+      if (isOver || !(isViolated(state) || state.viewMicros >= state.untilMicros)) return;
       isOver = true;
       state.pause();
       state.setSpeed(state.opened.speed);
-      showHow(session);
+      showRescueAnalysis(session);
       onClose();
     });
   }, [session, onClose]);
 }
 
-/** How the round ended. A promise that is kept because nobody works any more is no rescue. */
-function endOf(state: SessionState, given: Scenario): RescueAttempt['end'] {
-  if (isBroken(state)) return 'lost';
+/** The round's outcome. Preserving the invariant by stopping the work does not count as a rescue. */
+function getOutcome(state: SessionState, original: Scenario): RescueAttempt['end'] {
+  if (isViolated(state)) return 'lost';
   const { world, scenario } = state;
-  const question = { world, hindsight: hindsightOf[world.id]!, promise: promiseOf(given) };
-  const worth = evaluateTrial(question, runFailingScenario(question, given, 1)!, startTrial(question, scenario));
-  return worth === 'all' ? 'saved' : 'dear';
+  const question = { world, hindsight: hindsightOf[world.id]!, promise: getInvariantId(original) };
+  const rating = evaluateTrial(question, runFailingScenario(question, original, 1)!, startTrial(question, scenario));
+  return rating === 'all' ? 'saved' : 'dear';
 }
 
-/** What would have saved the run, with what this person did among it. */
-function showHow(session: Session): void {
+/** Shows which interventions would have saved the run, alongside the player's attempt. */
+function showRescueAnalysis(session: Session): void {
   const { opened, world, frontier } = session.getState();
-  const promise = promiseOf(opened);
-  const given = givenOf(opened);
+  const promise = getInvariantId(opened);
+  const original = getOriginalScenario(opened);
   const { title } = world.watchers.find(({ id }) => id === promise)!;
-  const named = (entry: ScenarioEntry) => ({
+  const resolveTarget = (entry: ScenarioEntry) => ({
     ...entry,
     ...(entry.target !== undefined && { target: hitBy(entry, frontier) ?? entry.target }),
   });
   const tried = {
-    actions: actionsIn(session.getState()).map(named),
-    end: endOf(session.getState(), given),
+    actions: getPlayerActions(session.getState()).map(resolveTarget),
+    end: getOutcome(session.getState(), original),
     again() {
-      // It would give the answers away.
+      // Close the analysis, which would give the answers away.
       closeAsked();
-      session.getState().open(given);
+      session.getState().open(original);
     },
   };
-  const breaksMicros = findViolation(given, world, promise)!.atMs * 1_000;
-  searchRows(session, { promise, title, breaksMicros, isAhead: false, tried }, given);
+  const breaksMicros = findViolation(original, world, promise)!.atMs * 1_000;
+  searchRows(session, { promise, title, breaksMicros, isAhead: false, tried }, original);
 }

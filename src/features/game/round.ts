@@ -2,31 +2,34 @@ import type { SessionState } from '../../playback/types.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getJobCount, getRoundParams } from '../../state/isRound.ts';
 
-const isByHand = ({ do: verb }: { readonly do: string }): boolean => verb === 'assign';
+const isManualAssignment = ({ do: verb }: { readonly do: string }): boolean => verb === 'assign';
 
-/** The round without what was done by hand: to play it, or to let a policy do the same jobs. */
+/** The round without the player's assignments, ready for a player or a policy. */
 export const asGiven = (scenario: Scenario): Scenario => ({
   ...scenario,
-  script: scenario.script.filter((entry) => !isByHand(entry)),
+  script: scenario.script.filter((entry) => !isManualAssignment(entry)),
 });
 
-/** Whether it came with what somebody did: then it is watched. */
-export const wasPlayed = ({ script }: Scenario): boolean => script.some(isByHand);
+/** Whether the scenario already contains assignments, which makes it a replay. */
+export const wasPlayed = ({ script }: Scenario): boolean => script.some(isManualAssignment);
 
-/** Whether all cards look alike: then a person knows no more than a policy. */
+/** Whether job sizes are hidden, so that the player knows no more than a policy. */
 export const isBlind = (scenario: Scenario): boolean => getRoundParams(scenario).showSizes === false;
 
-/** Whether every job has its worker: then the person has nothing left to decide. */
+/** Whether every job has been assigned by the current time. */
 export const isAllGiven = ({ scenario, marks, viewMicros }: SessionState): boolean =>
-  marks.filter((mark) => isByHand(mark.command) && mark.atMicros <= viewMicros).length >= getJobCount(scenario);
+  marks.filter((mark) => isManualAssignment(mark.command) && mark.atMicros <= viewMicros).length >=
+  getJobCount(scenario);
 
-/** The score as it is said, in whole seconds. */
+/** The score, in whole seconds. */
 export const secondsOf = (totalWaitMs: unknown): number => Math.round(Number(totalWaitMs) / 1_000);
 
-/** The page's own name for the comparison after a round. */
+/** Title of the comparison offered after a round. */
 export const BESIDE_TITLE = 'You beside least busy first';
 
-/** A round that was played, beside a policy that looks at the load, on the same jobs. It asks nothing, so it names no preset. */
+/**
+ * Compares a played round with the least-busy policy on the same jobs. It omits the preset, so that it has no question.
+ */
 export function besideAPolicy(round: Scenario): Scenario {
   const { format, world, seed, untilMs, parameters, speed, headline } = round;
   return {
@@ -35,7 +38,7 @@ export function besideAPolicy(round: Scenario): Scenario {
     title: BESIDE_TITLE,
     actions: [],
     compare: {
-      first: { label: 'You', script: round.script.filter(isByHand) },
+      first: { label: 'You', script: round.script.filter(isManualAssignment) },
       second: { label: 'Least busy first', parameters: { dispatchPolicy: 'leastBusy' } },
     },
   };

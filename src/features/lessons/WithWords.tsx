@@ -4,27 +4,27 @@ import { Lazy } from '../../ui/index.ts';
 import { type CardParts, ReadingContext } from './room.ts';
 import { getLessonText } from './words.ts';
 
-type WithWordsProps = {
+type LessonContentLoaderProps = {
   readonly lesson: Lesson;
-  /** What its cards are shown with. */
+  /** The components for the cards' interactive parts. */
   readonly parts: CardParts;
   readonly children: (words: LessonContent) => ReactNode;
 };
 
 /** Renders its children once the lesson's text and world have loaded. */
-export function WithWords({ lesson, parts, children }: WithWordsProps) {
+export function WithWords({ lesson, parts, children }: LessonContentLoaderProps) {
   return (
     <Lazy name={lesson.own ? 'the lesson' : `Workshop ${lesson.number}`} module={getLessonText(lesson)}>
       {(words) => (
-        <ReadingProvider words={words} parts={parts}>
+        <LessonContentProvider words={words} parts={parts}>
           {children(words)}
-        </ReadingProvider>
+        </LessonContentProvider>
       )}
     </Lazy>
   );
 }
 
-function ReadingProvider({
+function LessonContentProvider({
   words,
   parts,
   children,
@@ -33,6 +33,6 @@ function ReadingProvider({
   readonly parts: CardParts;
   readonly children: ReactNode;
 }) {
-  const reading = useMemo(() => ({ words, parts }), [words, parts]);
-  return <ReadingContext value={reading}>{children}</ReadingContext>;
+  const value = useMemo(() => ({ words, parts }), [words, parts]);
+  return <ReadingContext value={value}>{children}</ReadingContext>;
 }

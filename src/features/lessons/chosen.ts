@@ -10,18 +10,18 @@ import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
 import { catalogueOf, presetHere } from '../../state/catalogues.ts';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
 
-const keyOf = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
+const getStorageKey = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
 const isRecord = (value: unknown): value is ChosenSettings =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** By lesson: what was kept, and what of it the challenge takes. */
-const chosenIn = new Map<string, { readonly kept: ChosenSettings | undefined; readonly chosen: ChosenSettings }>();
+/** By lesson: the stored settings, and the validated settings derived from them. */
+const cache = new Map<string, { readonly kept: ChosenSettings | undefined; readonly chosen: ChosenSettings }>();
 
-/** As the challenge begins, with what the person chose; what no longer fits is left out. */
-function read(challenge: Challenge): ChosenSettings {
-  const kept = readStored(keyOf(challenge), isRecord);
-  const known = chosenIn.get(challenge.lesson);
-  if (known !== undefined && known.kept === kept) return known.chosen;
+/** The challenge's initial settings, overridden by the stored ones if those are still valid. */
+function readSettings(challenge: Challenge): ChosenSettings {
+  const kept = readStored(getStorageKey(challenge), isRecord);
+  const cached = cache.get(challenge.lesson);
+  if (cached !== undefined && cached.kept === kept) return cached.chosen;
   const { choices, goals } = challenge;
   const preset = presetOfGoal(goals[0]!);
   const start: ChosenSettings = {
@@ -30,25 +30,25 @@ function read(challenge: Challenge): ChosenSettings {
     ),
     ...challenge.start,
   };
-  const wished: ChosenSettings = {
+  const merged: ChosenSettings = {
     ...start,
     ...Object.fromEntries(choices.flatMap((name) => (kept !== undefined && name in kept ? [[name, kept[name]!]] : []))),
   };
-  const isGood = checkScenario(
-    { ...preset, parameters: { ...preset.parameters, ...wished } },
+  const isValid = checkScenario(
+    { ...preset, parameters: { ...preset.parameters, ...merged } },
     catalogueOf(preset.world),
   ).ok;
-  const chosen = isGood ? wished : start;
-  chosenIn.set(challenge.lesson, { kept, chosen });
+  const chosen = isValid ? merged : start;
+  cache.set(challenge.lesson, { kept, chosen });
   return chosen;
 }
 
 export function choose(challenge: Challenge, name: string, value: Json): void {
-  writeStored(keyOf(challenge), { ...read(challenge), [name]: value });
+  writeStored(getStorageKey(challenge), { ...readSettings(challenge), [name]: value });
 }
 
-/** The settings that were chosen in Implement; Test runs the same ones. */
-export const useChosen = (challenge: Challenge): ChosenSettings => useStored(() => read(challenge));
+/** The settings chosen in the Implement stage, which the Test stage also uses. */
+export const useChosen = (challenge: Challenge): ChosenSettings => useStored(() => readSettings(challenge));
 
 export function presetOfGoal(goal: Goal): Scenario {
   const preset = presetHere(goal.preset);
@@ -56,12 +56,12 @@ export function presetOfGoal(goal: Goal): Scenario {
   return preset;
 }
 
-/** The goal's situation as it was shown, with the chosen settings. */
+/** The goal's scenario with the chosen settings. */
 export function scenarioOf(challenge: Challenge, goal: Goal, settings: ChosenSettings): Scenario {
   return createGoalScenario(challenge, goal, presetOfGoal(goal), settings);
 }
 
-/** One of Test's runs: the same in rough conditions, with this seed. */
+/** The goal's scenario under the harsher conditions of the Test stage, with the given seed. */
 export function testScenarioOf(challenge: Challenge, goal: Goal, settings: ChosenSettings, seed: number): Scenario {
   return createTestScenario(challenge, goal, presetOfGoal(goal), settings, seed);
 }

@@ -6,7 +6,7 @@ import { worldOf } from '../../state/catalogues.ts';
 import { isReplaced } from '../../ui/index.ts';
 import { workerCount } from '../panels/labWorker.ts';
 
-/** One run of many, in the page: the scenario with another seed and other parameters. */
+/** The seed and parameter overrides for one run of a batch. */
 export type Wanted = { readonly seed: number; readonly vary: Parameters };
 
 /** Runs jobs on this thread. Imported on demand, because it depends on every world. */
@@ -34,7 +34,7 @@ function createWorker(): AnalysisWorker {
     listen(onMessage, onError) {
       worker.addEventListener('message', (event: MessageEvent<AnalysisResponse>) => onMessage(event.data));
       worker.addEventListener('error', async ({ message }) => {
-        // Without a message its script could not be fetched.
+        // An error without a message means that the worker's script could not be fetched.
         if (message) onError(message);
         else
           onError(
@@ -48,15 +48,15 @@ function createWorker(): AnalysisWorker {
   };
 }
 
-/** Runs the scenario once for each wish, beside the page, and hands on the results in their order. */
+/** Runs the scenario once per variation in workers, and reports the results in order. */
 export function runMany(
   scenario: Scenario,
-  wishes: readonly Wanted[],
+  variations: readonly Wanted[],
   onLine: (line: SweepLine, index: number) => void,
   isCancelled: () => boolean,
 ): Promise<void> {
   let index = 0;
-  const jobs = wishes.map((wish, place) => ({ index: place, ...wish }));
+  const jobs = variations.map((variation, jobIndex) => ({ index: jobIndex, ...variation }));
   return runSweep(
     { scenario, hash: false, jobs },
     { createWorker, workerCount: workerCount(), isCancelled, onLine: (line) => onLine(line, index++) },

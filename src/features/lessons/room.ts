@@ -8,12 +8,12 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 export type TextFieldProps = { readonly id: string; readonly children?: ReactNode };
 export type ExerciseProps = {
   readonly id: string;
-  /** The same matter with sliders; `children` are the words beside them. */
+  /** The slider version of the exercise. `children` is the text that goes with it. */
   readonly challenge?: Challenge | undefined;
   readonly children?: ReactNode;
 };
 
-/** What a card has beside words. The page has it all; the notes name what only the page can do. */
+/** The components for a card's interactive parts. The notes page substitutes text placeholders for most of them. */
 export type CardParts = {
   readonly Open: ComponentType<{ readonly run: CardRun }>;
   readonly Ask: ComponentType<{ readonly ask: CardAnalysis }>;
@@ -26,11 +26,11 @@ export type CardParts = {
   readonly Policies: ComponentType;
 };
 
-/** What the parts of a text need of the room around them. */
+/** What lesson components need from the page that hosts them. */
 export type LessonRoomValue = {
-  /** Whether whoever leads reads here: notes and misconceptions are for nobody else. */
+  /** Whether to show facilitator notes and misconceptions. */
   readonly notes: boolean;
-  /** At a moment it plays from there. */
+  /** Opens a scenario. With `viewMicros`, plays it from that time. */
   readonly onOpen: (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) => void;
 };
 
@@ -38,10 +38,10 @@ export const LessonRoom = createContext<LessonRoomValue>({ notes: false, onOpen:
 
 export const useLessonRoom = (): LessonRoomValue => useContext(LessonRoom);
 
-/** The lesson that is read, and the parts with which its cards are shown. */
+/** The current lesson's content, and the components that render its cards. */
 export type Reading = { readonly words: LessonContent; readonly parts: CardParts };
 
 export const ReadingContext = createContext<Reading | undefined>(undefined);
 
-/** Cards stand only where a lesson is read. */
+/** Must be called inside a `LessonContentContext` provider. */
 export const useReading = (): Reading => useContext(ReadingContext)!;

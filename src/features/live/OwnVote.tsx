@@ -2,11 +2,11 @@ import type { PresenterVotes } from '../../live-protocol/messages.ts';
 import type { CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
 import { VoteCard } from './votes/VoteCard.tsx';
 
-/** The server for which the owner of this phone answers. */
+/** The server assigned to a participant. */
 export const serverOf = ({ servers }: PresenterVotes, name: string): string | undefined =>
   Object.keys(servers).find((server) => servers[server]!.includes(name));
 
-/** On the phone of whoever is the server that is asked. */
+/** Shows the vote card when the participant's server is asked for its vote. */
 export function OwnVote({
   votes,
   server,

@@ -1,59 +1,59 @@
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { questionOf } from './questionOf.ts';
 
-/** The run as it was opened, and with all that people did there, as links. */
-type Links = { readonly opened: string; readonly now?: string | undefined };
+/** Links to the run as it was opened, and with the user actions applied. */
+type RunLinks = { readonly opened: string; readonly now?: string | undefined };
 
-/** A run that was played in this workshop. */
-type Played = Links & {
+/** A run played during the live session. */
+type RunEntry = RunLinks & {
   readonly title: string;
-  /** Names its question; empty where it asks nothing. */
+  /** The question's key. Empty if the run has no question. */
   readonly ask: string;
   readonly question?: string | undefined;
   readonly answers: readonly { readonly text: string; readonly right?: true }[];
 };
 
-/** The same, with how many bet on each answer. */
-export type PlayedRun = Played & { readonly bets: readonly number[] };
+/** A played run, with the number of bets on each answer. */
+export type PlayedRun = RunEntry & { readonly bets: readonly number[] };
 
-/** What was played and bet in this workshop, in its order. It outlasts a reload of this tab, and nothing else. */
+/** The runs and bets of a live session, in order. Stored in `sessionStorage`, so it survives a reload. */
 export type Chronicle = {
   readonly runs: () => readonly PlayedRun[];
-  /** A run is played: the same one again, with what was done to it since, takes its own place. */
-  readonly note: (opened: Scenario, links: Links) => void;
-  /** How many bet on each answer to a question. */
+  /** Records a played run, or updates its entry if it is already recorded. */
+  readonly note: (opened: Scenario, links: RunLinks) => void;
+  /** Records the number of bets on each answer to a question. */
   readonly count: (ask: string, bets: readonly number[]) => void;
 };
 
-type Kept = {
+type StoredLog = {
   readonly workshop: string;
-  readonly played: readonly Played[];
+  readonly played: readonly RunEntry[];
   readonly bets: { readonly [ask: string]: readonly number[] };
 };
 
-const KEY = 'lockstep.played';
+const STORAGE_KEY = 'lockstep.played';
 
 export function openChronicle(workshop: string): Chronicle {
-  const before: Kept | null = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-  let kept: Kept = before?.workshop === workshop ? before : { workshop, played: [], bets: {} };
-  const keep = (change: Partial<Kept>) => {
-    kept = { ...kept, ...change };
-    sessionStorage.setItem(KEY, JSON.stringify(kept));
+  const stored: StoredLog | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
+  let log: StoredLog = stored?.workshop === workshop ? stored : { workshop, played: [], bets: {} };
+  const save = (change: Partial<StoredLog>) => {
+    log = { ...log, ...change };
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(log));
   };
   return {
-    runs: () => kept.played.map((run) => ({ ...run, bets: kept.bets[run.ask] ?? [] })),
+    runs: () => log.played.map((run) => ({ ...run, bets: log.bets[run.ask] ?? [] })),
     note(opened, { opened: first, now }) {
-      const known = kept.played.find((run) => run.opened === first);
-      if (known !== undefined && known.now === now) return;
+      const existing = log.played.find((run) => run.opened === first);
+      if (existing !== undefined && existing.now === now) return;
       const { title, question, answers = [] } = opened;
-      const run: Played = {
+      const run: RunEntry = {
         ...{ title, question, ask: questionOf(opened), opened: first, now },
         answers: answers.map(({ text, right }) => ({ text, ...(right && { right }) })),
       };
-      keep({ played: known ? kept.played.map((one) => (one === known ? run : one)) : [...kept.played, run] });
+      save({ played: existing ? log.played.map((entry) => (entry === existing ? run : entry)) : [...log.played, run] });
     },
     count(ask, bets) {
-      if (ask !== '' && bets.length > 0) keep({ bets: { ...kept.bets, [ask]: bets } });
+      if (ask !== '' && bets.length > 0) save({ bets: { ...log.bets, [ask]: bets } });
     },
   };
 }

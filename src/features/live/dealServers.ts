@@ -1,22 +1,24 @@
 import type { PresenterVotes } from '../../live-protocol/messages.ts';
 import { addressOf } from '../../simulation/kernel/addresses.ts';
 
-/** The names of the people who answer for each server. */
+/** The names of the participants assigned to each server. */
 export type Servers = PresenterVotes['servers'];
 
 /**
- * Gives each person a server, the one with the fewest people first. Whoever has one keeps it: a locked phone comes back, and so does
- * everybody after the live server was started anew.
+ * Assigns each new participant to the server with the fewest. Existing assignments are kept, because participants
+ * reconnect after locking their phone or after a restart of the live server.
  */
-export function dealServers(people: readonly string[], count: number, before: Servers): Servers {
-  const dealt = Array.from({ length: count }, (_, at) => {
-    const server = addressOf('server', at + 1);
-    return { server, names: [...(before[server] ?? [])] };
+export function dealServers(participants: readonly string[], count: number, previous: Servers): Servers {
+  const assignments = Array.from({ length: count }, (_, index) => {
+    const server = addressOf('server', index + 1);
+    return { server, names: [...(previous[server] ?? [])] };
   });
-  const dealtTo = new Set(dealt.flatMap(({ names }) => names));
-  for (const name of people) {
-    if (dealtTo.has(name)) continue;
-    dealt.reduce((fewest, one) => (one.names.length < fewest.names.length ? one : fewest)).names.push(name);
+  const assigned = new Set(assignments.flatMap(({ names }) => names));
+  for (const name of participants) {
+    if (assigned.has(name)) continue;
+    assignments
+      .reduce((fewest, candidate) => (candidate.names.length < fewest.names.length ? candidate : fewest))
+      .names.push(name);
   }
-  return Object.fromEntries(dealt.map(({ server, names }) => [server, names]));
+  return Object.fromEntries(assignments.map(({ server, names }) => [server, names]));
 }

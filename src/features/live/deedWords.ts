@@ -4,8 +4,8 @@ import { formatTarget } from '../../simulation/scenarios/formatCommand.ts';
 import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 
-/** What somebody did, by the verb. Only a live workshop says that, so the worlds don't carry it. */
-const DEEDS: { readonly [verb: string]: string } = {
+/** Past-tense templates by command verb. Only live sessions need them, so they are not part of the worlds. */
+const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
   addServer: 'added {target} to the cluster',
   assign: 'gave {target} the next job',
   crash: 'crashed {target}',
@@ -37,10 +37,10 @@ const DEEDS: { readonly [verb: string]: string } = {
   write: 'wrote a value',
 };
 
-/** Undefined for a verb without words. */
-export const deedOf = (verb: string): string | undefined => DEEDS[verb];
+/** Returns undefined if the verb has no template. */
+export const deedOf = (verb: string): string | undefined => ACTION_TEMPLATES[verb];
 
-/** After their name: "crashed worker 2", "set failure rate to 50%". */
+/** Describes an action, to follow a participant's name: "crashed worker 2", "set failure rate to 50%". */
 export function deedWords(command: Command, world: World): string {
   const parameter = world.parameters.find(({ name }) => name === command.parameter);
   return (deedOf(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {

@@ -1,31 +1,31 @@
 import type { Command, Follow, RoomNews, Told } from '../presenter/notes.ts';
 import { openLine } from './line.ts';
 
-/** Lets the trainer's own phone follow the wall, and steer it. */
+/** Connects the notes on the presenter's phone to the projected page, through the live server. */
 export function followNotes(name: string, key: string): Follow {
-  let told: Told | undefined;
-  let rest: Pick<RoomNews, 'sentences' | 'board'> = { sentences: {}, board: [] };
-  let onTold = (_: Told) => {};
-  const tell = () => {
-    if (told === undefined) return;
-    onTold(told.do === 'follow' && told.room ? { ...told, room: { ...told.room, ...rest } } : told);
+  let latest: Told | undefined;
+  let longFields: Pick<RoomNews, 'sentences' | 'board'> = { sentences: {}, board: [] };
+  let listener = (_: Told) => {};
+  const emit = () => {
+    if (latest === undefined) return;
+    listener(latest.do === 'follow' && latest.room ? { ...latest, room: { ...latest.room, ...longFields } } : latest);
   };
-  const line = openLine(
+  const connection = openLine(
     { name, key },
-    ({ notes, sentences = rest.sentences, board = rest.board }) => {
-      rest = { sentences, board };
-      told = (notes as Told | undefined) ?? told;
-      tell();
+    ({ notes, sentences = longFields.sentences, board = longFields.board }) => {
+      longFields = { sentences, board };
+      latest = (notes as Told | undefined) ?? latest;
+      emit();
     },
-    (isUp) => (isUp ? tell() : onTold({ do: 'leave' })),
+    (isConnected) => (isConnected ? emit() : listener({ do: 'leave' })),
   );
   return (next) => {
-    onTold = next;
-    tell();
+    listener = next;
+    emit();
     return {
-      ask: (command: Command) => void line.post('steer', command),
+      ask: (command: Command) => void connection.post('steer', command),
       stop() {
-        onTold = () => {};
+        listener = () => {};
       },
     };
   };

@@ -6,20 +6,23 @@ import styles from './Live.module.css';
 import { ParticipantProvider } from './ParticipantProvider.tsx';
 import { createParticipantClient } from './participantClient.ts';
 
-/** In a gathering's place: the server watches a folder of logs (`cli/live/watchServer.ts`), and may show the names in them. */
-const FOLDER = /^folder(-with-names)?$/;
+/**
+ * A session name of this form means that the server watches a log folder instead (`cli/live/watchServer.ts`). The
+ * suffix keeps the names in the logs.
+ */
+const WATCHED_FOLDER_PATTERN = /^folder(-with-names)?$/;
 
-const SECRET = 'lockstep.lead';
-const NOTES_KEY = 'lockstep.notes';
-const KEY = 'lockstep.phone';
+const SECRET_STORAGE_KEY = 'lockstep.lead';
+const NOTES_STORAGE_KEY = 'lockstep.notes';
+const PARTICIPANT_STORAGE_KEY = 'lockstep.phone';
 
 /**
- * Joins this page to the workshop of the live server that served it, and answers with all that is to be drawn: as the wall where its
- * address brought the trainer's secret, as the trainer's own phone where it brought the key to the notes, as a phone everywhere else.
- * `hash` is what stood in the address.
+ * Joins the live session of the server that served this page, and returns the tree to render. The initial URL fragment
+ * `hash` decides the role: presenter if it has the secret, the presenter's phone if it has the notes key, otherwise
+ * participant.
  */
 export async function join(name: string, hash: string, page: ReactNode): Promise<ReactNode> {
-  const folder = FOLDER.exec(name);
+  const folder = WATCHED_FOLDER_PATTERN.exec(name);
   if (folder !== null) {
     const { WatchedFolder } = await import('../log-import/WatchedFolder.tsx');
     return (
@@ -29,61 +32,61 @@ export async function join(name: string, hash: string, page: ReactNode): Promise
       </>
     );
   }
-  const isNew = bring(SECRET, /^#lead=([\w-]+)$/, name, hash);
-  const secret = broughtTo(SECRET, name);
-  // The notes in a second window follow the wall's window, which tells them all.
+  const isNew = saveKeyFromHash(SECRET_STORAGE_KEY, /^#lead=([\w-]+)$/, name, hash);
+  const secret = readSavedKey(SECRET_STORAGE_KEY, name);
+  // A notes window on the same computer gets everything from the presenter's window.
   if (secret !== undefined && hash.startsWith('#/notes')) return page;
   if (secret !== undefined) {
     if (isNew && readThemeChoice() === 'system') storeThemeChoice('projector');
-    // These need all worlds. A phone is in without them.
+    // Imported lazily: these depend on every world, which participants don't need in order to join.
     const [{ createPresenterClient }, { PresenterProvider }] = await Promise.all([
       import('./presenterClient.ts'),
       import('./PresenterProvider.tsx'),
     ]);
     return <PresenterProvider client={createPresenterClient(name, secret, isNew)}>{page}</PresenterProvider>;
   }
-  if (sessionStorage.getItem(SECRET) !== null) {
-    // A second reload makes it a phone.
-    sessionStorage.removeItem(SECRET);
+  if (sessionStorage.getItem(SECRET_STORAGE_KEY) !== null) {
+    // The secret is from an earlier session. After another reload, this tab joins as a participant.
+    sessionStorage.removeItem(SECRET_STORAGE_KEY);
     const prefersDark = matchMedia('(prefers-color-scheme: dark)').matches;
     applyTheme(resolveTheme({ stored: readThemeChoice(), prefersDark }));
-    return <LeftWall />;
+    return <StalePresenterScreen />;
   }
-  if (bring(NOTES_KEY, /^#notes=([\w-]+)$/, name, hash)) location.replace('#/notes');
-  const notesKey = broughtTo(NOTES_KEY, name);
+  if (saveKeyFromHash(NOTES_STORAGE_KEY, /^#notes=([\w-]+)$/, name, hash)) location.replace('#/notes');
+  const notesKey = readSavedKey(NOTES_STORAGE_KEY, name);
   if (notesKey !== undefined)
     return <RemoteNotesContext value={followNotes(name, notesKey)}>{page}</RemoteNotesContext>;
-  return <ParticipantProvider client={createParticipantClient(name, ownKey())}>{page}</ParticipantProvider>;
+  return <ParticipantProvider client={createParticipantClient(name, getParticipantKey())}>{page}</ParticipantProvider>;
 }
 
-/** The wall of an earlier workshop: the command was started again, and has opened another one. */
-const LeftWall = () => (
+/** Shown in the presenter's window of an earlier session, after the command was restarted and opened a new one. */
+const StalePresenterScreen = () => (
   <main className={styles.welcome}>
     <h1>The wall is in another window.</h1>
     <p>You can close this one.</p>
   </main>
 );
 
-/** Keeps what the address has brought, so that the page is the same after a reload. */
-function bring(where: string, form: RegExp, name: string, hash: string): boolean {
-  const brought = form.exec(hash)?.[1];
-  if (brought !== undefined) sessionStorage.setItem(where, `${name} ${brought}`);
-  return brought !== undefined;
+/** Saves a key from the URL fragment, so that the role survives a reload. Returns whether there was one. */
+function saveKeyFromHash(storageKey: string, pattern: RegExp, name: string, hash: string): boolean {
+  const key = pattern.exec(hash)?.[1];
+  if (key !== undefined) sessionStorage.setItem(storageKey, `${name} ${key}`);
+  return key !== undefined;
 }
 
-/** What was brought to this workshop. That of an earlier one opens nothing. */
-function broughtTo(where: string, name: string): string | undefined {
-  const [of, key] = sessionStorage.getItem(where)?.split(' ') ?? [];
-  return of === name ? key : undefined;
+/** Reads a saved key, ignoring one from an earlier session. */
+function readSavedKey(storageKey: string, name: string): string | undefined {
+  const [sessionName, key] = sessionStorage.getItem(storageKey)?.split(' ') ?? [];
+  return sessionName === name ? key : undefined;
 }
 
-/** What this page alone knows, so that nobody else speaks for it. There is no `randomUUID` without encryption. */
-function ownKey(): string {
-  const known = sessionStorage.getItem(KEY);
-  if (known !== null) return known;
+/** A random key that authenticates this participant. `crypto.randomUUID` is unavailable over plain HTTP. */
+function getParticipantKey(): string {
+  const saved = sessionStorage.getItem(PARTICIPANT_STORAGE_KEY);
+  if (saved !== null) return saved;
   const key = [...crypto.getRandomValues(new Uint8Array(16))]
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join('');
-  sessionStorage.setItem(KEY, key);
+  sessionStorage.setItem(PARTICIPANT_STORAGE_KEY, key);
   return key;
 }

@@ -2,14 +2,14 @@ import { addressToKeep, type LiveHost } from '../../state/wholeAddress.ts';
 import { textFields } from '../../worlds/textFields.prepared.ts';
 import type { PlayedRun } from './chronicle.ts';
 
-/** What somebody takes home from a workshop: one page that needs nothing else, with links that replay every run. */
+/** The summary of a live session, saved as a self-contained HTML page with links that replay each run. */
 export type Keepsake = {
   readonly title: string;
   readonly date: Date;
   readonly runs: readonly PlayedRun[];
-  /** What stands beside an answer on which so many bet. */
+  /** Formats the note next to an answer that received bets. */
   readonly betWords: (bets: number) => string;
-  /** What was written, by what was asked. */
+  /** Free-text answers, by question. */
   readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
   readonly rules: readonly {
     readonly question: string;
@@ -19,8 +19,8 @@ export type Keepsake = {
   }[];
 };
 
-const ENTITIES: { readonly [letter: string]: string } = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-const plain = (text: string): string => text.replace(/[&<>"]/g, (letter) => ENTITIES[letter]!);
+const ENTITIES: { readonly [character: string]: string } = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character) => ENTITIES[character]!);
 
 const STYLE = `
 body { max-width: 44rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; color-scheme: light dark }
@@ -28,38 +28,44 @@ h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre {
 `.trim();
 
 export function writeKeepsake({ title, date, runs, betWords, sentences, rules }: Keepsake, live?: LiveHost): string {
-  const link = (fragment: string, words: string) => `<a href="${plain(addressToKeep(fragment, live))}">${words}</a>`;
+  const link = (fragment: string, words: string) =>
+    `<a href="${escapeHtml(addressToKeep(fragment, live))}">${words}</a>`;
   const section = (heading: string, parts: readonly string[]) =>
     parts.length === 0 ? [] : [`<h2>${heading}</h2>`, ...parts];
   const list = (items: readonly string[]) => `<ul>\n${items.map((item) => `<li>${item}</li>`).join('\n')}\n</ul>`;
-  const answerWords = ({ text, right }: PlayedRun['answers'][number], bets: number) =>
-    [plain(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)].filter(Boolean).join(' ');
+  const formatAnswer = ({ text, right }: PlayedRun['answers'][number], bets: number) =>
+    [escapeHtml(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)]
+      .filter(Boolean)
+      .join(' ');
   const day = new Intl.DateTimeFormat('en', { dateStyle: 'long' }).format(date);
   return [
     '<!doctype html>',
     `<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">`,
-    `<title>${plain(title)}</title><style>${STYLE}</style></head><body>`,
-    `<h1>${plain(title)}</h1>`,
+    `<title>${escapeHtml(title)}</title><style>${STYLE}</style></head><body>`,
+    `<h1>${escapeHtml(title)}</h1>`,
     `<p>${day}. Each link replays its run exactly.</p>`,
     ...section(
       'The runs',
       runs.flatMap(({ title: name, opened, now, question, answers, bets }) => [
-        `<h3>${plain(name)}</h3>`,
+        `<h3>${escapeHtml(name)}</h3>`,
         `<p>${link(opened, 'Play it')}${now === undefined ? '' : ` · ${link(now, 'with all that was done to it')}`}</p>`,
         ...(question && answers.length > 0
-          ? [`<p>${plain(question)}</p>`, list(answers.map((answer, place) => answerWords(answer, bets[place] ?? 0)))]
+          ? [
+              `<p>${escapeHtml(question)}</p>`,
+              list(answers.map((answer, index) => formatAnswer(answer, bets[index] ?? 0))),
+            ]
           : []),
       ]),
     ),
     ...section(
       'What was written',
-      sentences.flatMap(({ question, texts }) => [`<p>${plain(question)}</p>`, list(texts.map(plain))]),
+      sentences.flatMap(({ question, texts }) => [`<p>${escapeHtml(question)}</p>`, list(texts.map(escapeHtml))]),
     ),
     ...section(
       'The rules',
       rules.flatMap(({ question, words, link: run, code }) => [
-        `<p>${plain(question)} ${plain(words)}${run === undefined ? '' : ` ${link(run, 'Play it')}`}</p>`,
-        ...(code === undefined ? [] : [`<pre>${plain(code)}</pre>`]),
+        `<p>${escapeHtml(question)} ${escapeHtml(words)}${run === undefined ? '' : ` ${link(run, 'Play it')}`}</p>`,
+        ...(code === undefined ? [] : [`<pre>${escapeHtml(code)}</pre>`]),
       ]),
     ),
     '</body></html>',
@@ -69,7 +75,7 @@ export function writeKeepsake({ title, date, runs, betWords, sentences, rules }:
 
 export const fileName = (date: Date): string => `workshop-${date.toISOString().slice(0, 10)}.html`;
 
-/** What was written, with what each text field asks. */
+/** Pairs the answers for each text field with its question. */
 export const sentencesOf = (written: { readonly [field: string]: readonly string[] }): Keepsake['sentences'] =>
   Object.entries(written).flatMap(([field, texts]) => {
     const question = textFields[field];

@@ -7,38 +7,40 @@ import { CAST_VOTE, type CastVoteQuestion } from '../../worlds/replicated-queue/
 import { getDefaultVote } from '../../worlds/replicated-queue/votes.ts';
 import { dealServers, type Servers } from './dealServers.ts';
 
-/** Nobody is a server. */
-const NONE: PresenterVotes = { servers: {} };
+const NO_VOTES: PresenterVotes = { servers: {} };
 
-/** Lets the people who are here answer for the servers of the wall's cluster. */
+/** Lets participants cast the votes of the servers in the presenter's cluster. */
 export function leadVotes(): {
-  /** Who is which server, and which of them is asked now. Where nobody has this server, the wall answers for it. */
-  readonly look: (session: Session, people: readonly string[]) => PresenterVotes;
-  /** Takes the answer of the server that is asked. */
-  readonly hear: (session: Session, press: RemoteAction) => void;
+  /**
+   * Updates the server assignments and returns them with the open question. Casts the default vote for a server without
+   * participants.
+   */
+  readonly look: (session: Session, participants: readonly string[]) => PresenterVotes;
+  /** Applies a participant's vote if it answers the open question. */
+  readonly hear: (session: Session, action: RemoteAction) => void;
   readonly votersOf: (server: string) => readonly string[];
 } {
   let servers: Servers = {};
-  /** Up to where the wall has looked whether somebody is there to answer. */
-  let seen: RecordedRule | undefined;
+  /** The rule state that was last checked for an unassigned server, so that each question is checked once. */
+  let lastChecked: RecordedRule | undefined;
 
   return {
-    look(session, people) {
+    look(session, participants) {
       const { rule, parameters } = session.getState().scenario;
       if (rule?.name !== CAST_VOTE.name) {
         servers = {};
-        return NONE;
+        return NO_VOTES;
       }
-      // Until somebody has answered, whoever left has no server.
-      const before = rule.decisions.length === 0 ? {} : servers;
-      servers = dealServers(people, getNumberParameter(parameters, 'servers'), before);
+      // Until the first vote, assign from scratch, which drops participants who have left.
+      const previous = rule.decisions.length === 0 ? {} : servers;
+      servers = dealServers(participants, getNumberParameter(parameters, 'servers'), previous);
       const question = openQuestion(session) as CastVoteQuestion | undefined;
       if (question === undefined) return { servers };
       const { voter } = question;
-      const isNew = seen !== rule;
-      seen = rule;
-      // Without anybody here, whoever stands at the wall answers for all.
-      if (isNew && people.length > 0 && servers[voter]?.length === 0)
+      const isNew = lastChecked !== rule;
+      lastChecked = rule;
+      // With no participants at all, the presenter answers for every server.
+      if (isNew && participants.length > 0 && servers[voter]?.length === 0)
         queueMicrotask(() => answerQuestion(session, getDefaultVote(question)));
       return {
         servers,

@@ -1,76 +1,77 @@
 import type { ParticipantReply, SessionUpdate } from '../../live-protocol/messages.ts';
 
-/** The server sends a beat every five seconds, so a line that is silent for longer is dead. */
-const SILENT_MS = 12_000;
-/** Where nothing arrives in this time, something on the way holds answers back until they end. */
-const FIRST_BEAT_MS = 3_000;
-/** Then each answer has one line, and ends after at most 25 seconds. */
-const ONE_LINE_MS = 30_000;
-const LONGEST_WAIT_MS = 8_000;
+/** The server sends a heartbeat every five seconds, so a connection that is silent for this long is dead. */
+const IDLE_TIMEOUT_MS = 12_000;
+/** If nothing arrives in this time, assume that a proxy buffers responses, and fall back to long polling. */
+const FIRST_HEARTBEAT_TIMEOUT_MS = 3_000;
+/** A long-poll response has one message and ends within 25 seconds. */
+const LONG_POLL_TIMEOUT_MS = 30_000;
+const MAX_BACKOFF_MS = 8_000;
 
-const GONE = 410;
+const HTTP_GONE = 410;
 
-/** The line to the live server. */
+/** The connection to the live server. */
 export type Line = {
   readonly post: (verb: 'say' | 'act' | 'steer' | 'lead', message: object) => Promise<Reply>;
 };
 
-/** The status, 0 where nobody answered, and what the server says of this phone where it does. */
+/** The HTTP status (0 on a network error), and the server's reply to the participant, if any. */
 export type Reply = { readonly status: number; readonly answered?: ParticipantReply };
 
 /**
- * Listens as long as the page lives and can be seen: one long answer with a line for each piece of news, and then the next answer. (An
- * `EventSource` can't send a key, and a `WebSocket` is refused by older browsers under our content policy.)
+ * Receives updates as a stream of newline-delimited JSON while the page is visible, and reconnects with backoff. Uses
+ * `fetch` because `EventSource` can't send the key header, and older browsers block a `WebSocket` under our Content
+ * Security Policy.
  */
 export function openLine(
   { name, key }: { readonly name: string; readonly key: string },
-  onNews: (news: SessionUpdate) => void,
-  onLine: (isUp: boolean) => void,
+  onUpdate: (update: SessionUpdate) => void,
+  onConnectionChange: (isConnected: boolean) => void,
 ): Line {
   const headers = { 'x-lockstep': key };
-  let heard = '';
-  let isHeldBack = false;
+  let cursor = '';
+  let isLongPolling = false;
   let failures = 0;
-  let answer = new AbortController();
+  let controller = new AbortController();
   let wake = () => {};
 
   async function listen(): Promise<void> {
-    answer = new AbortController();
-    const { signal, abort } = { signal: answer.signal, abort: answer.abort.bind(answer) };
+    controller = new AbortController();
+    const { signal, abort } = { signal: controller.signal, abort: controller.abort.bind(controller) };
     let timer = setTimeout(
       () => {
-        isHeldBack = true;
+        isLongPolling = true;
         abort();
       },
-      isHeldBack ? ONE_LINE_MS : FIRST_BEAT_MS,
+      isLongPolling ? LONG_POLL_TIMEOUT_MS : FIRST_HEARTBEAT_TIMEOUT_MS,
     );
     try {
-      const query = `heard=${heard}${isHeldBack ? '&one' : ''}`;
+      const query = `heard=${cursor}${isLongPolling ? '&one' : ''}`;
       const response = await fetch(`./live/${name}/news?${query}`, { headers, cache: 'no-store', signal });
-      // The trainer has begun anew: the page of that workshop knows its name.
-      if (response.status === GONE) location.reload();
+      // The session was restarted. Reloading fetches the page with the new session's name.
+      if (response.status === HTTP_GONE) location.reload();
       if (response.status !== 200 || response.body === null) throw new Error(`The server answers ${response.status}.`);
       const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-      let rest = '';
+      let buffer = '';
       for (;;) {
         const { done, value } = await reader.read();
-        // An answer without news ends empty where something holds answers back.
+        // A long poll without updates ends with an empty body.
         if (done) break;
         clearTimeout(timer);
-        timer = setTimeout(abort, isHeldBack ? ONE_LINE_MS : SILENT_MS);
+        timer = setTimeout(abort, isLongPolling ? LONG_POLL_TIMEOUT_MS : IDLE_TIMEOUT_MS);
         failures = 0;
-        onLine(true);
-        const lines = (rest + value).split('\n');
-        rest = lines.pop()!;
+        onConnectionChange(true);
+        const lines = (buffer + value).split('\n');
+        buffer = lines.pop()!;
         for (const line of lines) {
           if (line === '') continue;
-          const news = JSON.parse(line) as SessionUpdate;
-          heard = news.heard;
-          onNews(news);
+          const update = JSON.parse(line) as SessionUpdate;
+          cursor = update.heard;
+          onUpdate(update);
         }
       }
       failures = 0;
-      onLine(true);
+      onConnectionChange(true);
     } finally {
       clearTimeout(timer);
     }
@@ -82,27 +83,27 @@ export function openLine(
       if (ms !== undefined) setTimeout(resolve, ms);
     });
 
-  async function keepListening(): Promise<never> {
+  async function listenForever(): Promise<never> {
     for (;;) {
-      // A browser opens six lines to a server: those of hidden pages would block the seventh.
+      // Browsers allow six connections per host, so hidden tabs must not hold one.
       if (document.hidden) await sleep();
       try {
         await listen();
       } catch {
         failures += 1;
-        if (failures > 1) onLine(false);
-        await sleep(Math.min(LONGEST_WAIT_MS, 250 * 2 ** failures) * (0.5 + Math.random()));
+        if (failures > 1) onConnectionChange(false);
+        await sleep(Math.min(MAX_BACKOFF_MS, 250 * 2 ** failures) * (0.5 + Math.random()));
       }
     }
   }
 
-  // The line of a phone that was locked looks alive, and is not.
+  // After a phone is unlocked, its connection looks open but is dead.
   document.addEventListener('visibilitychange', () => {
     failures = 0;
-    answer.abort();
+    controller.abort();
     if (!document.hidden) wake();
   });
-  keepListening();
+  listenForever();
 
   return {
     async post(verb, message) {
@@ -110,8 +111,8 @@ export function openLine(
       try {
         const response = await fetch(`./live/${name}/${verb}`, options);
         const { status } = response;
-        const isMessage = response.headers.get('Content-Type') === 'application/json';
-        return isMessage ? { status, answered: (await response.json()) as ParticipantReply } : { status };
+        const isJson = response.headers.get('Content-Type') === 'application/json';
+        return isJson ? { status, answered: (await response.json()) as ParticipantReply } : { status };
       } catch {
         return { status: 0 };
       }

@@ -17,7 +17,7 @@ import type { PresenterState } from './presenterState.ts';
 import { questionOf } from './questionOf.ts';
 import { startVotes } from './startVotes.ts';
 
-const titleOf = (id: string): string =>
+const getLessonTitle = (id: string): string =>
   lessons.find((one) => one.id === id)?.title ??
   readLessons().find(({ key }) => toOwnLessonId(key) === id)?.lesson.title ??
   'Lockstep';
@@ -25,12 +25,12 @@ const titleOf = (id: string): string =>
 /** What the speaker notes show of a live session, and the commands that the presenter gives from there. */
 export function createLiveNotes(
   store: StoreApi<PresenterState>,
-  chronicle: Chronicle,
-  sessionHere: () => Session | undefined,
+  sessionLog: Chronicle,
+  getSession: () => Session | undefined,
   live: LiveHost,
 ): Omit<LiveNotes, 'publish'> {
-  const questionHere = () => {
-    const session = sessionHere();
+  const getCurrentQuestion = () => {
+    const session = getSession();
     return session && questionOf(session.getState().opened);
   };
 
@@ -39,36 +39,36 @@ export function createLiveNotes(
     store.setState({ shownSentences: isShown ? [...others, text] : others });
   }
 
-  /** Somebody's run beside the lesson. What is in the link is checked as it opens. */
-  function watch(link: string): void {
+  /** Opens a participant's run next to the lesson. The link is validated when it opens. */
+  function openParticipantRun(link: string): void {
     const { lesson, stage } = getCardPosition();
     if (!link.startsWith('#/play?')) return;
-    const place = getLessonPosition();
+    const position = getLessonPosition();
     location.hash = inLesson(link, isOwnLessonId(lesson) ? undefined : lesson || undefined, stage);
-    if (place) setLessonPosition(place);
+    if (position) setLessonPosition(position);
   }
 
-  function goTo(id: string): void {
-    const own = readLessons().find(({ key }) => toOwnLessonId(key) === id);
-    if (own === undefined) location.hash = `#/learn/${id}`;
+  function openLesson(id: string): void {
+    const customLesson = readLessons().find(({ key }) => toOwnLessonId(key) === id);
+    if (customLesson === undefined) location.hash = `#/learn/${id}`;
     else
-      openCard(own.lesson, { key: own.key, card: 0 }).then(
-        (notice) => notice && sessionHere()?.setState({ notice }),
-        () => sessionHere()?.setState({ notice: LOAD_FAILED_NOTICE }),
+      openCard(customLesson.lesson, { key: customLesson.key, card: 0 }).then(
+        (notice) => notice && getSession()?.setState({ notice }),
+        () => getSession()?.setState({ notice: LOAD_FAILED_NOTICE }),
       );
   }
 
-  function keep(): void {
+  function saveSummary(): void {
     const { sentences, board } = store.getState();
     const date = new Date();
     const text = writeKeepsake(
       {
-        title: titleOf(getCardPosition().lesson),
+        title: getLessonTitle(getCardPosition().lesson),
         date,
-        runs: chronicle.runs(),
+        runs: sessionLog.runs(),
         betWords: (bets) => `${bets} bet on it.`,
         sentences: sentencesOf(sentences),
-        // Whose they are is nobody's business tomorrow.
+        // The saved summary omits the participants' names.
         rules: board.map(({ exercise, kept, checks, held, runs, link }) => ({
           question: exercises.find(({ id }) => id === exercise)?.question ?? '',
           words: `${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}.`,
@@ -99,7 +99,7 @@ export function createLiveNotes(
         isOpen: areActionsAllowed,
         sentences,
         board,
-        areBetsShown: revealedQuestion !== undefined && revealedQuestion === questionHere(),
+        areBetsShown: revealedQuestion !== undefined && revealedQuestion === getCurrentQuestion(),
         shown: shownSentences,
         lessons: readLessons()
           .filter((one) => !isFromLink(one))
@@ -111,19 +111,19 @@ export function createLiveNotes(
     execute(command) {
       switch (command.do) {
         case 'showBets':
-          return store.setState({ revealedQuestion: questionHere() });
+          return store.setState({ revealedQuestion: getCurrentQuestion() });
         case 'letAct':
           return store.setState({ areActionsAllowed: command.isOpen });
         case 'showSentence':
           return showSentence(command.text, command.isShown);
         case 'watch':
-          return watch(command.link);
+          return openParticipantRun(command.link);
         case 'goTo':
-          return goTo(command.lesson);
+          return openLesson(command.lesson);
         case 'keep':
-          return keep();
+          return saveSummary();
         case 'vote':
-          startVotes().catch(() => sessionHere()?.setState({ notice: LOAD_FAILED_NOTICE }));
+          startVotes().catch(() => getSession()?.setState({ notice: LOAD_FAILED_NOTICE }));
           return;
       }
     },

@@ -65,7 +65,7 @@ export type ParticipantClient = {
   readonly stopFollowing: () => void;
 };
 
-const ownLessons = lazyModule(() => import('../authoring/lessons/ofLink.ts'));
+const customLessons = lazyModule(() => import('../authoring/lessons/ofLink.ts'));
 
 const HTTP_OK = 200;
 const REJECTED_STATUSES = [400, 413];
@@ -94,7 +94,7 @@ const INITIAL_STATE: ParticipantState = {
 /** Follows the presenter: opens the same run and shows the same moment. Sends the participant's bets, texts and actions. */
 export function createParticipantClient(name: string, key: string): ParticipantClient {
   const store = createStore<ParticipantState>(() => ({ ...INITIAL_STATE, ...readSubmission(name) }));
-  const chronicle = openChronicle(name);
+  const sessionLog = openChronicle(name);
   const isFollowing = () => store.getState().isFollowing;
   let serverId = '';
   let run: PresenterRun | undefined;
@@ -124,8 +124,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     // Browsers cache a failed import until the page is reloaded, so reload as soon as the server answers.
     while (!isLoaded && isFollowing()) {
       await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
-      const answer = await fetch(location.href, { cache: 'no-store' }).catch(() => undefined);
-      if (answer?.ok && isFollowing()) return location.reload();
+      const response = await fetch(location.href, { cache: 'no-store' }).catch(() => undefined);
+      if (response?.ok && isFollowing()) return location.reload();
     }
     isLoading = false;
     sync();
@@ -177,7 +177,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (attached !== undefined && original !== undefined) openInSession(attached.session, original);
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
-      chronicle.note(original, { opened: linkOf(original) ?? run.opened, now: run.now });
+      sessionLog.note(original, { opened: linkOf(original) ?? run.opened, now: run.now });
     const nextFragment = inLesson(run.opened, place?.lesson || undefined, place?.stage);
     // Read before `location.replace` clears it.
     const before: LessonPosition | undefined = history.state?.lesson;
@@ -193,7 +193,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       syncedLesson = lessonKey;
       cancelLessonSync();
       ownPosition ??= before;
-      cancelLessonSync = keepTrying(ownLessons.load, ({ followOwn }) => {
+      cancelLessonSync = keepTrying(customLessons.load, ({ followOwn }) => {
         if (isFollowing()) followOwn(own, ownPosition);
         ownPosition = undefined;
       });
@@ -211,15 +211,15 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     isSending = true;
     for (;;) {
       const { name: currentName, bet, sentences, tried } = store.getState();
-      const news = { name: currentName, bet, sentences, tried } satisfies ParticipantUpdate;
-      sessionStorage.setItem(SUBMISSION_KEY, JSON.stringify({ workshop: name, news }));
-      if (acknowledged !== undefined && isSameSubmission(acknowledged, news)) break;
-      const { status, answered } = await connection.post('say', news);
+      const update = { name: currentName, bet, sentences, tried } satisfies ParticipantUpdate;
+      sessionStorage.setItem(SUBMISSION_KEY, JSON.stringify({ workshop: name, news: update }));
+      if (acknowledged !== undefined && isSameSubmission(acknowledged, update)) break;
+      const { status, answered } = await connection.post('say', update);
       // Don't retry a rejected message.
-      if (REJECTED_STATUSES.includes(status)) acknowledged = news;
+      if (REJECTED_STATUSES.includes(status)) acknowledged = update;
       else if (answered === undefined) await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
       else {
-        acknowledged = { ...news, name: answered.name };
+        acknowledged = { ...update, name: answered.name };
         // Keep a name that was entered while the request was in flight.
         if (store.getState().name === currentName && answered.name !== currentName)
           store.setState({ name: answered.name });
@@ -233,7 +233,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     const last = store.getState().bet;
     if (!isFollowing() || (last?.ask === ask && last.place === place)) return;
     store.setState({ bet: { ask, place } });
-    chronicle.count(
+    sessionLog.count(
       ask,
       (opened.answers ?? []).map((_, at) => (at === place ? 1 : 0)),
     );
@@ -258,19 +258,19 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     }
   }
 
-  function onMessage(news: SessionUpdate): void {
-    const [currentServerId = ''] = news.heard.split('.');
+  function onMessage(update: SessionUpdate): void {
+    const [currentServerId = ''] = update.heard.split('.');
     // A restarted server has lost all participants.
     if (serverId !== currentServerId) acknowledged = undefined;
     serverId = currentServerId;
     sendSubmission();
-    run = news.run ?? run;
-    place = news.place ?? place;
-    view = news.view ?? view;
-    clock = news.clock ?? clock;
-    if (news.deed !== undefined) store.setState({ lastAction: news.deed });
-    if (news.votes !== undefined) store.setState({ votes: news.votes });
-    if (news.isOpen !== undefined) store.setState({ areActionsAllowed: news.isOpen });
+    run = update.run ?? run;
+    place = update.place ?? place;
+    view = update.view ?? view;
+    clock = update.clock ?? clock;
+    if (update.deed !== undefined) store.setState({ lastAction: update.deed });
+    if (update.votes !== undefined) store.setState({ votes: update.votes });
+    if (update.isOpen !== undefined) store.setState({ areActionsAllowed: update.isOpen });
     sync();
   }
 
@@ -305,7 +305,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   return {
     store,
-    chronicle,
+    chronicle: sessionLog,
     getBaseUrl: () => `${location.origin}${location.pathname}`,
     placeBet,
     submit(change) {
@@ -362,10 +362,10 @@ const isSameSubmission = (one: ParticipantUpdate, other: ParticipantUpdate): boo
 
 /** Marks the script entries that the original scenario lacks as user actions. */
 function toOwnedScenario(scenario: Scenario, original: Scenario): OwnedScenario {
-  const left = original.script.map((entry) => JSON.stringify(entry));
+  const unmatched = original.script.map((entry) => JSON.stringify(entry));
   const own = scenario.script.map((entry) => {
-    const at = left.indexOf(JSON.stringify(entry));
-    if (at >= 0) left.splice(at, 1);
+    const at = unmatched.indexOf(JSON.stringify(entry));
+    if (at >= 0) unmatched.splice(at, 1);
     return at < 0;
   });
   return { scenario, own, off: [] };

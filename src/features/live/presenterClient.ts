@@ -73,7 +73,7 @@ const INITIAL_STATE: PresenterState = {
 /** Broadcasts this page's run and playback position to the participants, and applies the actions that they send. */
 export function createPresenterClient(name: string, secret: string, isNewSession: boolean): PresenterClient {
   const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, isNewSession }));
-  const chronicle = openChronicle(name);
+  const sessionLog = openChronicle(name);
   let sinceMs = Date.now();
   let session: Session | undefined;
   let serverId = '';
@@ -88,12 +88,12 @@ export function createPresenterClient(name: string, secret: string, isNewSession
   const votes = leadVotes();
   let sentVotes: string | undefined;
   /** The number of the last remote action that was applied. */
-  let done = 0;
+  let lastAppliedAction = 0;
   let pending: Omit<PresenterUpdate, 'sinceMs'> = {};
   let isSending = false;
   const getBaseUrl = () => `${store.getState().joinUrls[0] ?? location.origin}/`;
   const liveNotes: LiveNotes = {
-    ...createLiveNotes(store, chronicle, () => session, { getBaseUrl }),
+    ...createLiveNotes(store, sessionLog, () => session, { getBaseUrl }),
     publish: sendNotes,
   };
 
@@ -128,12 +128,12 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     }
     if (sentRun?.opened !== state.opened || sentRun.scenario !== state.scenario) {
       links = getRunLinks(state);
-      // What packs links is on its way.
+      // The link encoder is still loading.
       if (links === undefined) return;
-      const isAnother = sentRun !== undefined && sentRun.opened !== state.opened;
+      const isNewRun = sentRun !== undefined && sentRun.opened !== state.opened;
       sentRun = { opened: state.opened, scenario: state.scenario };
       // The recent actions belong to the previous run.
-      if (isAnother) setRecentActions([]);
+      if (isNewRun) setRecentActions([]);
       canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= MAX_LINK_LENGTH;
       if (canFollow) pending = { ...pending, run: links, ask: questionOf(state.opened) };
       else session.setState({ notice: TOO_LONG_NOTICE });
@@ -141,7 +141,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     }
     // The participants stay where they are.
     if (!canFollow) return;
-    if (state.playing && links !== undefined) chronicle.note(state.opened, links);
+    if (state.playing && links !== undefined) sessionLog.note(state.opened, links);
     const isOpen = store.getState().areActionsAllowed && canBeBroken(session);
     if (isOpen !== sentOpen) {
       sentOpen = isOpen;
@@ -194,8 +194,8 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     const last = presses.at(-1)?.number;
     if (last === undefined) return;
     for (const { number, press, by } of presses) {
-      if (number <= done) continue;
-      done = number;
+      if (number <= lastAppliedAction) continue;
+      lastAppliedAction = number;
       if (by === undefined) obey(press as unknown as Command, session, liveNotes);
       else if (session !== undefined && press.do === 'vote') votes.hear(session, press);
       else if (session !== undefined) {
@@ -203,7 +203,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
         if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
       }
     }
-    pending = { ...pending, done };
+    pending = { ...pending, done: lastAppliedAction };
     sync();
     send();
   }
@@ -221,7 +221,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
 
   function onMessage({ heard, counts, people, sentences, board, ways, presses }: SessionUpdate): void {
     if (counts !== undefined) {
-      chronicle.count(counts.ask, counts.bets);
+      sessionLog.count(counts.ask, counts.bets);
       store.setState({ participantCount: counts.here, bets: counts.bets });
     }
     if (sentences !== undefined) store.setState({ sentences });
@@ -230,7 +230,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     if (ways !== undefined) store.setState({ joinUrls: ways.addresses, notesKey: ways.notesKey });
     const [currentServerId = ''] = heard.split('.');
     if (serverId !== currentServerId) {
-      done = 0;
+      lastAppliedAction = 0;
       // A restarted server has lost its state.
       if (serverId !== '') resendAll();
     }

@@ -2,7 +2,7 @@ import { linkOf } from '../../state/address.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/protocol/rules.ts';
 
-/** Sets up the run in which people are the servers, whatever stands on the wall. */
+/** Opens the election in which participants vote as the servers, replacing the current run. */
 export async function startVotes(): Promise<void> {
   const library = await loadCatalogue('replicated-queue');
   const scenario = library.presets.find(({ preset }) => preset === 'two-elections')!;

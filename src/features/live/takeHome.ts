@@ -7,15 +7,15 @@ import { readGuess } from '../lessons/parts/Guess.tsx';
 import type { Chronicle } from './chronicle.ts';
 import { fileName, sentencesOf, writeKeepsake } from './keepsake.ts';
 
-/** Saves what this person saw, bet and wrote on this device. */
-export function takeHome(chronicle: Chronicle, live: LiveHost): void {
+/** Downloads a summary of the runs, bets, answers and rules of this participant. */
+export function takeHome(sessionLog: Chronicle, live: LiveHost): void {
   const date = new Date();
   const sentences = Object.keys(textFields).map((field) => [field, [readGuess(field) ?? []].flat()] as const);
   const text = writeKeepsake(
     {
       title: 'Your Lockstep workshop',
       date,
-      runs: chronicle.runs(),
+      runs: sessionLog.runs(),
       betWords: () => 'You bet on it.',
       sentences: sentencesOf(Object.fromEntries(sentences)),
       rules: exercises.flatMap((exercise) => {

@@ -1,8 +1,8 @@
 import type { Session } from '../../playback/session.ts';
 
 /**
- * Writes into the page which run stands here: after how many events, and the digest of all that has happened until then. Two pages that
- * show the same moment of the same run have the same words.
+ * While paused, exposes the event count and the history hash as `data-run` on the root element. Two pages at the same
+ * point of the same run have the same value. Returns an unsubscribe function.
  */
 export function writeDigest(session: Session): () => void {
   const { dataset } = document.documentElement;
@@ -12,8 +12,12 @@ export function writeDigest(session: Session): () => void {
     else dataset.run = `${frame.eventCount} ${session.history().atEvent(frame.eventCount).hash()}`;
   };
   write();
-  return session.subscribe((state, before) => {
-    if (state.frame !== before.frame || state.playing !== before.playing || state.goingMicros !== before.goingMicros)
+  return session.subscribe((state, previous) => {
+    if (
+      state.frame !== previous.frame ||
+      state.playing !== previous.playing ||
+      state.goingMicros !== previous.goingMicros
+    )
       write();
   });
 }

@@ -26,23 +26,23 @@ export type LogCardProps = {
   readonly onOpened?: (() => void) | undefined;
 };
 
-/** How we understood the log of somebody's queue, to be corrected before it plays. */
+/** Shows how an imported queue log was interpreted, so that the user can correct it before playing it. */
 export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
   const [choices, setChoices] = useState<ImportChoices>({});
   const [keepNames, setKeepNames] = useState(false);
   const [hasDeadLetters, setDeadLetters] = useState(false);
-  const reading = useMemo(() => readLog(given.bytes, choices), [given, choices]);
-  const log = useMemo(() => (reading.ok ? playablePartOf(reading.log) : undefined), [reading]);
+  const parsed = useMemo(() => readLog(given.bytes, choices), [given, choices]);
+  const log = useMemo(() => (parsed.ok ? playablePartOf(parsed.log) : undefined), [parsed]);
   const checked = useScenario(log, given.name, keepNames, hasDeadLetters);
   const scenario = checked?.ok ? checked.value : undefined;
-  const trust = useTrust(log, scenario);
+  const accuracy = useAccuracy(log, scenario);
 
-  const mean = (column: number, meaning: ColumnRole | undefined) => {
-    const before = choices.meanings ?? reading.columns.map((one) => one.meaning);
-    // A meaning has one column.
+  const setColumnRole = (column: number, meaning: ColumnRole | undefined) => {
+    const before = choices.meanings ?? parsed.columns.map((item) => item.meaning);
+    // Each role belongs to at most one column.
     setChoices({
       ...choices,
-      meanings: before.map((one, place) => (place === column ? meaning : one === meaning ? undefined : one)),
+      meanings: before.map((item, index) => (index === column ? meaning : item === meaning ? undefined : item)),
     });
   };
   const play = () => {
@@ -51,7 +51,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
     onClose();
     onOpened?.();
   };
-  const ask = () => {
+  const analyze = () => {
     if (scenario === undefined) return;
     savedQuestion.ask(scenario);
     openRun(scenario);
@@ -65,7 +65,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
       actions={
         <>
           {log && countFailedJobs(log) > 0 && !hasDeadLetters && (
-            <Button disabled={scenario === undefined} onClick={ask}>
+            <Button disabled={scenario === undefined} onClick={analyze}>
               What would have saved them?
             </Button>
           )}
@@ -75,15 +75,15 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
         </>
       }
     >
-      {reading.ok && log ? (
-        <Found log={log} odd={reading.odd} isPart={log !== reading.log} />
+      {parsed.ok && log ? (
+        <LogSummary log={log} odd={parsed.odd} isPart={log !== parsed.log} />
       ) : (
-        !reading.ok && (
+        !parsed.ok && (
           <div className={styles.problem} role="alert">
-            <p>{asSentence(reading.problem.sentence)}</p>
-            {reading.question && (
-              <Answers
-                question={reading.question}
+            <p>{asSentence(parsed.problem.sentence)}</p>
+            {parsed.question && (
+              <QuestionOptions
+                question={parsed.question}
                 onAnswer={(answer) => setChoices({ ...choices, ...answer })}
                 words={choices.words}
               />
@@ -96,7 +96,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
           {asSentence(checked.problem.sentence)}
         </p>
       )}
-      {trust && <Trusted trust={trust} />}
+      {accuracy && <AccuracyNote trust={accuracy} />}
       {log && countFailedJobs(log) > 0 && (
         <Switch
           label="Jobs that fail for good are kept somewhere"
@@ -105,8 +105,8 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
           onChange={setDeadLetters}
         />
       )}
-      {reading.columns.length > 0 && <Columns columns={reading.columns} onMean={mean} />}
-      {reading.ok && (
+      {parsed.columns.length > 0 && <ColumnTable columns={parsed.columns} onMean={setColumnRole} />}
+      {parsed.ok && (
         <Switch
           label="Keep the names"
           description="Links and files then hold the ids of your jobs. Otherwise they have numbers. Your log itself never leaves this page."
@@ -118,7 +118,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
   );
 }
 
-/** The run that the log makes, as soon as its world is here. */
+/** The log's scenario. Undefined while its world is loading. */
 function useScenario(
   log: QueueLog | undefined,
   name: string,
@@ -137,24 +137,24 @@ function useScenario(
   return scenario;
 }
 
-function useTrust(log: QueueLog | undefined, scenario: Scenario | undefined): Trust | undefined {
-  const [trust, setTrust] = useState<Trust>();
+function useAccuracy(log: QueueLog | undefined, scenario: Scenario | undefined): Trust | undefined {
+  const [accuracy, setAccuracy] = useState<Trust>();
   useEffect(() => {
-    let isGone = false;
-    setTrust(undefined);
+    let isCancelled = false;
+    setAccuracy(undefined);
     if (log && scenario)
-      trustIn(log, scenario, () => isGone).then(
-        (next) => !isGone && setTrust(next),
+      trustIn(log, scenario, () => isCancelled).then(
+        (next) => !isCancelled && setAccuracy(next),
         () => {},
       );
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [log, scenario]);
-  return trust;
+  return accuracy;
 }
 
-function Found({
+function LogSummary({
   log,
   odd,
   isPart,
@@ -183,19 +183,21 @@ function Found({
   );
 }
 
-function Trusted({ trust }: { readonly trust: Trust }) {
-  const [simulated, real] = [trust.simulatedMs, trust.reallyMs].map((ms) => formatDuration(Math.round(ms) * 1_000));
+function AccuracyNote({ trust: accuracy }: { readonly trust: Trust }) {
+  const [simulated, real] = [accuracy.simulatedMs, accuracy.reallyMs].map((ms) =>
+    formatDuration(Math.round(ms) * 1_000),
+  );
   return (
-    <p className={styles.trust} data-trusted={isTrusted(trust)}>
-      <strong>Can you trust it?</strong> {isTrusted(trust) ? 'Yes: ' : 'Hardly: '}
+    <p className={styles.trust} data-trusted={isTrusted(accuracy)}>
+      <strong>Can you trust it?</strong> {isTrusted(accuracy) ? 'Yes: ' : 'Hardly: '}
       {`with the settings that we found, the simulation lets your jobs wait ${simulated} on average. They really waited ${real}. `}
-      {!isTrusted(trust) &&
+      {!isTrusted(accuracy) &&
         'So don’t rely on what it says about other settings. Perhaps your workers share something, or other work kept them busy.'}
     </p>
   );
 }
 
-function Answers({
+function QuestionOptions({
   question,
   words,
   onAnswer,
@@ -219,9 +221,9 @@ function Answers({
   );
 }
 
-const NOTHING = '';
+const NO_ROLE = '';
 
-function Columns({
+function ColumnTable({
   columns,
   onMean,
 }: {
@@ -238,22 +240,22 @@ function Columns({
         </tr>
       </thead>
       <tbody>
-        {columns.map(({ name, meaning, values, mayMean }, place) => (
-          <tr key={place}>
+        {columns.map(({ name, meaning, values, mayMean }, index) => (
+          <tr key={index}>
             <th scope="row">{name}</th>
             <td>
               <Select
                 label={`What ${name} means`}
                 hideLabel
-                value={meaning ?? NOTHING}
+                value={meaning ?? NO_ROLE}
                 options={[
-                  { value: NOTHING, label: 'Not needed' },
-                  ...mayMean.map((one) => ({ value: one, label: columnRoleLabels[one] })),
+                  { value: NO_ROLE, label: 'Not needed' },
+                  ...mayMean.map((item) => ({ value: item, label: columnRoleLabels[item] })),
                 ]}
                 onChange={(next) =>
                   onMean(
-                    place,
-                    mayMean.find((one) => one === next),
+                    index,
+                    mayMean.find((item) => item === next),
                   )
                 }
               />

@@ -5,28 +5,35 @@ import { followFolder } from './followFolder.ts';
 import LogCard from './LogCard.tsx';
 import { playablePartOf, playRun, runOfLog } from './playLog.ts';
 
-/** Plays each log of the folder that the server of this page watches. Where it has to ask something first, the card does so. */
+/**
+ * Plays each new log from the folder that the server watches. Opens the import dialog if a log can't be played as it
+ * is.
+ */
 export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
-  const [asking, setAsking] = useState<GivenLog>();
+  const [pendingLog, setPendingLog] = useState<GivenLog>();
   useEffect(() => {
-    const leaving = new AbortController();
+    const controller = new AbortController();
     followFolder(async (log) => {
-      const isPlaying = await playAtOnce(log, keepNames).catch(() => false);
-      if (!leaving.signal.aborted) setAsking(isPlaying ? undefined : log);
-    }, leaving);
-    return () => leaving.abort();
+      const isPlaying = await tryPlayLog(log, keepNames).catch(() => false);
+      if (!controller.signal.aborted) setPendingLog(isPlaying ? undefined : log);
+    }, controller);
+    return () => controller.abort();
   }, [keepNames]);
   return (
-    asking && (
-      <LogCard key={`${asking.name} ${asking.bytes.length}`} given={asking} onClose={() => setAsking(undefined)} />
+    pendingLog && (
+      <LogCard
+        key={`${pendingLog.name} ${pendingLog.bytes.length}`}
+        given={pendingLog}
+        onClose={() => setPendingLog(undefined)}
+      />
     )
   );
 }
 
-async function playAtOnce({ name, bytes }: GivenLog, keepNames: boolean): Promise<boolean> {
-  const reading = readLog(bytes);
-  if (!reading.ok) return false;
-  const run = await runOfLog(playablePartOf(reading.log), { title: keepNames ? name : undefined, keepNames });
+async function tryPlayLog({ name, bytes }: GivenLog, keepNames: boolean): Promise<boolean> {
+  const parsed = readLog(bytes);
+  if (!parsed.ok) return false;
+  const run = await runOfLog(playablePartOf(parsed.log), { title: keepNames ? name : undefined, keepNames });
   if (run.ok) playRun(run.value);
   return run.ok;
 }

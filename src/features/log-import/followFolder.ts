@@ -1,18 +1,18 @@
 import type { GivenLog } from '../../state/givenLog.ts';
 
-const AGAIN_MS = 2_000;
+const RETRY_DELAY_MS = 2_000;
 
-/** Asks the server that watches a folder for its latest log, and then for each next one, as long as the page lives. */
+/** Long-polls the folder-watching server for its latest log and each later one, until aborted. */
 export async function followFolder(
   onLog: (log: GivenLog) => Promise<void>,
   { signal }: AbortController,
 ): Promise<void> {
-  // An address may name a run already: after a reload, or in a link.
-  let isWelcome = /^#?\/?$/.test(location.hash);
-  let had: string | undefined;
+  // Skip the first log if the URL already names a run, after a reload or from a link.
+  let shouldOpen = /^#?\/?$/.test(location.hash);
+  let lastLogNumber: string | undefined;
   while (!signal.aborted) {
     try {
-      const response = await fetch(`./watch/log${had === undefined ? '' : `?had=${had}`}`, {
+      const response = await fetch(`./watch/log${lastLogNumber === undefined ? '' : `?had=${lastLogNumber}`}`, {
         headers: { 'x-lockstep': 'the-page-that-watches' },
         cache: 'no-store',
         signal,
@@ -20,12 +20,12 @@ export async function followFolder(
       if (!response.ok) throw new Error(`The server answers ${response.status}.`);
       const [number, name = ''] = response.headers.get('X-Lockstep-Log')!.split(' ');
       const bytes = new Uint8Array(await response.arrayBuffer());
-      had = number;
-      if (response.status === 200 && isWelcome) await onLog({ name: decodeURIComponent(name), bytes });
-      isWelcome = true;
+      lastLogNumber = number;
+      if (response.status === 200 && shouldOpen) await onLog({ name: decodeURIComponent(name), bytes });
+      shouldOpen = true;
     } catch {
-      // Somebody has ended the command, and may start it again.
-      await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+      // The server has stopped, and may be restarted.
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
     }
   }
 }

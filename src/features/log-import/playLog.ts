@@ -13,22 +13,22 @@ import { loadCatalogue } from '../../state/catalogues.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import { starting } from '../../state/starting.ts';
 
-/** The page plays a large log from where its longest queue began. */
+/** Trims a large log to the hour from the start of its longest queue. */
 export const playablePartOf = (log: QueueLog): QueueLog => (isLogTooLarge(log) ? extractWorstHour(log) : log);
 
-/** The run that a log makes. Loads its world. */
-export async function runOfLog(log: QueueLog, wishes: LogScenarioOptions): Promise<Checked<Scenario>> {
+/** Loads the work-queue world and converts the log to a scenario. */
+export async function runOfLog(log: QueueLog, options: LogScenarioOptions): Promise<Checked<Scenario>> {
   const catalogue = await loadCatalogue('work-queue');
-  return checkScenario(createScenarioFromLog(log, inferSettings(log), wishes), catalogue);
+  return checkScenario(createScenarioFromLog(log, inferSettings(log), options), catalogue);
 }
 
-/** Plays a run at its own address, or where the last one stood if no link can carry it. */
+/** Opens a scenario and starts playing it. */
 export function playRun(scenario: Scenario): void {
   starting.ask();
   openRun(scenario);
 }
 
-/** Opens it, and leaves it there. */
+/** Opens a scenario, paused: by URL, or directly if it is too long for a link. */
 export function openRun(scenario: Scenario): void {
   const link = readableLinkOf(scenario);
   if (link !== undefined) location.hash = link;

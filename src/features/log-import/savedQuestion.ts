@@ -3,41 +3,44 @@ import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { askSaved } from '../panels/Hindsight/asking.ts';
 
-/** The promise that a queue breaks when it loses a job. */
-const PROMISE = 'noJobLost';
+/** The invariant that a lost job violates. */
+const INVARIANT_ID = 'noJobLost';
 
-let room: Session | undefined;
-let waiting: Scenario | undefined;
+let activeSession: Session | undefined;
+let pendingScenario: Scenario | undefined;
 
-/** Plays a run to its end at once, and asks there what would have saved its jobs. */
-function askAtEnd(session: Session, scenario: Scenario): void {
-  const look = () => {
+/** Seeks to the end of the run, then starts the analysis of what would have saved its jobs. */
+function analyzeAtEnd(session: Session, scenario: Scenario): void {
+  const check = () => {
     const { opened, frontierMicros, untilMicros, goingMicros, seek } = session.getState();
     if (!isSameScenario(opened, scenario)) return;
     if (frontierMicros < untilMicros) {
       if (goingMicros === undefined) seek(untilMicros);
       return;
     }
-    stop();
-    askSaved(session, PROMISE);
+    unsubscribe();
+    askSaved(session, INVARIANT_ID);
   };
-  const stop = session.subscribe(look);
-  look();
+  const unsubscribe = session.subscribe(check);
+  check();
 }
 
-/** "What would have saved them?", asked of a log before its run stands anywhere: the room that opens it answers. */
+/**
+ * Requests the "What would have saved them?" analysis for a log. If no playground is mounted yet, the request waits for
+ * one.
+ */
 export const savedQuestion = {
   ask(scenario: Scenario): void {
-    if (room === undefined) waiting = scenario;
-    else askAtEnd(room, scenario);
+    if (activeSession === undefined) pendingScenario = scenario;
+    else analyzeAtEnd(activeSession, scenario);
   },
-  /** A room answers. Returns how it leaves. */
+  /** Registers the session that handles requests. Returns an unregister function. */
   answerIn(session: Session): () => void {
-    room = session;
-    if (waiting !== undefined) askAtEnd(session, waiting);
-    waiting = undefined;
+    activeSession = session;
+    if (pendingScenario !== undefined) analyzeAtEnd(session, pendingScenario);
+    pendingScenario = undefined;
     return () => {
-      if (room === session) room = undefined;
+      if (activeSession === session) activeSession = undefined;
     };
   },
 };

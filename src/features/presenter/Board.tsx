@@ -4,7 +4,7 @@ import styles from './InRoom.module.css';
 import type { Command, RoomNews } from './notes.ts';
 import { useNow } from './useNow.ts';
 
-/** How the rules stand that people write: only the trainer sees who is stuck. */
+/** Each participant's exercise progress. Only the presenter sees it. */
 export function Board({ board, ask }: { readonly board: RoomNews['board']; readonly ask: (command: Command) => void }) {
   const nowMs = useNow();
   if (board.length === 0) return null;

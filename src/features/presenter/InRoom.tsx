@@ -3,7 +3,7 @@ import { Button, Switch } from '../../ui/index.ts';
 import styles from './InRoom.module.css';
 import type { Command, RoomNews, Run } from './notes.ts';
 
-/** What people in a live workshop bet, and what the trainer lets them see and do. */
+/** The participants' bets, and the presenter's controls for a live session. */
 export function InRoom({
   room: { here, bets, areBetsShown, isOpen },
   run,
@@ -13,20 +13,20 @@ export function InRoom({
   readonly run: Run | undefined;
   readonly ask: (command: Command) => void;
 }) {
-  const count = bets.reduce((sum, one) => sum + one, 0);
+  const totalBets = bets.reduce((sum, betCount) => sum + betCount, 0);
   const canBet = run !== undefined && run.answers.length > 0;
   return (
     <section className={styles.room} aria-label="The room">
-      <h2 role="status">{canBet ? `${here} here, ${count} have bet` : `${here} here`}</h2>
+      <h2 role="status">{canBet ? `${here} here, ${totalBets} have bet` : `${here} here`}</h2>
       {canBet && (
         <>
           <ol className={styles.bets}>
-            {run.answers.map((text, place) => {
-              const one = bets[place] ?? 0;
-              const style = { '--share': `${count === 0 ? 0 : (one / count) * 100}%` } as CSSProperties;
+            {run.answers.map((text, index) => {
+              const betCount = bets[index] ?? 0;
+              const style = { '--share': `${totalBets === 0 ? 0 : (betCount / totalBets) * 100}%` } as CSSProperties;
               return (
                 <li key={text} style={style}>
-                  <span>{text}</span> <strong>{one}</strong>
+                  <span>{text}</span> <strong>{betCount}</strong>
                 </li>
               );
             })}

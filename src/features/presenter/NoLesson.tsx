@@ -4,7 +4,7 @@ import { InRoom } from './InRoom.tsx';
 import styles from './NotesPage.module.css';
 import type { Command, RoomNews, Run } from './notes.ts';
 
-/** The notes of a live workshop, as long as its wall shows no lesson. */
+/** The notes page of a live session while no lesson is projected. */
 export function NoLesson({
   run,
   room,

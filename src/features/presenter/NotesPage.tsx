@@ -27,11 +27,11 @@ import { RoomContext, WrittenInRoom } from './WrittenInRoom.tsx';
 
 const BadLink = lazyComponent('what is wrong with this link', () => import('../share/BadLink.tsx'));
 
-/** Sets a run up on the projected page; undefined where nobody hears it. */
-const OpenThere = createContext<((run: CardRun) => void) | undefined>(undefined);
+/** Opens a run on the projected page. Undefined if none is connected. */
+const OpenRemotelyContext = createContext<((run: CardRun) => void) | undefined>(undefined);
 
-function Open({ run }: { readonly run: CardRun }) {
-  const open = useContext(OpenThere);
+function RemoteOpenButton({ run }: { readonly run: CardRun }) {
+  const open = useContext(OpenRemotelyContext);
   const title = useScenarioOf(run)?.title;
   return (
     <Button className={styles.open} icon={<PlayIcon />} disabled={open === undefined} onClick={() => open?.(run)}>
@@ -40,9 +40,9 @@ function Open({ run }: { readonly run: CardRun }) {
   );
 }
 
-/** What only the projected page can do stands here as a line that names it. */
+/** The notes show text placeholders for the parts that only work on the projected page. */
 const PARTS: CardParts = {
-  Open,
+  Open: RemoteOpenButton,
   Ask: ({ ask: { label = 'What would have saved it?' } }) => <p>{label}</p>,
   Guess: WrittenInRoom,
   GuessAgain: ({ children }) => <p>{children}</p>,
@@ -58,27 +58,27 @@ const PARTS: CardParts = {
   Policies: () => <p>A table of the policies.</p>,
 };
 
-const ROOM = { notes: true, onOpen: () => {} };
-const WITHOUT_NOTES = { ...ROOM, notes: false };
+const WITH_NOTES = { notes: true, onOpen: () => {} };
+const WITHOUT_NOTES = { ...WITH_NOTES, notes: false };
 
-/** The facilitator's notes in a window of their own, or on the trainer's phone. They follow the projected page, and steer it. */
+/** Facilitator notes, in a second window or on the presenter's phone. They follow and control the projected page. */
 export default function NotesPage({ query }: { readonly query: URLSearchParams }) {
   const tab = query.get('tab');
   const remoteNotes = useContext(RemoteNotesContext);
   const follow = useMemo(
-    () => remoteNotes ?? (tab === null ? undefined : (onTold: (told: Told) => void) => followTab(tab, onTold)),
+    () => remoteNotes ?? (tab === null ? undefined : (onUpdate: (update: Told) => void) => followTab(tab, onUpdate)),
     [remoteNotes, tab],
   );
   const problem = lessonProblemOf(query);
-  const asked = lessonOf(query);
-  if (problem === undefined && (asked !== undefined || follow !== undefined))
-    return <Following follow={follow} first={asked && placeIn(asked.id, asked.stage)} />;
+  const requested = lessonOf(query);
+  if (problem === undefined && (requested !== undefined || follow !== undefined))
+    return <ConnectedNotes follow={follow} first={requested && placeIn(requested.id, requested.stage)} />;
   return (
     <BadLink text={location.hash} problem={problem ?? { where: 'lesson', sentence: 'the link names no workshop' }} />
   );
 }
 
-function Following({
+function ConnectedNotes({
   follow,
   first,
 }: {
@@ -86,25 +86,25 @@ function Following({
   readonly first: CardPosition | undefined;
 }) {
   const [place, setPlace] = useState(first);
-  const [told, setTold] = useState<Told>();
+  const [update, setUpdate] = useState<Told>();
   const ask = useRef<(command: Command) => void>(() => {});
   useEffect(() => {
-    const following = follow?.((next) => {
-      setTold(next);
+    const connection = follow?.((next) => {
+      setUpdate(next);
       if (next.do === 'follow' && (next.place !== undefined || next.room !== undefined)) setPlace(next.place);
     });
-    if (following) ask.current = following.ask;
-    return following?.stop;
+    if (connection) ask.current = connection.ask;
+    return connection?.stop;
   }, [follow]);
-  const { run, room, own } = told?.do === 'follow' ? told : {};
+  const { run, room, own } = update?.do === 'follow' ? update : {};
   const parts = { run, room, ask: (command: Command) => ask.current(command) };
   const lesson = lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : ownOnWall(own));
   if (place === undefined || lesson === undefined) return <NoLesson {...parts} />;
-  return <OfLesson {...parts} {...{ lesson, place, setPlace }} canFollow={follow !== undefined} />;
+  return <LessonNotes {...parts} {...{ lesson, place, setPlace }} canFollow={follow !== undefined} />;
 }
 
-/** The notes of the card that is projected. */
-function OfLesson({
+/** The notes for the projected card. */
+function LessonNotes({
   lesson,
   run,
   room,
@@ -119,44 +119,44 @@ function OfLesson({
   readonly ask: (command: Command) => void;
   readonly place: CardPosition;
   readonly setPlace: (place: CardPosition) => void;
-  /** False on a device on which nobody projects. */
+  /** False on a device that has no connection to a projected page. */
   readonly canFollow: boolean;
 }) {
   const stage = lesson.stages.find(({ id }) => id === place.stage)!;
-  const openThere = run && ((what: CardRun) => ask({ do: 'open', what }));
+  const openRemotely = run && ((what: CardRun) => ask({ do: 'open', what }));
   return (
-    <LessonRoom value={ROOM}>
-      <OpenThere value={openThere}>
+    <LessonRoom value={WITH_NOTES}>
+      <OpenRemotelyContext value={openRemotely}>
         <RoomContext value={room && { room, ask }}>
           <WithWords lesson={lesson} parts={PARTS}>
             {({ stages }) => {
               const { cards } = stages[stage.id];
               const at = Math.min(cardIn(place), cards.length - 1);
-              const beside = besideCard(stages[stage.id], at);
-              const stageBeside = (by: Step) => lesson.stages[lesson.stages.indexOf(stage) + by];
-              const isEnd = (by: Step) => cards[at + by] === undefined && stageBeside(by) === undefined;
+              const extras = besideCard(stages[stage.id], at);
+              const getAdjacentStage = (by: Step) => lesson.stages[lesson.stages.indexOf(stage) + by];
+              const isEnd = (by: Step) => cards[at + by] === undefined && getAdjacentStage(by) === undefined;
               const step = (by: Step) => {
                 if (run) return ask({ do: 'step', by });
-                const next = stageBeside(by);
+                const next = getAdjacentStage(by);
                 const nowMs = Date.now();
                 if (cards[at + by]) setPlace(begin(turnTo(place, at + by), nowMs));
                 else if (next) setPlace(begin(goTo(place, lesson.id, next.id, nowMs), nowMs));
               };
               return (
                 <div className={styles.page}>
-                  <Where lesson={lesson} stage={stage} place={place} card={`${at + 1} of ${cards.length}`} />
-                  {run === undefined && <Alone isSecondWindow={canFollow} />}
-                  <OnScreen key={`${stage.id} ${at}`} cards={cards} at={at} />
-                  {cards[at + 1] && <Then key={`${stage.id} ${at + 1}`} cards={cards} at={at + 1} />}
+                  <NotesHeader lesson={lesson} stage={stage} place={place} card={`${at + 1} of ${cards.length}`} />
+                  {run === undefined && <DisconnectedNotice isSecondWindow={canFollow} />}
+                  <CurrentCard key={`${stage.id} ${at}`} cards={cards} at={at} />
+                  {cards[at + 1] && <NextCardPreview key={`${stage.id} ${at + 1}`} cards={cards} at={at + 1} />}
                   {room && <InRoom {...{ room, run, ask }} />}
                   {room && <Board board={room.board} ask={ask} />}
-                  {beside.notes.map((card) => (
+                  {extras.notes.map((card) => (
                     <CardNotes key={card.notes} card={card} />
                   ))}
-                  <Deeper more={beside.deeper} />
+                  <Deeper more={extras.deeper} />
                   <RunSheet lesson={lesson} place={place} cards={cards} at={at} />
-                  {run?.question && <Asked run={run} />}
-                  {canFollow && (room || lesson.own === undefined) && <OtherDevice place={place} room={room} />}
+                  {run?.question && <RunQuestion run={run} />}
+                  {canFollow && (room || lesson.own === undefined) && <OtherDeviceLink place={place} room={room} />}
                   <nav className={styles.remote} aria-label="Remote">
                     <Button
                       size="large"
@@ -184,12 +184,12 @@ function OfLesson({
             }}
           </WithWords>
         </RoomContext>
-      </OpenThere>
+      </OpenRemotelyContext>
     </LessonRoom>
   );
 }
 
-function Where({
+function NotesHeader({
   lesson,
   stage,
   place,
@@ -201,13 +201,15 @@ function Where({
   readonly card: string;
 }) {
   const nowMs = useNow();
-  const left = minutesLeft(place, stage, nowMs);
+  const remainingMinutes = minutesLeft(place, stage, nowMs);
   const total = lesson.stages.reduce((sum, { minutes }) => sum + minutes, 0);
   return (
     <header className={styles.head}>
       <h1>{`${stage.title} · ${card}`}</h1>
       {lesson.own && <Author by={lesson.own.by} />}
-      {stage.minutes > 0 && <p>{left < 0 ? `${-left} min over` : `${left} min left`}</p>}
+      {stage.minutes > 0 && (
+        <p>{remainingMinutes < 0 ? `${-remainingMinutes} min over` : `${remainingMinutes} min left`}</p>
+      )}
       <p className={styles.soft}>
         {place.sinceMs === undefined
           ? 'The clock starts with Next or Play.'
@@ -217,7 +219,7 @@ function Where({
   );
 }
 
-function Alone({ isSecondWindow }: { readonly isSecondWindow: boolean }) {
+function DisconnectedNotice({ isSecondWindow }: { readonly isSecondWindow: boolean }) {
   return (
     <p role="status" className={styles.alone}>
       {isSecondWindow
@@ -227,9 +229,9 @@ function Alone({ isSecondWindow }: { readonly isSecondWindow: boolean }) {
   );
 }
 
-type CardAt = { readonly cards: readonly Card[]; readonly at: number };
+type CardProps = { readonly cards: readonly Card[]; readonly at: number };
 
-function OnScreen({ cards, at }: CardAt) {
+function CurrentCard({ cards, at }: CardProps) {
   const card = cards[at]!;
   const heading = headingAt(cards, at);
   return (
@@ -241,7 +243,7 @@ function OnScreen({ cards, at }: CardAt) {
   );
 }
 
-function Asked({ run }: { readonly run: Run }) {
+function RunQuestion({ run }: { readonly run: Run }) {
   return (
     <section className={styles.asked} aria-label="The question on the stage">
       <p className={styles.soft}>{`On the stage: ${run.title}`}</p>
@@ -253,8 +255,8 @@ function Asked({ run }: { readonly run: Run }) {
   );
 }
 
-/** What *Next* will show: it may be an answer. */
-function Then({ cards, at }: CardAt) {
+/** Preview of the next card, which may reveal an answer. */
+function NextCardPreview({ cards, at }: CardProps) {
   const card = cards[at]!;
   return (
     <div className={styles.then} inert>
@@ -268,7 +270,7 @@ function Then({ cards, at }: CardAt) {
   );
 }
 
-/** What the plan has for the card that is shown. */
+/** The run sheet row for the current card. */
 function RunSheet({
   lesson,
   place,
@@ -282,24 +284,26 @@ function RunSheet({
 }) {
   const [rows, setRows] = useState<readonly RunSheetRow[]>([]);
   useEffect(() => {
-    let isGone = false;
+    let isCancelled = false;
     lesson.loadRunSheet().then(
-      ({ runSheet }) => !isGone && setRows(runSheet),
-      // What could not be fetched is missing; the notes are here.
+      ({ runSheet }) => !isCancelled && setRows(runSheet),
+      // The notes work without the run sheet.
       () => {},
     );
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [lesson]);
   const minute = minutesGone(place, useNow());
-  const ofStage = rows.filter(({ stage }) => stage === place.stage);
-  const now = rowNow(ofStage, cards, at, minute);
-  if (now === undefined) return null;
+  const stageRows = rows.filter(({ stage }) => stage === place.stage);
+  const currentRow = rowNow(stageRows, cards, at, minute);
+  if (currentRow === undefined) return null;
   return (
     <section className={styles.sheet} aria-label="Run sheet">
-      <p className={styles.soft}>{`Run sheet, minutes ${now.fromMinute} to ${now.fromMinute + now.minutes}`}</p>
-      <p>{inWords(now)}</p>
+      <p
+        className={styles.soft}
+      >{`Run sheet, minutes ${currentRow.fromMinute} to ${currentRow.fromMinute + currentRow.minutes}`}</p>
+      <p>{formatRow(currentRow)}</p>
       <a href={`#/run-sheet/${lesson.id}`} target="_blank" rel="noreferrer">
         The whole run sheet
       </a>
@@ -307,7 +311,7 @@ function RunSheet({
   );
 }
 
-const inWords = ({ do: what, say, questions, slack }: RunSheetRow): string =>
+const formatRow = ({ do: what, say, questions, slack }: RunSheetRow): string =>
   [
     what,
     say && `“${say}”`,
@@ -317,7 +321,7 @@ const inWords = ({ do: what, say, questions, slack }: RunSheetRow): string =>
     .filter(Boolean)
     .join(' ');
 
-function OtherDevice({
+function OtherDeviceLink({
   place: { lesson, stage },
   room,
 }: {
@@ -328,7 +332,7 @@ function OtherDevice({
   const live = useLiveSession();
   const isOnOtherDevice = useContext(RemoteNotesContext) !== undefined;
   if (isOnOtherDevice) return null;
-  const address = room?.address ?? addressForNow(`#/notes?lesson=${lesson}&stage=${stage}`, live);
+  const url = room?.address ?? addressForNow(`#/notes?lesson=${lesson}&stage=${stage}`, live);
   return (
     <details className={styles.other} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{room ? 'On your own phone' : 'On another device'}</summary>
@@ -337,8 +341,8 @@ function OtherDevice({
           ? 'Scan this code: your phone shows these notes, and steers the wall. Show it to nobody, because whoever scans it can do that, too.'
           : 'Scan this code, or open the link. There the notes have no remote, and you turn their pages yourself.'}
       </p>
-      {isOpen && <QrCode text={address} label="QR code of these notes" />}
-      {room === undefined && <a href={address}>{address}</a>}
+      {isOpen && <QrCode text={url} label="QR code of these notes" />}
+      {room === undefined && <a href={url}>{url}</a>}
     </details>
   );
 }

@@ -10,38 +10,38 @@ import { Projected } from './Projected.tsx';
 import { turnTo } from './place.ts';
 import { getCardPosition, setCardPosition } from './projectorStore.ts';
 
-/** Somebody's own lesson on a projector: one card at a time, as our workshops have it. */
+/** Projects a custom lesson one card at a time, like a built-in one. */
 export function OwnOnWall({ kept: given }: { readonly kept: KeptLesson }) {
-  const kept = useSettled(given);
+  const kept = useDebouncedLesson(given);
   const lesson = asLesson(kept);
   return (
     <WithWords lesson={lesson} parts={lessonParts}>
-      {(words) => <Led kept={kept} words={words as OwnWords} />}
+      {(words) => <CustomDeck kept={kept} words={words as OwnWords} />}
     </WithWords>
   );
 }
 
-const SETTLED_MS = 1_000;
+const DEBOUNCE_MS = 1_000;
 
-/** Somebody may go on writing in another window: the wall shows that when they pause. */
-function useSettled(kept: KeptLesson): KeptLesson {
-  const [settled, setSettled] = useState(kept);
+/** Debounces the lesson, which its author may be editing in another window. */
+function useDebouncedLesson(kept: KeptLesson): KeptLesson {
+  const [debounced, setDebounced] = useState(kept);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(kept), SETTLED_MS);
+    const timer = setTimeout(() => setDebounced(kept), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [kept]);
-  return settled.key === kept.key ? settled : kept;
+  return debounced.key === kept.key ? debounced : kept;
 }
 
-function Led({ kept, words: { stages, placeOf } }: { readonly kept: KeptLesson; readonly words: OwnWords }) {
+function CustomDeck({ kept, words: { stages, placeOf } }: { readonly kept: KeptLesson; readonly words: OwnWords }) {
   const { cards } = stages.context;
   const lesson = asLesson(kept);
   const card = useLessonPosition()?.card ?? 0;
-  // From the list, or by *Back*, one comes to a card; from there on the wall turns them.
+  // Jump to the card chosen in the list or through browser history, unless the deck is already within it.
   useEffect(() => {
-    const { lesson: id, cards: turned } = getCardPosition();
-    const at = id === lesson.id ? turned.context : undefined;
-    if (at !== undefined && placeOf.get(cards[at]!) === card) return;
+    const { lesson: id, cards: cardIndexes } = getCardPosition();
+    const index = id === lesson.id ? cardIndexes.context : undefined;
+    if (index !== undefined && placeOf.get(cards[index]!) === card) return;
     const first = cards.findIndex((one) => placeOf.get(one) === card);
     setCardPosition(turnTo({ ...getCardPosition(), lesson: lesson.id, stage: 'context' }, Math.max(0, first)));
   }, [lesson, card, cards, placeOf]);

@@ -26,16 +26,19 @@ import { useNow } from './useNow.ts';
 export type ProjectedProps = {
   readonly lesson: Lesson;
   readonly stage: Stage;
-  /** Sets up the run that a card is about, and leaves it to *Play*. */
+  /** Opens a card's run, paused. */
   readonly onCard: (scenario: Scenario, stageView: StageView | undefined, card: Card) => void;
   readonly onStage: (stage: StageId) => void;
-  /** Hears which card *Next* and *Back* show, where the run stays. Then a run that is opened otherwise turns no card. */
+  /**
+   * Called when *Next* or *Back* changes the card but not the run. If set, opening a run by other means doesn't change
+   * the card.
+   */
   readonly onTurn?: (card: Card) => void;
-  /** Shows the person's own lessons. */
+  /** Shows the user's custom lessons. */
   readonly onOwn?: () => void;
 };
 
-/** The lesson on a projector: one thought at a time, beside the run that it is about. */
+/** The lesson in projector mode: one card at a time, next to its run. */
 export function Projected(props: ProjectedProps) {
   const { lesson, stage } = props;
   const isPlaying = useSession((state) => state.playing);
@@ -62,7 +65,7 @@ function Deck({
   hadFocus,
 }: ProjectedProps & {
   readonly cards: readonly Card[];
-  /** Whether the keys were on a card of the stage before. */
+  /** Whether the deck had the focus before the stage changed. */
   readonly hadFocus: RefObject<boolean>;
 }) {
   const session = useTheSession();
@@ -70,8 +73,8 @@ function Deck({
   const place = goTo(useCardPosition(), lesson.id, stage.id, 0);
   const at = Math.min(cardIn(place), cards.length - 1);
   const card = cards[at]!;
-  const stageAt = lesson.stages.indexOf(stage);
-  const [before, after] = [lesson.stages[stageAt - 1], lesson.stages[stageAt + 1]];
+  const stageIndex = lesson.stages.indexOf(stage);
+  const [before, after] = [lesson.stages[stageIndex - 1], lesson.stages[stageIndex + 1]];
 
   const deck = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -79,18 +82,18 @@ function Deck({
     hadFocus.current = false;
   }, [hadFocus]);
 
-  const showRun = useRunOfCard(onCard, onTurn);
+  const showRun = useOpenCardRun(onCard, onTurn);
   const [isCodeShown, setCodeShown] = useState(false);
 
-  // A link, as of the run sheet, opens a run: the card that it belongs to comes with it.
+  // When a link (such as in the run sheet) opens a run, go to that run's card.
   const preset = useSession((state) => state.opened.preset);
-  const ofPreset = cardOf(cards, preset);
+  const presetCardIndex = findFirstCardIndex(cards, preset);
   const turnToCardOfRun = useEffectEvent((opened: string | undefined, index: number) => {
-    if (onTurn === undefined && index >= 0 && opened !== stage.opens && runOf(cards, at)?.preset !== opened)
+    if (onTurn === undefined && index >= 0 && opened !== stage.opens && findSingleRun(cards, at)?.preset !== opened)
       setCardPosition(turnTo(getCardPosition(), index));
   });
-  useEffect(() => turnToCardOfRun(preset, ofPreset), [preset, ofPreset]);
-  // What stands on the stage already needs no button.
+  useEffect(() => turnToCardOfRun(preset, presetCardIndex), [preset, presetCardIndex]);
+  // A run that is already on the stage needs no button.
   const { runs = [] } = card;
   const hasView = useSession(({ stageView }) => runs.every(({ view = stageView }) => view === stageView));
   const isOnStage = runs.length === 1 && runs[0]!.preset === preset && hasView && Object.keys(card).length > 1;
@@ -100,9 +103,9 @@ function Deck({
     const next = by === 1 ? after : before;
     setCardPosition(begin(isInside ? turnTo(getCardPosition(), at + by) : getCardPosition(), Date.now()));
     if (isInside) {
-      const run = runOf(cards, at + by);
+      const run = findSingleRun(cards, at + by);
       const shown = cards[at + by]!;
-      if (run !== undefined && run !== runOf(cards, at)) showRun({ run, card: shown });
+      if (run !== undefined && run !== findSingleRun(cards, at)) showRun({ run, card: shown });
       else onTurn?.(shown);
     }
     if (isInside || !next) return;
@@ -130,23 +133,23 @@ function Deck({
       ),
     [session, lesson, liveNotes],
   );
-  // What a presenter's clicker sends.
+  // Presentation clickers send Page Up and Page Down.
   useEffect(() => {
-    const hear = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const by = event.key === 'PageDown' ? 1 : event.key === 'PageUp' ? -1 : undefined;
       if (by === undefined || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
       event.preventDefault();
       latest.current.step(by);
     };
-    window.addEventListener('keydown', hear);
-    return () => window.removeEventListener('keydown', hear);
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
   }, []);
 
   const openNotes = () => {
-    // Somebody's own lesson comes from this page.
-    const named = lesson.own === undefined ? `lesson=${lesson.id}&stage=${stage.id}&` : '';
-    const address = `#/notes?${named}tab=${getTabId()}`;
-    if (window.open(address, `lockstep-notes-${getTabId()}`, 'popup,width=620,height=760') === null)
+    // The notes get a custom lesson from this page, not from their URL.
+    const lessonQuery = lesson.own === undefined ? `lesson=${lesson.id}&stage=${stage.id}&` : '';
+    const url = `#/notes?${lessonQuery}tab=${getTabId()}`;
+    if (window.open(url, `lockstep-notes-${getTabId()}`, 'popup,width=620,height=760') === null)
       session.setState({ notice: 'The browser has blocked the second window. Allow pop-ups for this page.' });
   };
   return (
@@ -158,7 +161,7 @@ function Deck({
         label="Stages and notes"
         items={[
           ...(lesson.own
-            ? headsOf(cards).map(({ heading, place }) => ({
+            ? getHeadings(cards).map(({ heading, place }) => ({
                 id: `card-${place}`,
                 label: heading,
                 checked: heading === headingAt(cards, at),
@@ -224,17 +227,20 @@ function Deck({
   );
 }
 
-/** Somebody's own lesson has one stage: there one goes from card to card. */
-const headsOf = (cards: readonly Card[]) =>
+/** A custom lesson has only one stage, so its menu lists the headings. */
+const getHeadings = (cards: readonly Card[]) =>
   cards.flatMap(({ heading }, place) => (heading === undefined ? [] : [{ heading, place }]));
 
-/** A card of so few words is read from the last row, too. */
-const SHORT_WORDS = 45;
+/** Cards up to this length are shown in larger type. */
+const MAX_SHORT_CARD_WORDS = 45;
 const isShort = ({ say = '', part, exercise, attack, question }: Card): boolean =>
-  !(part || exercise || attack || question) && say.split(/\s+/).length <= SHORT_WORDS;
+  !(part || exercise || attack || question) && say.split(/\s+/).length <= MAX_SHORT_CARD_WORDS;
 
-/** Sets up the run of a card, as soon as it is here. What was done to that run stays, unless the card replays it in another view. */
-function useRunOfCard(
+/**
+ * Opens a card's run once it has loaded. If it is already open, user actions are kept, unless the card specifies a
+ * view.
+ */
+function useOpenCardRun(
   onCard: ProjectedProps['onCard'],
   onTurn: ProjectedProps['onTurn'],
 ): (shown: { readonly run: CardRun; readonly card: Card }) => void {
@@ -258,8 +264,8 @@ function useRunOfCard(
   return showRun;
 }
 
-/** The run that a card is about: its own or the last one before it. Undefined where there is a choice. */
-function runOf(cards: readonly Card[], at: number): CardRun | undefined {
+/** The card's run, or the nearest before it. Undefined if that card offers several. */
+function findSingleRun(cards: readonly Card[], at: number): CardRun | undefined {
   const [run, ...others] =
     cards
       .slice(0, at + 1)
@@ -268,8 +274,8 @@ function runOf(cards: readonly Card[], at: number): CardRun | undefined {
   return others.length > 0 ? undefined : run;
 }
 
-/** Where the words about a run begin; -1 where no card is about it. */
-function cardOf(cards: readonly Card[], preset: string | undefined): number {
+/** Index of the first card about a preset, including those that introduce it. -1 if there is none. */
+function findFirstCardIndex(cards: readonly Card[], preset: string | undefined): number {
   let first = cards.findIndex(({ runs = [] }) => runs.some((run) => run.preset === preset));
   for (let before = cards[first - 1]; before && cards[first]!.heading === undefined; before = cards[first - 1]) {
     if (before.waits !== undefined || before.runs !== undefined) break;
@@ -280,6 +286,6 @@ function cardOf(cards: readonly Card[], preset: string | undefined): number {
 
 function TimeLeft({ stage }: { readonly stage: Stage }) {
   const place = useCardPosition();
-  const left = minutesLeft(place, stage, useNow());
-  return ` · ${Math.max(0, left)} min left`;
+  const remainingMinutes = minutesLeft(place, stage, useNow());
+  return ` · ${Math.max(0, remainingMinutes)} min left`;
 }

@@ -2,9 +2,9 @@ import type { CardRun } from '../../curriculum/lesson.ts';
 import type { ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
 import type { CardPosition } from './place.ts';
 
-/* What the projected page and its notes say to one another. */
+/* Messages between the projected page and its notes. */
 
-/** The run beside the lesson, and what its question is about. */
+/** The current run, with its question and correct answer. */
 export type Run = {
   readonly title: string;
   readonly isPlaying: boolean;
@@ -14,42 +14,45 @@ export type Run = {
   readonly because?: string | undefined;
 };
 
-/** Of a live workshop. */
+/** The state of a live session, as the notes show it. */
 export type RoomNews = {
   readonly here: number;
-  /** How many bet on each answer. */
+  /** The number of bets on each answer. */
   readonly bets: readonly number[];
-  /** Whether everybody sees on the wall how many bet on what. */
+  /** Whether the bet counts are projected. */
   readonly areBetsShown: boolean;
-  /** Whether phones may act on the wall's run. */
+  /** Whether participants may act on the presenter's run. */
   readonly isOpen: boolean;
-  /** What people wrote, and which of it stands on the wall. */
+  /** The participants' free-text answers. `shown` lists the projected ones. */
   readonly sentences: TextAnswers;
   readonly shown: readonly string[];
   readonly board: readonly ScoreboardEntry[];
-  /** Lessons of one's own that lie in the wall's browser. */
+  /** The custom lessons saved in the presenter's browser. */
   readonly lessons: readonly { readonly id: string; readonly title: string }[];
-  /** The address by which the trainer's own phone steers the wall. */
+  /** The URL that opens these notes on the presenter's phone. */
   readonly address: string;
 };
 
-/** What the trainer wants of the room. */
+/** A command from the notes to the live session. */
 export type RoomWish =
-  /** `keep`: the wall's computer saves a page with all that was played, bet and written. `vote`: people are the servers of a cluster. */
+  /**
+   * `keep` downloads the session summary on the presenter's computer. `vote` starts an election with participants as
+   * the servers.
+   */
   | { readonly do: 'showBets' | 'keep' | 'vote' }
   | { readonly do: 'letAct'; readonly isOpen: boolean }
   | { readonly do: 'goTo'; readonly lesson: string }
   | { readonly do: 'showSentence'; readonly text: string; readonly isShown: boolean }
-  /** Sets up somebody's run on the wall. */
+  /** Projects a participant's run. */
   | { readonly do: 'watch'; readonly link: string };
 
-/** What the notes are told. */
+/** A message from the projected page to its notes. */
 export type Told =
   | {
       readonly do: 'follow';
-      /** Undefined where no lesson is projected. */
+      /** Undefined if no lesson is projected. */
       readonly place?: CardPosition | undefined;
-      /** The link of the lesson, where it is somebody's own. */
+      /** The lesson's link, if it is a custom lesson. */
       readonly own?: string | undefined;
       readonly run?: Run | undefined;
       readonly room?: RoomNews | undefined;
@@ -58,13 +61,13 @@ export type Told =
 
 export type Step = 1 | -1;
 
-/** What the notes ask for; at first, to be told. */
+/** A message from the notes to the projected page. `tell` requests the current state. */
 export type Command =
   | { readonly do: 'tell' | 'playOrPause' }
   | { readonly do: 'step'; readonly by: Step }
   | { readonly do: 'open'; readonly what: CardRun }
   | { readonly do: 'room'; readonly wish: RoomWish };
 
-/** Notes that follow a projected page. */
+/** The notes' connection to a projected page. */
 export type Following = { readonly ask: (command: Command) => void; readonly stop: () => void };
-export type Follow = (onTold: (told: Told) => void) => Following;
+export type Follow = (onUpdate: (update: Told) => void) => Following;

@@ -1,14 +1,14 @@
 import type { Stage, StageId } from '../../curriculum/lesson.ts';
 
-/** Where the projected lesson is, and for how long. Both windows reckon with it. */
+/** The position and timing of the projected lesson, shared by the projected page and its notes. */
 export type CardPosition = {
   readonly lesson: string;
   readonly stage: StageId;
-  /** The card of each stage that was shown: a run sheet leaves a stage and comes back to it. */
+  /** The last card shown in each stage, because a run sheet may leave a stage and return to it. */
   readonly cards: { readonly [stage in StageId]?: number };
-  /** How long each stage was shown before this visit to it, in milliseconds. */
+  /** Time spent in each stage, excluding the current visit. */
   readonly spentMs: { readonly [stage in StageId]?: number };
-  /** Since when the stage is shown; undefined before the workshop begins. */
+  /** When the current visit to the stage began. Undefined until the clock starts. */
   readonly sinceMs?: number | undefined;
 };
 
@@ -16,45 +16,45 @@ export const placeIn = (lesson: string, stage: StageId): CardPosition => ({ less
 
 export const cardIn = ({ cards, stage }: CardPosition): number => cards[stage] ?? 0;
 
-const spentOn = ({ stage, spentMs, sinceMs }: CardPosition, one: StageId, nowMs: number): number =>
-  (spentMs[one] ?? 0) + (one === stage && sinceMs !== undefined ? Math.max(0, nowMs - sinceMs) : 0);
+const getTimeSpentMs = ({ stage, spentMs, sinceMs }: CardPosition, stageId: StageId, nowMs: number): number =>
+  (spentMs[stageId] ?? 0) + (stageId === stage && sinceMs !== undefined ? Math.max(0, nowMs - sinceMs) : 0);
 
-/** Goes to a stage. Another lesson begins with a new clock. */
-export function goTo(place: CardPosition, lesson: string, stage: StageId, nowMs: number): CardPosition {
-  if (lesson !== place.lesson) return placeIn(lesson, stage);
-  if (stage === place.stage) return place;
-  const spentMs = { ...place.spentMs, [place.stage]: spentOn(place, place.stage, nowMs) };
-  return { ...place, stage, spentMs, sinceMs: place.sinceMs === undefined ? undefined : nowMs };
+/** Moves to a stage. Changing the lesson resets the clock. */
+export function goTo(position: CardPosition, lesson: string, stage: StageId, nowMs: number): CardPosition {
+  if (lesson !== position.lesson) return placeIn(lesson, stage);
+  if (stage === position.stage) return position;
+  const spentMs = { ...position.spentMs, [position.stage]: getTimeSpentMs(position, position.stage, nowMs) };
+  return { ...position, stage, spentMs, sinceMs: position.sinceMs === undefined ? undefined : nowMs };
 }
 
-/** Turns to a card of the stage. */
-export const turnTo = (place: CardPosition, card: number): CardPosition => ({
-  ...place,
-  cards: { ...place.cards, [place.stage]: card },
+/** Moves to a card of the current stage. */
+export const turnTo = (position: CardPosition, card: number): CardPosition => ({
+  ...position,
+  cards: { ...position.cards, [position.stage]: card },
 });
 
-/** Counts the time from now on, and keeps the cards. */
-export const restart = (place: CardPosition, nowMs: number): CardPosition => ({
-  ...place,
+/** Resets the clock and keeps the card positions. */
+export const restart = (position: CardPosition, nowMs: number): CardPosition => ({
+  ...position,
   spentMs: {},
   sinceMs: nowMs,
 });
 
-/** Lets the time run. */
-export const begin = (place: CardPosition, nowMs: number): CardPosition => ({
-  ...place,
-  sinceMs: place.sinceMs ?? nowMs,
+/** Starts the clock if it isn't running. */
+export const begin = (position: CardPosition, nowMs: number): CardPosition => ({
+  ...position,
+  sinceMs: position.sinceMs ?? nowMs,
 });
 
-/** What is left of the stage's minutes; negative when they are over. */
-export const minutesLeft = (place: CardPosition, { id, minutes }: Stage, nowMs: number): number =>
-  Math.ceil(minutes - spentOn(place, id, nowMs) / 60_000);
+/** The stage's remaining minutes. Negative when over time. */
+export const minutesLeft = (position: CardPosition, { id, minutes }: Stage, nowMs: number): number =>
+  Math.ceil(minutes - getTimeSpentMs(position, id, nowMs) / 60_000);
 
-/** How many minutes ago the workshop began. */
-export const minutesGone = (place: CardPosition, nowMs: number): number =>
+/** Whole minutes since the clock started. */
+export const minutesGone = (position: CardPosition, nowMs: number): number =>
   Math.floor(
-    Object.values(place.spentMs).reduce(
+    Object.values(position.spentMs).reduce(
       (sum, ms) => sum + ms,
-      place.sinceMs === undefined ? 0 : Math.max(0, nowMs - place.sinceMs),
+      position.sinceMs === undefined ? 0 : Math.max(0, nowMs - position.sinceMs),
     ) / 60_000,
   );

@@ -8,79 +8,79 @@ import type { LiveNotes } from './notesContext.ts';
 import { getCardPosition, getTabId, renewTabId, subscribeToCardPosition } from './projectorStore.ts';
 
 /*
- * The projected page and its notes, two windows of one browser. Each pair has a channel of its own, named after the projected tab,
- * so that it finds itself again when either is reloaded, and hears nothing of others. Notes whose tab was closed follow the next
- * one that projects.
+ * Connects the projected page and its notes window through a `BroadcastChannel` named after the projected tab, so that
+ * each pair reconnects after a reload and is isolated from other pairs. If that tab closes, the notes follow the next
+ * tab that projects.
  */
 
-/** A tab that was duplicated has the name of the first. It asks whether it may begin, and takes another one if not. */
+/** A duplicated tab inherits the original's id. Each tab sends `begin`, and picks a new id if it gets `refuse`. */
 type Message = Command | Told | { readonly do: 'begin' } | { readonly do: 'refuse' };
 
-const nameOf = (id: string) => `lockstep.projected.${id}`;
+const getChannelName = (id: string) => `lockstep.projected.${id}`;
 
-/** Where notes that have lost their tab ask who projects. */
-const HALL = 'lockstep.projected';
-type InHall = { readonly do: 'who' } | { readonly do: 'here'; readonly tab: string };
-/** A tab that is reloaded is back by then. */
-const BACK_MS = 3_000;
+/** The channel on which disconnected notes look for a projecting tab. */
+const DISCOVERY_CHANNEL = 'lockstep.projected';
+type DiscoveryMessage = { readonly do: 'who' } | { readonly do: 'here'; readonly tab: string };
+/** Long enough for a tab to reload. */
+const RELOAD_GRACE_MS = 3_000;
 
-/** How the notes move the lesson. */
+/** The callbacks through which the notes control the lesson. */
 export type Steer = {
-  /** Where the lesson is somebody's own. */
+  /** Set for a custom lesson. */
   readonly own: Lesson['own'];
   readonly onStep: (by: Step) => void;
   readonly onOpen: (what: CardRun) => void;
 };
 
-let steer: Steer | undefined;
-let hosted: (Hosted & { readonly session: Session }) | undefined;
+let controls: Steer | undefined;
+let hosted: (NotesHost & { readonly session: Session }) | undefined;
 
-type Hosted = { readonly tell: () => void; readonly stop: () => void };
+type NotesHost = { readonly tell: () => void; readonly stop: () => void };
 
 /**
- * Lets the notes of this tab follow and steer. They still do when another drawer takes the lesson's place: then the next step brings
- * the lesson back.
+ * Lets this tab's notes follow and control the lesson. They stay connected when another drawer replaces the lesson, and
+ * their next step reopens it.
  */
 export function hostNotes(session: Session, next: Steer, live?: LiveNotes): () => void {
-  steer = next;
+  controls = next;
   if (hosted?.session !== session) {
     hosted?.stop();
-    hosted = { session, ...host(session, live) };
+    hosted = { session, ...createHost(session, live) };
   }
-  // The lesson may be another one.
+  // The lesson may have changed.
   hosted.tell();
   live?.publish();
   return () => {
-    if (steer === next) steer = { ...next, onStep: () => setOpenDrawer({ drawer: 'lesson' }) };
+    if (controls === next) controls = { ...next, onStep: () => setOpenDrawer({ drawer: 'lesson' }) };
   };
 }
 
-function host(session: Session, live: LiveNotes | undefined): Hosted {
-  const channel = new BroadcastChannel(nameOf(getTabId()));
-  const hall = new BroadcastChannel(HALL);
-  const sayHere = () => hall.postMessage({ do: 'here', tab: getTabId() } satisfies InHall);
-  hall.onmessage = ({ data }: MessageEvent<InHall>) => {
-    if (data.do === 'who') sayHere();
+function createHost(session: Session, live: LiveNotes | undefined): NotesHost {
+  const channel = new BroadcastChannel(getChannelName(getTabId()));
+  const discovery = new BroadcastChannel(DISCOVERY_CHANNEL);
+  const announce = () => discovery.postMessage({ do: 'here', tab: getTabId() } satisfies DiscoveryMessage);
+  discovery.onmessage = ({ data }: MessageEvent<DiscoveryMessage>) => {
+    if (data.do === 'who') announce();
   };
-  let said = '';
-  const tell = (isAsked: boolean) => {
-    const told = toldOf(session, live);
-    const text = JSON.stringify(told);
-    if (text === said && !isAsked) return;
-    said = text;
-    channel.postMessage(told);
+  let lastSent = '';
+  const publish = (force: boolean) => {
+    const update = toldOf(session, live);
+    const text = JSON.stringify(update);
+    if (text === lastSent && !force) return;
+    lastSent = text;
+    channel.postMessage(update);
   };
   channel.onmessage = ({ data }: MessageEvent<Message>) => {
     switch (data.do) {
       case 'tell':
-        return tell(true);
+        return publish(true);
       case 'begin':
         channel.postMessage({ do: 'refuse' } satisfies Message);
-        return tell(true);
+        return publish(true);
       case 'refuse':
         renewTabId();
         hosted?.stop();
-        hosted = { session, ...host(session, live) };
+        hosted = { session, ...createHost(session, live) };
         return;
       case 'follow':
       case 'leave':
@@ -91,34 +91,34 @@ function host(session: Session, live: LiveNotes | undefined): Hosted {
   };
   const leave = () => channel.postMessage({ do: 'leave' } satisfies Message);
   window.addEventListener('pagehide', leave);
-  const stops = [subscribeToCardPosition, session.subscribe, live?.subscribe].map((subscribe) =>
-    subscribe?.(() => tell(false)),
+  const unsubscribes = [subscribeToCardPosition, session.subscribe, live?.subscribe].map((subscribe) =>
+    subscribe?.(() => publish(false)),
   );
   channel.postMessage({ do: 'begin' } satisfies Message);
-  sayHere();
-  tell(false);
+  announce();
+  publish(false);
   const stop = () => {
     window.removeEventListener('pagehide', leave);
-    for (const stop of stops) stop?.();
+    for (const stop of unsubscribes) stop?.();
     channel.close();
-    hall.close();
+    discovery.close();
   };
-  return { tell: () => tell(false), stop };
+  return { tell: () => publish(false), stop };
 }
 
-/** Where the projected page is. */
+/** The projected page's current state, for the notes. */
 export function toldOf(session: Session | undefined, live: LiveNotes | undefined): Told {
   const place = session && hosted?.session === session ? getCardPosition() : undefined;
   return {
     do: 'follow',
     place,
-    own: place && steer?.own?.notesLink,
-    run: session && runOf(session),
+    own: place && controls?.own?.notesLink,
+    run: session && summarizeRun(session),
     room: live?.getState(),
   };
 }
 
-function runOf(session: Session): Run {
+function summarizeRun(session: Session): Run {
   const { opened, playing } = session.getState();
   const { answers = [] } = opened;
   const right = answers.find((answer) => answer.right);
@@ -126,58 +126,61 @@ function runOf(session: Session): Run {
     title: opened.title,
     isPlaying: playing,
     question: opened.question,
-    // In a round, everybody answers their own card.
+    // In a game round, each participant answers on their own device.
     answers: isRound(opened) ? [] : answers.map(({ text }) => text),
     answer: right && `${answers.indexOf(right) + 1}. ${right.text}`,
     because: right?.because,
   };
 }
 
-/** What the room may read of somebody's own lesson. */
-export const linkForRoom = (): string | undefined => steer?.own?.link;
+/** The projected custom lesson's link for participants, without presenter notes. */
+export const linkForRoom = (): string | undefined => controls?.own?.link;
 
-/** Does on the projected page what its notes ask for. */
+/** Executes a command from the notes on the projected page. */
 export function obey(command: Command, session: Session | undefined, live: LiveNotes | undefined): void {
   if (command.do === 'playOrPause' && session) playOrPause(session);
-  else if (command.do === 'step') steer?.onStep(command.by);
-  else if (command.do === 'open') steer?.onOpen(command.what);
+  else if (command.do === 'step') controls?.onStep(command.by);
+  else if (command.do === 'open') controls?.onOpen(command.what);
   else if (command.do === 'room') live?.execute(command.wish);
 }
 
-/** Follows the tab of this name. While that tab is gone, it follows another one that projects. */
-export function followTab(id: string, onTold: (told: Told) => void): Following {
-  const hall = new BroadcastChannel(HALL);
+/** Connects to the tab with this id, or to another projecting tab while that one is gone. */
+export function followTab(id: string, onUpdate: (update: Told) => void): Following {
+  const discovery = new BroadcastChannel(DISCOVERY_CHANNEL);
   let channel: BroadcastChannel | undefined;
-  let isAlone = true;
+  let isDisconnected = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const ask = (command: Command) => channel?.postMessage(command);
-  const seek = () => {
+  const scheduleDiscovery = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => isAlone && hall.postMessage({ do: 'who' } satisfies InHall), BACK_MS);
+    timer = setTimeout(
+      () => isDisconnected && discovery.postMessage({ do: 'who' } satisfies DiscoveryMessage),
+      RELOAD_GRACE_MS,
+    );
   };
   const follow = (tab: string) => {
     channel?.close();
-    channel = new BroadcastChannel(nameOf(tab));
+    channel = new BroadcastChannel(getChannelName(tab));
     channel.onmessage = ({ data }: MessageEvent<Message>) => {
       if (data.do !== 'follow' && data.do !== 'leave') return;
-      isAlone = data.do === 'leave';
-      if (isAlone) seek();
-      onTold(data);
+      isDisconnected = data.do === 'leave';
+      if (isDisconnected) scheduleDiscovery();
+      onUpdate(data);
     };
     ask({ do: 'tell' });
   };
-  hall.onmessage = ({ data }: MessageEvent<InHall>) => {
+  discovery.onmessage = ({ data }: MessageEvent<DiscoveryMessage>) => {
     if (data.do !== 'here') return;
-    // Their own tab goes before all others, however long its reload took.
-    if (data.tab === id) isAlone = false;
-    if (data.tab === id || isAlone) follow(data.tab);
+    // The original tab takes precedence, however long its reload took.
+    if (data.tab === id) isDisconnected = false;
+    if (data.tab === id || isDisconnected) follow(data.tab);
   };
   follow(id);
-  seek();
+  scheduleDiscovery();
   const stop = () => {
     clearTimeout(timer);
     channel?.close();
-    hall.close();
+    discovery.close();
   };
   return { ask, stop };
 }

@@ -1,15 +1,15 @@
 import type { Card, RunSheetRow } from '../../curriculum/lesson.ts';
 import { headingAt } from './cards.ts';
 
-/** The runs that a card opens and the numbers of its questions. */
-function subjectsOf({ question, runs = [], exercise, more = [] }: Card): readonly unknown[] {
-  const inside = [exercise?.sliders ?? [], ...more.map(({ cards }) => cards)].flat();
-  return [question, ...runs.map(({ preset }) => preset), ...inside.flatMap(subjectsOf)];
+/** The presets and question numbers that a card refers to, including in nested cards. */
+function getSubjects({ question, runs = [], exercise, more = [] }: Card): readonly unknown[] {
+  const nested = [exercise?.sliders ?? [], ...more.map(({ cards }) => cards)].flat();
+  return [question, ...runs.map(({ preset }) => preset), ...nested.flatMap(getSubjects)];
 }
 
 /**
- * The row of the run sheet that belongs to a card: the last one whose run or question has been on a card. A row about neither
- * comes with the next heading; only the second of two such rows goes by the clock.
+ * The run sheet row for a card: the last row whose run or question has appeared so far. A row with neither starts at
+ * the next heading, or by the clock if it follows another such row.
  */
 export function rowNow(
   rows: readonly RunSheetRow[],
@@ -17,18 +17,20 @@ export function rowNow(
   at: number,
   minute: number,
 ): RunSheetRow | undefined {
-  const subjects = cards.map(subjectsOf);
-  let [now, begins, hadSubject] = [rows[0], 0, false];
+  const subjects = cards.map(getSubjects);
+  let [current, startIndex, hadSubject] = [rows[0], 0, false];
   for (const row of rows) {
-    const about = [...row.presets, ...(row.questions ?? [])];
-    const own = subjects.findIndex((some) => about.some((one) => some.includes(one)));
-    const heading = headingAt(cards, begins);
-    const next = cards.findIndex((_, place) => place > begins && headingAt(cards, place) !== heading);
-    const isByClock = own < 0 && !hadSubject;
-    if (own >= 0) begins = own;
-    else if (hadSubject) begins = next < 0 ? cards.length : next;
-    hadSubject = own >= 0;
-    if (begins <= at && (!isByClock || row.fromMinute <= minute)) now = row;
+    const rowSubjects = [...row.presets, ...(row.questions ?? [])];
+    const matchIndex = subjects.findIndex((cardSubjects) =>
+      rowSubjects.some((subject) => cardSubjects.includes(subject)),
+    );
+    const heading = headingAt(cards, startIndex);
+    const next = cards.findIndex((_, index) => index > startIndex && headingAt(cards, index) !== heading);
+    const isByClock = matchIndex < 0 && !hadSubject;
+    if (matchIndex >= 0) startIndex = matchIndex;
+    else if (hadSubject) startIndex = next < 0 ? cards.length : next;
+    hadSubject = matchIndex >= 0;
+    if (startIndex <= at && (!isByClock || row.fromMinute <= minute)) current = row;
   }
-  return now;
+  return current;
 }

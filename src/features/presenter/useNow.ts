@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 
-/** The time of day, renewed each second. */
+/** `Date.now()`, updated every second. */
 export function useNow(): number {
   const [nowMs, setNow] = useState(Date.now);
   useEffect(() => {

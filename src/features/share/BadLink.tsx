@@ -8,7 +8,7 @@ import { library } from '../../worlds/released.ts';
 import styles from './BadLink.module.css';
 import { OpenFile } from './OpenFile.tsx';
 
-/** A link that can't be opened: what is wrong with it, and the ways on. Nothing else was opened in its place. */
+/** Error page for an invalid link: explains the problem and offers alternatives, without opening any of them. */
 export default function BadLink({
   text,
   problem,
@@ -18,16 +18,16 @@ export default function BadLink({
 }: {
   readonly text: string;
   readonly problem: Problem;
-  /** The workshop to offer, where the link asked for one. */
+  /** The workshop to offer, if the link named one. */
   readonly lessonId?: string | undefined;
-  /** The run that this page had before, which is still there. */
+  /** The run that was open before, which is still intact. */
   readonly had?: Scenario | undefined;
   readonly hadView?: LinkView | undefined;
 }) {
   const lesson = lessons.find(({ id }) => id === lessonId);
-  const back = had && linkOf(had, hadView);
-  const named = /[?&]s=([^&]*)/.exec(text)?.[1];
-  const preset = library.find((candidate) => candidate.preset === named);
+  const backLink = had && linkOf(had, hadView);
+  const presetId = /[?&]s=([^&]*)/.exec(text)?.[1];
+  const preset = library.find((candidate) => candidate.preset === presetId);
   return (
     <div className={styles.bad}>
       <h1 className={styles.title}>This link can’t be opened</h1>
@@ -46,7 +46,7 @@ export default function BadLink({
                 {`Open “${preset.title}” without changes`}
               </LinkButton>
             )}
-            {back && <LinkButton href={back}>{`Back to “${had?.title}”, as you left it`}</LinkButton>}
+            {backLink && <LinkButton href={backLink}>{`Back to “${had?.title}”, as you left it`}</LinkButton>}
             <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
               Go to the start page
             </LinkButton>
@@ -61,9 +61,9 @@ export default function BadLink({
       </Trouble>
       <h2 className={styles.others}>Or open one of these</h2>
       <ul className={styles.list}>
-        {library.map((one) => (
-          <li key={one.preset}>
-            <a href={`#/play?s=${one.preset}`}>{one.title}</a>
+        {library.map((entry) => (
+          <li key={entry.preset}>
+            <a href={`#/play?s=${entry.preset}`}>{entry.title}</a>
           </li>
         ))}
       </ul>

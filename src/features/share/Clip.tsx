@@ -8,10 +8,10 @@ import { CLIP_SECONDS, startOf } from './clip/frames.ts';
 import type { WayProps } from './types.ts';
 import { Way } from './Way.tsx';
 
-type Kind = 'MP4' | 'GIF';
+type ClipFormat = 'MP4' | 'GIF';
 
-/** Each is fetched when it is pressed. */
-const MAKERS = {
+/** Each encoder is loaded on first use. */
+const ENCODERS = {
   MP4: {
     size: MP4,
     maker: lazyModule(async () => (await import('./clip/mp4.ts')).mp4Of),
@@ -22,36 +22,36 @@ const MAKERS = {
   },
 };
 
-/** Ten seconds of the run, as a file that moves without the page. */
+/** Exports a short clip of the run as MP4 or GIF. */
 export function Clip({ seen, picture, say }: WayProps) {
   const [hasMp4, setHasMp4] = useState(false);
-  const [making, setMaking] = useState<{ readonly kind: Kind; readonly percent: number }>();
-  const isGone = useRef(false);
+  const [progress, setProgress] = useState<{ readonly kind: ClipFormat; readonly percent: number }>();
+  const isUnmounted = useRef(false);
   useEffect(() => {
-    isGone.current = false;
+    isUnmounted.current = false;
     canEncodeMp4().then(setHasMp4, () => {});
     return () => {
-      isGone.current = true;
+      isUnmounted.current = true;
     };
   }, []);
 
-  const make = async (kind: Kind) => {
+  const make = async (kind: ClipFormat) => {
     const { world, scenario, speed } = seen;
-    const onShare = (share: number) => {
-      if (isGone.current) throw new Error('Nobody waits for the clip.');
-      setMaking({ kind, percent: Math.floor(share * 100) });
+    const onProgress = (fraction: number) => {
+      if (isUnmounted.current) throw new Error('Nobody waits for the clip.');
+      setProgress({ kind, percent: Math.floor(fraction * 100) });
     };
     say('');
-    onShare(0);
+    onProgress(0);
     try {
-      const { size, maker } = MAKERS[kind];
+      const { size, maker } = ENCODERS[kind];
       const make = await maker.load();
       const filmed = { world, scenario, presetOf: presetHere, viewMicros: startOf(seen) };
       const film = await createFilm(filmed, size, true);
       try {
         film.session.getState().setSpeed(speed);
         film.draw();
-        const clip = await make(film, onShare);
+        const clip = await make(film, onProgress);
         const megabytes = (clip.size / 1_000_000).toFixed(1);
         saveFile(`${scenario.preset ?? 'run'}.${kind.toLowerCase()}`, clip, clip.type);
         say(`The ${kind} is saved: ${megabytes} MB.`);
@@ -59,17 +59,17 @@ export function Clip({ seen, picture, say }: WayProps) {
         film.end();
       }
     } catch (error) {
-      if (isGone.current) return;
+      if (isUnmounted.current) return;
       say(
         error instanceof NewVersion
           ? 'This page has a new version: reload it, then try again.'
           : `The ${kind} could not be made.`,
       );
     }
-    if (!isGone.current) setMaking(undefined);
+    if (!isUnmounted.current) setProgress(undefined);
   };
   const hasRemarks = seen.stops.length > 0;
-  const kinds: readonly Kind[] = hasMp4 ? ['MP4', 'GIF'] : ['GIF'];
+  const kinds: readonly ClipFormat[] = hasMp4 ? ['MP4', 'GIF'] : ['GIF'];
   return (
     <Way
       title="Clip"
@@ -78,8 +78,8 @@ export function Clip({ seen, picture, say }: WayProps) {
       badge={`0:${CLIP_SECONDS}`}
     >
       {kinds.map((kind) => (
-        <Button key={kind} disabled={making !== undefined} onClick={() => make(kind)}>
-          {making?.kind === kind ? `${kind} … ${making.percent}%` : kind}
+        <Button key={kind} disabled={progress !== undefined} onClick={() => make(kind)}>
+          {progress?.kind === kind ? `${kind} … ${progress.percent}%` : kind}
         </Button>
       ))}
     </Way>

@@ -2,7 +2,7 @@ import type { LinkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './ShareDialog.module.css';
 
-const METER: { readonly [is in LinkClass]: { readonly words: string; readonly place: number } } = {
+const METER_LEVELS: { readonly [is in LinkClass]: { readonly words: string; readonly place: number } } = {
   qr: { words: 'Short. The QR code is easy to scan, even from the back of the room.', place: 1 },
   chat: { words: 'Works in chat and email. The QR code is dense, so people have to come close to scan it.', place: 2 },
   long: { words: 'Long. Some chat programs will cut it off. A file is safer.', place: 3 },
@@ -26,9 +26,9 @@ export function Code({
   );
 }
 
-/** What a link of this length is good for. */
+/** Shows how well a link of this length can be shared. */
 export function Meter({ kind, characters }: { readonly kind: LinkClass; readonly characters: number }) {
-  const { words, place } = METER[kind];
+  const { words, place } = METER_LEVELS[kind];
   return (
     <p className={styles.meter} data-kind={kind}>
       <span className={styles.steps} aria-hidden="true">

@@ -9,44 +9,47 @@ import { savedQuestion } from '../log-import/savedQuestion.ts';
 import { useTheSession } from '../panels/useSession.ts';
 import { logIn, openFile } from './file.ts';
 
-const LogCard = lazyComponent<LogCardProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
+const LogImportDialog = lazyComponent<LogCardProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
 
-/** A row of names and one of values are the least that a log can be. */
+/** A log has at least a header row and a data row. */
 const hasRows = (text: string): boolean => /\n.*\S/.test(text.trim());
 
-/** Opens a scenario's file, a picture of a run, or a log, that is dropped on the room or pasted; a bad one says what is wrong with it. */
+/**
+ * Opens a scenario file, exported picture or log that is dropped or pasted onto the playground. Shows a notice if it is
+ * invalid.
+ */
 export function DroppedFile() {
   const session = useTheSession();
   const [log, setLog] = useState<GivenLog>();
   useEffect(() => {
-    const allow = (event: DragEvent) => {
+    const onDragOver = (event: DragEvent) => {
       if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
     };
-    const openGiven = async (file: File) => {
-      const given = await logIn(file);
-      if (given !== undefined) return setLog(given);
-      const sentence = await openFile(file);
-      if (sentence !== undefined) session.setState({ notice: asSentence(sentence) });
+    const importFile = async (file: File) => {
+      const logFile = await logIn(file);
+      if (logFile !== undefined) return setLog(logFile);
+      const error = await openFile(file);
+      if (error !== undefined) session.setState({ notice: asSentence(error) });
     };
-    const open = (event: DragEvent) => {
+    const onDrop = (event: DragEvent) => {
       const file = event.dataTransfer?.files[0];
       if (file === undefined) return;
       event.preventDefault();
-      openGiven(file);
+      importFile(file);
     };
-    const paste = (event: ClipboardEvent) => {
+    const onPaste = (event: ClipboardEvent) => {
       const text = event.clipboardData?.getData('text/plain') ?? '';
       if (isTyping(event.target) || !hasRows(text)) return;
-      // It may be a scenario, too.
-      openGiven(new File([text], 'pasted.txt'));
+      // Pasted text may be a scenario as well as a log.
+      importFile(new File([text], 'pasted.txt'));
     };
-    window.addEventListener('paste', paste);
-    window.addEventListener('dragover', allow);
-    window.addEventListener('drop', open);
+    window.addEventListener('paste', onPaste);
+    window.addEventListener('dragover', onDragOver);
+    window.addEventListener('drop', onDrop);
     return () => {
-      window.removeEventListener('paste', paste);
-      window.removeEventListener('dragover', allow);
-      window.removeEventListener('drop', open);
+      window.removeEventListener('paste', onPaste);
+      window.removeEventListener('dragover', onDragOver);
+      window.removeEventListener('drop', onDrop);
     };
   }, [session]);
   useEffect(() => savedQuestion.answerIn(session), [session]);
@@ -58,5 +61,5 @@ export function DroppedFile() {
       }),
     [session],
   );
-  return log && <LogCard given={log} onClose={() => setLog(undefined)} />;
+  return log && <LogImportDialog given={log} onClose={() => setLog(undefined)} />;
 }

@@ -8,22 +8,24 @@ import { embedHtml, forbidsFrames } from './embedHtml.ts';
 import type { WayProps } from './types.ts';
 import { Way } from './Way.tsx';
 
-/** The run as a part of somebody else's page: HTML to paste there. */
+/** Offers the HTML that embeds the run in another page. */
 export function Embed({ seen, picture, say }: WayProps) {
   const { scenario } = seen;
-  // Where the browser copies nothing, one can do that by hand.
-  const [byHand, setByHand] = useState(false);
+  // Fallback for manual copying if the clipboard is unavailable.
+  const [isManualCopy, setManualCopy] = useState(false);
   const live = useLiveSession();
-  const forbidding = useForbidding();
+  const blockingHeader = useFrameBlockingHeader();
   const link = linkOf(scenario, getViewKeys(seen));
   if (link === undefined) return null;
   const html = embedHtml(scenario.title, addressToKeep(link, live));
-  const byKeys = () => {
-    setByHand(true);
+  const offerManualCopy = () => {
+    setManualCopy(true);
     say('The HTML is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
   };
   const copy = () =>
-    navigator.clipboard.writeText(html).then(() => say('Copied. Paste it where your page takes HTML.'), byKeys);
+    navigator.clipboard
+      .writeText(html)
+      .then(() => say('Copied. Paste it where your page takes HTML.'), offerManualCopy);
   return (
     <Way
       title="Embed"
@@ -33,15 +35,15 @@ export function Embed({ seen, picture, say }: WayProps) {
     >
       {isPassing() ? (
         <p>This needs Lockstep on a website. Here it is only on a laptop.</p>
-      ) : forbidding === undefined ? (
-        <Button onClick={() => (navigator.clipboard ? copy() : byKeys())}>Copy HTML</Button>
+      ) : blockingHeader === undefined ? (
+        <Button onClick={() => (navigator.clipboard ? copy() : offerManualCopy())}>Copy HTML</Button>
       ) : (
         <p>
           {'This website doesn’t let other pages show it in a frame. Whoever runs it can change that: it sends '}
-          <code>{forbidding}</code>.
+          <code>{blockingHeader}</code>.
         </p>
       )}
-      {byHand && (
+      {isManualCopy && (
         <textarea
           aria-label="HTML to copy"
           readOnly
@@ -55,16 +57,16 @@ export function Embed({ seen, picture, say }: WayProps) {
   );
 }
 
-/** What keeps other pages from showing this one, as soon as its host has said so. */
-function useForbidding(): string | undefined {
-  const [forbidding, setForbidding] = useState<string>();
+/** The host's response header that forbids framing, if any. Undefined until it has been fetched. */
+function useFrameBlockingHeader(): string | undefined {
+  const [blockingHeader, setBlockingHeader] = useState<string>();
   useEffect(() => {
-    // What a laptop serves is published elsewhere, and only the host there would know.
+    // A locally served page is embedded from its published site, so the local headers are irrelevant.
     if (import.meta.env.DEV || document.documentElement.dataset.site !== undefined) return;
     fetch(location.pathname, { method: 'HEAD', cache: 'no-store' }).then(
-      ({ headers }) => setForbidding(forbidsFrames(headers)),
+      ({ headers }) => setBlockingHeader(forbidsFrames(headers)),
       () => {},
     );
   }, []);
-  return forbidding;
+  return blockingHeader;
 }

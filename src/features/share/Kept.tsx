@@ -3,7 +3,7 @@ import { forgetDraft, keepDraft, newDraftKey, readDrafts } from '../../state/dra
 import { Button, IconButton, StatusLine, TrashIcon } from '../../ui/index.ts';
 import styles from './ShareDialog.module.css';
 
-/** What this browser has kept: the runs that somebody changed, and copies of others. */
+/** Lists the runs saved in this browser: automatic drafts and explicit copies. */
 export function Kept({
   title,
   link,
@@ -14,17 +14,17 @@ export function Kept({
   readonly onOpen: () => void;
 }) {
   const [drafts, setDrafts] = useState(readDrafts);
-  const [said, say] = useState('');
-  const keep = () => {
-    const kept = keepDraft({ key: newDraftKey(), title, link, savedAtMs: Date.now() });
+  const [status, setStatus] = useState('');
+  const saveCopy = () => {
+    const isSaved = keepDraft({ key: newDraftKey(), title, link, savedAtMs: Date.now() });
     setDrafts(readDrafts());
-    say(
-      kept
+    setStatus(
+      isSaved
         ? 'A copy is saved in this browser.'
         : 'This browser can’t save anything. Is this a private window? Download the file instead.',
     );
   };
-  const forget = (key: string) => {
+  const remove = (key: string) => {
     forgetDraft(key);
     setDrafts(readDrafts());
   };
@@ -32,8 +32,8 @@ export function Kept({
     <section className={styles.part}>
       <div className={styles.row}>
         <h3 className={styles.label}>Saved in this browser</h3>
-        <Button onClick={keep}>Save a copy</Button>
-        <StatusLine>{said}</StatusLine>
+        <Button onClick={saveCopy}>Save a copy</Button>
+        <StatusLine>{status}</StatusLine>
       </div>
       {drafts.length > 0 && (
         <ul className={styles.drafts}>
@@ -47,7 +47,7 @@ export function Kept({
                 size="small"
                 label={`Delete ${draft.title}`}
                 icon={<TrashIcon />}
-                onClick={() => forget(draft.key)}
+                onClick={() => remove(draft.key)}
               />
             </li>
           ))}

@@ -5,41 +5,39 @@ import { Button, lazyComponent, OpenIcon, Trouble } from '../../ui/index.ts';
 import type { LogCardProps } from '../log-import/LogCard.tsx';
 import { logIn, openFile } from './file.ts';
 
-const LogCard = lazyComponent<LogCardProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
+const LogImportDialog = lazyComponent<LogCardProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
 
-/**
- * The button that opens a scenario's file, a picture of a run, or a log. A bad one says what is wrong with it, and all else stays as it is.
- */
+/** Button that opens a scenario file, exported picture or log. An invalid file shows an error and changes nothing. */
 export function OpenFile({
   beside,
   unharmed,
   onOpened,
 }: {
-  /** What stands before the button in its row. */
+  /** Rendered before the button, in the same row. */
   readonly beside?: ReactNode;
-  /** What is as it was, where the file is a bad one. */
+  /** Text below an error that says what was left unchanged. */
   readonly unharmed: string;
   readonly onOpened?: () => void;
 }) {
-  const file = useRef<HTMLInputElement>(null);
-  const [trouble, setTrouble] = useState<string>();
+  const inputRef = useRef<HTMLInputElement>(null);
+  const [errorMessage, setErrorMessage] = useState<string>();
   const [log, setLog] = useState<GivenLog>();
   const open = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
-    const given = await logIn(chosen);
-    if (given !== undefined) return setLog(given);
-    const sentence = await openFile(chosen);
-    if (sentence === undefined) onOpened?.();
-    else setTrouble(sentence);
+    const logFile = await logIn(chosen);
+    if (logFile !== undefined) return setLog(logFile);
+    const error = await openFile(chosen);
+    if (error === undefined) onOpened?.();
+    else setErrorMessage(error);
   };
   return (
     <>
       {beside}
-      <Button icon={<OpenIcon />} onClick={() => file.current?.click()}>
+      <Button icon={<OpenIcon />} onClick={() => inputRef.current?.click()}>
         Open a file …
       </Button>
       <input
-        ref={file}
+        ref={inputRef}
         type="file"
         accept=".json,.jsonl,.ndjson,.csv,.tsv,.log,.txt,application/json,image/*"
         aria-label="Scenario file"
@@ -49,15 +47,15 @@ export function OpenFile({
           event.target.value = '';
         }}
       />
-      {log && <LogCard given={log} onClose={() => setLog(undefined)} onOpened={onOpened} />}
-      {trouble && (
-        // In a small window it could be out of sight.
+      {log && <LogImportDialog given={log} onClose={() => setLog(undefined)} onOpened={onOpened} />}
+      {errorMessage && (
+        // Scroll to the error, which could be out of view in a small window.
         <div
-          key={trouble}
+          key={errorMessage}
           style={{ flexBasis: '100%' }}
           ref={(element) => element?.scrollIntoView?.({ block: 'nearest' })}
         >
-          <Trouble title={asSentence(trouble)}>
+          <Trouble title={asSentence(errorMessage)}>
             <p>{unharmed}</p>
           </Trouble>
         </div>

@@ -9,14 +9,14 @@ import { withLink } from './pictureLink.ts';
 import type { WayProps } from './types.ts';
 import { Way } from './Way.tsx';
 
-/** The moment in view as a picture. Its file has the link in it, so that it opens the run where it is dropped on the page. */
+/** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
 export function Picture({ seen, address, picture, say }: WayProps) {
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = seen;
   const viewMs = Math.round(viewMicros) / 1000;
   const link = linkOf(scenario, { viewMs });
-  // The log of a real queue may need a longer one than any page reads.
-  const isOpened = link !== undefined && link.length <= MAX_LINK_LENGTH;
+  // An imported log may exceed the maximum link length.
+  const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;
   const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;
   const copy = async () => {
     try {
@@ -28,7 +28,7 @@ export function Picture({ seen, address, picture, say }: WayProps) {
   };
   const save = async () => {
     const bytes = new Uint8Array(await picture!.png.arrayBuffer());
-    saveFile(name, isOpened ? withLink(bytes, addressToKeep(link, live)) : bytes, 'image/png');
+    saveFile(name, canEmbedLink ? withLink(bytes, addressToKeep(link, live)) : bytes, 'image/png');
   };
   const saveForReadme = async () => {
     await save();
@@ -39,25 +39,27 @@ export function Picture({ seen, address, picture, say }: WayProps) {
       say('This browser can’t copy text. Copy the link above, and put it under the saved picture.');
     }
   };
-  const isComing = picture === undefined;
+  const isLoading = picture === undefined;
   return (
     <Way
       title="Picture"
       about={stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.'}
       picture={picture}
     >
-      <Button disabled={isComing} onClick={copy}>
+      <Button disabled={isLoading} onClick={copy}>
         Copy
       </Button>
       <Button
-        disabled={isComing}
+        disabled={isLoading}
         onClick={() =>
-          save().then(() => say(`The picture is saved.${isOpened ? ' Dropped on this page, it opens the run.' : ''}`))
+          save().then(() =>
+            say(`The picture is saved.${canEmbedLink ? ' Dropped on this page, it opens the run.' : ''}`),
+          )
         }
       >
         Save
       </Button>
-      <Button disabled={isComing} onClick={saveForReadme}>
+      <Button disabled={isLoading} onClick={saveForReadme}>
         Markdown
       </Button>
     </Way>

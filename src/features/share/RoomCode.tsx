@@ -6,7 +6,7 @@ import { Dialog } from '../../ui/index.ts';
 import { Code } from '../share/Code.tsx';
 import styles from './RoomCode.module.css';
 
-/** The lesson's address, large enough for the last row. */
+/** Dialog with a large QR code of the lesson's URL. */
 export function RoomCode({
   lesson: { id, number, title, own },
   onClose,
@@ -15,11 +15,11 @@ export function RoomCode({
   readonly onClose: () => void;
 }) {
   const live = useLiveSession();
-  const address = addressForNow(own?.link ?? `#/learn/${id}`, live);
+  const url = addressForNow(own?.link ?? `#/learn/${id}`, live);
   return (
     <Dialog title={own === undefined ? `Workshop ${number}` : title} size="small" onClose={onClose}>
-      <Code address={address} kind={linkClass(address.length)} label={`QR code of ${address}`} />
-      {own === undefined && <p className={styles.address}>{address}</p>}
+      <Code address={url} kind={linkClass(url.length)} label={`QR code of ${url}`} />
+      {own === undefined && <p className={styles.address}>{url}</p>}
     </Dialog>
   );
 }

@@ -3,23 +3,23 @@ import { saveFile } from '../../state/saveFile.ts';
 import { Button, DownloadIcon, StatusLine } from '../../ui/index.ts';
 import styles from './ShareDialog.module.css';
 
-/** Beside the page on its host, as `scripts/oneFile.ts` writes it. */
-const FILE = 'lockstep.html';
+/** Built by `scripts/oneFile.ts` and served next to the page. */
+const FILE_NAME = 'lockstep.html';
 
-/** All of Lockstep as one file, where the site has it. There it begins with the run that is shared. */
+/** Downloads the single-file build, if the site has one, set to open the shared run. */
 export function SaveForOffline({ link }: { readonly link: string }) {
-  const [said, say] = useState('');
+  const [status, setStatus] = useState('');
   const bytes = document.querySelector<HTMLMetaElement>('meta[name="one-file"]')?.content;
   if (bytes === undefined) return null;
   const save = async () => {
-    say('Fetching the file …');
+    setStatus('Fetching the file …');
     try {
-      const response = await fetch(FILE);
+      const response = await fetch(FILE_NAME);
       if (!response.ok) throw new Error(String(response.status));
-      saveFile(FILE, opensWith(link, await response.text()), 'text/html');
-      say('The download has started.');
+      saveFile(FILE_NAME, setInitialLink(link, await response.text()), 'text/html');
+      setStatus('The download has started.');
     } catch {
-      say('The file could not be fetched. Try again when you have a network.');
+      setStatus('The file could not be fetched. Try again when you have a network.');
     }
   };
   return (
@@ -31,10 +31,10 @@ export function SaveForOffline({ link }: { readonly link: string }) {
       <Button icon={<DownloadIcon />} onClick={save}>
         {`Save for offline · ${(Number(bytes) / 1e6).toFixed(1)} MB`}
       </Button>
-      <StatusLine>{said}</StatusLine>
+      <StatusLine>{status}</StatusLine>
     </section>
   );
 }
 
-const opensWith = (link: string, html: string): string =>
+const setInitialLink = (link: string, html: string): string =>
   html.replace('data-opens=""', () => `data-opens="${link.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}"`);

@@ -42,7 +42,7 @@ type ShareProps = {
 
 /** Shares the run as a link, a QR code, an embed or a file, and lists the runs saved on this device. */
 export default function ShareDialog({ session, start, onClose }: ShareProps) {
-  // It may play on behind the dialog, or be on its way to the moment that is meant.
+  // Snapshot the state, because playback may continue behind the dialog. During a seek, use its target time.
   const [seen] = useState(() => {
     const state = session.getState();
     return { ...state, viewMicros: state.goingMicros ?? state.viewMicros };
@@ -50,30 +50,30 @@ export default function ShareDialog({ session, start, onClose }: ShareProps) {
   const [hasCode, setHasCode] = useState(start === 'qr');
   return (
     <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
-      <Shared {...{ session, seen, hasCode, setHasCode, onClose }} />
+      <ShareContent {...{ session, seen, hasCode, setHasCode, onClose }} />
     </Dialog>
   );
 }
 
-type SharedProps = Omit<ShareProps, 'start'> & {
+type ShareContentProps = Omit<ShareProps, 'start'> & {
   readonly seen: WayProps['seen'];
   readonly hasCode: boolean;
   readonly setHasCode: (hasCode: boolean) => void;
 };
 
-function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
+function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareContentProps) {
   const live = useLiveSession();
   const id = useId();
   const { scenario, viewMicros, speed } = seen;
-  // People who share a run in the middle mean the moment that they see. A round is watched from its beginning, and who has written a question
-  // of their own wants others to bet first.
+  // Include the current time by default, except for a game round (watched from the start) or a custom question
+  // (recipients should bet first).
   const [withMoment, setWithMoment] = useState(
     viewMicros !== msToMicros(scenario.opensAtMs ?? 0) &&
       !isRound(scenario) &&
       !(scenario.question !== undefined && authorOf(scenario) !== undefined && isShown(scenario, seen)),
   );
-  const [said, say] = useState('');
-  const field = useRef<HTMLInputElement>(null);
+  const [status, setStatus] = useState('');
+  const inputRef = useRef<HTMLInputElement>(null);
 
   const { link, page } = useMemo(() => {
     const shared = { ...getViewKeys(seen), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
@@ -81,41 +81,41 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
     return { link, page: link && scenarioPage(scenario, link, shared) };
   }, [seen, scenario, viewMicros, withMoment]);
   if (link === undefined) return <Trouble title="There is no link to this run." />;
-  // Who scans a code sees no preview, and is there sooner without the page that has one.
-  const direct = addressForNow(link, live);
-  const address = page ?? addressToKeep(link, live);
-  const kind = linkClass(direct.length);
+  // The QR code links directly to the run, skipping the preview page that only link unfurling needs.
+  const directUrl = addressForNow(link, live);
+  const url = page ?? addressToKeep(link, live);
+  const kind = linkClass(directUrl.length);
 
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(address);
-      say('Link copied.');
+      await navigator.clipboard.writeText(url);
+      setStatus('Link copied.');
     } catch {
-      // Plain http and old browsers have no clipboard: the field is selected, so that the keyboard can copy it.
-      field.current?.select();
-      say('The link is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
+      // Plain HTTP and old browsers have no Clipboard API, so select the field for manual copying.
+      inputRef.current?.select();
+      setStatus('The link is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
     }
   };
   const download = () => {
     const name = `${scenario.preset ?? 'scenario'}-seed-${scenario.seed}.json`;
     saveFile(name, `${JSON.stringify(scenario, null, 2)}\n`, 'application/json');
-    say('The download has started.');
+    setStatus('The download has started.');
   };
 
   return (
     <div className={hasCode ? styles.large : styles.parts}>
-      {hasCode && <Code address={direct} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
+      {hasCode && <Code address={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
       <section className={styles.part}>
         <label className={styles.label} htmlFor={id}>
-          {whatItReplays(seen)}
+          {describeLink(seen)}
         </label>
         <div className={styles.row}>
           <input
             id={id}
-            ref={field}
+            ref={inputRef}
             className={styles.link}
             readOnly
-            value={address}
+            value={url}
             onFocus={(event) => event.currentTarget.select()}
           />
           <Button kind="primary" icon={<LinkIcon />} onClick={copy}>
@@ -127,7 +127,7 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
           {typeof navigator.share === 'function' && (
             <Button
               icon={<ShareIcon />}
-              onClick={() => navigator.share({ title: scenario.title, url: address }).catch(() => {})}
+              onClick={() => navigator.share({ title: scenario.title, url }).catch(() => {})}
             >
               Send …
             </Button>
@@ -139,8 +139,8 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
             checked={withMoment}
             onChange={setWithMoment}
           />
-          {(hasCode || kind === 'long' || kind === 'file') && <Meter kind={kind} characters={address.length} />}
-          <StatusLine>{said}</StatusLine>
+          {(hasCode || kind === 'long' || kind === 'file') && <Meter kind={kind} characters={url.length} />}
+          <StatusLine>{status}</StatusLine>
         </div>
         <StaleRemarks session={session} onGo={onClose} />
         {isPassing() && (
@@ -151,7 +151,7 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
       </section>
       {!hasCode && (
         <>
-          <Ways seen={seen} address={address} />
+          <Ways seen={seen} address={url} />
           <SaveForOffline link={link} />
           <div className={styles.files}>
             <OpenFile
@@ -172,14 +172,14 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
 }
 
 /** "The link replays exactly this run, with its question and 2 remarks." */
-function whatItReplays({ scenario, stops }: SessionState): string {
+function describeLink({ scenario, stops }: SessionState): string {
   const remarks = stops.filter(({ when }) => 'atMs' in when).length;
-  const brought = [
+  const included = [
     scenario.script.length > 0 && 'everything that was done',
     scenario.question !== undefined && 'its question',
     remarks > 0 && formatCounted(remarks, 'remark'),
-  ].filter((one) => one !== false);
-  const last = brought.pop();
+  ].filter((part) => part !== false);
+  const last = included.pop();
   if (last === undefined) return 'The link replays exactly this run.';
-  return `The link replays exactly this run, with ${brought.length > 0 ? `${brought.join(', ')} and ` : ''}${last}.`;
+  return `The link replays exactly this run, with ${included.length > 0 ? `${included.join(', ')} and ` : ''}${last}.`;
 }

@@ -3,7 +3,10 @@ import { msToMicros } from '../../simulation/kernel/time.ts';
 import { Button } from '../../ui/index.ts';
 import styles from './ShareDialog.module.css';
 
-/** Says that some remarks fell silent, because the run is another one than they were written for, and leads to the first. */
+/**
+ * Warns that some remarks are hidden because the run has changed since they were written, and offers to seek to the
+ * first.
+ */
 export function StaleRemarks({ session, onGo }: { readonly session: Session; readonly onGo: () => void }) {
   const { scenario, pause, seek } = session.getState();
   const stale = (scenario.stops ?? []).flatMap(({ when, stale }) => (stale && 'atMs' in when ? [when.atMs] : []));

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Taken } from './types.ts';
 import styles from './Ways.module.css';
 
-/** One way to show the run elsewhere: how it looks, what it is, and its buttons. */
+/** The card of one export option: preview, description and buttons. */
 export function Way({
   title,
   about,
@@ -13,7 +13,7 @@ export function Way({
   readonly title: string;
   readonly about: string;
   readonly picture: Taken | undefined;
-  /** What stands on the picture: how long a clip is. */
+  /** Overlaid on the preview, such as a clip's duration. */
   readonly badge?: ReactNode;
   readonly children: ReactNode;
 }) {

@@ -9,26 +9,26 @@ import { Picture } from './Picture.tsx';
 import type { Taken, WayProps } from './types.ts';
 import styles from './Ways.module.css';
 
-/** The run in other documents: a card for each way. */
+/** The options for showing the run in other documents. */
 export function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {
   const [picture, setPicture] = useState<Taken>();
-  const [said, say] = useState('');
+  const [status, setStatus] = useState('');
   useEffect(() => {
-    let isGone = false;
+    let isCancelled = false;
     let url: string | undefined;
-    const take = async () => {
-      const png = await takePicture(seen);
-      if (isGone) return;
+    const render = async () => {
+      const png = await renderPicture(seen);
+      if (isCancelled) return;
       url = URL.createObjectURL(png);
       setPicture({ png, url });
     };
-    take().catch(() => say('This browser can’t draw pictures of the run.'));
+    render().catch(() => setStatus('This browser can’t draw pictures of the run.'));
     return () => {
-      isGone = true;
+      isCancelled = true;
       if (url !== undefined) URL.revokeObjectURL(url);
     };
   }, [seen]);
-  const props: WayProps = { seen, address, picture, say };
+  const props: WayProps = { seen, address, picture, say: setStatus };
   return (
     <section className={styles.ways}>
       <h3 className={styles.heading}>In slides, a blog, a wiki or a README</h3>
@@ -37,22 +37,24 @@ export function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {
         <Picture {...props} />
         <Clip {...props} />
       </div>
-      <StatusLine>{said}</StatusLine>
+      <StatusLine>{status}</StatusLine>
     </section>
   );
 }
 
-/** What most programs show of a link, too. */
-const SIZE = { width: 1200, height: 630 };
+/** The usual size of a link preview (Open Graph) image. */
+const PICTURE_SIZE = { width: 1200, height: 630 };
 
-/** The moment in view, with what is said there, as a PNG. */
-async function takePicture(seen: SessionState): Promise<Blob> {
+/** Renders the current moment and its caption as a PNG. */
+async function renderPicture(seen: SessionState): Promise<Blob> {
   const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = seen;
-  const film = await createFilm({ world, scenario, presetOf: presetHere, viewMicros }, SIZE);
+  const film = await createFilm({ world, scenario, presetOf: presetHere, viewMicros }, PICTURE_SIZE);
   try {
     if (why !== undefined) await film.lookAt(viewMicros, { why, at });
     film.draw();
-    return await new Promise((done, fail) => film.canvas.toBlob((png) => (png ? done(png) : fail(png)), 'image/png'));
+    return await new Promise((resolve, reject) =>
+      film.canvas.toBlob((png) => (png ? resolve(png) : reject(png)), 'image/png'),
+    );
   } finally {
     film.end();
   }

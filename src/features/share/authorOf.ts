@@ -4,32 +4,34 @@ import { catalogueOf, presetHere } from '../../state/catalogues.ts';
 import { BESIDE_TITLE } from '../game/round.ts';
 import { ladderTitles } from './ladderTitles.prepared.ts';
 
-/** A log has the name of its file, if its owner wants that. */
-const LOG = 'your-queue';
+/** The preset of imported logs, whose title may be the file's name. */
+const LOG_PRESET = 'your-queue';
 
-/** Whether the page gives this title: to the run of a rule, after a round, and to what a lesson's table opens. */
-function isTitleOfPage({ preset, title, rule, code, world }: Scenario, ours: Scenario | undefined): boolean {
-  if ((rule ?? code) !== undefined || preset === LOG || title === ours?.title) return true;
-  if (ours === undefined) {
-    // A search takes away what a run doesn't need, and leaves it its title.
-    return title === BESIDE_TITLE || catalogueOf(world).presets.some((one) => one.title === title);
+/** Whether the app generated the title: for a rule's run, a comparison after a round, or a row of the ladder table. */
+function hasGeneratedTitle({ preset, title, rule, code, world }: Scenario, builtIn: Scenario | undefined): boolean {
+  if ((rule ?? code) !== undefined || preset === LOG_PRESET || title === builtIn?.title) return true;
+  if (builtIn === undefined) {
+    // Shrinking a run drops its preset but keeps its title.
+    return title === BESIDE_TITLE || catalogueOf(world).presets.some((candidate) => candidate.title === title);
   }
-  const ofTable = ['your rule', ...ladderTitles.titles];
-  return preset === ladderTitles.preset && ofTable.some((one) => title === `${ours.title}: ${one}`);
+  const ladderSuffixes = ['your rule', ...ladderTitles.titles];
+  return (
+    preset === ladderTitles.preset && ladderSuffixes.some((candidate) => title === `${builtIn.title}: ${candidate}`)
+  );
 }
 
-/** Who wrote what this scenario says: undefined where its words are ours, empty where nobody put a name to them. */
+/** The author of a scenario's text: undefined if it is built in, empty if it is user-written but unsigned. */
 export function authorOf(scenario: Scenario): string | undefined {
   const { by, preset, rule, question, answers, watch, stops } = scenario;
-  const ours = presetHere(preset);
-  const isOurs = (said: unknown, known: unknown) =>
-    said === undefined || sortedJson(said as Json) === sortedJson((known ?? null) as Json);
-  const areOurs =
-    isTitleOfPage(scenario, ours) &&
-    isOurs(question, ours?.question) &&
-    isOurs(answers, ours?.answers) &&
-    isOurs(watch, ours?.watch) &&
-    // In the run of a rule, the page says where a check failed.
-    (rule !== undefined || isOurs(stops, ours?.stops));
-  return areOurs ? undefined : (by ?? '');
+  const builtIn = presetHere(preset);
+  const isUnchanged = (actual: unknown, original: unknown) =>
+    actual === undefined || sortedJson(actual as Json) === sortedJson((original ?? null) as Json);
+  const isBuiltInText =
+    hasGeneratedTitle(scenario, builtIn) &&
+    isUnchanged(question, builtIn?.question) &&
+    isUnchanged(answers, builtIn?.answers) &&
+    isUnchanged(watch, builtIn?.watch) &&
+    // In a rule's run, the app generates the stops to show where a check failed.
+    (rule !== undefined || isUnchanged(stops, builtIn?.stops));
+  return isBuiltInText ? undefined : (by ?? '');
 }

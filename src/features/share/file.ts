@@ -17,12 +17,12 @@ import { lazyModule, NewVersion } from '../../ui/index.ts';
 import { worldOfInput } from '../../worlds/inputWorld.ts';
 import { linkIn } from './pictureLink.ts';
 
-/** A file as somebody chose or dropped it. */
-type GivenFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
+/** A chosen or dropped file. */
+type InputFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
 
-/** What a file holds, before it is known to be a scenario or a lesson. */
-async function readJson(file: GivenFile, name: string): Promise<Checked<Json>> {
-  // Something else, and not even read.
+/** Parses a file as JSON, without validating it as a scenario or lesson. */
+async function readJson(file: InputFile, name: string): Promise<Checked<Json>> {
+  // Reject an oversized file without reading it.
   if (file.size > MAX_SCENARIO_FILE_BYTES) return refuseLargeFile(name, file.size);
   const text = readFileText(new Uint8Array(await file.arrayBuffer()), name);
   return text.ok ? parseScenarioText(text.value, name) : text;
@@ -35,37 +35,37 @@ async function loadWorld(content: Json): Promise<Checked<Catalogue>> {
   return { ok: true, value: await loadCatalogue(world.value) };
 }
 
-/** The log of a queue, if this is one. */
-export async function logIn(file: GivenFile): Promise<GivenLog | undefined> {
+/** Returns the file as a queue log, or undefined if it isn't one. */
+export async function logIn(file: InputFile): Promise<GivenLog | undefined> {
   if (file.size > MAX_LOG_BYTES) return undefined;
   const bytes = new Uint8Array(await file.arrayBuffer());
   return isLog(file.name, bytes) ? { name: file.name, bytes } : undefined;
 }
 
-const IMAGE = /\.(?:png|jpe?g|webp|gif|avif)$/i;
+const IMAGE_PATTERN = /\.(?:png|jpe?g|webp|gif|avif)$/i;
 
-/** Opens the run of a picture. Other programs may have saved it in another form, and left the link out. */
-async function openPicture(file: GivenFile): Promise<string | undefined> {
-  const link = file.size > PICTURE_BYTES_MOST ? undefined : linkIn(new Uint8Array(await file.arrayBuffer()));
+/** Opens the run linked in an exported picture. Other programs may have stripped the link when re-saving it. */
+async function openPicture(file: InputFile): Promise<string | undefined> {
+  const link = file.size > MAX_PICTURE_BYTES ? undefined : linkIn(new Uint8Array(await file.arrayBuffer()));
   if (link === undefined)
     return `there is no link to a run in the picture ${file.name}: “Share” saves one with it, but other programs may take it out`;
-  // Also where the address is the same already: somebody may have left its moment.
+  // Dispatch even if the URL is unchanged, since the user may have moved away from the linked time.
   history.pushState(null, '', link);
   window.dispatchEvent(new HashChangeEvent('hashchange'));
   return undefined;
 }
 
-const PICTURE_BYTES_MOST = 20_000_000;
+const MAX_PICTURE_BYTES = 20_000_000;
 
 /**
- * Opens a scenario's file, a lesson's, or a picture's run, at its own address where a link can carry it. Answers what is wrong with it, or
- * undefined.
+ * Opens a scenario file, lesson file or exported picture, by URL if it fits in a link. Returns an error message on
+ * failure.
  */
-export async function openFile(file: GivenFile): Promise<string | undefined> {
-  if (IMAGE.test(file.name)) return openPicture(file);
+export async function openFile(file: InputFile): Promise<string | undefined> {
+  if (IMAGE_PATTERN.test(file.name)) return openPicture(file);
   const name = `the file ${file.name}`;
   const content = await readJson(file, name);
-  if (!content.ok) return within(name, content.problem.sentence);
+  if (!content.ok) return prefixWithFileName(name, content.problem.sentence);
   const isLesson = isObject(content.value) && Object.hasOwn(content.value, 'cards');
   try {
     await (isLesson ? lessonModules.load() : loadWorld(content.value));
@@ -75,7 +75,7 @@ export async function openFile(file: GivenFile): Promise<string | undefined> {
     return `${name} needs a part of this page that could not be loaded: wait a moment or reload the page, then open the file again`;
   }
   const sentence = await (isLesson ? openLesson : openScenario)(content.value);
-  return sentence && within(name, sentence);
+  return sentence && prefixWithFileName(name, sentence);
 }
 
 const lessonModules = lazyModule(() =>
@@ -89,11 +89,11 @@ async function openLesson(content: Json): Promise<string | undefined> {
   if (!lesson.ok) return lesson.problem.sentence;
   const link = linkToLesson(lesson.value);
   const text = JSON.stringify(lesson.value);
-  // Notes for whoever leads stay out of the address.
+  // Keep presenter notes out of the URL.
   const hasNotes = JSON.stringify(withoutPresenterNotes(lesson.value)) !== text;
   if (link !== undefined && !hasNotes) location.hash = link;
   else {
-    // The same file is the same lesson.
+    // Reuse the key if this lesson is already saved.
     const key = readLessons().find((one) => JSON.stringify(one.lesson) === text)?.key ?? newKey();
     keepLesson({ key, lesson: lesson.value });
     location.hash = `#/lesson?kept=${key}`;
@@ -111,5 +111,5 @@ async function openScenario(content: Json): Promise<string | undefined> {
   return undefined;
 }
 
-const within = (name: string, sentence: string): string =>
+const prefixWithFileName = (name: string, sentence: string): string =>
   sentence.startsWith(name) ? sentence : `in ${name}, ${sentence}`;

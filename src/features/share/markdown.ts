@@ -1,9 +1,8 @@
-/** What Markdown reads as more than text. */
-const SPECIAL = /[\\`*_~[\]<>&|]/g;
+const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_~[\]<>&|]/g;
 
-/** A picture with a link in Markdown. The title may be a stranger's: it stays text, on one line. */
-export function markdownPicture(title: string, file: string, address: string): string {
-  const text = title.replace(/\s+/g, ' ').replace(SPECIAL, '\\$&');
-  // A bare parenthesis would end the address.
-  return `[![${text}](${file})](${address.replaceAll('(', '%28').replaceAll(')', '%29')})`;
+/** Markdown for a linked image. The title is untrusted, so it is escaped and kept on one line. */
+export function markdownPicture(title: string, file: string, url: string): string {
+  const text = title.replace(/\s+/g, ' ').replace(MARKDOWN_SPECIAL_CHARACTERS, '\\$&');
+  // An unescaped parenthesis would end the URL.
+  return `[![${text}](${file})](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }

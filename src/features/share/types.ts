@@ -1,11 +1,11 @@
 import type { SessionState } from '../../playback/types.ts';
 
 export type WayProps = {
-  /** The run as it stood when somebody began to share it. */
+  /** The session state when the share dialog was opened. */
   readonly seen: SessionState;
-  /** The whole address of the link to this run. */
+  /** The absolute URL of the run. */
   readonly address: string;
-  /** The moment in view, as soon as it is drawn. */
+  /** A picture of the current moment. Undefined until it has been rendered. */
   readonly picture: Taken | undefined;
   readonly say: (sentence: string) => void;
 };

@@ -15,7 +15,7 @@ import { asLesson } from './asLesson.ts';
 import styles from './Own.module.css';
 import type { OwnWork } from './useOwnLesson.ts';
 
-/** What the author does with the lesson as a whole. */
+/** Controls for the whole lesson: title, author, sharing and deletion. */
 export function AuthorTools({ work }: { readonly work: OwnWork }) {
   const live = useLiveSession();
   const [isCodeShown, setCodeShown] = useState(false);

@@ -9,32 +9,32 @@ import { WithWords } from '../../lessons/WithWords.tsx';
 import { cardsOf } from './asLesson.ts';
 import { type FoundPiece, pieceOf } from './pieces.ts';
 
-const NO_WORDS: Pick<LessonContent, 'questions'> = { questions: [] };
-const OWN = { words: NO_WORDS as LessonContent, parts: lessonParts };
+const EMPTY_CONTENT: Pick<LessonContent, 'questions'> = { questions: [] };
+const CUSTOM_CARD_CONTEXT = { words: EMPTY_CONTENT as LessonContent, parts: lessonParts };
 
-/** What is said about the run of a card: by the author of the lesson, or by the workshop from which it is taken. */
+/** The text of a custom card, or of the built-in lesson section that a string card refers to. */
 export function CardText({
   card,
   run,
 }: {
   readonly card: CustomCard | string;
-  /** The run before it, for words alone. */
+  /** The preceding run, for text-only cards. */
   readonly run: CardRun | undefined;
 }) {
-  if (typeof card === 'string') return <PieceText card={card} />;
+  if (typeof card === 'string') return <SectionText card={card} />;
   return (
-    <ReadingContext value={OWN}>
+    <ReadingContext value={CUSTOM_CARD_CONTEXT}>
       <Cards cards={cardsOf(card)} run={run} isOnStage />
     </ReadingContext>
   );
 }
 
-function PieceText({ card }: { readonly card: string }) {
+function SectionText({ card }: { readonly card: string }) {
   const found = usePiece(card);
   if (found === undefined) return null;
   const { lesson, piece } = found;
   const [first, ...more] = piece.cards;
-  // Its heading is the name of the card.
+  // Drop the heading, which is already shown as the card's title.
   const { heading: _, ...rest } = first!;
   const isOneRun = piece.cards.flatMap(({ runs = [] }) => runs).length === 1;
   return (
@@ -44,7 +44,7 @@ function PieceText({ card }: { readonly card: string }) {
   );
 }
 
-/** The piece that a card names, as soon as its workshop's words are here. */
+/** Loads the lesson section that a string card refers to. Undefined until it has loaded. */
 export function usePiece(card: CustomCard | string | undefined): FoundPiece | undefined {
   const [found, setFound] = useState<{ readonly card: string; readonly piece: FoundPiece | undefined }>();
   useEffect(() => {

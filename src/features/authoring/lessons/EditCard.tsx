@@ -11,8 +11,8 @@ import styles from './Own.module.css';
 import { asOwnCards } from './pieces.ts';
 
 /**
- * What an author does with the card whose run stands on the stage. `onWrite` gets it with other words, `onChange` all cards, and which of
- * them that is now.
+ * Editor for the current card. `onWrite` receives the card after a text edit. `onChange` receives the new list of cards
+ * and the current card's index in it.
  */
 export function EditCard({
   cards,
@@ -29,18 +29,20 @@ export function EditCard({
 }) {
   const card = cards[at]!;
   const found = usePiece(card);
-  const own = found && asOwnCards(found);
-  const move = (by: number) => {
-    onChange(cards.toSpliced(at, 1).toSpliced(at + by, 0, card), at + by);
-    // The card stands elsewhere in the list, and its buttons with it.
+  const editableCards = found && asOwnCards(found);
+  const move = (offset: number) => {
+    onChange(cards.toSpliced(at, 1).toSpliced(at + offset, 0, card), at + offset);
+    // Moving the card remounts its buttons, so restore the focus.
     requestAnimationFrame(() => {
-      const [same, other] = [by, -by].map((one) => document.querySelector<HTMLButtonElement>(`[data-move="${one}"]`));
+      const [same, other] = [offset, -offset].map((direction) =>
+        document.querySelector<HTMLButtonElement>(`[data-move="${direction}"]`),
+      );
       (same?.disabled ? other : same)?.focus();
     });
   };
   return (
     <>
-      {typeof card === 'object' && <OwnWords card={card} onChange={onWrite} />}
+      {typeof card === 'object' && <CardTextFields card={card} onChange={onWrite} />}
       <div className={styles.buttons}>
         <Button size="small" data-move={-1} disabled={at === 0} onClick={() => move(-1)}>
           Up
@@ -48,8 +50,8 @@ export function EditCard({
         <Button size="small" data-move={1} disabled={at === cards.length - 1} onClick={() => move(1)}>
           Down
         </Button>
-        {own && (
-          <Button size="small" onClick={() => onChange(cards.toSpliced(at, 1, ...own), at)}>
+        {editableCards && (
+          <Button size="small" onClick={() => onChange(cards.toSpliced(at, 1, ...editableCards), at)}>
             Change these words
           </Button>
         )}
@@ -63,23 +65,29 @@ export function EditCard({
   );
 }
 
-type Words = 'say' | 'after' | 'notes';
+type TextField = 'say' | 'after' | 'notes';
 
-function OwnWords({ card, onChange }: { readonly card: CustomCard; readonly onChange: (card: CustomCard) => void }) {
-  // The author writes next.
-  const first = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => first.current?.select(), []);
-  const write = (key: Words, value: string) => {
+function CardTextFields({
+  card,
+  onChange,
+}: {
+  readonly card: CustomCard;
+  readonly onChange: (card: CustomCard) => void;
+}) {
+  // Select the text so that the author can type at once.
+  const firstFieldRef = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => firstFieldRef.current?.select(), []);
+  const write = (key: TextField, value: string) => {
     const { [key]: _, ...rest } = card;
-    // Words without a run are all that the card has.
+    // A text-only card must not become empty.
     if (value !== '' || key !== 'say' || card.run !== undefined)
       onChange(value === '' ? rest : { ...card, [key]: visible(value) });
   };
-  const field = (key: Words, label: string) => (
+  const field = (key: TextField, label: string) => (
     <label className={styles.field}>
       {label}
       <textarea
-        ref={key === 'say' ? first : undefined}
+        ref={key === 'say' ? firstFieldRef : undefined}
         rows={3}
         maxLength={MAX_LESSON_TEXT_LENGTHS[key]}
         value={card[key] ?? ''}
@@ -87,12 +95,12 @@ function OwnWords({ card, onChange }: { readonly card: CustomCard; readonly onCh
       />
     </label>
   );
-  const hasNumber = /\{[\w.]+\}/.test(`${card.say} ${card.after}`);
+  const hasPlaceholder = /\{[\w.]+\}/.test(`${card.say} ${card.after}`);
   return (
     <>
       {field('say', card.run ? 'What you say beside this run' : 'What you say')}
       {card.run && field('after', 'What you say after it')}
-      {hasNumber && <p className={styles.hint}>What stands in {'{ }'} is a number of the run: it stays true.</p>}
+      {hasPlaceholder && <p className={styles.hint}>What stands in {'{ }'} is a number of the run: it stays true.</p>}
       {field('notes', 'Notes for whoever leads: the link leaves them out')}
     </>
   );

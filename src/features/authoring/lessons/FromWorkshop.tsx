@@ -5,17 +5,17 @@ import { pieces } from '../../../worlds/pieces.prepared.ts';
 const NONE = '';
 const ALL = '*';
 
-/** Takes a piece of a workshop, or its whole way, into the lesson. */
+/** Adds one section of a built-in workshop, or all its core sections, to the custom lesson. */
 export function FromWorkshop({ onTake }: { readonly onTake: (cards: readonly string[]) => void }) {
-  // The keys go through the list: only the button takes something.
-  const [value, choose] = useState(NONE);
-  const take = () => {
-    const [id, piece] = value.split('/');
+  // Arrow keys change a select's value, so only the button adds the selection.
+  const [value, setValue] = useState(NONE);
+  const add = () => {
+    const [id, sectionId] = value.split('/');
     const workshop = pieces.find(({ lesson }) => lesson === id);
     if (workshop === undefined) return;
-    const way = workshop.pieces.filter(({ isDeeper }) => !isDeeper);
-    choose(NONE);
-    onTake(piece === ALL ? way.map((one) => `${id}/${one.id}`) : [value]);
+    const coreSections = workshop.pieces.filter(({ isDeeper }) => !isDeeper);
+    setValue(NONE);
+    onTake(sectionId === ALL ? coreSections.map((section) => `${id}/${section.id}`) : [value]);
   };
   return (
     <>
@@ -25,17 +25,17 @@ export function FromWorkshop({ onTake }: { readonly onTake: (cards: readonly str
         value={value}
         options={[
           { value: NONE, label: 'From a workshop …' },
-          ...pieces.flatMap(({ lesson, number, pieces: own }) => {
+          ...pieces.flatMap(({ lesson, number, pieces: sections }) => {
             const group = `Workshop ${number}`;
             return [
               { value: `${lesson}/${ALL}`, label: `All of Workshop ${number}`, group },
-              ...own.map(({ id, title }) => ({ value: `${lesson}/${id}`, label: title, group })),
+              ...sections.map(({ id, title }) => ({ value: `${lesson}/${id}`, label: title, group })),
             ];
           }),
         ]}
-        onChange={choose}
+        onChange={setValue}
       />
-      <Button size="small" icon={<PlusIcon />} disabled={value === NONE} onClick={take}>
+      <Button size="small" icon={<PlusIcon />} disabled={value === NONE} onClick={add}>
         Add it
       </Button>
     </>

@@ -7,31 +7,31 @@ import { setOpenDrawer } from '../../panels/drawerStore.ts';
 import { useTheSession } from '../../panels/useSession.ts';
 import { openCard } from './cards.ts';
 
-/** Beside the answer: the way on in somebody's own lesson. */
+/** Button next to the answer that advances to the next card of a custom lesson. */
 export default function NextCard() {
   const session = useTheSession();
-  const place = useLessonPosition();
+  const position = useLessonPosition();
   const isPhone = useIsPhone();
-  const here = useStored(readLessons).find(({ key }) => key === place?.key);
-  const next = (place?.card ?? -1) + 1;
-  const card = here?.lesson.cards[next];
-  const last = here?.lesson.cards[next - 1];
-  // On a phone, what is said after the run stands with its card, and comes first.
-  if (isPhone && (typeof last === 'string' || last?.after))
+  const saved = useStored(readLessons).find(({ key }) => key === position?.key);
+  const next = (position?.card ?? -1) + 1;
+  const card = saved?.lesson.cards[next];
+  const currentCard = saved?.lesson.cards[next - 1];
+  // On a phone, the text that follows the run is in the lesson drawer, so offer that first.
+  if (isPhone && (typeof currentCard === 'string' || currentCard?.after))
     return (
       <Button kind="primary" onClick={() => setOpenDrawer({ drawer: 'lesson' })}>
         Read on
       </Button>
     );
-  if (here === undefined || card === undefined) return null;
-  const goOn = async () => {
-    const trouble = await openCard(here.lesson, { key: here.key, card: next }, place?.card).catch(String);
-    if (trouble) return session.setState({ notice: `The next card can’t be opened: ${asSentence(trouble)}` });
-    // On a phone the words of a card lie over the stage.
+  if (saved === undefined || card === undefined) return null;
+  const openNext = async () => {
+    const error = await openCard(saved.lesson, { key: saved.key, card: next }, position?.card).catch(String);
+    if (error) return session.setState({ notice: `The next card can’t be opened: ${asSentence(error)}` });
+    // On a phone, a card's text is in a drawer over the stage.
     if (isPhone && (typeof card === 'string' || card.say !== undefined)) setOpenDrawer({ drawer: 'lesson' });
   };
   return (
-    <Button kind="primary" onClick={goOn}>
+    <Button kind="primary" onClick={openNext}>
       {'Next card '}
       <ChevronRightIcon />
     </Button>

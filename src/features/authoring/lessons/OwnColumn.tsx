@@ -13,15 +13,15 @@ import styles from './Own.module.css';
 import { OwnHead, OwnList } from './OwnList.tsx';
 import { type OwnWork, useOwnLesson } from './useOwnLesson.ts';
 
-/** A lesson of one's own beside the run, or somebody else's: its cards, and what one can do with them. */
+/** Sidebar for reading or editing a custom lesson. */
 export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
   const work = useOwnLesson();
   const { kept, here, isOwn, said, before, undo, deleted, bringBack } = work;
-  const undoing = useRef<HTMLButtonElement>(null);
-  // The keys go on at the way back, where the button that was pressed has gone.
+  const undoButtonRef = useRef<HTMLButtonElement>(null);
+  // If the clicked button has been removed, move the focus to the undo button.
   useEffect(() => {
     if ((before || deleted) && document.activeElement === document.body)
-      undoing.current?.focus({ preventScroll: true });
+      undoButtonRef.current?.focus({ preventScroll: true });
   }, [before, deleted]);
   return (
     <div className={styles.own}>
@@ -36,7 +36,7 @@ export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
             value={here?.key ?? ''}
             options={[
               ...(here ? [] : [{ value: '', label: 'Your lessons …' }]),
-              ...kept.map((one) => ({ value: one.key, label: nameOf(one) })),
+              ...kept.map((one) => ({ value: one.key, label: getLessonLabel(one) })),
             ]}
             onChange={(key) => setLessonPosition({ key })}
           />
@@ -53,7 +53,7 @@ export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
       ) : (
         <OwnHead lesson={here.lesson} />
       )}
-      <Work work={work} />
+      <CardListEditor work={work} />
       {isOwn && here && <AuthorTools work={work} />}
       {!isOwn && (
         <Button size="small" onClick={work.copy}>
@@ -63,12 +63,12 @@ export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
       <div className={styles.buttons}>
         <StatusLine>{said}</StatusLine>
         {before && (
-          <Button ref={undoing} size="small" icon={<UndoIcon />} onClick={undo}>
+          <Button ref={undoButtonRef} size="small" icon={<UndoIcon />} onClick={undo}>
             Undo
           </Button>
         )}
         {deleted && (
-          <Button ref={before ? undefined : undoing} size="small" icon={<UndoIcon />} onClick={bringBack}>
+          <Button ref={before ? undefined : undoButtonRef} size="small" icon={<UndoIcon />} onClick={bringBack}>
             {`Bring back “${deleted.lesson.title}”`}
           </Button>
         )}
@@ -77,25 +77,25 @@ export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** One's own and the copy that came back by a link may have the same title. */
-const nameOf = (kept: KeptLesson): string =>
+/** Labels imported lessons, which may have the same title as the user's original. */
+const getLessonLabel = (kept: KeptLesson): string =>
   isFromLink(kept) ? `${kept.lesson.title} (from ${kept.lesson.by ?? 'a link'})` : kept.lesson.title;
 
-/** The cards, and for their author what is done with the one on the stage. */
-function Work({ work: { here, card, isOwn, open, change, changeCards } }: { readonly work: OwnWork }) {
+/** The card list, with editing controls if the user is the author. */
+function CardListEditor({ work: { here, card, isOwn, open, change, changeCards } }: { readonly work: OwnWork }) {
   const session = useTheSession();
   const isPhone = useIsPhone();
   const scenario = useSession((state) => state.scenario);
-  /** The card whose words are being written. */
-  const [written, write] = useState<number>();
+  /** Index of the card being edited. */
+  const [editingIndex, setEditingIndex] = useState<number>();
   const cards = here?.lesson.cards ?? [];
-  // On a phone the words of a card lie over its run; words alone have none.
-  const shown = card === undefined ? undefined : cards[card];
-  const hasStage = isPhone && (typeof shown === 'string' || shown?.run !== undefined);
-  const addHere = (one: (typeof cards)[number]) => {
+  // On a phone the drawer covers the card's run. Text-only cards have no run.
+  const currentCard = card === undefined ? undefined : cards[card];
+  const coversRun = isPhone && (typeof currentCard === 'string' || currentCard?.run !== undefined);
+  const insertCard = (one: (typeof cards)[number]) => {
     const at = card === undefined ? cards.length : card + 1;
     changeCards(cards.toSpliced(at, 0, one), at);
-    write(at);
+    setEditingIndex(at);
   };
   return (
     <>
@@ -103,20 +103,20 @@ function Work({ work: { here, card, isOwn, open, change, changeCards } }: { read
         <OwnList lesson={here.lesson} current={card} onOpen={open}>
           {card !== undefined && (
             <>
-              {isOwn && written === card && (
+              {isOwn && editingIndex === card && (
                 <EditCard
                   cards={cards}
                   at={card}
                   runHere={() => cardOf(session.getState().scenario)}
                   onWrite={(next) => change({ cards: cards.with(card, next) }, card)}
                   onChange={(next, at) => {
-                    write(at);
+                    setEditingIndex(at);
                     changeCards(next, at);
                   }}
                 />
               )}
               <div className={styles.buttons}>
-                {hasStage && (
+                {coversRun && (
                   <Button size="small" kind="primary" icon={<PlayIcon />} onClick={() => setOpenDrawer(undefined)}>
                     To the run
                   </Button>
@@ -124,8 +124,8 @@ function Work({ work: { here, card, isOwn, open, change, changeCards } }: { read
                 {card < cards.length - 1 && (
                   <Button
                     size="small"
-                    kind={hasStage ? undefined : 'primary'}
-                    icon={hasStage ? undefined : <PlayIcon />}
+                    kind={coversRun ? undefined : 'primary'}
+                    icon={coversRun ? undefined : <PlayIcon />}
                     onClick={() => open(card + 1)}
                   >
                     Next card
@@ -133,14 +133,14 @@ function Work({ work: { here, card, isOwn, open, change, changeCards } }: { read
                 )}
                 {isOwn && (
                   <>
-                    <Button size="small" onClick={() => write(written === card ? undefined : card)}>
-                      {written === card ? 'Done' : 'Change this card'}
+                    <Button size="small" onClick={() => setEditingIndex(editingIndex === card ? undefined : card)}>
+                      {editingIndex === card ? 'Done' : 'Change this card'}
                     </Button>
                     <Button
                       size="small"
                       kind="danger"
                       onClick={() => {
-                        write(undefined);
+                        setEditingIndex(undefined);
                         changeCards(cards.toSpliced(card, 1), undefined, 'The card is removed.');
                       }}
                     >
@@ -155,10 +155,10 @@ function Work({ work: { here, card, isOwn, open, change, changeCards } }: { read
       )}
       {isOwn && (
         <div className={styles.buttons}>
-          <Button size="small" icon={<PlusIcon />} onClick={() => addHere(cardOf(scenario))}>
+          <Button size="small" icon={<PlusIcon />} onClick={() => insertCard(cardOf(scenario))}>
             Add this run
           </Button>
-          <Button size="small" onClick={() => addHere({ say: 'Your words' })}>
+          <Button size="small" onClick={() => insertCard({ say: 'Your words' })}>
             Add words
           </Button>
           <FromWorkshop onTake={(more) => changeCards(cards.toSpliced((card ?? cards.length) + 1, 0, ...more), card)} />

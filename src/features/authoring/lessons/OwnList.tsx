@@ -7,7 +7,7 @@ import { CardText } from './CardText.tsx';
 import { type Head, headOf } from './cards.ts';
 import styles from './Own.module.css';
 
-/** The cards of a lesson in their order. What its author wrote is plain text. */
+/** The ordered cards of a custom lesson. The author's text is never rendered as HTML. */
 export function OwnList({
   lesson,
   current,
@@ -15,49 +15,50 @@ export function OwnList({
   children,
 }: {
   readonly lesson: CustomLesson;
-  /** The card whose run stands on the stage. */
+  /** Index of the card whose run is on the stage. */
   readonly current?: number | undefined;
   readonly onOpen: (card: number) => void;
-  /** What one can do with the current card. */
+  /** Controls for the current card. */
   readonly children?: ReactNode;
 }) {
-  const heads = useHeads(lesson);
-  // On a phone its words come into view, and not the end of those before.
-  const here = useRef<HTMLLIElement>(null);
-  const isNamed = heads.length > 0;
+  const summaries = useCardSummaries(lesson);
+  // Scroll the current card to the top, so that a phone does not show the end of the previous one.
+  const currentItemRef = useRef<HTMLLIElement>(null);
+  const hasSummaries = summaries.length > 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: both move the current card in the DOM, which the effect measures.
   useEffect(() => {
-    // The page itself stays where it is.
-    const drawer = here.current?.closest('aside');
-    if (drawer) drawer.scrollTop += here.current!.getBoundingClientRect().top - drawer.getBoundingClientRect().top;
-  }, [current, isNamed]);
+    // Scroll only the drawer, not the page.
+    const drawer = currentItemRef.current?.closest('aside');
+    if (drawer)
+      drawer.scrollTop += currentItemRef.current!.getBoundingClientRect().top - drawer.getBoundingClientRect().top;
+  }, [current, hasSummaries]);
   return (
     <ol className={styles.cards}>
-      {lesson.cards.map((card, place) => {
-        const head = heads[place];
-        // Their beginning is their name, but not above themselves.
-        const isWords = typeof card === 'object' && card.run === undefined;
-        // The lesson's first page shows how the author begins, and beside a run stands all that is said about it.
-        const said = current === undefined ? beginningOf(card) : place === current ? card : undefined;
+      {lesson.cards.map((card, index) => {
+        const summary = summaries[index];
+        // A text-only card is titled with its first words, except while the full text is shown below.
+        const isTextOnly = typeof card === 'object' && card.run === undefined;
+        // The overview shows each card's introduction. Next to a run, only the current card is shown, in full.
+        const visibleCard = current === undefined ? getIntroduction(card) : index === current ? card : undefined;
         return (
           <li
-            key={place}
-            ref={place === current ? here : undefined}
-            className={cx(styles.card, place === current && styles.here)}
+            key={index}
+            ref={index === current ? currentItemRef : undefined}
+            className={cx(styles.card, index === current && styles.here)}
           >
-            <button type="button" aria-current={place === current ? 'step' : undefined} onClick={() => onOpen(place)}>
+            <button type="button" aria-current={index === current ? 'step' : undefined} onClick={() => onOpen(index)}>
               <span className={styles.number} aria-hidden="true">
-                {place + 1}
+                {index + 1}
               </span>
               <span>
-                <strong>{isWords && place === current ? 'Words' : (head?.title ?? '…')}</strong>
-                {head?.question && <span className={styles.question}>{head.question}</span>}
+                <strong>{isTextOnly && index === current ? 'Words' : (summary?.title ?? '…')}</strong>
+                {summary?.question && <span className={styles.question}>{summary.question}</span>}
               </span>
             </button>
-            {said && (
+            {visibleCard && (
               <div className={styles.say}>
-                <CardText card={said} run={heads.slice(0, place).findLast((one) => one.run)?.run} />
-                {place === current && children}
+                <CardText card={visibleCard} run={summaries.slice(0, index).findLast((one) => one.run)?.run} />
+                {index === current && children}
               </div>
             )}
           </li>
@@ -67,19 +68,19 @@ export function OwnList({
   );
 }
 
-function beginningOf(card: CustomCard | string): CustomCard | undefined {
+function getIntroduction(card: CustomCard | string): CustomCard | undefined {
   if (typeof card === 'string' || card.run === undefined) return undefined;
   const { after: _, ...rest } = card;
   return rest;
 }
 
-function useHeads({ cards }: CustomLesson): readonly Head[] {
-  const [heads, setHeads] = useState<readonly Head[]>([]);
-  useEffect(() => keepTrying(() => Promise.all(cards.map(headOf)), setHeads), [cards]);
-  return heads;
+function useCardSummaries({ cards }: CustomLesson): readonly Head[] {
+  const [summaries, setSummaries] = useState<readonly Head[]>([]);
+  useEffect(() => keepTrying(() => Promise.all(cards.map(headOf)), setSummaries), [cards]);
+  return summaries;
 }
 
-/** The title of a lesson, and whose it is. */
+/** The lesson's title and byline. */
 export function OwnHead({ lesson: { title, by } }: { readonly lesson: CustomLesson }) {
   return (
     <header>

@@ -7,7 +7,7 @@ import { openCard } from './cards.ts';
 import styles from './Own.module.css';
 import { OwnHead, OwnList } from './OwnList.tsx';
 
-/** What a link to somebody's lesson opens: its list. From there on it stands beside each run. */
+/** Overview page that a link to a custom lesson opens. Once a card is opened, the lesson moves to the sidebar. */
 export default function OwnPage({
   name,
   query,
@@ -15,18 +15,18 @@ export default function OwnPage({
   readonly name: string | undefined;
   readonly query: URLSearchParams;
 }) {
-  const asked = useAskedLesson(query, name);
-  const [trouble, setTrouble] = useState<string>();
+  const requested = useAskedLesson(query, name);
+  const [openError, setOpenError] = useState<string>();
   useEffect(() => {
-    if (asked?.read.ok && !query.has('kept')) keepLesson({ key: asked.key, lesson: asked.read.value });
-  }, [asked, query]);
-  if (asked === undefined)
+    if (requested?.read.ok && !query.has('kept')) keepLesson({ key: requested.key, lesson: requested.read.value });
+  }, [requested, query]);
+  if (requested === undefined)
     return (
       <p role="status" className={styles.page}>
         Loading the lesson …
       </p>
     );
-  const { key, read } = asked;
+  const { key, read } = requested;
   if (!read.ok)
     return (
       <div className={styles.page}>
@@ -36,7 +36,7 @@ export default function OwnPage({
       </div>
     );
   const open = (card: number) =>
-    openCard(read.value, { key, card }).then(setTrouble, (error: Error) => setTrouble(error.message));
+    openCard(read.value, { key, card }).then(setOpenError, (error: Error) => setOpenError(error.message));
   return (
     <article className={`${styles.own} ${styles.page}`} lang={read.value.lang}>
       <OwnHead lesson={read.value} />
@@ -46,7 +46,7 @@ export default function OwnPage({
         </Button>
       </div>
       <OwnList lesson={read.value} onOpen={open} />
-      {trouble && <p role="alert">{`This card can’t be opened: ${asSentence(trouble)}`}</p>}
+      {openError && <p role="alert">{`This card can’t be opened: ${asSentence(openError)}`}</p>}
     </article>
   );
 }

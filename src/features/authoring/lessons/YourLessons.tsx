@@ -2,7 +2,7 @@ import { readLessons } from '../../../state/kept.ts';
 import { useStored } from '../../../state/storage.ts';
 import { Author } from '../Author.tsx';
 
-/** On the start page: the lessons that somebody here wrote or opened. */
+/** Lists the custom lessons saved in this browser, for the start page. */
 export default function YourLessons() {
   return useStored(readLessons).map(({ key, lesson: { title, by } }) => (
     <div key={key}>

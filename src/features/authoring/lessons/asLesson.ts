@@ -10,7 +10,7 @@ import { toOwnLessonId } from '../../../state/lessonPosition.ts';
 import { headOf, ownRun } from './cards.ts';
 import { pieceOf } from './pieces.ts';
 
-/** A card of one's own, as the workshops have theirs. */
+/** Converts a custom card to the card format of the built-in lessons. */
 export function cardsOf({ run, say, after, notes }: CustomCard, by?: string): readonly Card[] {
   return [
     { isTheirs: true, ...(say && { say }), ...(run && { runs: [ownRun(run, by)] }), ...(notes && { notes }) },
@@ -18,24 +18,27 @@ export function cardsOf({ run, say, after, notes }: CustomCard, by?: string): re
   ];
 }
 
-/** The words of somebody's own lesson, with those that it takes from workshops, and from which of its cards each card comes. */
+/**
+ * The content of a custom lesson, including imported sections. `placeOf` maps each card to the index of the custom card
+ * it came from.
+ */
 export type OwnWords = LessonContent & { readonly placeOf: ReadonlyMap<Card, number> };
 
-async function wordsOfOwn({ cards, by }: CustomLesson): Promise<OwnWords> {
+async function loadCustomContent({ cards, by }: CustomLesson): Promise<OwnWords> {
   const from = new Map<Card, LessonContent>();
   const placeOf = new Map<Card, number>();
   const all = await Promise.all(
-    cards.map(async (card, place) => {
+    cards.map(async (card, index) => {
       const { title } = await headOf(card);
       const found = typeof card === 'string' ? await pieceOf(card) : undefined;
-      const own = typeof card === 'string' ? { run: { preset: card.split('/')[1]! } } : card;
-      const [first, ...more] = found?.piece.cards ?? cardsOf(own, by);
-      // Words alone go on below the last heading.
-      const isHead = found !== undefined || own.run !== undefined;
-      const shown = [isHead ? { ...first, heading: title } : first!, ...more];
-      for (const one of shown) {
-        placeOf.set(one, place);
-        if (found) from.set(one, found.words);
+      const customCard = typeof card === 'string' ? { run: { preset: card.split('/')[1]! } } : card;
+      const [first, ...more] = found?.piece.cards ?? cardsOf(customCard, by);
+      // Text-only cards continue under the previous heading.
+      const hasHeading = found !== undefined || customCard.run !== undefined;
+      const shown = [hasHeading ? { ...first, heading: title } : first!, ...more];
+      for (const shownCard of shown) {
+        placeOf.set(shownCard, index);
+        if (found) from.set(shownCard, found.words);
       }
       return shown;
     }),
@@ -52,23 +55,23 @@ async function wordsOfOwn({ cards, by }: CustomLesson): Promise<OwnWords> {
   };
 }
 
-const known = new WeakMap<CustomLesson, Lesson>();
+const lessonCache = new WeakMap<CustomLesson, Lesson>();
 
-/** Somebody's own lesson as a workshop of one stage: the wall, the notes and the phones lead it like ours. */
+/** Adapts a custom lesson to a one-stage `Lesson`, so that the presenter, notes and participant views can show it. */
 export function asLesson({ key, lesson }: KeptLesson): Lesson {
-  const here = known.get(lesson);
-  if (here?.id === toOwnLessonId(key)) return here;
-  const made: Lesson = {
+  const cached = lessonCache.get(lesson);
+  if (cached?.id === toOwnLessonId(key)) return cached;
+  const adapted: Lesson = {
     id: toOwnLessonId(key),
     world: '',
     number: 0,
     title: lesson.title,
     about: '',
     stages: [{ id: 'context', title: lesson.title, aim: '', minutes: 0, opens: '' }],
-    loadWords: async () => ({ words: await wordsOfOwn(lesson) }),
+    loadWords: async () => ({ words: await loadCustomContent(lesson) }),
     own: { by: lesson.by, link: linkToLesson(withoutPresenterNotes(lesson)), notesLink: linkToLesson(lesson) },
     loadRunSheet: async () => ({ runSheet: [], questions: [], happenings: [] }),
   };
-  known.set(lesson, made);
-  return made;
+  lessonCache.set(lesson, adapted);
+  return adapted;
 }

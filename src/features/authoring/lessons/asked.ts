@@ -11,51 +11,56 @@ import type { Checked, Json } from '../../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../../simulation/scenarios/validation.ts';
 import { keyOfLink, keyOfSite, readLessons } from '../../../state/kept.ts';
 
-/** A lesson that an address names, and under which key it is kept here. */
+/** The lesson that a URL requests, and its storage key. */
 export type AskedLesson = { readonly key: string; readonly read: Checked<CustomLesson> };
 
-const jsonOf = (lesson: CustomLesson) => sortedJson(lesson as unknown as Json);
-const isSame = (one: CustomLesson, other: CustomLesson) => jsonOf(one) === jsonOf(other);
+const serialize = (lesson: CustomLesson) => sortedJson(lesson as unknown as Json);
+const isSameLesson = (a: CustomLesson, b: CustomLesson) => serialize(a) === serialize(b);
 
-/** One that is too long for a link was opened as a file, and lies in this browser. The same link is the same lesson. */
-function inAddress(query: URLSearchParams): AskedLesson {
-  const kept = query.get('kept');
+/**
+ * Reads the lesson from the URL, or from storage if the URL has only a key (a lesson too long for a link is opened as a
+ * file).
+ */
+function readLessonFromUrl(query: URLSearchParams): AskedLesson {
+  const savedKey = query.get('kept');
   const all = readLessons();
-  const here = all.find(({ key }) => key === kept);
-  if (here) return { key: here.key, read: accept(here.lesson) };
+  const local = all.find(({ key }) => key === savedKey);
+  if (local) return { key: local.key, read: accept(local.lesson) };
   const read = readLesson(query);
-  // Its author opens their own link.
-  const own =
+  // The author may be opening their own link.
+  const original =
     read.ok &&
-    all.find(({ lesson }) => isSame(lesson, read.value) || isSame(withoutPresenterNotes(lesson), read.value));
-  // It has the notes, too.
-  return own ? { key: own.key, read: accept(own.lesson) } : { key: keyOfLink(query), read };
+    all.find(
+      ({ lesson }) => isSameLesson(lesson, read.value) || isSameLesson(withoutPresenterNotes(lesson), read.value),
+    );
+  // Prefer the saved copy, which also has the presenter notes.
+  return original ? { key: original.key, read: accept(original.lesson) } : { key: keyOfLink(query), read };
 }
 
-/** Whoever runs the site has laid the file of a lesson into its folder `lessons`. */
-async function ofSite(name: string): Promise<AskedLesson> {
+/** Fetches a lesson that the site's operator has put in its `lessons` folder. */
+async function fetchSiteLesson(name: string): Promise<AskedLesson> {
   const key = keyOfSite(name);
   const file = `lessons/${encodeURIComponent(name)}.json`;
-  const answer = await fetch(new URL(file, document.baseURI)).catch(() => undefined);
-  // Some servers answer with the page itself.
-  const isFound = answer?.ok && !answer.headers.get('content-type')?.startsWith('text/html');
+  const response = await fetch(new URL(file, document.baseURI)).catch(() => undefined);
+  // Some servers answer a missing file with the app's HTML page.
+  const isFound = response?.ok && !response.headers.get('content-type')?.startsWith('text/html');
   if (!isFound)
     return { key, read: refuse('lesson', `this site has no lesson ${describeValue(name)}: expected a file ${file}`) };
-  const json = parseScenarioText(await answer.text(), `the file ${file}`);
+  const json = parseScenarioText(await response.text(), `the file ${file}`);
   return { key, read: json.ok ? checkLesson(json.value) : json };
 }
 
-/** Undefined as long as it is on its way. */
+/** Returns undefined while the lesson is loading. */
 export function useAskedLesson(query: URLSearchParams, name: string | undefined): AskedLesson | undefined {
-  const here = useMemo(() => (name === undefined ? inAddress(query) : undefined), [query, name]);
+  const local = useMemo(() => (name === undefined ? readLessonFromUrl(query) : undefined), [query, name]);
   const [found, setFound] = useState<AskedLesson>();
   useEffect(() => {
     if (name === undefined) return;
-    let isGone = false;
-    ofSite(name).then((next) => !isGone && setFound(next));
+    let isCancelled = false;
+    fetchSiteLesson(name).then((next) => !isCancelled && setFound(next));
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [name]);
-  return here ?? (name !== undefined && found?.key === keyOfSite(name) ? found : undefined);
+  return local ?? (name !== undefined && found?.key === keyOfSite(name) ? found : undefined);
 }

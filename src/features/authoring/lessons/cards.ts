@@ -14,21 +14,21 @@ import { worldOfPreset } from '../../../worlds/worldIndex.ts';
 import { loadRun } from '../../lessons/parts/cardRun.ts';
 import { pieceOf } from './pieces.ts';
 
-/** The run that a card sets up; undefined where it is about none. */
-async function runOf(card: CustomCard | string, by?: string): Promise<CardRun | undefined> {
+/** The card's run, or undefined if it has none. */
+async function loadCardRun(card: CustomCard | string, by?: string): Promise<CardRun | undefined> {
   if (typeof card === 'object') return card.run && ownRun(card.run, by);
   const found = await pieceOf(card);
-  // A scenario may stand in no workshop.
+  // A preset need not belong to any lesson section.
   return found === undefined ? { preset: card.split('/')[1]! } : found.piece.cards.flatMap(({ runs = [] }) => runs)[0];
 }
 
-/** A run without a name of its own has that of its lesson's author. */
+/** A run without an author inherits the lesson's. */
 export const ownRun = (own: JsonObject, by: string | undefined): CardRun => ({
   preset: typeof own.preset === 'string' ? own.preset : '',
   own: by === undefined ? own : { by, ...own },
 });
 
-/** A run as a card of a lesson holds it. */
+/** Creates a card for the scenario, stored as a diff from its preset if it has one. */
 export function cardOf(scenario: Scenario): CustomCard {
   const preset = presetHere(scenario.preset);
   const { format: _, ...whole } = scenario;
@@ -38,84 +38,88 @@ export function cardOf(scenario: Scenario): CustomCard {
   return { run: run as JsonObject };
 }
 
-/** What a list says of a card. */
+/** What the card list shows of a card. */
 export type Head = {
   readonly title: string;
   readonly question?: string | undefined;
   readonly run?: CardRun | undefined;
 };
 
-const TITLE_MOST = 60;
+const MAX_TITLE_LENGTH = 60;
 
-/** How words without a run begin. */
-function beginningOf(say: string): string {
+/** The start of a text-only card, used as its title. */
+function getExcerpt(say: string): string {
   const [block] = parseMarkup(say);
   const text = markupToPlainText((block?.is === 'list' ? block.items[0] : block?.pieces) ?? [], (_, typed) => typed);
-  return text.length > TITLE_MOST ? `${text.slice(0, TITLE_MOST - 2).trimEnd()} …` : text;
+  return text.length > MAX_TITLE_LENGTH ? `${text.slice(0, MAX_TITLE_LENGTH - 2).trimEnd()} …` : text;
 }
 
 export async function headOf(card: CustomCard | string): Promise<Head> {
-  const run = await runOf(card);
-  const named = typeof card === 'string' ? titleOfPiece(card) : undefined;
-  if (run === undefined) return { title: named ?? beginningOf((card as CustomCard).say ?? '') };
+  const run = await loadCardRun(card);
+  const sectionTitle = typeof card === 'string' ? getSectionTitle(card) : undefined;
+  if (run === undefined) return { title: sectionTitle ?? getExcerpt((card as CustomCard).say ?? '') };
   const { preset, own = {} } = run;
   const { title, question } = own;
-  // Only what the library has is looked for.
+  // Only built-in presets have a catalogue to load.
   const world = worldOfPreset(preset);
   // If the world can't be loaded, the scenario's id stands in for its title.
   if (world !== undefined) await loadCatalogue(world).catch(() => {});
-  const known = presetHere(preset);
+  const builtIn = presetHere(preset);
   return {
     run,
-    title: named ?? (typeof title === 'string' ? title : (known?.title ?? preset)),
-    question: typeof question === 'string' ? question : question === null ? undefined : known?.question,
+    title: sectionTitle ?? (typeof title === 'string' ? title : (builtIn?.title ?? preset)),
+    question: typeof question === 'string' ? question : question === null ? undefined : builtIn?.question,
   };
 }
 
-function titleOfPiece(card: string): string | undefined {
+function getSectionTitle(card: string): string | undefined {
   const [lesson, id] = card.split('/');
   return pieces.find((one) => one.lesson === lesson)?.pieces.find((one) => one.id === id)?.title;
 }
 
-/** Of which card the run stands beside a card: its own, that of the last one before it, or where there is none, of the next. */
-async function runBeside(
+/**
+ * The run to show with a card, and the index of the card it belongs to: the card's own, else the nearest before it,
+ * else the nearest after it.
+ */
+async function findNearestRun(
   { cards, by }: CustomLesson,
   at: number,
 ): Promise<{ readonly of: number; readonly run: CardRun }> {
   const before = cards.map((_, place) => place).slice(0, at + 1);
   const after = cards.map((_, place) => place).slice(at + 1);
   for (const of of [...before.reverse(), ...after]) {
-    const run = await runOf(cards[of]!, by);
+    const run = await loadCardRun(cards[of]!, by);
     if (run !== undefined) return { of, run };
   }
   return { of: -1, run: { preset: 'naive' } };
 }
 
-let openings = 0;
+let latestRequestId = 0;
 
 /**
- * Opens the run of a card at its own address. Beside words alone the run before them stays: `from` is the card on whose run somebody
- * looks. Answers in one sentence why it can't.
+ * Navigates to a card's run. A text-only card keeps the current run if it shares it with card `from`. Returns an error
+ * message on failure.
  */
 export async function openCard(
   lesson: CustomLesson,
   place: LessonPosition & { readonly card: number },
   from?: number,
 ): Promise<string | undefined> {
-  const opening = ++openings;
-  const address = location.hash;
-  const beside = await runBeside(lesson, place.card);
-  const isThere = from !== undefined && beside.of !== place.card && (await runBeside(lesson, from)).of === beside.of;
-  const checked = isThere ? undefined : await loadRun(beside.run);
-  // Somebody has gone elsewhere meanwhile.
-  if (opening !== openings || address !== location.hash) return undefined;
+  const requestId = ++latestRequestId;
+  const initialHash = location.hash;
+  const nearest = await findNearestRun(lesson, place.card);
+  const isAlreadyOpen =
+    from !== undefined && nearest.of !== place.card && (await findNearestRun(lesson, from)).of === nearest.of;
+  const checked = isAlreadyOpen ? undefined : await loadRun(nearest.run);
+  // The user navigated elsewhere while the run was loading.
+  if (requestId !== latestRequestId || initialHash !== location.hash) return undefined;
   if (checked === undefined) setLessonPosition(place);
   else if (!checked.ok) return checked.problem.sentence;
-  else openRun(checked.value, { ...place, isRead: beside.of !== place.card }, beside.run.view);
+  else openRun(checked.value, { ...place, isRead: nearest.of !== place.card }, nearest.run.view);
   return undefined;
 }
 
-/** Puts a run on the stage as a card of this lesson. */
+/** Opens a scenario as the given card of a lesson. */
 export function openRun(scenario: Scenario, place: LessonPosition, stageView?: StageView): void {
   const link = readableLinkOf(scenario, { stageView });
   if (link === undefined) longRuns.open(scenario);

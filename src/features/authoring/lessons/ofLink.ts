@@ -5,52 +5,52 @@ import { isFromWall, type KeptLesson, keepLesson, keyOfLink, keyOfWall } from '.
 import { getLessonPosition, type LessonPosition, setLessonPosition } from '../../../state/lessonPosition.ts';
 import { asLesson } from './asLesson.ts';
 
-type OwnOnWall = NonNullable<PresenterLocation['own']>;
+type PresentedLesson = NonNullable<PresenterLocation['own']>;
 
-const read = new Map<string, KeptLesson | undefined>();
+const cache = new Map<string, KeptLesson | undefined>();
 
-const queryOf = (link: string) => new URLSearchParams(link.slice(link.indexOf('?') + 1));
+const parseQuery = (link: string) => new URLSearchParams(link.slice(link.indexOf('?') + 1));
 
-/** What a link to somebody's lesson holds; undefined where that is none. The same link is the same lesson. */
-function ofLink(link: string): KeptLesson | undefined {
-  if (!read.has(link)) {
-    const query = queryOf(link);
+/** Parses a custom lesson's link, with caching. Returns undefined if the link is invalid. */
+function parseLessonLink(link: string): KeptLesson | undefined {
+  if (!cache.has(link)) {
+    const query = parseQuery(link);
     const lesson = readLesson(query);
-    // Whoever writes has another one at each letter.
-    if (read.size > 10) read.clear();
-    read.set(link, lesson.ok ? { key: keyOfLink(query), lesson: lesson.value } : undefined);
+    // Bound the cache: the link changes with every keystroke while the author edits.
+    if (cache.size > 10) cache.clear();
+    cache.set(link, lesson.ok ? { key: keyOfLink(query), lesson: lesson.value } : undefined);
   }
-  return read.get(link);
+  return cache.get(link);
 }
 
-/** The lesson that the wall leads, as its notes show it. */
+/** The presenter's custom lesson, for the notes page. */
 export function ownOnWall(link: string): Lesson | undefined {
-  const kept = ofLink(link);
-  return kept && asLesson(kept);
+  const saved = parseLessonLink(link);
+  return saved && asLesson(saved);
 }
 
-/** Of each lesson that a wall leads, the link that is kept here. */
-const keptLinks = new Map<string, string>();
+/** The last saved link of each presented lesson, by storage key. */
+const savedLinks = new Map<string, string>();
 
 /**
- * Shows on a phone the card of the lesson that the wall has, and keeps the lesson there: as the wall has it last, also where its author
- * goes on writing. A lesson of the phone's owner stays as long as they are in it: `before` says where they were.
+ * Moves a participant to the presenter's card, and saves the latest version of the lesson on their device. A
+ * participant who is in a lesson of their own stays there: `before` is their previous position.
  */
-export function followOwn(own: OwnOnWall | undefined, before: LessonPosition | undefined): void {
-  const here = getLessonPosition();
-  const theirs = here ?? before;
-  if (theirs !== undefined && !isFromWall(theirs.key)) {
-    // The wall's next run has another address.
-    if (here === undefined) setLessonPosition(theirs);
+export function followOwn(presented: PresentedLesson | undefined, before: LessonPosition | undefined): void {
+  const current = getLessonPosition();
+  const position = current ?? before;
+  if (position !== undefined && !isFromWall(position.key)) {
+    // The presenter's next run changed the URL, which cleared the position.
+    if (current === undefined) setLessonPosition(position);
     return;
   }
-  const kept = own && ofLink(own.link);
-  if (own === undefined || kept === undefined) {
-    if (here) setLessonPosition(undefined);
+  const saved = presented && parseLessonLink(presented.link);
+  if (presented === undefined || saved === undefined) {
+    if (current) setLessonPosition(undefined);
     return;
   }
-  const key = keyOfWall(own.id);
-  if (keptLinks.get(key) !== own.link) keepLesson({ key, lesson: kept.lesson });
-  keptLinks.set(key, own.link);
-  if (here?.key !== key || here.card !== own.card) setLessonPosition({ key, card: own.card });
+  const key = keyOfWall(presented.id);
+  if (savedLinks.get(key) !== presented.link) keepLesson({ key, lesson: saved.lesson });
+  savedLinks.set(key, presented.link);
+  if (current?.key !== key || current.card !== presented.card) setLessonPosition({ key, card: presented.card });
 }

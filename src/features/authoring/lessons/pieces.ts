@@ -7,10 +7,12 @@ import { presetHere } from '../../../state/catalogues.ts';
 import { lessons } from '../../../worlds/lessons.ts';
 import { getLessonText } from '../../lessons/words.ts';
 
-/** A piece of a workshop, with the words among which it stands there. */
+/** A section of a built-in lesson, with that lesson and its content. */
 export type FoundPiece = { readonly lesson: Lesson; readonly words: LessonContent; readonly piece: LessonSection };
 
-/** What a card such as `04-consensus/partition-3-2` names; undefined where no workshop says anything of it. */
+/**
+ * Loads the section that a reference such as `04-consensus/partition-3-2` names. Returns undefined if there is none.
+ */
 export async function pieceOf(card: string): Promise<FoundPiece | undefined> {
   const [id, name] = card.split('/');
   const lesson = lessons.find((one) => one.id === id);
@@ -20,21 +22,24 @@ export async function pieceOf(card: string): Promise<FoundPiece | undefined> {
   return piece && { lesson, words, piece };
 }
 
-const LINK = /\[([^[\]]+)\]\([^\s()]+\)/g;
-const NUMBER = /\{([\w.-]+(?: as \w+)?)\}/g;
+const LINK_PATTERN = /\[([^[\]]+)\]\([^\s()]+\)/g;
+const VALUE_REFERENCE_PATTERN = /\{([\w.-]+(?: as \w+)?)\}/g;
 
-/** The words of a workshop as its reader may change them: links become words, and so do numbers of other runs. */
-function plainMarkup(text: string, own: string | undefined): string {
-  return text.replace(LINK, '$1').replace(NUMBER, (typed, named) => {
-    const { preset, of, as } = parseValueReference(named);
-    const scenario = presetHere(preset ?? own);
-    if (preset === undefined || preset === own) return `{${of.replace(/^parameters\./, '')}${as ? ` as ${as}` : ''}}`;
-    return (scenario && formatScenarioValue(scenario, of, as)) ?? typed;
+/**
+ * Converts built-in markup for editing: links become their text, and references to values of other runs are resolved.
+ */
+function toEditableMarkup(text: string, ownPreset: string | undefined): string {
+  return text.replace(LINK_PATTERN, '$1').replace(VALUE_REFERENCE_PATTERN, (match, reference) => {
+    const { preset, of, as } = parseValueReference(reference);
+    const scenario = presetHere(preset ?? ownPreset);
+    if (preset === undefined || preset === ownPreset)
+      return `{${of.replace(/^parameters\./, '')}${as ? ` as ${as}` : ''}}`;
+    return (scenario && formatScenarioValue(scenario, of, as)) ?? match;
   });
 }
 
-/** The run of a workshop as a card of one's own holds it. */
-const ownRunOf = ({ preset, parameters, seed, rule }: CardRun, title: string | undefined): JsonObject =>
+/** Converts a built-in card's run to the format of a custom card. */
+const toCustomRun = ({ preset, parameters, seed, rule }: CardRun, title: string | undefined): JsonObject =>
   ({
     preset,
     ...(title && { title }),
@@ -43,32 +48,35 @@ const ownRunOf = ({ preset, parameters, seed, rule }: CardRun, title: string | u
     ...(rule && { rule: { name: rule, decisions: [] } }),
   }) as JsonObject;
 
-/** A piece as cards of one's own, so that its words can be changed. Undefined where it has parts that only a workshop can have. */
+/**
+ * Converts a section to editable custom cards. Returns undefined if it uses features that only built-in lessons have.
+ */
 export function asOwnCards({ words, piece }: FoundPiece): readonly CustomCard[] | undefined {
-  // What the page tries out is asked on the stage.
+  // Skip question cards: the stage asks the run's question itself.
   const cards = piece.cards.filter(({ asks }) => asks === undefined);
   const runs = cards.flatMap((card) => card.runs ?? []);
-  const isMore = ({ part, exercise, attack, guess, guessAgain, more }: Card) =>
+  const usesBuiltInFeature = ({ part, exercise, attack, guess, guessAgain, more }: Card) =>
     part ?? exercise ?? attack ?? guess ?? guessAgain ?? more;
-  if (cards.length === 0 || cards.some(isMore) || runs.some(({ view }) => view !== undefined)) return undefined;
+  if (cards.length === 0 || cards.some(usesBuiltInFeature) || runs.some(({ view }) => view !== undefined))
+    return undefined;
   const notes = cards
     .flatMap((card) => card.notes ?? [])
-    .map((text) => plainMarkup(text, runs[0]?.preset))
+    .map((text) => toEditableMarkup(text, runs[0]?.preset))
     .join('\n\n');
-  const own = runs[0]?.preset;
-  const saidBy = (some: readonly Card[]) =>
+  const ownPreset = runs[0]?.preset;
+  const joinText = (some: readonly Card[]) =>
     some
       .flatMap(({ say, question }) => [say, words.questions.find(({ n }) => n === question)?.question])
-      .flatMap((text) => (text === undefined ? [] : [plainMarkup(text, own)]))
+      .flatMap((text) => (text === undefined ? [] : [toEditableMarkup(text, ownPreset)]))
       .join('\n\n');
-  const say = saidBy(cards.filter(({ waits }) => waits === undefined));
-  const after = saidBy(cards.filter(({ waits }) => waits !== undefined));
+  const say = joinText(cards.filter(({ waits }) => waits === undefined));
+  const after = joinText(cards.filter(({ waits }) => waits !== undefined));
   if (runs.length === 0) return [{ say, ...(notes && { notes }) }];
-  return runs.map((run, place) => ({
-    // It keeps the name that the piece has.
-    run: ownRunOf(run, place === 0 ? piece.title : undefined),
-    ...(place === 0 && say && { say }),
-    ...(place === 0 && notes && { notes }),
-    ...(place === runs.length - 1 && after && { after }),
+  return runs.map((run, index) => ({
+    // The first run keeps the section's title.
+    run: toCustomRun(run, index === 0 ? piece.title : undefined),
+    ...(index === 0 && say && { say }),
+    ...(index === 0 && notes && { notes }),
+    ...(index === runs.length - 1 && after && { after }),
   }));
 }

@@ -9,57 +9,56 @@ import { openCard } from './cards.ts';
 
 type Cards = CustomLesson['cards'];
 
-/** The lesson that is read or written here, and what one can do with it. */
+/** State and actions for the custom lesson being read or edited. */
 export type OwnWork = {
   readonly kept: readonly KeptLesson[];
   readonly here: KeptLesson | undefined;
-  /** The card whose run stands on the stage. */
+  /** Index of the card whose run is on the stage. */
   readonly card: number | undefined;
-  /** Whether it is the person's own. Somebody else's lesson stays as it came. */
+  /** Whether the user is the author. Imported lessons are read-only. */
   readonly isOwn: boolean;
   readonly said: string;
   readonly say: (said: string) => void;
   readonly open: (card: number) => Promise<void>;
   readonly change: (next: Partial<Omit<CustomLesson, 'format'>>, card: number | undefined) => void;
-  /** Other cards in other places, which can be undone. `done` says what was done. */
+  /** Replaces the list of cards, with undo. `done` is the status message. */
   readonly changeCards: (cards: Cards, card: number | undefined, done?: string) => void;
   readonly forget: () => void;
-  /** How it was before its cards were last changed: `undo` brings that back. Undefined where nothing was changed. */
+  /** The lesson before the last `changeCards`, which `undo` restores. Undefined if there is nothing to undo. */
   readonly before: KeptLesson | undefined;
   readonly undo: () => void;
-  /** The lesson that was deleted last. */
+  /** The most recently deleted lesson. */
   readonly deleted: KeptLesson | undefined;
   readonly bringBack: () => void;
-  /** A copy of somebody else's lesson, to change. */
+  /** Makes an editable copy of an imported lesson. */
   readonly copy: () => void;
 };
 
-/* These outlive the column, which closes when somebody looks elsewhere. */
+/* Undo state is module-level so that it survives the sidebar unmounting. */
 
-/** The lesson before its cards were last changed. */
 let before: KeptLesson | undefined;
 let deleted: KeptLesson | undefined;
 
 export function useOwnLesson(): OwnWork {
   const kept = useStored(readLessons);
   const [said, say] = useState('');
-  const place = useLessonPosition();
-  // Where one was deleted, no other takes its place.
-  const here = kept.find(({ key }) => key === place?.key) ?? (place ? undefined : kept[0]);
+  const position = useLessonPosition();
+  // After a deletion, don't fall back to another lesson.
+  const here = kept.find(({ key }) => key === position?.key) ?? (position ? undefined : kept[0]);
   const lesson = here?.lesson;
-  const card = here?.key === place?.key ? place?.card : undefined;
+  const card = here?.key === position?.key ? position?.card : undefined;
 
-  const keep = (next: KeptLesson, at: number | undefined) => {
+  const save = (next: KeptLesson, at: number | undefined) => {
     const checked = checkLesson(next.lesson);
     if (!checked.ok) return say(asSentence(checked.problem.sentence));
-    const isKept = keepLesson({ key: next.key, lesson: checked.value });
+    const isSaved = keepLesson({ key: next.key, lesson: checked.value });
     setLessonPosition({ key: next.key, card: at });
-    say(isKept ? '' : 'This browser can’t save the lesson. Copy its link.');
+    say(isSaved ? '' : 'This browser can’t save the lesson. Copy its link.');
   };
   const change: OwnWork['change'] = (next, at) => {
-    // What was written since would be lost.
+    // Undoing now would discard this edit.
     before = undefined;
-    keep(
+    save(
       {
         key: here?.key ?? newKey(),
         lesson: { ...signed(), ...(lesson ?? { title: 'My lesson', cards: [] }), ...next, format: 1 },
@@ -69,7 +68,7 @@ export function useOwnLesson(): OwnWork {
   };
   const forget = () => {
     forgetLesson(here!.key);
-    // The column stays, with the way back.
+    // Keep the sidebar open, so that the deletion can be undone.
     setLessonPosition({ key: here!.key });
     deleted = here;
     say(`“${lesson!.title}” is deleted.`);
@@ -89,26 +88,26 @@ export function useOwnLesson(): OwnWork {
     say,
     open: (at) =>
       openCard(lesson!, { key: here!.key, card: at }, card).then(
-        (trouble) => say(trouble ? `This card can’t be opened: ${asSentence(trouble)}` : ''),
+        (openError) => say(openError ? `This card can’t be opened: ${asSentence(openError)}` : ''),
         (error: Error) => say(error.message),
       ),
     change,
     changeCards,
     forget,
-    before: before?.key === place?.key ? before : undefined,
-    undo: () => undo(keep),
+    before: before?.key === position?.key ? before : undefined,
+    undo: () => undo(save),
     deleted,
     bringBack() {
-      const back = deleted!;
+      const restored = deleted!;
       deleted = undefined;
-      keep(back, undefined);
+      save(restored, undefined);
     },
-    copy: () => keep({ key: newKey(), lesson: { ...lesson!, ...signed() } }, card),
+    copy: () => save({ key: newKey(), lesson: { ...lesson!, ...signed() } }, card),
   };
 }
 
-function undo(keep: (kept: KeptLesson, card: undefined) => void): void {
-  const back = before!;
+function undo(save: (kept: KeptLesson, card: undefined) => void): void {
+  const restored = before!;
   before = undefined;
-  keep(back, undefined);
+  save(restored, undefined);
 }

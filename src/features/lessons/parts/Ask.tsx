@@ -9,7 +9,7 @@ import { useLessonRoom } from '../room.ts';
 import { useScenarioOf } from './cardRun.ts';
 import styles from './parts.module.css';
 
-/** Shows the end of a run, and asks there what would have saved it, or where it is weak. */
+/** Button that opens a run at its end and starts an analysis: what would have saved it, or where it is weak. */
 export function Ask({ ask }: { readonly ask: CardAnalysis }) {
   const { promise, fault = 'crash', label } = ask;
   const scenario = useScenarioOf(ask);
@@ -17,7 +17,7 @@ export function Ask({ ask }: { readonly ask: CardAnalysis }) {
   const { onOpen } = useLessonRoom();
   if (scenario === undefined) return null;
   const show = () => {
-    // The last moment is left to play, so that the run ends there by itself.
+    // Start one microsecond early, so that playback reaches the end by itself.
     onOpen(scenario, scenario.untilMs * 1_000 - 1);
     whenAtEnd(session, scenario, () => (promise === undefined ? askWeak(session, fault) : askSaved(session, promise)));
   };
@@ -28,17 +28,17 @@ export function Ask({ ask }: { readonly ask: CardAnalysis }) {
   );
 }
 
-/** Calls once when this run has been computed to its end; never if another one is opened first. */
-function whenAtEnd(session: Session, scenario: Scenario, then: () => void): void {
-  const before = session.getState().opened;
-  const look = () => {
+/** Calls back once the run has been simulated to its end, unless another run is opened first. */
+function whenAtEnd(session: Session, scenario: Scenario, callback: () => void): void {
+  const initial = session.getState().opened;
+  const check = () => {
     const { opened, frontierMicros, untilMicros } = session.getState();
-    const isHere = isSameScenario(opened, scenario);
-    if (isHere && frontierMicros < untilMicros) return;
-    if (!isHere && opened === before) return;
-    stop();
-    if (isHere) then();
+    const isOpen = isSameScenario(opened, scenario);
+    if (isOpen && frontierMicros < untilMicros) return;
+    if (!isOpen && opened === initial) return;
+    unsubscribe();
+    if (isOpen) callback();
   };
-  const stop = session.subscribe(look);
-  look();
+  const unsubscribe = session.subscribe(check);
+  check();
 }

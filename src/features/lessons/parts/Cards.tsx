@@ -8,7 +8,7 @@ import { Notes, Question } from './Notes.tsx';
 import { Photo } from './Photo.tsx';
 import { TheirWords, Words } from './Words.tsx';
 
-/** A stage to read: all its cards, one below the other. */
+/** All cards of a lesson stage, for reading. */
 export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: StageContent }) {
   return (
     <>
@@ -18,7 +18,7 @@ export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: 
   );
 }
 
-/** What leads further than the minutes allow. */
+/** Optional material beyond the stage's time budget. */
 export const Deeper = ({ more }: { readonly more: readonly CollapsedCards[] }) =>
   more.map(({ title, cards }) => (
     <Folded key={title} title={`Go deeper: ${title}`}>
@@ -26,16 +26,16 @@ export const Deeper = ({ more }: { readonly more: readonly CollapsedCards[] }) =
     </Folded>
   ));
 
-/** Cards below one another. What would give a run's answer away stands folded until the run has shown it. */
-export function Cards({ cards, run: before, isOnStage = false }: CardsShown) {
-  return groupsOf(cards).map(({ waits, after, cards: group }, place) => {
+/** A list of cards. Those that would give away a run's answer stay collapsed until the run has shown it. */
+export function Cards({ cards, run: precedingRun, isOnStage = false }: CardsProps) {
+  return groupByWait(cards).map(({ waits, after, cards: group }, index) => {
     const shown = group.map((card, row) => (
-      <OneCard key={row} card={card} run={runAt(cards, cards.indexOf(card)) ?? before} isOnStage={isOnStage} />
+      <CardView key={row} card={card} run={runAt(cards, cards.indexOf(card)) ?? precedingRun} isOnStage={isOnStage} />
     ));
     return waits === undefined ? (
       shown
     ) : (
-      <AfterRun key={place} title={whenOf(waits)} run={after ?? before}>
+      <AfterRun key={index} title={whenOf(waits)} run={after ?? precedingRun}>
         {shown}
       </AfterRun>
     );
@@ -53,7 +53,7 @@ export function CardNotes({ card: { notes, isTheirs } }: { readonly card: Card }
   );
 }
 
-function OneCard({ card, ...more }: CardShown) {
+function CardView({ card, ...more }: CardProps) {
   return (
     <>
       {card.heading && <h3>{card.heading}</h3>}
@@ -63,18 +63,21 @@ function OneCard({ card, ...more }: CardShown) {
   );
 }
 
-type OfRun = {
-  /** The run to which its words belong. */
+type RunProps = {
+  /** The run that the text refers to. */
   readonly run?: CardRun | undefined;
-  /** Its run stands on the stage already, and needs no button. */
+  /** The run is already on the stage, so it needs no button. */
   readonly isOnStage?: boolean;
 };
-type CardsShown = OfRun & { readonly cards: readonly Card[] };
-type CardShown = OfRun & { readonly card: Card };
+type CardsProps = RunProps & { readonly cards: readonly Card[] };
+type CardProps = RunProps & { readonly card: Card };
 
 export const whenOf = (waits: NonNullable<Card['waits']>): string => (waits === true ? 'After the run' : waits);
 
-/** Somebody's own run counts as it is: they may have made several of one scenario, each with its own answer. */
+/**
+ * A custom run is matched exactly, not by preset: a lesson may have several variants of one preset, each with its own
+ * answer.
+ */
 function AfterRun({
   title,
   run,
@@ -94,7 +97,7 @@ function AfterRun({
 
 type Group = { readonly waits: Card['waits']; readonly after: CardRun | undefined; readonly cards: Card[] };
 
-function groupsOf(cards: readonly Card[]): readonly Group[] {
+function groupByWait(cards: readonly Card[]): readonly Group[] {
   const groups: Group[] = [];
   let run: CardRun | undefined;
   for (const card of cards) {
@@ -107,11 +110,11 @@ function groupsOf(cards: readonly Card[]): readonly Group[] {
 }
 
 /** A card without its heading and its notes. */
-export function CardBody({ card, run: ofRun, isOnStage = false }: CardShown) {
-  const { words: here, parts } = useReading();
-  const words = here.from?.get(card) ?? here;
+export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
+  const { words: lessonContent, parts } = useReading();
+  const words = lessonContent.from?.get(card) ?? lessonContent;
   const { say, isTheirs, part, question, guess, guessAgain, exercise, attack, runs = [], asks = [], more = [] } = card;
-  const run = useScenarioOf(ofRun);
+  const run = useScenarioOf(cardRun);
   const Text = isTheirs ? TheirWords : Words;
   const below = (
     <>
@@ -121,7 +124,7 @@ export function CardBody({ card, run: ofRun, isOnStage = false }: CardShown) {
       ))}
       {more.map(({ title, cards }) => (
         <Folded key={title} title={title}>
-          <Cards cards={cards} run={ofRun} />
+          <Cards cards={cards} run={cardRun} />
         </Folded>
       ))}
     </>

@@ -9,41 +9,46 @@ import { runMany } from '../lab.ts';
 import { OpenScenario } from './Open.tsx';
 import styles from './parts.module.css';
 
-/** The situations are run this long after the last change. */
-const SETTLED_MS = 300;
+const DEBOUNCE_MS = 300;
 
-/** Choosing settings that keep the promises, with every situation run at once, each on its own seed. */
+/**
+ * Controls for a challenge's settings. After each change, runs every goal once with its own seed and shows which checks
+ * pass.
+ */
 export function Choose({ challenge }: { readonly challenge: Challenge }) {
   const { choices, goals, readout } = challenge;
-  const chosen = useChosen(challenge);
+  const settings = useChosen(challenge);
   const world = worldOf(presetOfGoal(goals[0]!).world);
   const [met, setMet] = useState<readonly (readonly boolean[] | undefined)[]>([]);
-  const [trouble, setTrouble] = useState<string>();
+  const [errorMessage, setErrorMessage] = useState<string>();
   useEffect(() => {
-    let isGone = false;
+    let isCancelled = false;
     setMet([]);
-    setTrouble(undefined);
+    setErrorMessage(undefined);
     const runAll = async () => {
-      for (const [place, goal] of challenge.goals.entries()) {
-        const scenario = scenarioOf(challenge, goal, chosen);
+      for (const [goalIndex, goal] of challenge.goals.entries()) {
+        const scenario = scenarioOf(challenge, goal, settings);
         await runMany(
           scenario,
           [{ seed: scenario.seed, vary: {} }],
           (line) => {
             const result: RunResult = { ...line, scenario, final: { processes: {} } };
             const answers = goal.checks.map((check) => check.met(result));
-            if (!isGone) setMet((before) => Object.assign([...before], { [place]: answers }));
+            if (!isCancelled) setMet((previous) => Object.assign([...previous], { [goalIndex]: answers }));
           },
-          () => isGone,
+          () => isCancelled,
         );
       }
     };
-    const timer = setTimeout(() => runAll().catch((error: Error) => isGone || setTrouble(error.message)), SETTLED_MS);
+    const timer = setTimeout(
+      () => runAll().catch((error: Error) => isCancelled || setErrorMessage(error.message)),
+      DEBOUNCE_MS,
+    );
     return () => {
-      isGone = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
-  }, [challenge, chosen]);
+  }, [challenge, settings]);
   if (world === undefined) return null;
   return (
     <div className={styles.choose}>
@@ -54,36 +59,36 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
             <ParameterControl
               key={name}
               parameter={parameter}
-              value={chosen[name] ?? parameter.default}
+              value={settings[name] ?? parameter.default}
               changed={false}
               onCommit={(value) => choose(challenge, name, value)}
             />
           )
         );
       })}
-      {readout && <p role="status">{readout(scenarioOf(challenge, goals[0]!, chosen))}</p>}
-      {trouble && <p role="alert">{`The runs failed to start: ${trouble}`}</p>}
+      {readout && <p role="status">{readout(scenarioOf(challenge, goals[0]!, settings))}</p>}
+      {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
       <div className={styles.goals}>
-        {goals.map((goal, place) => (
+        {goals.map((goal, goalIndex) => (
           <section key={goal.preset} className={styles.goal}>
             <h4>{goal.title}</h4>
             <ul>
               {goal.checks.map((check, index) => {
-                const is = met[place]?.[index];
+                const isMet = met[goalIndex]?.[index];
                 return (
                   <li key={check.sentence}>
-                    <LampGlyph state={is === undefined ? 'pending' : is ? 'kept' : 'broken'} />
+                    <LampGlyph state={isMet === undefined ? 'pending' : isMet ? 'kept' : 'broken'} />
                     <span>
                       {check.sentence}
                       <span className={styles.soft}>
-                        {is === undefined ? !trouble && ' running …' : is ? ' Yes.' : ' No.'}
+                        {isMet === undefined ? !errorMessage && ' running …' : isMet ? ' Yes.' : ' No.'}
                       </span>
                     </span>
                   </li>
                 );
               })}
             </ul>
-            <OpenScenario scenario={scenarioOf(challenge, goal, chosen)}>Watch it with these settings</OpenScenario>
+            <OpenScenario scenario={scenarioOf(challenge, goal, settings)}>Watch it with these settings</OpenScenario>
           </section>
         ))}
       </div>

@@ -4,7 +4,7 @@ import { concepts } from '../../../curriculum/reference/concepts.ts';
 import { Popover } from '../../../ui/index.ts';
 import styles from './parts.module.css';
 
-/** A word with its meaning at hand; the whole entry is one press further, and the run stays where it is. */
+/** A glossary term that shows its definition in a popover, with a link to the full entry. */
 export function Concept({ id, children }: { readonly id: string; readonly children: ReactNode }) {
   const [anchor, setAnchor] = useState<HTMLButtonElement>();
   const entry = concepts.find((one) => one.id === id);

@@ -4,10 +4,10 @@ import { ChevronRightIcon } from '../../../ui/index.ts';
 import styles from './parts.module.css';
 import { useIsAnswered } from './useIsAnswered.ts';
 
-/** Whether somebody has unfolded what one stands in. An exercise does not start before. */
+/** Whether the enclosing section has been expanded. Exercises don't start until then. */
 export const IsUnfolded = createContext(true);
 
-/** Text that would give the answer away: it unfolds when the run of `after` has shown it. Anyone can unfold it earlier. */
+/** A collapsed section that opens by itself once the run `after` has shown its answer. The user can open it earlier. */
 export function Folded({
   title,
   after,
@@ -17,21 +17,21 @@ export function Folded({
   readonly after?: string | Scenario | undefined;
   readonly children: ReactNode;
 }) {
-  // React writes `open` only when this changes, so people can fold and unfold it at any time.
+  // React writes `open` only when this changes, so the user can still toggle the section.
   const isAnswered = useIsAnswered(after);
-  const [isUnfolded, setUnfolded] = useState(false);
+  const [wasExpanded, setWasExpanded] = useState(false);
   return (
     <details
       className={styles.folded}
       open={isAnswered}
-      onToggle={({ currentTarget }) => currentTarget.open && setUnfolded(true)}
+      onToggle={({ currentTarget }) => currentTarget.open && setWasExpanded(true)}
     >
       <summary>
         <ChevronRightIcon />
         {title}
       </summary>
       <div className={styles.unfolded}>
-        <IsUnfolded value={isUnfolded}>{children}</IsUnfolded>
+        <IsUnfolded value={wasExpanded}>{children}</IsUnfolded>
       </div>
     </details>
   );

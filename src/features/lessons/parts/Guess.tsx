@@ -5,12 +5,12 @@ import type { TextFieldProps } from '../room.ts';
 import { NotKept } from './NotKept.tsx';
 import styles from './parts.module.css';
 
-const keyOf = (id: string) => `lockstep.guess.${id}`;
-/** What this person wrote into a text field. */
-export const readGuess = (id: string): string | undefined => readStored(keyOf(id), isString);
+const getStorageKey = (id: string) => `lockstep.guess.${id}`;
+/** The user's saved answer for a text field. */
+export const readGuess = (id: string): string | undefined => readStored(getStorageKey(id), isString);
 const useGuess = (id: string) => useStored(() => readGuess(id));
 
-/** A line for one's own guess; kept on this device, and met again at the end. */
+/** A text field for the user's guess, which is saved locally and shown again by `GuessAgain`. */
 export function Guess({ id, children }: TextFieldProps) {
   const field = useId();
   const text = useGuess(id) ?? '';
@@ -30,9 +30,9 @@ export function Guess({ id, children }: TextFieldProps) {
         rows={2}
         maxLength={500}
         value={text}
-        onChange={({ target }) => writeStored(keyOf(id), target.value === '' ? undefined : target.value)}
+        onChange={({ target }) => writeStored(getStorageKey(id), target.value === '' ? undefined : target.value)}
       />
-      <NotKept storedAs={keyOf(id)}>Your answer</NotKept>
+      <NotKept storedAs={getStorageKey(id)}>Your answer</NotKept>
       {live && <live.SendButton field={id} text={text} />}
     </div>
   );

@@ -7,47 +7,47 @@ import { runMany } from '../lab.ts';
 import { OpenScenario } from './Open.tsx';
 import styles from './parts.module.css';
 
-/** For each goal and check: in how many runs it was met, and the first seed where it was not. */
+/** One goal's results: for each check, how many runs met it and the first seed that didn't. */
 type Tally = {
   readonly runs: number;
   readonly checks: readonly { readonly met: number; readonly firstMiss?: number }[];
 };
 
-const emptyOf = (goals: readonly Goal[]): readonly Tally[] =>
+const createTallies = (goals: readonly Goal[]): readonly Tally[] =>
   goals.map((goal) => ({ runs: 0, checks: goal.checks.map(() => ({ met: 0 })) }));
 
-/** The chosen settings over a hundred seeds: in how many runs each promise was kept. */
+/** Runs the chosen settings with many seeds, and shows how often each check passes. */
 export function Hundred({ challenge }: { readonly challenge: Challenge }) {
   const { goals, runCount } = challenge;
-  const chosen = useChosen(challenge);
-  const [tallies, setTallies] = useState(() => emptyOf(goals));
+  const settings = useChosen(challenge);
+  const [tallies, setTallies] = useState(() => createTallies(goals));
   const [state, setState] = useState<'idle' | 'running' | 'done'>('idle');
-  const [trouble, setTrouble] = useState<string>();
-  const turn = useRef(0);
+  const [errorMessage, setErrorMessage] = useState<string>();
+  const latestSweepId = useRef(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: changing a setting cancels the runs and clears their counts.
   useEffect(() => {
-    turn.current++;
+    latestSweepId.current++;
     setState('idle');
-    setTallies(emptyOf(goals));
+    setTallies(createTallies(goals));
     return () => {
-      turn.current++;
+      latestSweepId.current++;
     };
-  }, [chosen, goals]);
+  }, [settings, goals]);
 
   const run = async () => {
-    const mine = ++turn.current;
-    const isCancelled = () => turn.current !== mine;
-    setTallies(emptyOf(goals));
-    setTrouble(undefined);
+    const sweepId = ++latestSweepId.current;
+    const isCancelled = () => latestSweepId.current !== sweepId;
+    setTallies(createTallies(goals));
+    setErrorMessage(undefined);
     setState('running');
     try {
-      for (const [place, goal] of goals.entries()) {
-        const scenario = testScenarioOf(challenge, goal, chosen, 1);
-        const wishes = Array.from({ length: runCount }, (_, k) => ({ seed: k + 1, vary: {} }));
-        let tally: Tally = emptyOf([goal])[0]!;
+      for (const [goalIndex, goal] of goals.entries()) {
+        const scenario = testScenarioOf(challenge, goal, settings, 1);
+        const variations = Array.from({ length: runCount }, (_, k) => ({ seed: k + 1, vary: {} }));
+        let tally: Tally = createTallies([goal])[0]!;
         await runMany(
           scenario,
-          wishes,
+          variations,
           (line) => {
             if (isCancelled()) return;
             const result: RunResult = { ...line, scenario: { ...scenario, seed: line.seed }, final: { processes: {} } };
@@ -58,8 +58,8 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
                 return { ...check, firstMiss: check.firstMiss ?? line.seed };
               }),
             };
-            const shown = tally;
-            setTallies((before) => before.map((one, other) => (other === place ? shown : one)));
+            const snapshot = tally;
+            setTallies((previous) => previous.map((one, other) => (other === goalIndex ? snapshot : one)));
           },
           isCancelled,
         );
@@ -68,7 +68,7 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
       setState('done');
     } catch (error) {
       if (isCancelled()) return;
-      setTrouble(error instanceof Error ? error.message : String(error));
+      setErrorMessage(error instanceof Error ? error.message : String(error));
       setState('idle');
     }
   };
@@ -78,7 +78,7 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
       {state === 'running' ? (
         <Button
           onClick={() => {
-            turn.current++;
+            latestSweepId.current++;
             setState('idle');
           }}
         >{`Stop (${runs} of ${runCount * goals.length})`}</Button>
@@ -87,12 +87,12 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
           {`Run your settings with ${runCount} seeds`}
         </Button>
       )}
-      {trouble && <p role="alert">{`The runs failed to start: ${trouble}`}</p>}
+      {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
       <p role="status" className={styles.soft}>
         {state === 'done' ? `${runs} runs finished.` : ''}
       </p>
-      {goals.map((goal, place) => {
-        const tally = tallies[place]!;
+      {goals.map((goal, goalIndex) => {
+        const tally = tallies[goalIndex]!;
         return (
           <section key={goal.preset} className={styles.goal}>
             <h4>{goal.title}</h4>
@@ -110,7 +110,7 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
                       <span style={{ width: `${((tally.runs - met) / runCount) * 100}%` }} />
                     </span>
                     {firstMiss !== undefined && (
-                      <OpenScenario scenario={testScenarioOf(challenge, goal, chosen, firstMiss)}>
+                      <OpenScenario scenario={testScenarioOf(challenge, goal, settings, firstMiss)}>
                         {`Watch seed ${firstMiss}, where it failed`}
                       </OpenScenario>
                     )}

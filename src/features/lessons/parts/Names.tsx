@@ -1,7 +1,7 @@
 import type { LessonContent } from '../../../curriculum/lesson.ts';
 import styles from './parts.module.css';
 
-/** Our names beside those that people may know already. */
+/** Maps Lockstep's terms to those of systems that the reader may know. */
 export function Names({ pairs, beside }: NonNullable<LessonContent['names']>) {
   return (
     <dl className={styles.names}>

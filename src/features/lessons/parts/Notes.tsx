@@ -3,12 +3,12 @@ import type { DiscussionQuestion } from '../../../curriculum/lesson.ts';
 import { useLessonRoom } from '../room.ts';
 import styles from './parts.module.css';
 
-/** Facilitator notes: only in their own window, never where the room can see them. */
+/** Facilitator notes. Rendered only on the notes page, never for the audience. */
 export function Notes({ children }: { readonly children: ReactNode }) {
   return useLessonRoom().notes ? <div className={styles.notes}>{children}</div> : null;
 }
 
-/** A question for the room. The wrong idea that it looks for is the leader's to know. */
+/** A discussion question. Its note and misconception appear only on the notes page. */
 export function Question({
   asked: { n, question, note, misconception },
   children,

@@ -9,7 +9,7 @@ import { useLessonRoom } from '../room.ts';
 import { useScenarioOf } from './cardRun.ts';
 import styles from './parts.module.css';
 
-/** Sets up a run on the stage, paused. */
+/** Button that opens a card's run, paused. */
 export function Open({ run }: { readonly run: CardRun }) {
   const scenario = useScenarioOf(run);
   return (
@@ -21,7 +21,7 @@ export function Open({ run }: { readonly run: CardRun }) {
   );
 }
 
-/** The button itself, for any scenario. It shows which one stands on the stage. */
+/** Button that opens a scenario, and appears pressed while that scenario is on the stage. */
 export function OpenScenario({
   scenario,
   view,
@@ -34,15 +34,15 @@ export function OpenScenario({
   readonly children: ReactNode;
 }) {
   const { onOpen } = useLessonRoom();
-  const isHere = useSession(
+  const isOpen = useSession(
     (state) => isSameScenario(state.opened, scenario) && (view === undefined || view === state.stageView),
   );
   return (
     <Button
       className={styles.open}
       size={size}
-      icon={isHere ? <CheckIcon /> : <PlayIcon />}
-      pressed={isHere}
+      icon={isOpen ? <CheckIcon /> : <PlayIcon />}
+      pressed={isOpen}
       onClick={() => onOpen(scenario, undefined, view)}
     >
       {children}

@@ -8,7 +8,7 @@ const STEPS: readonly { readonly who: string; readonly does: string }[] = [
   { who: 'The result store', does: 'saves the thumbnail' },
 ];
 
-/** An uploaded photo, and who coordinates behind it. */
+/** Illustrates the steps behind a photo upload. */
 export function Photo() {
   return (
     <figure className={styles.photo}>

@@ -5,24 +5,24 @@ import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { usePreset } from '../../../state/useCatalogue.ts';
 import { Concept } from './Concept.tsx';
 
-/** The text of a card. Its `{numbers}` are those of `run`, where they name no other scenario. */
+/** Renders a card's markup. `{placeholders}` refer to `run` unless they name another preset. */
 export function Words({ children, run }: { readonly children: string; readonly run?: Scenario | undefined }) {
-  return <Marked text={children} run={run} link={OurLink} />;
+  return <Markup text={children} run={run} link={TrustedLink} />;
 }
 
-/** Somebody else's words: what looks like a link is text. */
+/** Renders user-written markup, in which links stay plain text. */
 export function TheirWords({ children, run }: { readonly children: string; readonly run?: Scenario | undefined }) {
-  return <Marked text={children} run={run} link={AsTyped} />;
+  return <Markup text={children} run={run} link={LiteralLink} />;
 }
 
-const AsTyped: Link = ({ typed }) => typed;
+const LiteralLink: Link = ({ typed }) => typed;
 
 type Link = (link: Extract<InlineNode, { is: 'link' }> & { readonly children: ReactNode }) => ReactNode;
 
-const OurLink: Link = ({ to, children }) =>
+const TrustedLink: Link = ({ to, children }) =>
   /^(?:https:|#)/.test(to) ? <a href={to}>{children}</a> : <Concept id={to}>{children}</Concept>;
 
-function Marked({
+function Markup({
   text,
   run,
   link: Link,
@@ -31,38 +31,38 @@ function Marked({
   readonly run: Scenario | undefined;
   readonly link: Link;
 }) {
-  const inWords = (pieces: readonly InlineNode[]): ReactNode =>
-    pieces.map((piece, place) => <Fragment key={place}>{inWord(piece)}</Fragment>);
-  const inWord = (piece: InlineNode): ReactNode => {
-    if (typeof piece === 'string') return piece;
-    switch (piece.is) {
+  const renderNodes = (nodes: readonly InlineNode[]): ReactNode =>
+    nodes.map((node, index) => <Fragment key={index}>{renderNode(node)}</Fragment>);
+  const renderNode = (node: InlineNode): ReactNode => {
+    if (typeof node === 'string') return node;
+    switch (node.is) {
       case 'strong':
-        return <strong>{inWords(piece.pieces)}</strong>;
+        return <strong>{renderNodes(node.pieces)}</strong>;
       case 'em':
-        return <em>{inWords(piece.pieces)}</em>;
+        return <em>{renderNodes(node.pieces)}</em>;
       case 'code':
-        return <code>{piece.text}</code>;
+        return <code>{node.text}</code>;
       case 'link':
-        return <Link {...piece}>{inWords(piece.pieces)}</Link>;
+        return <Link {...node}>{renderNodes(node.pieces)}</Link>;
       case 'number':
-        return <NumberOf named={piece.of} typed={piece.typed} run={run} />;
+        return <ScenarioValue named={node.of} typed={node.typed} run={run} />;
     }
   };
-  return parseMarkup(text).map((block, place) =>
+  return parseMarkup(text).map((block, index) =>
     block.is === 'paragraph' ? (
-      <p key={place}>{inWords(block.pieces)}</p>
+      <p key={index}>{renderNodes(block.pieces)}</p>
     ) : (
-      <ul key={place}>
+      <ul key={index}>
         {block.items.map((item, row) => (
-          <li key={row}>{inWords(item)}</li>
+          <li key={row}>{renderNodes(item)}</li>
         ))}
       </ul>
     ),
   );
 }
 
-/** A number of a scenario, from the scenario itself; what names none stands as it was typed. */
-function NumberOf({
+/** Resolves a placeholder to a scenario's value, or shows it literally if that fails. */
+function ScenarioValue({
   named,
   typed,
   run,

@@ -10,16 +10,16 @@ import { useCatalogue } from '../../../state/useCatalogue.ts';
 import { worldOfInput } from '../../../worlds/inputWorld.ts';
 import { worldOfPreset } from '../../../worlds/worldIndex.ts';
 
-/** Somebody's own run, as the schema takes it. */
+/** A custom run as input for scenario validation. */
 export const inputOf = (own: JsonObject): JsonObject => ({ format: 1, ...own });
 
-/** Which world a card's run is of, or what is wrong with it. */
-function worldOf({ own, preset }: CardRun): Checked<string> {
+/** The id of the run's world, or a validation problem. */
+function getRunWorldId({ own, preset }: CardRun): Checked<string> {
   const world = own === undefined ? worldOfPreset(preset) : undefined;
   return world === undefined ? worldOfInput(own ? inputOf(own) : { format: 1, preset }) : accept(world);
 }
 
-/** The scenario that a card sets up. Its world must be here. */
+/** Builds and validates a card's scenario from its world's catalogue. */
 function checkRun(run: CardRun, catalogue: Catalogue): Checked<Scenario> {
   const { own, preset, parameters, seed, rule } = run;
   if (own) return checkScenario(inputOf(own), catalogue);
@@ -36,15 +36,15 @@ function checkRun(run: CardRun, catalogue: Catalogue): Checked<Scenario> {
   );
 }
 
-/** The same, after its world has come. */
+/** Loads the run's world, then builds its scenario. */
 export async function loadRun(run: CardRun): Promise<Checked<Scenario>> {
-  const world = worldOf(run);
+  const world = getRunWorldId(run);
   return world.ok ? checkRun(run, await loadCatalogue(world.value)) : world;
 }
 
-/** The same, as soon as its world is here; undefined before. */
+/** Hook version of `loadCardScenario`. Undefined while the world is loading. */
 export function useRun(run: CardRun | undefined): Checked<Scenario> | undefined {
-  const world = useMemo(() => run && worldOf(run), [run]);
+  const world = useMemo(() => run && getRunWorldId(run), [run]);
   const catalogue = useCatalogue(world?.ok ? world.value : undefined);
   return useMemo(() => {
     if (run === undefined) return undefined;
@@ -52,12 +52,12 @@ export function useRun(run: CardRun | undefined): Checked<Scenario> | undefined 
   }, [run, world, catalogue]);
 }
 
-/** Undefined also where it can't be opened. */
+/** The card's scenario, or undefined if it is loading or invalid. */
 export function useScenarioOf(run: CardRun | undefined): Scenario | undefined {
   const checked = useRun(run);
   return checked?.ok ? checked.value : undefined;
 }
 
-/** The run to which the words of a card belong: its own, or the last one before it. */
-export const runAt = (cards: readonly Card[], at: number): CardRun | undefined =>
-  cards.slice(0, at + 1).findLast(({ runs = [] }) => runs.length > 0)?.runs?.[0];
+/** The run that a card's text refers to: its own, or the nearest before it. */
+export const runAt = (cards: readonly Card[], index: number): CardRun | undefined =>
+  cards.slice(0, index + 1).findLast(({ runs = [] }) => runs.length > 0)?.runs?.[0];

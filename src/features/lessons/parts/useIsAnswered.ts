@@ -2,13 +2,13 @@ import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { useAnsweredStore } from '../../../state/answeredStore.ts';
 
-/** Who wrote it makes no other run: a card's run has the name of the lesson's author. */
-const unsigned = ({ by: _, ...run }: Scenario): Scenario => run;
+/** Ignore the author when comparing: a card's run inherits the lesson's. */
+const withoutAuthor = ({ by: _, ...run }: Scenario): Scenario => run;
 
-/** Whether the answer was seen: of a library scenario in any form, or of this very run. */
-export const useIsAnswered = (asked: string | Scenario | undefined): boolean =>
+/** Whether the user has seen the answer: of any variant of a preset (given its id), or of this exact scenario. */
+export const useIsAnswered = (target: string | Scenario | undefined): boolean =>
   useAnsweredStore(({ runs }) => {
-    if (asked === undefined) return false;
-    if (typeof asked === 'string') return runs.some((run) => run.preset === asked);
-    return runs.some((run) => isSameScenario(unsigned(run), unsigned(asked)));
+    if (target === undefined) return false;
+    if (typeof target === 'string') return runs.some((run) => run.preset === target);
+    return runs.some((run) => isSameScenario(withoutAuthor(run), withoutAuthor(target)));
   });

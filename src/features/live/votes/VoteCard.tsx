@@ -6,10 +6,10 @@ import type { CastVoteQuestion } from '../../../worlds/replicated-queue/protocol
 import { type QuietShow, standQuietly } from '../../panels/standQuietly.ts';
 import styles from './VoteCard.module.css';
 
-/** In rem, the widest first. */
-const WIDTHS = [19, 17];
+/** Candidate widths, widest first. */
+const WIDTHS_REM = [19, 17];
 
-/** What Raft's own rule looks at, and the two answers. */
+/** Shows the facts that Raft's voting rule uses, with buttons to grant or deny the vote. */
 export function VoteCard({
   question: { voter, term, candidate, me },
   isSheet = false,
@@ -18,21 +18,21 @@ export function VoteCard({
   onVote,
 }: {
   readonly question: CastVoteQuestion;
-  /** It stands at the lower edge of the window, near the thumb. */
+  /** Render as a bottom sheet. */
   readonly isSheet?: boolean;
-  /** The picture on which it hides nobody, where it is no sheet. */
+  /** The scene whose processes the card must not cover. Not used for a sheet. */
   readonly show?: QuietShow | undefined;
-  /** Names the people who answer, where others do that than the person at this page. */
+  /** Names the voters, if they are not this page's user. */
   readonly children?: ReactNode;
   readonly onVote: (isGranted: boolean) => void;
 }) {
-  const asking = formatAddress(candidate.name);
+  const candidateName = formatAddress(candidate.name);
   const { votedFor } = me;
   const card = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (show !== undefined) standQuietly(card.current!, show, WIDTHS);
+    if (show !== undefined) standQuietly(card.current!, show, WIDTHS_REM);
   }, [show]);
-  // The keys go on here, but take nothing from somebody who writes.
+  // Take the focus, unless the user is typing.
   useEffect(() => {
     if (!isTyping(document.activeElement)) card.current!.focus({ preventScroll: true });
   }, []);
@@ -47,12 +47,12 @@ export function VoteCard({
       <p className={styles.who} role="status">
         {children ?? `You are ${formatAddress(voter)}.`}
       </p>
-      <h2>{`${capitalise(asking)} asks for ${children ? 'its' : 'your'} vote in term ${term}.`}</h2>
+      <h2>{`${capitalise(candidateName)} asks for ${children ? 'its' : 'your'} vote in term ${term}.`}</h2>
       <dl className={styles.facts}>
-        <dt>{`Last entry of ${asking}`}</dt>
-        <dd>{entryWords(candidate)}</dd>
+        <dt>{`Last entry of ${candidateName}`}</dt>
+        <dd>{formatLastEntry(candidate)}</dd>
         <dt>{children ? `Last entry of ${formatAddress(voter)}` : 'Your last entry'}</dt>
-        <dd>{entryWords(me)}</dd>
+        <dd>{formatLastEntry(me)}</dd>
         <dt>{children ? 'Its vote in this term' : 'Your vote in this term'}</dt>
         <dd>
           {votedFor === null
@@ -66,7 +66,7 @@ export function VoteCard({
       </dl>
       <div className={styles.ways}>
         <Button size="large" kind="primary" onClick={() => onVote(true)}>
-          {`Vote for ${asking}`}
+          {`Vote for ${candidateName}`}
         </Button>
         <Button size="large" onClick={() => onVote(false)}>
           No
@@ -76,5 +76,5 @@ export function VoteCard({
   );
 }
 
-const entryWords = ({ lastIndex, lastTerm }: { readonly lastIndex: number; readonly lastTerm: number }): string =>
+const formatLastEntry = ({ lastIndex, lastTerm }: { readonly lastIndex: number; readonly lastTerm: number }): string =>
   lastIndex === 0 ? 'none' : `${lastIndex}, term ${lastTerm}`;

@@ -6,7 +6,10 @@ import type { QuietShow } from '../../panels/standQuietly.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { VoteCard } from './VoteCard.tsx';
 
-/** In a run in which people are the servers: whoever sits here answers for each of them, or the room does. */
+/**
+ * Shows the open vote request in a run where people vote as the servers. The local user or the live participants answer
+ * it.
+ */
 export function Votes({ show }: { readonly show: QuietShow | undefined }) {
   const session = useTheSession();
   const isPhone = useIsPhone();

@@ -1,4 +1,4 @@
-/** H.264 in its main profile, which everything plays. */
+/** H.264 Main profile, for wide compatibility. */
 export const MP4 = {
   codec: 'avc1.4d001f',
   width: 960,
@@ -9,7 +9,6 @@ export const MP4 = {
 
 export const GIF = { width: 640, height: 360, framerate: 10 };
 
-/** Whether this browser can make an MP4. */
 export async function canEncodeMp4(): Promise<boolean> {
   if (typeof VideoEncoder === 'undefined') return false;
   const { supported } = await VideoEncoder.isConfigSupported(MP4);

@@ -2,17 +2,17 @@ import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Film } from '../../panels/Stage/film.ts';
 
-/** So long the run plays in a clip. It stands still at each remark besides. */
+/** Playback time in a clip, not counting the pauses at remarks. */
 export const CLIP_SECONDS = 10;
-/** Who is meant stays bright alone for so long, as on the page. */
+/** How long everything except a remark's targets stays dimmed, as on the page. */
 const DIM_SECONDS = 2;
-/** The last picture stands until one has seen it. */
+/** How long the last frame is held. */
 const END_SECONDS = 1;
 
-/** How long a sentence can be read: fifteen letters a second, after a moment to find it. */
+/** Reading time: 15 characters a second, plus time to notice the text. */
 const readingSeconds = (sentence: string): number => 1.5 + sentence.length / 15;
 
-/** Where a clip begins: at the moment in view, but early enough to be whole. */
+/** A clip starts at the current time, or earlier if the run would end before the clip does. */
 export function startOf({
   scenario,
   viewMicros,
@@ -25,26 +25,26 @@ export function startOf({
 }
 
 /**
- * Draws a clip, frame by frame: each is on the film's canvas until the next one is asked for. Answers how much of the clip was drawn, from
+ * Draws each frame of a clip on the film's canvas, where it stays until the next is requested. Yields the progress from
  * 0 to 1.
  */
-export function* framesOf(film: Pick<Film, 'session' | 'advance' | 'draw'>, perSecond: number): Generator<number> {
+export function* framesOf(film: Pick<Film, 'session' | 'advance' | 'draw'>, fps: number): Generator<number> {
   const { session } = film;
-  const playing = CLIP_SECONDS * perSecond;
+  const playing = CLIP_SECONDS * fps;
   for (let frame = 0; frame < playing; frame++) {
     const { stoppedBecause, viewMicros, untilMicros, play } = session.getState();
     if (stoppedBecause !== undefined) yield* hold(readingSeconds(stoppedBecause), DIM_SECONDS, frame);
     if (viewMicros >= untilMicros) break;
     if (!session.getState().playing) play();
-    film.advance(1000 / perSecond);
+    film.advance(1000 / fps);
     film.draw();
     yield frame / playing;
   }
   yield* hold(END_SECONDS, 0, playing);
 
   function* hold(seconds: number, dimSeconds: number, frame: number): Generator<number> {
-    for (let still = 0; still < seconds * perSecond; still++) {
-      film.draw(still < dimSeconds * perSecond ? undefined : 1);
+    for (let still = 0; still < seconds * fps; still++) {
+      film.draw(still < dimSeconds * fps ? undefined : 1);
       yield frame / playing;
     }
   }

@@ -4,45 +4,45 @@ import { GIF } from './forms.ts';
 import { framesOf } from './frames.ts';
 import { createTurns } from './turns.ts';
 
-/** One of the 256 says that a point is as it was. */
-const COLOURS = 255;
+/** One of the 256 palette entries is reserved for transparency, which marks unchanged pixels. */
+const PALETTE_SIZE = 255;
 
-/** A film as GIF. `onShare` hears how much is done, and may throw to give it up. */
-export async function gifOf(film: Film, onShare: (share: number) => void): Promise<Blob> {
+/** Encodes a film as GIF. `onProgress` receives a fraction from 0 to 1, and may throw to cancel. */
+export async function gifOf(film: Film, onProgress: (fraction: number) => void): Promise<Blob> {
   const { width, height } = film.canvas;
-  const brush = film.canvas.getContext('2d')!;
-  const pixels = () => brush.getImageData(0, 0, width, height).data;
-  const palette = await paletteOf(film, pixels);
-  const same = palette.length;
+  const context = film.canvas.getContext('2d')!;
+  const pixels = () => context.getImageData(0, 0, width, height).data;
+  const palette = await buildPalette(film, pixels);
+  const transparentIndex = palette.length;
   const encoder = GIFEncoder();
-  const turns = createTurns();
-  let before: Uint8Array | undefined;
-  for (const share of framesOf(film, GIF.framerate)) {
-    const points = applyPalette(pixels(), palette);
-    const last = before;
+  const scheduler = createTurns();
+  let previousFrame: Uint8Array | undefined;
+  for (const fraction of framesOf(film, GIF.framerate)) {
+    const indexed = applyPalette(pixels(), palette);
+    const last = previousFrame;
     encoder.writeFrame(
-      last ? points.map((colour, at) => (colour === last[at] ? same : colour)) : points,
+      last ? indexed.map((colour, at) => (colour === last[at] ? transparentIndex : colour)) : indexed,
       width,
       height,
       {
-        // The first frame brings the colours of all.
+        // The first frame carries the global palette.
         ...(last === undefined && { palette: [...palette, [0, 0, 0]] }),
         delay: 1000 / GIF.framerate,
         transparent: last !== undefined,
-        transparentIndex: same,
+        transparentIndex,
         dispose: 1,
       },
     );
-    before = points;
-    onShare(share);
-    await turns.take();
+    previousFrame = indexed;
+    onProgress(fraction);
+    await scheduler.take();
   }
   encoder.finish();
   return new Blob([encoder.bytes()], { type: 'image/gif' });
 }
 
-/** The colours of the whole film: of its first moment, and of one in the middle of what is left of the run. */
-async function paletteOf(film: Film, pixels: () => Uint8ClampedArray) {
+/** Builds one palette for the whole film from its first frame and one halfway through the rest of the run. */
+async function buildPalette(film: Film, pixels: () => Uint8ClampedArray) {
   const { viewMicros, untilMicros, stoppedBecause: why, meant: at } = film.session.getState();
   film.draw();
   const first = pixels();
@@ -52,5 +52,5 @@ async function paletteOf(film: Film, pixels: () => Uint8ClampedArray) {
   both.set(first);
   both.set(pixels(), first.length);
   await film.lookAt(viewMicros, why === undefined ? undefined : { why, at });
-  return quantize(both, COLOURS);
+  return quantize(both, PALETTE_SIZE);
 }

@@ -1,4 +1,4 @@
-/** What we use of it: it comes without types. */
+/** Types for the parts of `gifenc` that we use. The package has none. */
 declare module 'gifenc' {
   type Palette = number[][];
   type FrameOptions = {

@@ -20,13 +20,13 @@ export async function mp4Of(film: Film, onProgress: (fraction: number) => void):
   output.addVideoTrack(source, { frameRate: framerate });
   try {
     await output.start();
-    const turns = createTurns();
+    const scheduler = createTurns();
     let frameIndex = 0;
     for (const fraction of framesOf(film, framerate)) {
       await source.add(frameIndex / framerate, 1 / framerate);
       frameIndex++;
       onProgress(fraction);
-      await turns.take();
+      await scheduler.take();
     }
     await output.finalize();
   } catch (error) {

@@ -1,15 +1,18 @@
-/** So long the page can wait for its turn. */
-const TURN_MS = 40;
+/** The longest time to block the main thread. */
+const SLICE_MS = 40;
 
-const pause = (): Promise<void> => new Promise((done) => setTimeout(done));
+const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
-/** Work that takes seconds: now and then the page gets its turn, to draw and to hear presses. */
+/**
+ * Time slicing for long tasks: `take` yields to the event loop once a slice is used up, so that the page can paint and
+ * handle input.
+ */
 export function createTurns() {
   let sinceMs = performance.now();
   return {
     async take(): Promise<void> {
-      if (performance.now() - sinceMs < TURN_MS) return;
-      await pause();
+      if (performance.now() - sinceMs < SLICE_MS) return;
+      await yieldToEventLoop();
       sinceMs = performance.now();
     },
   };

@@ -10,10 +10,10 @@ import { lessons } from '../../src/worlds/lessons.ts';
 import { outages } from '../../src/worlds/outages.ts';
 import { worldOfPreset } from '../../src/worlds/worldIndex.ts';
 
-// What loads on its own is transformed once here, so that no test waits for that.
+// Preload the lazy modules once, so that no test waits for their transform.
 beforeAll(() => preloadModules());
 
-function go(hash: string) {
+function navigate(hash: string) {
   act(() => {
     location.hash = hash;
     window.dispatchEvent(new HashChangeEvent('hashchange'));
@@ -28,14 +28,14 @@ beforeEach(() => {
 
 const theme = () => document.documentElement.dataset.theme;
 
-async function violations() {
-  // Contrast and size need a browser that paints; the tokens' contrasts have a test of their own.
+async function getAxeViolations() {
+  // Contrast needs a real browser; the design tokens have their own contrast test.
   const { violations: found } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
   return found.map((one) => `${one.id}: ${one.nodes.map((node) => node.html).join(' | ')}`);
 }
 
-describe('the front door', () => {
-  it('has one big way in, and every link on it leads to a page', async () => {
+describe('the front page', () => {
+  it('has a Start link, and no broken internal links', async () => {
     render(<App />);
     const start = await screen.findByRole('link', { name: 'Start: watch jobs get lost' });
     expect(parseRoute(start.getAttribute('href') ?? '')).toMatchObject({ page: 'play' });
@@ -45,19 +45,19 @@ describe('the front door', () => {
     }
   });
 
-  it('leads to each workshop', () => {
+  it('links to each workshop', () => {
     render(<App />);
     const cards = within(screen.getByRole('region', { name: 'Workshops' })).getAllByRole('link');
     expect(cards.map((card) => card.getAttribute('href'))).toEqual(lessons.map(({ id }) => `#/learn/${id}`));
   });
 
-  it('asks only questions that a scenario answers, each once', () => {
-    const asked = frontQuestions.flatMap(({ questions }) => questions.map(({ preset }) => preset));
-    expect(new Set(asked).size).toBe(asked.length);
-    expect(asked.filter((preset) => worldOfPreset(preset) === undefined)).toEqual([]);
+  it('lists only questions with an existing scenario, each once', () => {
+    const presets = frontQuestions.flatMap(({ questions }) => questions.map(({ preset }) => preset));
+    expect(new Set(presets).size).toBe(presets.length);
+    expect(presets.filter((preset) => worldOfPreset(preset) === undefined)).toEqual([]);
   });
 
-  it('has the real outages in a group of their own', () => {
+  it('lists the real outages as a separate group', () => {
     const group = frontQuestions.find(({ title }) => title === 'Real outages');
     const presets = group?.questions.map(({ preset }) => preset);
     expect(presets).toEqual([...outages.map(({ preset }) => preset), 'on-call-github-2018']);
@@ -77,7 +77,7 @@ describe('the front door', () => {
     screen.getByText(/^Nothing found/);
   });
 
-  it('shows its address as a QR code', async () => {
+  it('shows its URL as a QR code', async () => {
     render(<App />);
     await userEvent.click(screen.getByRole('button', { name: 'QR code' }));
     const dialog = screen.getByRole('dialog');
@@ -86,7 +86,7 @@ describe('the front door', () => {
     expect(screen.queryByRole('dialog')).toBeNull();
   });
 
-  it('leads to issues, pull requests and discussions, the issue prefilled with the place', () => {
+  it('links to issues, pull requests and discussions, with the current URL prefilled in a new issue', () => {
     const repository = 'https://example.org/owner/name';
     vi.stubEnv('REPOSITORY_URL', repository);
     render(<App />);
@@ -105,11 +105,11 @@ describe('the front door', () => {
 
   it('passes axe', async () => {
     render(<App />);
-    expect(await violations()).toEqual([]);
+    expect(await getAxeViolations()).toEqual([]);
   });
 });
 
-describe('the ways', () => {
+describe('navigation', () => {
   it.each([
     ['#/cloud', 'In the cloud'],
     ['#/concepts/jitter', 'Concepts and patterns'],
@@ -120,24 +120,24 @@ describe('the ways', () => {
     render(<App />);
     expect(await screen.findByRole('heading', { level: 1, name: heading })).toBeVisible();
     expect(document.title).toContain(heading);
-    expect(await violations()).toEqual([]);
+    expect(await getAxeViolations()).toEqual([]);
   });
 
-  it('the menu leads to the run sheets, in which each run opens beside its lesson', async () => {
+  it('the menu links to the run sheets, whose runs open in their lesson', async () => {
     history.replaceState(null, '', '#/reading');
     render(<App />);
-    go(screen.getByRole('link', { name: 'Lead a workshop' }).getAttribute('href')!);
+    navigate(screen.getByRole('link', { name: 'Lead a workshop' }).getAttribute('href')!);
     await screen.findByRole('heading', { level: 1, name: /^Workshop 1/ });
     const run = await screen.findByRole('link', { name: 'Where is wedding-1.jpg?' });
     const route = parseRoute(run.getAttribute('href')!);
     expect(route).toMatchObject({ page: 'lesson', lesson: '01-work-queues' });
     expect(route.query.get('s')).toBe('naive');
-    expect(await violations()).toEqual([]);
-    go('#/run-sheet/05-nothing');
+    expect(await getAxeViolations()).toEqual([]);
+    navigate('#/run-sheet/05-nothing');
     expect(await screen.findByRole('alert')).toHaveTextContent('05-nothing');
   });
 
-  it('says so where there is no such page, and shows the way on', async () => {
+  it('shows a not-found page with a link to the start page', async () => {
     history.replaceState(null, '', '#/plya?s=naive');
     render(<App />);
     expect(await screen.findByRole('alert')).toHaveTextContent('This page does not exist.');
@@ -145,49 +145,49 @@ describe('the ways', () => {
     expect(screen.getByRole('link', { name: 'Go to the start page' })).toHaveAttribute('href', '#/');
   });
 
-  it('follows a link that is pasted into the open tab, and takes the focus to the content', async () => {
+  it('follows a hash change, and moves the focus to the content', async () => {
     render(<App />);
-    go('#/reading');
+    navigate('#/reading');
     expect(await screen.findByRole('heading', { level: 1, name: 'Further reading' })).toBeVisible();
     expect(screen.getByRole('main')).toHaveFocus();
     expect(screen.getByRole('link', { name: 'Reading' })).toHaveAttribute('aria-current', 'page');
   });
 
-  it('marks the concept that a link names, and says so where there is none', async () => {
+  it('focuses the concept named in the URL, and reports an unknown one', async () => {
     history.replaceState(null, '', '#/concepts/jitter');
     render(<App />);
     const jitter = await screen.findByRole('region', { name: 'Jitter' });
     expect(jitter).toHaveFocus();
-    go('#/concepts/nonsense');
+    navigate('#/concepts/nonsense');
     expect(await screen.findByText(/There is no concept “nonsense”/)).toBeVisible();
   });
 });
 
 describe('the theme', () => {
-  it('comes from the link, stays on the way, and is not stored', async () => {
+  it('comes from the URL, survives navigation, and is not stored', async () => {
     history.replaceState(null, '', '#/?theme=projector');
     render(<App />);
     expect(theme()).toBe('projector');
-    go('#/reading');
+    navigate('#/reading');
     expect(theme()).toBe('projector');
     expect(localStorage).toHaveLength(0);
   });
 
-  it('is the person’s own once chosen, also against the link', async () => {
+  it('chosen by the user overrides the URL', async () => {
     history.replaceState(null, '', '#/?theme=projector');
     render(<App />);
     await userEvent.click(screen.getByRole('button', { name: 'Theme' }));
     expect(screen.getByRole('menuitemradio', { name: 'Projector' })).toBeChecked();
     await userEvent.click(screen.getByRole('menuitemradio', { name: 'Dark' }));
     expect(theme()).toBe('dark');
-    go('#/reading');
+    navigate('#/reading');
     expect(theme()).toBe('dark');
     expect(screen.getByRole('button', { name: 'Theme' })).toBeVisible();
   });
 });
 
 describe('the help', () => {
-  it('opens and closes with ?, but not while one types', async () => {
+  it('toggles with ?, except while typing', async () => {
     render(
       <>
         <App />

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { GetLog } from '../../src/app/GetLog.tsx';
 import { logSources } from '../../src/log-parser/logSources.ts';
 
-it('copies the lines for the chosen system', async () => {
+it('copies the snippet for the chosen system', async () => {
   const writeText = vi.fn(async () => {});
   vi.stubGlobal('navigator', { ...navigator, clipboard: { writeText } });
   render(<GetLog onClose={() => {}} />);

@@ -9,13 +9,13 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const words = () => [...document.querySelectorAll('figure > svg text')].map(({ textContent }) => textContent);
+const getLabels = () => [...document.querySelectorAll('figure > svg text')].map(({ textContent }) => textContent);
 
-/** A browser in which the picture is in view, and people want as much motion as this says. */
-function show(isCalm: boolean) {
+/** Renders the animation as if it were in the viewport. */
+function renderMiniStage(prefersReducedMotion: boolean) {
   vi.useFakeTimers();
   vi.stubGlobal('matchMedia', (query: string) => ({
-    matches: isCalm && query.includes('reduced-motion'),
+    matches: prefersReducedMotion && query.includes('reduced-motion'),
     addEventListener() {},
     removeEventListener() {},
   }));
@@ -32,31 +32,31 @@ function show(isCalm: boolean) {
   render(<MiniStage />);
 }
 
-const pass = (ms: number) => act(() => vi.advanceTimersByTime(ms));
+const advanceTime = (ms: number) => act(() => vi.advanceTimersByTime(ms));
 
-it('plays once, rests after less than five seconds, and asks for the photo that is gone', () => {
-  show(false);
-  expect(words()).toContain('0 of 1');
-  pass(700);
-  expect(words()).toContain('0 of 1');
-  pass(4_900);
-  expect(words()).toContain('4 of 10');
-  expect(words()).not.toContain('1');
-  expect(words().join(' ')).not.toMatch(/lost|failed|nobody/i);
+it('plays once, stops within five seconds, and asks about the missing photo', () => {
+  renderMiniStage(false);
+  expect(getLabels()).toContain('0 of 1');
+  advanceTime(700);
+  expect(getLabels()).toContain('0 of 1');
+  advanceTime(4_900);
+  expect(getLabels()).toContain('4 of 10');
+  expect(getLabels()).not.toContain('1');
+  expect(getLabels().join(' ')).not.toMatch(/lost|failed|nobody/i);
   expect(vi.getTimerCount()).toBe(0);
   expect(screen.getByRole('link', { name: 'Where is wedding-1.jpg?' })).toHaveAttribute('href', '#/play?s=naive');
 });
 
-it('shows its end at once to those who want less motion', () => {
-  show(true);
-  expect(words()).toContain('4 of 10');
+it('shows the last frame immediately with reduced motion', () => {
+  renderMiniStage(true);
+  expect(getLabels()).toContain('4 of 10');
   expect(vi.getTimerCount()).toBe(0);
 });
 
 it.each([
   ['wide', wide],
   ['tall', tall],
-])('the %s film ends where nobody is on the way, and no mark is drawn that it does not have', (_, film) => {
+])('the %s animation ends with nothing in flight, and uses only existing marks', (_, film) => {
   expect(film.toMicros - film.fromMicros).toBeLessThan(5_000_000);
   expect(travellersAt(film, film.toMicros)).toEqual([]);
   expect(travellersAt(film, film.fromMicros + 50_000)).toHaveLength(1);

@@ -7,8 +7,9 @@ import { catalogue } from '../../src/worlds/released.ts';
 import { missingIn, type Names, namesOfToday, readReleases } from '../support/releasedNames.ts';
 
 /*
- * The names that people wrote into links, files and scripts. Each file lists those of one release, and is never changed: fix the code.
- * `releasedStorage.test.tsx` checks the browser storage of the same files, and `tests/cli/released.test.ts` their command lines.
+ * Names that users have in links, files and scripts. Each fixture lists those of one release and must never change: fix
+ * the code instead. `releasedStorage.test.tsx` checks the browser storage in the same fixtures, and
+ * `tests/cli/released.test.ts` their command lines.
  */
 
 type Released = {
@@ -18,7 +19,7 @@ type Released = {
 };
 
 describe.each(readReleases<Released>('released'))('%s', (_, { addresses, links, names }) => {
-  test('every id, parameter, command, promise, figure, panel and option is still there', async () => {
+  test('every id, parameter, command, invariant, metric, panel and option still exists', async () => {
     expect(missingIn(await namesOfToday(), names)).toEqual([]);
   });
 
@@ -32,7 +33,7 @@ describe.each(readReleases<Released>('released'))('%s', (_, { addresses, links, 
       expect(concepts.map(({ id }) => id)).toContain(route.concept);
   });
 
-  test.each(links)('each key of %s means something', (link) => {
+  test.each(links)('every query key of %s has an effect', (link) => {
     const opened = readLink(link, catalogue);
     expect(opened).toMatchObject({ ok: true });
     for (const [key] of link.matchAll(/(?<=[?&])(?!s=)\w+=[^&]+&?/g))

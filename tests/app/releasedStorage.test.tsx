@@ -104,7 +104,7 @@ afterEach(() => {
 const releases = readReleases<Released>('released');
 
 describe.each(releases)('localStorage of %s', (_, { stored }) => {
-  test.each(Object.entries(stored))('%s loads whole', (key, text) => {
+  test.each(Object.entries(stored))('%s loads completely', (key, text) => {
     localStorage.setItem(key, text);
     const [, name, id] = key.split('.');
     const expected = name === 'theme' ? text : JSON.parse(text);
@@ -120,7 +120,7 @@ describe.each(releases)('localStorage of %s', (_, { stored }) => {
   });
 });
 
-// Joining a live session changes the page for good, so these come last.
+// Joining a live session changes module state permanently, so these run last.
 test.each(
   releases.flatMap(([file, release]) =>
     Object.entries(release.sessionStorage ?? {}).map(([key, text]) => [file, key, text] as const),

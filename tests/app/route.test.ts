@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { parseRoute, titleOf, to } from '../../src/app/route.ts';
 
 describe('routes', () => {
-  it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front door', (fragment) => {
+  it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front page', (fragment) => {
     const route = parseRoute(fragment);
     expect(route.page).toBe('front');
     if (fragment.includes('?')) expect(route.query.get('theme')).toBe('projector');
   });
 
-  it('leads every link that the page makes to its page', () => {
+  it('parses every link that the app generates', () => {
     expect(parseRoute(to.front).page).toBe('front');
     expect(parseRoute(to.play('naive'))).toMatchObject({ page: 'play' });
     expect(parseRoute(to.play('a b&c')).query.get('s')).toBe('a b&c');
@@ -20,7 +20,7 @@ describe('routes', () => {
     for (const page of ['cloud', 'csharp', 'limits', 'reading'] as const) expect(parseRoute(to[page]).page).toBe(page);
   });
 
-  it('takes the theme on every route', () => {
+  it('accepts a theme on every route', () => {
     for (const path of ['play', 'learn/x', 'cloud', 'concepts/jitter', 'limits', 'reading', 'nowhere'])
       expect(parseRoute(`#/${path}?theme=dark`).query.get('theme')).toBe('dark');
   });
@@ -31,7 +31,7 @@ describe('routes', () => {
   });
 
   it.each(['#/nowhere', '#/play/more', '#/cloud/x', '#/learn', '#/concepts/a/b', '#/Play', '#main', '#/%E0%A4%A'])(
-    '%j is no page, and says which',
+    '%j is an unknown page',
     (fragment) => {
       const route = parseRoute(fragment);
       expect(route).toMatchObject({ page: 'unknown' });
@@ -39,7 +39,7 @@ describe('routes', () => {
     },
   );
 
-  it('undoes what a chat app encoded, once and twice', () => {
+  it('decodes a fragment that was percent-encoded once or twice', () => {
     const once = `#${encodeURIComponent('/play?s=naive&r=7')}`;
     const twice = `#${encodeURIComponent(encodeURIComponent('/play?s=naive&r=7'))}`;
     for (const fragment of [once, twice]) {
@@ -49,7 +49,7 @@ describe('routes', () => {
     }
   });
 
-  it('survives an encoding that is broken', () => {
+  it('tolerates malformed percent-encoding', () => {
     expect(parseRoute('#/learn/%E0%A4%A')).toMatchObject({ page: 'lesson', lesson: '%E0%A4%A' });
   });
 });

@@ -3,12 +3,12 @@ import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
 import { otherNames } from '../../src/app/otherNames.ts';
 import { search } from '../../src/app/search.ts';
 
-const foundBy = (sought: string) =>
-  search(sought).entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset));
+const searchPresets = (query: string) =>
+  search(query).entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset));
 
 describe('the search on the front page', () => {
   it.each([
-    // What is here under this name or another one.
+    // Topics that are modelled, under this name or a synonym.
     ['sqs', 'defaults-sqs'],
     ['visibility timeout', 'visibility-too-short'],
     ['dead letter queue', 'dead-letters'],
@@ -45,9 +45,9 @@ describe('the search on the front page', () => {
     ['outage', 'github-2018'],
     ['postmortem', 'cloudflare-2020'],
     ['github', 'github-2018-webhooks'],
-  ])('“%s” finds %s among the first', (sought, preset) => {
-    expect(search(sought).missing).toBeUndefined();
-    expect(foundBy(sought).slice(0, 8)).toContain(preset);
+  ])('“%s” finds %s among the top results', (query, preset) => {
+    expect(search(query).missing).toBeUndefined();
+    expect(searchPresets(query).slice(0, 8)).toContain(preset);
   });
 
   it.each([
@@ -67,29 +67,29 @@ describe('the search on the front page', () => {
     ['sharding', 'one-queue-or-four'],
     ['temporal', 'worker-dies'],
     ['postgres', 'stale-read'],
-  ])('“%s” is not modelled, and what comes nearest stands first: %s', (sought, preset) => {
-    expect(search(sought).missing).toBeDefined();
-    expect(foundBy(sought).slice(0, 6)).toContain(preset);
+  ])('“%s” is not modelled, and the closest scenario is among the top results: %s', (query, preset) => {
+    expect(search(query).missing).toBeDefined();
+    expect(searchPresets(query).slice(0, 6)).toContain(preset);
   });
 
   it('ranks the best match first, and entries that only mention the word last', () => {
-    expect(foundBy('dlq')[0]).toBe('dead-letters');
+    expect(searchPresets('dlq')[0]).toBe('dead-letters');
     expect(search('raft').entries[0]?.scenarios.map(({ preset }) => preset)).toContain('elect');
   });
 
   it('ranks a name that matches more of the words above one that matches fewer', () => {
-    const found = foundBy('sqs dead letter queue');
+    const found = searchPresets('sqs dead letter queue');
     expect(found).toContain('defaults-sqs');
     expect(found[0]).toBe('dead-letters');
   });
 
-  it('shows what has most of the words where nothing has all of them', () => {
+  it('falls back to partial matches if nothing matches all words', () => {
     const { entries, isNearest } = search('photo qqq');
     expect([isNearest, entries.length > 0]).toEqual([true, true]);
     expect(search('qqq').entries).toEqual([]);
   });
 
-  it('leads to scenarios that are listed', () => {
+  it('synonyms point only to listed scenarios', () => {
     const listed = new Set(
       allScenarios.flatMap(({ entries }) => entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset))),
     );

@@ -7,7 +7,7 @@ import { isListed } from '../../src/worlds/worldIndex.ts';
 
 const ids = catalogue.worlds.map(({ id }) => id);
 
-test('each world has its stage, and its list on the front door', async () => {
+test('each world has a scene description, and its scenarios are listed on the front page', async () => {
   for (const id of ids) expect((await getWorldModule(id).load()).drawing.id).toBe(id);
   const listed = allScenarios.flatMap(({ entries }) => entries.flatMap(({ scenarios }) => scenarios));
   expect(listed.map(({ preset }) => preset).sort()).toEqual(
@@ -15,7 +15,7 @@ test('each world has its stage, and its list on the front door', async () => {
   );
 });
 
-test('the panels that worlds and scenarios name are there, and each panel is some world’s', () => {
+test('every panel that a world or scenario names exists, and every panel is used', () => {
   const offered = new Set<string>();
   for (const world of catalogue.worlds) {
     const ids = panelsOf(world).map(({ id }) => id);

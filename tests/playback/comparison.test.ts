@@ -6,31 +6,31 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import { oneSlowWorker } from '../../src/worlds/distribution/library/oneSlowWorker.ts';
 
-const whole = (scenario: Scenario): Scenario => {
+const withDefaults = (scenario: Scenario): Scenario => {
   const parameters = fillParameters(distribution, scenario.parameters);
   return { ...scenario, parameters: parameters.ok ? parameters.value : {} };
 };
 
-function open(scenario = whole(oneSlowWorker)) {
+function open(scenario = withDefaults(oneSlowWorker)) {
   const first = createSession({ world: distribution, scenario, now: () => 0, hash: true });
   const comparison = createComparison(first, { now: () => 0 });
   return { first, comparison, second: comparison.getState().second! };
 }
 
-const figure = (session: Session, id: string) => session.getState().frame.figures.get(id)?.value;
+const getMetric = (session: Session, id: string) => session.getState().frame.figures.get(id)?.value;
 
-test('both sides stand at the same instant of their own run, whoever is asked', () => {
+test('seeking either side moves both to the same time', () => {
   const { first, second } = open();
   first.getState().seek(20_000_000);
   expect(second.getState().viewMicros).toBe(20_000_000);
-  expect(figure(first, 'longestWaitMs')).toBeGreaterThan(6_000);
-  expect(figure(second, 'longestWaitMs')).toBeLessThan(1_500);
+  expect(getMetric(first, 'longestWaitMs')).toBeGreaterThan(6_000);
+  expect(getMetric(second, 'longestWaitMs')).toBeLessThan(1_500);
   second.getState().seek(5_000_000);
   expect(first.getState().viewMicros).toBe(5_000_000);
   expect(second.getState().viewMicros).toBe(5_000_000);
 });
 
-test('an action on either side is done on both at the same moment, and undone on both', () => {
+test('an action on either side applies to both at the same time, and so does undo', () => {
   const { first, second } = open();
   first.getState().seek(5_000_000);
   second.getState().perform({ do: 'crash', target: 'worker-1' });
@@ -41,7 +41,7 @@ test('an action on either side is done on both at the same moment, and undone on
   expect(status()).toEqual(['up', 'up']);
 });
 
-test('a parameter that one side has for itself is changed on both', () => {
+test('changing a parameter that differs between the sides sets it on both', () => {
   const { first, second } = open();
   first.getState().setParameter('dispatchPolicy', 'random');
   expect([first, second].map((one) => one.getState().frame.view.parameters.dispatchPolicy)).toEqual([
@@ -50,7 +50,7 @@ test('a parameter that one side has for itself is changed on both', () => {
   ]);
 });
 
-test('while it plays, the second side follows each frame, and is never ahead', () => {
+test('during playback, the second side stays in sync on every frame', () => {
   const { first, second, comparison } = open();
   first.getState().play();
   for (let frame = 0; frame < 50; frame++) {

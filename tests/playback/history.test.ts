@@ -24,7 +24,7 @@ const command = fc.oneof(
   fc.constant({ do: 'heal' }),
 );
 
-/** Whole milliseconds are the very instants of timers. */
+/** Whole milliseconds coincide with timer events. */
 const atMs = fc.oneof(
   fc.integer({ min: 0, max: UNTIL_MS }),
   fc.integer({ min: 0, max: UNTIL_MS * 1000 }).map((n) => n / 1000),
@@ -37,7 +37,7 @@ const script: fc.Arbitrary<readonly ScenarioEntry[]> = fc
   )
   .map((entries) => entries.sort((a, b) => a.atMs - b.atMs));
 
-function historyOf(scenario: Scenario, keyframeEvents: number, budgetBytes?: number): History {
+function createHistory(scenario: Scenario, keyframeEvents: number, budgetBytes?: number): History {
   return new History({
     world: tokenWorld.kernel,
     parameters: scenario.parameters,
@@ -51,11 +51,11 @@ function historyOf(scenario: Scenario, keyframeEvents: number, budgetBytes?: num
   });
 }
 
-const picture = (moment: Parameters<typeof portrait>[0]): unknown => portrait(moment, tokenWorld);
-const fresh = (scenario: Scenario, micros: number): unknown => picture(freshRun(tokenWorld, scenario, micros));
+const snapshot = (moment: Parameters<typeof portrait>[0]): unknown => portrait(moment, tokenWorld);
+const freshSnapshot = (scenario: Scenario, micros: number): unknown => snapshot(freshRun(tokenWorld, scenario, micros));
 
 describe('history', () => {
-  it('shows at any instant, asked in any order, what a fresh run to it is', () => {
+  it('matches a fresh run at any time, queried in any order', () => {
     fc.assert(
       fc.property(
         script,
@@ -67,10 +67,10 @@ describe('history', () => {
         ),
         (entries, spacing, instants, timerInstants) => {
           const scenario = tokenScenario({ script: entries });
-          const history = historyOf(scenario, spacing);
+          const history = createHistory(scenario, spacing);
           history.advanceTo(UNTIL_MS * 1000);
           for (const micros of [...instants, ...timerInstants, instants[0]!]) {
-            expect(picture(history.at(micros))).toEqual(fresh(scenario, micros));
+            expect(snapshot(history.at(micros))).toEqual(freshSnapshot(scenario, micros));
           }
         },
       ),
@@ -78,63 +78,63 @@ describe('history', () => {
     );
   });
 
-  it('shows the same after the budget forced it to let keyframes go', () => {
+  it('still matches after evicting keyframes to meet the memory budget', () => {
     const scenario = tokenScenario();
-    const history = historyOf(scenario, 5, 200_000);
+    const history = createHistory(scenario, 5, 200_000);
     history.advanceTo(msToMicros(400));
     const places = history.places();
     expect(history.frontier.eventCount / 5).toBeGreaterThan(places.length * 3);
     expect(history.bytes).toBeLessThanOrEqual(200_000);
     expect(places.length).toBeGreaterThan(4);
     const gaps = places.slice(1).map((place, index) => place.eventCount - places[index]!.eventCount);
-    // The present is not favoured: the gaps are as wide at the end as at the beginning.
+    // Eviction is uniform: the gaps are as wide at the end as at the start.
     expect(Math.max(...gaps)).toBeLessThanOrEqual(2 * Math.min(...gaps));
     for (const micros of [399_999, 12, 200_000, 5_000, 4_999, 333_333]) {
-      expect(picture(history.at(micros))).toEqual(fresh(scenario, micros));
+      expect(snapshot(history.at(micros))).toEqual(freshSnapshot(scenario, micros));
     }
   });
 
-  it('shows the same after branches', () => {
+  it('still matches after branching', () => {
     fc.assert(
       fc.property(script, script, atMs, fc.integer({ min: 1, max: 40 }), atMs, (first, second, cut, spacing, look) => {
         const before = first.filter((entry) => entry.atMs < cut);
         const one = tokenScenario({ script: first });
         const other = tokenScenario({ script: [...before, ...second.filter((entry) => entry.atMs >= cut)] });
-        const history = historyOf(one, spacing);
+        const history = createHistory(one, spacing);
         history.advanceTo(UNTIL_MS * 1000);
         history.at(msToMicros(look));
         history.branch(msToMicros(cut), toKernelScript(other, tokenWorld));
         expect(history.frontierMicros).toBeLessThanOrEqual(msToMicros(cut));
         history.advanceTo(UNTIL_MS * 1000);
-        expect(picture(history.frontier)).toEqual(fresh(other, UNTIL_MS * 1000));
+        expect(snapshot(history.frontier)).toEqual(freshSnapshot(other, UNTIL_MS * 1000));
         for (const ms of [look, cut, UNTIL_MS / 2]) {
-          expect(picture(history.at(msToMicros(ms)))).toEqual(fresh(other, msToMicros(ms)));
+          expect(snapshot(history.at(msToMicros(ms)))).toEqual(freshSnapshot(other, msToMicros(ms)));
         }
       }),
       { numRuns: 40, seed: 2 },
     );
   });
 
-  it('stands after any number of events, forwards and backwards', () => {
+  it('seeks to any event count, forwards and backwards', () => {
     const scenario = tokenScenario({ script: [{ atMs: 10, do: 'crash', target: 'node-1' }] });
-    const history = historyOf(scenario, 17);
+    const history = createHistory(scenario, 17);
     history.advanceTo(60_000);
     const stepped = freshRun(tokenWorld, scenario, -1);
-    const pictures = [picture(stepped)];
+    const snapshots = [snapshot(stepped)];
     while (stepped.eventCount < history.frontier.eventCount) {
       stepped.step();
-      pictures.push(picture(stepped));
+      snapshots.push(snapshot(stepped));
     }
-    const last = pictures.length - 1;
+    const last = snapshots.length - 1;
     for (const count of [last, last - 1, last - 2, 0, 1, 17, 16, 18, 40, 39, last]) {
-      expect(picture(history.atEvent(count))).toEqual(pictures[count]);
+      expect(snapshot(history.atEvent(count))).toEqual(snapshots[count]);
     }
   });
 
-  it('repeats the trace with its own ids, from any event to any other', () => {
+  it('replays the trace with its original ids, between any two events', () => {
     const all: TraceEntry[] = [];
     const scenario = tokenScenario({ script: [{ atMs: 20, do: 'pause', target: 'node-2', forMs: 15 }] });
-    /** How many entries there are after each event. */
+    /** The number of trace entries after each event. */
     const counts: number[] = [];
     const run = freshRun(tokenWorld, scenario, -1, (entry) => all.push(entry));
     while (run.nextAtMicros()! <= UNTIL_MS * 1000) {
@@ -142,7 +142,7 @@ describe('history', () => {
       run.step();
     }
     counts.push(run.entryCount);
-    const history = historyOf(scenario, 13);
+    const history = createHistory(scenario, 13);
     history.advanceTo(UNTIL_MS * 1000);
     for (const [from, to] of [
       [BEFORE_BOOT, counts.length - 1],
@@ -152,13 +152,13 @@ describe('history', () => {
       [1, 40],
       [50, 20],
     ] as const) {
-      const told: TraceEntry[] = [];
-      expect(history.replay(from, to, (entry) => told.push(entry))).toBe(Math.max(from, to));
-      expect(told).toEqual(all.slice(counts[from] ?? 0, counts[to]));
+      const replayed: TraceEntry[] = [];
+      expect(history.replay(from, to, (entry) => replayed.push(entry))).toBe(Math.max(from, to));
+      expect(replayed).toEqual(all.slice(counts[from] ?? 0, counts[to]));
     }
   });
 
-  it('stops within its share of a frame, also amid an instant, on a look back and on a repeat, and skips nothing', () => {
+  it('advancing, seeking back and replaying respect the time budget, even mid-instant, and skip no event', () => {
     const scenario = tokenScenario();
     let clockMs = 0;
     const history = new History({
@@ -174,12 +174,12 @@ describe('history', () => {
     const freshAfter = (events: number): unknown => {
       const run = freshRun(tokenWorld, scenario, 0);
       while (run.eventCount < events) run.step();
-      return picture(run);
+      return snapshot(run);
     };
     const stops: number[] = [];
     while (!history.advanceTo(300_000, 8)) {
       stops.push(history.frontier.eventCount);
-      expect(picture(history.frontier)).toEqual(freshAfter(history.frontier.eventCount));
+      expect(snapshot(history.frontier)).toEqual(freshAfter(history.frontier.eventCount));
     }
     const looks: number[] = [];
     while (history.at(200_000, 8).nowMicros < 200_000) {
@@ -193,32 +193,32 @@ describe('history', () => {
       expect(each.length).toBeGreaterThan(3);
       expect(each.every((count, index) => count - (each[index - 1] ?? 0) <= 80)).toBe(true);
     }
-    expect(picture(history.at(200_000))).toEqual(fresh(scenario, 200_000));
-    expect(picture(history.at(300_000))).toEqual(fresh(scenario, 300_000));
+    expect(snapshot(history.at(200_000))).toEqual(freshSnapshot(scenario, 200_000));
+    expect(snapshot(history.at(300_000))).toEqual(freshSnapshot(scenario, 300_000));
   });
 
-  it('branches at the very instant of a keyframe: what happened then is forgotten, too', () => {
+  it('branching at a keyframe’s exact time also discards the events at that time', () => {
     const scenario = tokenScenario({ untilMs: UNTIL_MS });
     const crash: ScenarioEntry = { atMs: 0, do: 'crash', target: 'node-1' };
     for (const looksFirst of [false, true]) {
-      const history = historyOf(scenario, 1);
+      const history = createHistory(scenario, 1);
       history.advanceTo(60_000);
       const instants = [...new Set(history.places().map(({ lastEventMicros }) => lastEventMicros))].filter(
         (at) => at > 0,
       );
       for (const atMicros of instants.toReversed()) {
-        // The view may stand at that very instant, which is no place to branch from either.
+        // The cached view at that exact time is no valid branch point either.
         if (looksFirst) history.at(atMicros);
         const changed = { ...scenario, script: [{ ...crash, atMs: atMicros / 1000 }] };
         history.branch(atMicros, toKernelScript(changed, tokenWorld));
         expect(history.frontierMicros).toBeLessThan(atMicros);
         history.advanceTo(atMicros);
-        expect(picture(history.frontier)).toEqual(fresh(changed, atMicros));
+        expect(snapshot(history.frontier)).toEqual(freshSnapshot(changed, atMicros));
       }
     }
   });
 
-  it('spaces keyframes by the work between them', () => {
+  it('spaces keyframes by replay cost', () => {
     const spacingAt = (msForEachEvent: number): number => {
       const scenario = tokenScenario();
       let executed = 0;
@@ -247,7 +247,7 @@ describe('history', () => {
   });
 });
 
-it('begins every look and every replay in the given state', () => {
+it('every seek and replay starts from the given initial state', () => {
   const options = { world: gossipWorld(), parameters: GOSSIP_PARAMETERS, seed: 5, script: [], start: { 'node-2': 40 } };
   const history = new History({ ...options, folds: [], now: () => 0, hash: true, keyframeEvents: 20 });
   history.advanceTo(100_000);

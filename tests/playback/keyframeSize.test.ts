@@ -3,7 +3,7 @@ import { bytesOf, countAdded } from '../../src/playback/keyframeSize.ts';
 import { emptyVector } from '../../src/simulation/kernel/chunkedVector.ts';
 
 describe('the size of a keyframe', () => {
-  it('counts what is shared once, within one and between two', () => {
+  it('counts shared objects once, within a keyframe and across keyframes', () => {
     const shared = { text: 'x'.repeat(1_000) };
     const known = new Set<object>();
     const first = bytesOf({ a: shared, b: shared }, known);
@@ -13,7 +13,7 @@ describe('the size of a keyframe', () => {
     expect(bytesOf(shared, known)).toBe(0);
   });
 
-  it('counts a longer version of a persistent vector by what is new in it', () => {
+  it('counts only the new nodes of an extended persistent vector', () => {
     let vector = emptyVector<number>();
     for (let i = 0; i < 10_000; i++) vector = vector.append(i);
     const known = new Set<object>();
@@ -22,7 +22,7 @@ describe('the size of a keyframe', () => {
     expect(bytesOf(vector.append(1), known)).toBeLessThan(whole / 50);
   });
 
-  it('enters only what is different from before, and counts nothing that has only moved in a list', () => {
+  it('visits only changed values, and does not count items that moved within a list', () => {
     const text = () => ({ text: 'x'.repeat(1_000) });
     const before = { list: [text(), text()], map: new Map([['a', text()]]), set: new Set([text()]), one: text() };
     const added = (after: object) => {
@@ -39,13 +39,13 @@ describe('the size of a keyframe', () => {
     expect(added({ ...before, one: null })).toBeLessThan(200);
   });
 
-  it('looks into maps, sets and typed arrays, and bears circles', () => {
+  it('handles maps, sets, typed arrays and cycles', () => {
     const text = 'x'.repeat(500);
     expect(bytesOf(new Map([[text, text]]), new Set())).toBeGreaterThan(1_000);
     expect(bytesOf(new Set([text]), new Set())).toBeGreaterThan(500);
     expect(bytesOf(new Float64Array(100), new Set())).toBeGreaterThanOrEqual(800);
-    const circle: { self?: unknown } = {};
-    circle.self = circle;
-    expect(bytesOf(circle, new Set())).toBeLessThan(100);
+    const cyclic: { self?: unknown } = {};
+    cyclic.self = cyclic;
+    expect(bytesOf(cyclic, new Set())).toBeLessThan(100);
   });
 });

@@ -6,14 +6,15 @@ import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
 const playing = (atMs: number, speed = 1): Anchor => ({ viewMicros: atMs * 1000 * speed, atMs, speed });
 
-describe('the wall’s clock, as a phone reckons it', () => {
-  test('is never ahead of the wall, however late the news is, and goes back by no tremble', () => {
+describe('a participant’s estimate of the presenter’s clock', () => {
+  test('is never ahead of the presenter, and stays monotonic despite jitter', () => {
     const clock = new WallClock();
     const delays = [30, 400, 90, 31, 250, 480, 35];
-    const news = delays.map((delay, at) => ({ anchor: playing(at * 500), heardMs: at * 500 + delay }));
+    const updates = delays.map((delay, at) => ({ anchor: playing(at * 500), heardMs: at * 500 + delay }));
     let last = 0;
     for (let nowMs = 30; nowMs < 3500; nowMs += 10) {
-      for (const { anchor, heardMs } of news) if (heardMs > nowMs - 10 && heardMs <= nowMs) clock.hear(anchor, nowMs);
+      for (const { anchor, heardMs } of updates)
+        if (heardMs > nowMs - 10 && heardMs <= nowMs) clock.hear(anchor, nowMs);
       const view = clock.at(nowMs)!;
       expect(view).toBeLessThanOrEqual(nowMs * 1000);
       expect(view).toBeGreaterThanOrEqual(last);
@@ -22,22 +23,22 @@ describe('the wall’s clock, as a phone reckons it', () => {
     expect(last).toBeGreaterThan(3_000_000);
   });
 
-  test('goes on for a moment without news, then waits', () => {
+  test('extrapolates briefly without updates, then waits', () => {
     const clock = new WallClock();
     clock.hear(playing(1000), 1000);
     expect(clock.at(1000 + BEHIND_MS + 500)).toBe(1_500_000);
     expect(clock.at(60_000)).toBe((1000 + TRUST_MS) * 1000);
   });
 
-  test('hears many anchors at once as the last of them', () => {
+  test('treats a burst of anchors like the last one', () => {
     const clock = new WallClock();
     clock.hear(playing(0), 20);
-    // Twenty of them waited in a network that was away.
+    // Twenty anchors were buffered during a network outage.
     for (let at = 500; at <= 10_000; at += 500) clock.hear(playing(at), 10_020);
     expect(clock.at(10_020 + BEHIND_MS)).toBe(10_000_000);
   });
 
-  test('stands exactly where the wall stands, also back in time, and starts from there', () => {
+  test('matches a paused presenter exactly, even after a rewind, and resumes from there', () => {
     const clock = new WallClock();
     clock.hear(playing(5000), 5000);
     clock.at(5400);
@@ -47,7 +48,7 @@ describe('the wall’s clock, as a phone reckons it', () => {
     expect(clock.at(9010)).toBe(4_900_001);
   });
 
-  test('follows another wall, whose clock differs by hours', () => {
+  test('follows a new presenter whose clock differs by hours', () => {
     const clock = new WallClock();
     clock.hear(playing(10_000_000), 500);
     clock.hear({ viewMicros: 3_000_000, atMs: 1000, speed: 1 }, 1500);
@@ -55,74 +56,77 @@ describe('the wall’s clock, as a phone reckons it', () => {
   });
 });
 
-describe('a session that follows the wall', () => {
-  const sessionOf = () =>
+describe('a session that follows the presenter', () => {
+  const createTokenSession = () =>
     createSession({ world: tokenWorld, scenario: tokenScenario({ untilMs: 5_000 }), now: () => 0, hash: true });
 
-  /** The digest of the run that a session has played, after the event that it shows. */
-  const digestOf = (session: Session) => {
+  /** The event count and digest of a session's run at its current event. */
+  const getDigest = (session: Session) => {
     const { eventCount } = session.getState().frame;
     return `${eventCount} ${session.history().atEvent(eventCount).hash()}`;
   };
 
-  function room() {
-    const wall = sessionOf();
-    const phone = sessionOf();
+  function setUp() {
+    const wall = createTokenSession();
+    const phone = createTokenSession();
     let nowMs = 0;
     const follower = followWall(phone, createComparison(phone, { now: () => 0 }), () => nowMs);
-    const tell = () => {
+    const sendUpdate = () => {
       const { viewMicros, playing, speed } = wall.getState();
       const event = wall.eventInView();
       follower.hear(wall.present(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
     };
-    /** Lets time pass for both. The phone hears each n-th of the wall's anchors only. */
+    /** Advances both sessions. The participant gets only one in `every` anchors. */
     const pass = (ms: number, every: number) => {
       for (let frame = 0; frame * 16 < ms; frame++) {
         nowMs += 16;
         wall.getState().advance(16);
-        if (frame % every === 0) tell();
+        if (frame % every === 0) sendUpdate();
         follower.playable.getState().advance(16);
       }
     };
     const expectSame = () => {
-      tell();
+      sendUpdate();
       expect(phone.getState().viewMicros).toBe(wall.getState().viewMicros);
-      expect(digestOf(phone)).toBe(digestOf(wall));
+      expect(getDigest(phone)).toBe(getDigest(wall));
     };
     return { wall: () => wall.getState(), phone: () => phone.getState(), pass, expectSame, follower };
   }
 
-  test.each([1, 7, 500])('has the wall’s digest whatever is done there, with each %s. piece of news', (every) => {
-    const { wall, pass, expectSame } = room();
-    wall().play();
-    pass(900, every);
-    wall().pause();
-    expectSame();
-    for (let step = 0; step < 5; step++) {
-      wall().stepEvent(1);
+  test.each([1, 7, 500])(
+    'matches the presenter’s digest after any action, with one in %s updates delivered',
+    (every) => {
+      const { wall, pass, expectSame } = setUp();
+      wall().play();
+      pass(900, every);
+      wall().pause();
       expectSame();
-    }
-    wall().stepEvent(-1);
-    expectSame();
-    wall().seek(300_000);
-    expectSame();
-    wall().perform({ do: 'crash', target: 'node-1' });
-    wall().play();
-    pass(600, every);
-    // Something is done while the phone may have executed further.
-    wall().perform({ do: 'restart', target: 'node-1' });
-    pass(300, every);
-    wall().pause();
-    expectSame();
-    wall().undo();
-    expectSame();
-    wall().setSeed(99);
-    wall().seek(700_000);
-    expectSame();
-  });
+      for (let step = 0; step < 5; step++) {
+        wall().stepEvent(1);
+        expectSame();
+      }
+      wall().stepEvent(-1);
+      expectSame();
+      wall().seek(300_000);
+      expectSame();
+      wall().perform({ do: 'crash', target: 'node-1' });
+      wall().play();
+      pass(600, every);
+      // The participant may already have simulated past this action.
+      wall().perform({ do: 'restart', target: 'node-1' });
+      pass(300, every);
+      wall().pause();
+      expectSame();
+      wall().undo();
+      expectSame();
+      wall().setSeed(99);
+      wall().seek(700_000);
+      expectSame();
+    },
+  );
 
-  test('moves by the wall’s clock alone, and is never told that it was away', () => {
-    const { wall, phone, pass, follower } = room();
+  test('is driven only by the presenter’s clock, and never pauses for an absence', () => {
+    const { wall, phone, pass, follower } = setUp();
     wall().play();
     pass(500, 4);
     follower.playable.getState().pause();

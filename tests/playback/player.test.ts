@@ -3,10 +3,10 @@ import { createPlayer, PAUSED_WHILE_AWAY, type PlayerHost } from '../../src/play
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
-/** A browser whose frames come when the test says so. */
+/** A fake browser whose animation frames the test triggers. */
 class FakeHost implements PlayerHost {
   atMs = 1_000;
-  /** What the clock of the frames missed. */
+  /** Time spent in system sleep, which the frame clock doesn't count. */
   sleptMs = 0;
   hidden = false;
   private waiting = new Map<number, (atMs: number) => void>();
@@ -52,7 +52,7 @@ function setUp(): { session: Session; host: FakeHost; player: { destroy(): void 
 }
 
 describe('the player', () => {
-  it('says what went wrong where the run can’t go on', () => {
+  it('shows a notice and stops if advancing throws', () => {
     const { session, host } = setUp();
     session.getState().play();
     session.setState({
@@ -66,7 +66,7 @@ describe('the player', () => {
     expect(host.isAsked).toBe(false);
   });
 
-  it('asks for frames only while the session plays, and advances by the time between them', () => {
+  it('requests frames only while playing, and advances by the time between them', () => {
     const { session, host } = setUp();
     expect(host.isAsked).toBe(false);
     session.getState().play();
@@ -98,7 +98,7 @@ describe('the player', () => {
     expect(session.getState().viewMicros).toBe(32_000);
   });
 
-  it('waits at the same moment after a long absence', () => {
+  it('pauses without advancing after a long absence', () => {
     const { session, host } = setUp();
     session.getState().play();
     host.frame(16);
@@ -108,7 +108,7 @@ describe('the player', () => {
     expect(host.isAsked).toBe(false);
   });
 
-  it('waits after a sleep in which the clock of the frames stood still', () => {
+  it('pauses after a system sleep that the frame clock missed', () => {
     const { session, host } = setUp();
     session.getState().play();
     host.frame(16);
@@ -124,7 +124,7 @@ describe('the player', () => {
     expect(session.getState()).toMatchObject({ viewMicros: 32_000, playing: true, notice: undefined });
   });
 
-  it('waits where the page was left before its first frame', () => {
+  it('pauses if the tab was hidden before the first frame', () => {
     const { session, host } = setUp();
     session.getState().play();
     host.setHidden(true);
@@ -134,7 +134,7 @@ describe('the player', () => {
     expect(session.getState()).toMatchObject({ viewMicros: 0, playing: false, notice: PAUSED_WHILE_AWAY });
   });
 
-  it('does not count a pause of the run as an absence', () => {
+  it('does not count paused time as an absence', () => {
     const { session, host } = setUp();
     session.getState().play();
     host.frame(16);
@@ -146,7 +146,7 @@ describe('the player', () => {
     expect(session.getState()).toMatchObject({ viewMicros: 16_000, playing: true });
   });
 
-  it('brings the view where it is going, also after an absence, and asks for no more frames then', () => {
+  it('finishes a seek, even after an absence, then stops requesting frames', () => {
     let clockMs = 0;
     const scenario = tokenScenario({ untilMs: 60_000 });
     const session = createSession({ world: tokenWorld, scenario, now: () => (clockMs += 1) });
@@ -163,7 +163,7 @@ describe('the player', () => {
     expect(host.isAsked).toBe(false);
   });
 
-  it('lets go of everything', () => {
+  it('requests no frames after `destroy`', () => {
     const { session, host, player } = setUp();
     session.getState().play();
     player.destroy();

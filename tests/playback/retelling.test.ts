@@ -5,82 +5,82 @@ import type { Session } from '../../src/playback/session.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { sessionOf } from '../features/panels/withSession.tsx';
 
-const listen = () => {
+const createCollector = () => {
   const entries: TraceEntry[] = [];
   return { entries, addEntry: (entry: TraceEntry) => void entries.push(entry) };
 };
-const retell = (session: Session, now?: () => number) => new Retelling(session, listen, now);
-const idsIn = (one: ReturnType<typeof retell>, from = 0, to = Number.POSITIVE_INFINITY) =>
+const createReplay = (session: Session, now?: () => number) => new Retelling(session, createCollector, now);
+const getEntryIds = (one: ReturnType<typeof createReplay>, from = 0, to = Number.POSITIVE_INFINITY) =>
   one
     .heard()
     .flatMap(({ entries }) => entries.filter(({ atMicros }) => atMicros >= from && atMicros <= to).map(({ id }) => id));
 
-/** All that the run has, told in one go. */
-function traceOf(session: Session): readonly TraceEntry[] {
+/** The whole trace, replayed in one pass. */
+function getTrace(session: Session): readonly TraceEntry[] {
   const entries: TraceEntry[] = [];
   session.history().replay(BEFORE_BOOT, Number.POSITIVE_INFINITY, (entry) => entries.push(entry));
   return entries;
 }
 
-const played = (atMs: number): Session => {
+const createSessionAt = (atMs: number): Session => {
   const session = sessionOf('kill-the-leader-scripted', { untilMs: 4_000 });
   session.getState().seek(atMs * 1_000);
   return session;
 };
 
-describe('the run told again', () => {
-  it('has each entry once, in order, wherever one looked first', () => {
-    const session = played(4_000);
-    const told = retell(session);
+describe('TraceReplay', () => {
+  it('has each entry once, in order, whichever range was requested first', () => {
+    const session = createSessionAt(4_000);
+    const replay = createReplay(session);
     for (const [from, to] of [
       [2_000_000, 2_100_000],
       [3_500_000, 4_000_000],
       [0, 4_000_000],
     ] as const) {
-      expect(told.tell(from, to, Number.POSITIVE_INFINITY)).toBe(true);
-      const wanted = traceOf(session).filter(({ atMicros }) => atMicros >= from && atMicros <= to);
-      expect(idsIn(told, from, to)).toEqual(wanted.map(({ id }) => id));
+      expect(replay.tell(from, to, Number.POSITIVE_INFINITY)).toBe(true);
+      const expected = getTrace(session).filter(({ atMicros }) => atMicros >= from && atMicros <= to);
+      expect(getEntryIds(replay, from, to)).toEqual(expected.map(({ id }) => id));
     }
   });
 
-  it('stops when its time is over, and goes on from there', () => {
-    const session = played(4_000);
+  it('stops when its time budget is used up, and resumes from there', () => {
+    const session = createSessionAt(4_000);
     let nowMs = 0;
-    const told = retell(session, () => nowMs++);
+    const replay = createReplay(session, () => nowMs++);
     let rounds = 0;
-    while (!told.tell(0, 4_000_000, 5)) rounds++;
+    while (!replay.tell(0, 4_000_000, 5)) rounds++;
     expect(rounds).toBeGreaterThan(3);
-    expect(idsIn(told)).toEqual(traceOf(session).map(({ id }) => id));
+    expect(getEntryIds(replay)).toEqual(getTrace(session).map(({ id }) => id));
   });
 
-  it('goes on with the run, and forgets what an action in the past has changed', () => {
-    const session = played(1_000);
-    const told = retell(session);
-    told.tell(0, 4_000_000, Number.POSITIVE_INFINITY);
+  it('grows with the run, and discards entries that a past action invalidated', () => {
+    const session = createSessionAt(1_000);
+    const replay = createReplay(session);
+    replay.tell(0, 4_000_000, Number.POSITIVE_INFINITY);
     session.getState().seek(2_000_000);
-    told.tell(0, 4_000_000, Number.POSITIVE_INFINITY);
-    expect(idsIn(told)).toEqual(traceOf(session).map(({ id }) => id));
+    replay.tell(0, 4_000_000, Number.POSITIVE_INFINITY);
+    expect(getEntryIds(replay)).toEqual(getTrace(session).map(({ id }) => id));
     session.getState().seek(1_500_000);
     session.getState().perform({ do: 'crash', target: 'server-2' });
     session.getState().seek(2_000_000);
-    told.tell(0, 4_000_000, Number.POSITIVE_INFINITY);
-    const trace = traceOf(session);
+    replay.tell(0, 4_000_000, Number.POSITIVE_INFINITY);
+    const trace = getTrace(session);
     expect(trace.filter(({ kind, address }) => kind === 'crashed' && address === 'server-2')).toHaveLength(1);
-    expect(told.heard().flatMap(({ entries }) => entries)).toEqual(trace);
+    expect(replay.heard().flatMap(({ entries }) => entries)).toEqual(trace);
   });
 
-  it('recalls single entries, and says between which instants they lie', () => {
-    const session = played(4_000);
-    const trace = traceOf(session);
-    const wanted = [trace[40]!, trace[900]!, trace.at(-5)!];
-    const ids = wanted.map(({ id }) => id);
-    const told = retell(session);
-    const steps = told.recall([...ids, trace.at(-1)!.id + 1]);
+  it('looks up entries by id, and the time range that contains them', () => {
+    const session = createSessionAt(4_000);
+    const trace = getTrace(session);
+    const expected = [trace[40]!, trace[900]!, trace.at(-5)!];
+    const ids = expected.map(({ id }) => id);
+    const replay = createReplay(session);
+    const steps = replay.recall([...ids, trace.at(-1)!.id + 1]);
     let step = steps.next();
     for (; !step.done; step = steps.next());
-    expect(step.value).toEqual(wanted);
-    const [from, to] = told.stretchWith(ids);
-    expect(from).toBeLessThanOrEqual(wanted[0]!.atMicros);
-    expect(to).toBeGreaterThanOrEqual(wanted[2]!.atMicros);
+    expect(step.value).toEqual(expected);
+    const [from, to] = replay.stretchWith(ids);
+    expect(from).toBeLessThanOrEqual(expected[0]!.atMicros);
+    expect(to).toBeGreaterThanOrEqual(expected[2]!.atMicros);
   });
 });

@@ -13,8 +13,8 @@ import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure
 const world = worldOf('work-queue')!;
 const [outage] = afterFailure.situations;
 
-/** The outage as this version of the rule lives through it. */
-function runOf(version: Version): Scenario {
+/** The outage scenario as run with this version of the rule. */
+function runWithRule(version: Version): Scenario {
   const { scenario } = gradeSituation(afterFailure, outage!, decideWith(version), {
     world,
     library: catalogue.presets,
@@ -22,8 +22,8 @@ function runOf(version: Version): Scenario {
   return { ...scenario, code: version.code };
 }
 
-/** A run of its own up to that moment. */
-function hashOf(scenario: Scenario, micros: number): string {
+/** The hash of a fresh run up to the given time. */
+function getFreshHash(scenario: Scenario, micros: number): string {
   const history = new History({
     ...{
       world: world.kernel,
@@ -39,22 +39,22 @@ function hashOf(scenario: Scenario, micros: number): string {
   return history.frontier.hash();
 }
 
-const hashHere = (session: Session) => session.history().frontier.hash();
+const getSessionHash = (session: Session) => session.history().frontier.hash();
 
-it('goes on with another rule at the same moment, and keeps the run before as Run A', () => {
-  const [before, after] = [runOf(afterFailure.starter), runOf(afterFailure.solution)];
+it('switches to another rule at the same time, and keeps the previous run as Run A', () => {
+  const [before, after] = [runWithRule(afterFailure.starter), runWithRule(afterFailure.solution)];
   const session = createSession({ world, scenario: before, hash: true, now: () => 0 });
   session.getState().seek(12_000_000);
-  const hashBefore = hashHere(session);
+  const hashBefore = getSessionHash(session);
   session.getState().play();
   session.getState().setRule(after.rule!, after.code!);
 
   expect(session.getState()).toMatchObject({ viewMicros: 12_000_000, playing: true, runA: { scenario: before } });
   expect(session.getState().scenario).toEqual(after);
-  expect(hashHere(session)).toBe(hashOf(after, 12_000_000));
-  expect(hashHere(session)).not.toBe(hashBefore);
+  expect(getSessionHash(session)).toBe(getFreshHash(after, 12_000_000));
+  expect(getSessionHash(session)).not.toBe(hashBefore);
 
   session.getState().swapRunA();
   expect(session.getState().scenario).toEqual(before);
-  expect(hashHere(session)).toBe(hashBefore);
+  expect(getSessionHash(session)).toBe(hashBefore);
 });

@@ -22,18 +22,18 @@ import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 const CRASH: Command = { do: 'crash', target: 'node-1' };
 const RESTART: Command = { do: 'restart', target: 'node-1' };
 
-function sessionOf(change: Partial<Scenario> = {}, now: () => number = () => 0): Session {
+function createTokenSession(change: Partial<Scenario> = {}, now: () => number = () => 0): Session {
   return createSession({ world: tokenWorld, scenario: tokenScenario(change), now, hash: true });
 }
 
 const state = (session: Session) => session.getState();
 
-function hashOf(scenario: Scenario, micros: number): string {
+function getFreshHash(scenario: Scenario, micros: number): string {
   return freshRun(tokenWorld, scenario, micros).hash();
 }
 
-/** The hash of the session's own run, carried on to the end. */
-function ownHash(session: Session): string {
+/** The hash of the session's own run, continued to the end. */
+function getSessionHash(session: Session): string {
   const { viewMicros, untilMicros } = state(session);
   state(session).seek(untilMicros);
   const hash = session.history().frontier.hash();
@@ -41,12 +41,12 @@ function ownHash(session: Session): string {
   return hash;
 }
 
-function expectExportAgrees(session: Session): void {
-  expect(ownHash(session)).toBe(hashOf(state(session).scenario, state(session).untilMicros));
+function expectExportMatches(session: Session): void {
+  expect(getSessionHash(session)).toBe(getFreshHash(state(session).scenario, state(session).untilMicros));
 }
 
-/** What the player does while the view goes somewhere; answers how many frames that took. */
-function arrive(session: Session): number {
+/** Advances like the player until a seek completes. Returns the number of frames. */
+function finishSeek(session: Session): number {
   let frames = 0;
   for (; state(session).goingMicros !== undefined && frames < 100_000; frames++) state(session).advance(16);
   return frames;
@@ -56,8 +56,8 @@ function playThrough(session: Session, frame: () => number): void {
   for (let i = 0; i < 100_000 && state(session).playing; i++) state(session).advance(frame());
 }
 
-describe('the run of a session', () => {
-  it('is the run of its exported scenario, whatever was done at whatever moment', () => {
+describe('a session’s run', () => {
+  it('equals the run of its exported scenario, after any sequence of user actions', () => {
     const command: fc.Arbitrary<Command> = fc.oneof(
       fc.record({
         do: fc.constantFrom('crash', 'restart', 'pause', 'resume'),
@@ -73,7 +73,7 @@ describe('the run of a session', () => {
       }),
       fc.record({ what: fc.constant('action' as const), command }),
       fc.record({ what: fc.constant('seek' as const), share: fc.double({ min: 0, max: 1, noNaN: true }) }),
-      // One microsecond before whatever comes next: the action then falls on the very microsecond of a timer or delivery.
+      // Seek to one microsecond before the next event, so that the action coincides with a timer or delivery.
       fc.record({ what: fc.constant('brink' as const), command }),
       fc.record({ what: fc.constant('step' as const), direction: fc.constantFrom(1 as const, -1 as const) }),
       fc.record({ what: fc.constant('remove' as const), index: fc.nat(5) }),
@@ -84,7 +84,7 @@ describe('the run of a session', () => {
     let brinks = 0;
     fc.assert(
       fc.property(fc.array(move, { minLength: 3, maxLength: 14 }), (moves) => {
-        const session = sessionOf({
+        const session = createTokenSession({
           untilMs: 200,
           speed: 0.3,
           script: [{ atMs: 60, do: 'pause', target: 'any-node', forMs: 20 }],
@@ -121,7 +121,7 @@ describe('the run of a session', () => {
           scenario.script.map((entry) => entry.atMs).sort((a, b) => a - b),
         );
         expect(frame.view.nowMicros).toBe(viewMicros);
-        expectExportAgrees(session);
+        expectExportMatches(session);
       }),
       { numRuns: 60, seed: 3 },
     );
@@ -141,27 +141,27 @@ describe('the run of a session', () => {
         };
       })(),
     ].map((frame) => {
-      const session = sessionOf({ speed: 0.37 });
+      const session = createTokenSession({ speed: 0.37 });
       state(session).play();
       playThrough(session, frame);
       expect(state(session).viewMicros).toBe(400_000);
       return session.history().frontier.hash();
     });
-    expect(new Set([...hashes, hashOf(tokenScenario(), 400_000)]).size).toBe(1);
+    expect(new Set([...hashes, getFreshHash(tokenScenario(), 400_000)]).size).toBe(1);
   });
 
-  it('keeps the time that a frame leaves over, so that slow motion is as fast as it says', () => {
-    const session = sessionOf({ speed: 0.01 });
+  it('carries fractional microseconds between frames, so that slow motion keeps its exact speed', () => {
+    const session = createTokenSession({ speed: 0.01 });
     state(session).play();
     for (let i = 0; i < 1_000; i++) state(session).advance(0.05);
-    // 1,000 frames of 0.05 ms at 1/100 are 500 µs, of which each frame is half a microsecond.
+    // 1,000 frames of 0.05 ms at speed 0.01 make 500 µs, half a microsecond each.
     expect(state(session).viewMicros).toBe(500);
   });
 });
 
 describe('an action', () => {
-  it('is stamped with the first microsecond after the view and happens at once', () => {
-    const session = sessionOf();
+  it('is timestamped one microsecond after the playhead, and takes effect immediately', () => {
+    const session = createTokenSession();
     state(session).seek(12_000);
     state(session).perform(CRASH);
     expect(state(session).scenario.script).toEqual([{ atMs: 12.001, ...CRASH }]);
@@ -170,20 +170,20 @@ describe('an action', () => {
     expect(state(session).edited).toBe(true);
   });
 
-  it('comes after events that the view has shown and before those of its own microsecond', () => {
-    const session = sessionOf({ parameters: { nodes: 1, paceMs: 5, latencyMs: 3, lossProbability: 0 } });
+  it('is ordered after the events already shown, and before others in the same microsecond', () => {
+    const session = createTokenSession({ parameters: { nodes: 1, paceMs: 5, latencyMs: 3, lossProbability: 0 } });
     state(session).seek(4_999);
     expect(session.history().frontier.nextAtMicros()).toBe(5_000);
     state(session).perform(CRASH);
-    // The first beat is due at 5 ms: the script's lane is first, so it never happens.
+    // The first timer is due at 5 ms. Script entries run first, so it never fires.
     expect(state(session).scenario.script[0]?.atMs).toBe(5);
     state(session).seek(400_000);
     expect(state(session).frame.figures.get('deliveries')?.value).toBe(0);
   });
 
-  it('in the past keeps the opened entries and earlier actions, drops later actions, and keeps the old run as Run A', () => {
+  it('in the past keeps the scenario’s entries and earlier actions, drops later actions, and saves the old run as Run A', () => {
     const opened = { atMs: 90, do: 'slow', target: 'node-2', factor: 2 };
-    const session = sessionOf({ script: [{ atMs: 10, do: 'inject', hops: 3 }, opened] });
+    const session = createTokenSession({ script: [{ atMs: 10, do: 'inject', hops: 3 }, opened] });
     for (const at of [20_000, 60_000]) {
       state(session).seek(at);
       state(session).perform({ do: 'inject', hops: at / 20_000 });
@@ -198,30 +198,30 @@ describe('an action', () => {
     expect(runA).toEqual({ scenario: old, frontierMicros: 100_000 });
     expect(notice).toBe(PAST_CHANGED);
     expect(frontierMicros).toBe(40_001);
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 
-  it('near the end lets the run go on, so that the result shows; its link replays all of it, and Undo gives the old end back', () => {
+  it('near the end extends the run, also in the exported scenario, and undo restores the old end', () => {
     for (const micros of [389_000, 400_000]) {
-      const session = sessionOf();
+      const session = createTokenSession();
       state(session).seek(micros);
       state(session).perform(CRASH);
       expect(state(session).scenario.untilMs).toBeGreaterThanOrEqual(micros / 1_000 + 200);
-      expectExportAgrees(session);
+      expectExportMatches(session);
       state(session).undo();
       expect(state(session).scenario.untilMs).toBe(400);
     }
   });
 
-  it('early in the run leaves its end where it is', () => {
-    const session = sessionOf();
+  it('early in the run does not extend it', () => {
+    const session = createTokenSession();
     state(session).seek(100_000);
     state(session).perform(CRASH);
     expect(state(session).scenario.untilMs).toBe(400);
   });
 
-  it('after an hour is refused with a sentence', () => {
-    const session = sessionOf({
+  it('after one hour is rejected with a notice', () => {
+    const session = createTokenSession({
       untilMs: 3_600_000,
       parameters: { nodes: 1, paceMs: 100_000, latencyMs: 0, lossProbability: 0 },
     });
@@ -239,8 +239,8 @@ describe('an action', () => {
     ],
     ['a corrected entry', ({ getState }) => getState().editEntry(0, { do: 'wave' }), /no command "wave"/],
     ['a parameter', ({ getState }) => getState().setParameter('lossProbability', 7), /lossProbability is 7/],
-  ])('that no scenario could hold is refused with a sentence: %s', (_, change, sentence) => {
-    const session = sessionOf({ script: [{ atMs: 1, ...CRASH }] });
+  ])('that would make the scenario invalid is rejected with a notice: %s', (_, change, sentence) => {
+    const session = createTokenSession({ script: [{ atMs: 1, ...CRASH }] });
     state(session).seek(5_000);
     const { scenario, frontierMicros } = state(session);
     change(session);
@@ -249,8 +249,8 @@ describe('an action', () => {
     expect(state(session)).toMatchObject({ scenario, frontierMicros, runA: undefined });
   });
 
-  it('that finds nothing to act on says so, and is marked', () => {
-    const session = sessionOf();
+  it('that has no effect shows a notice, and is marked as missed', () => {
+    const session = createTokenSession();
     state(session).seek(5_000);
     state(session).perform(RESTART);
     expect(state(session).notice).toBe('Nothing happened: node 1 is not down.');
@@ -259,16 +259,16 @@ describe('an action', () => {
     expect(state(session).marks.map((mark) => mark.missed)).toEqual([true, false]);
   });
 
-  it('of the opened scenario that misses is marked when the run comes to it', () => {
-    const session = sessionOf({ script: [{ atMs: 50, ...RESTART }] });
+  it('in the opened scenario is marked as missed only once the run reaches it', () => {
+    const session = createTokenSession({ script: [{ atMs: 50, ...RESTART }] });
     state(session).seek(10_000);
     expect(state(session).marks[0]).toMatchObject({ missed: false, own: false });
     state(session).seek(60_000);
     expect(state(session).marks[0]?.missed).toBe(true);
   });
 
-  it('after a restart does not lose the actions that lie ahead: they stay in Run A', () => {
-    const session = sessionOf();
+  it('after a restart saves the actions still ahead in Run A', () => {
+    const session = createTokenSession();
     state(session).seek(50_000);
     state(session).perform(CRASH);
     const old = state(session).scenario;
@@ -276,17 +276,17 @@ describe('an action', () => {
     expect(state(session).frontierMicros).toBe(0);
     expect(state(session).scenario).toBe(old);
     state(session).perform({ do: 'inject', hops: 1 });
-    // It goes as far as the last action, so that on return one finds it.
+    // Run A extends to its last action, so that the action shows after swapping back.
     expect(state(session).runA).toEqual({ scenario: old, frontierMicros: 50_001 });
     state(session).swapRunA();
     expect(state(session).scenario).toBe(old);
     expect(state(session).marks[0]?.atMicros).toBeLessThanOrEqual(state(session).frontierMicros);
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 
-  it('comes behind all entries of its own instant, own ones as well', () => {
+  it('is ordered after all entries at the same time, including the user’s', () => {
     const inject = { do: 'inject', hops: 1 };
-    const session = sessionOf({ script: [{ atMs: 50, ...inject }] });
+    const session = createTokenSession({ script: [{ atMs: 50, ...inject }] });
     for (const command of [RESTART, CRASH]) {
       state(session).seek(49_999);
       state(session).perform(command);
@@ -296,13 +296,13 @@ describe('an action', () => {
       { atMs: 50, ...RESTART },
       { atMs: 50, ...CRASH },
     ]);
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 });
 
 describe('parameters and seed', () => {
-  it('at the beginning change the scenario and write no entry', () => {
-    const session = sessionOf();
+  it('changed at the start edit the scenario, and add no script entry', () => {
+    const session = createTokenSession();
     state(session).setParameter('nodes', 5);
     state(session).setSeed(99);
     const { scenario, frame, runA } = state(session);
@@ -311,11 +311,11 @@ describe('parameters and seed', () => {
     expect(scenario.seed).toBe(99);
     expect(frame.view.addresses()).toHaveLength(5);
     expect(runA).toBeUndefined();
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 
-  it('later are one entry; the same value again is none', () => {
-    const session = sessionOf();
+  it('changed later add one script entry, and none for the same value again', () => {
+    const session = createTokenSession();
     state(session).seek(30_000);
     state(session).setParameter('nodes', 5);
     state(session).setParameter('nodes', 5);
@@ -324,8 +324,8 @@ describe('parameters and seed', () => {
     expect(state(session).frame.view.addresses()).toHaveLength(5);
   });
 
-  it('that need a restart begin the run again and keep the old one', () => {
-    const session = sessionOf();
+  it('that require a restart start the run again, and save the old one as Run A', () => {
+    const session = createTokenSession();
     state(session).seek(30_000);
     const old = state(session).scenario;
     state(session).setParameter('lossProbability', 0.5);
@@ -333,13 +333,13 @@ describe('parameters and seed', () => {
     expect(state(session).runA).toEqual({ scenario: old, frontierMicros: 30_000 });
     expect(state(session).viewMicros).toBe(0);
     expect(state(session).notice).toBe(RUN_STARTED_AGAIN);
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 });
 
 describe('removing and editing an entry', () => {
-  it('branches where it was executed, re-stamps nothing and keeps the moment', () => {
-    const session = sessionOf();
+  it('branches at an executed entry, and keeps the other timestamps and the playhead', () => {
+    const session = createTokenSession();
     for (const at of [20_000, 60_000]) {
       state(session).seek(at);
       state(session).perform({ do: 'inject', hops: 2 });
@@ -354,12 +354,12 @@ describe('removing and editing an entry', () => {
     state(session).editEntry(0, CRASH);
     expect(state(session).scenario.script).toEqual([{ atMs: 60.001, ...CRASH }]);
     expect(state(session).frame.view.process('node-1')?.status).toBe('crashed');
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 
-  it('puts entries back where they stood, whatever was switched off or done meanwhile', () => {
+  it('restores disabled entries in their original order, despite other edits', () => {
     const script = [0, 1, 2, 3].map((hops) => ({ atMs: 50, do: 'inject', hops }));
-    const session = sessionOf({ script });
+    const session = createTokenSession({ script });
     state(session).seek(80_000);
     for (const index of [2, 0, 0]) state(session).removeEntry(index);
     expect(state(session).scenario.script).toEqual([script[3]]);
@@ -369,7 +369,7 @@ describe('removing and editing an entry', () => {
     const own = state(session).scenario.script[0]!;
     for (const hops of [1, 2, 0]) {
       state(session).putEntryBack(state(session).offMarks.find(({ command }) => command.hops === hops)!.place);
-      expectExportAgrees(session);
+      expectExportMatches(session);
     }
     expect(state(session).scenario.script).toEqual([own, ...script]);
     expect(state(session).marks.map((mark) => mark.own)).toEqual([true, false, false, false, false]);
@@ -377,8 +377,8 @@ describe('removing and editing an entry', () => {
     expect(state(session).offMarks).toHaveLength(1);
   });
 
-  it('keeps no Run A where it was still ahead', () => {
-    const session = sessionOf({ script: [{ atMs: 90, ...CRASH }] });
+  it('saves no Run A if the entry had not run yet', () => {
+    const session = createTokenSession({ script: [{ atMs: 90, ...CRASH }] });
     state(session).seek(10_000);
     state(session).removeEntry(0);
     expect(state(session).runA).toBeUndefined();
@@ -387,7 +387,7 @@ describe('removing and editing an entry', () => {
   });
 
   it('swaps with Run A and back', () => {
-    const session = sessionOf();
+    const session = createTokenSession();
     state(session).seek(90_000);
     state(session).seek(20_000);
     state(session).perform(CRASH);
@@ -399,13 +399,15 @@ describe('removing and editing an entry', () => {
     state(session).swapRunA();
     expect(state(session).scenario).toBe(branch);
     expect(state(session).marks[0]?.own).toBe(true);
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 });
 
 describe('playing', () => {
-  it('stops at each pause once, and at the end', () => {
-    const session = sessionOf({ stops: [100, 250].map((atMs) => ({ when: { atMs }, why: `It is ${atMs}.` })) });
+  it('pauses once at each stop, and at the end', () => {
+    const session = createTokenSession({
+      stops: [100, 250].map((atMs) => ({ when: { atMs }, why: `It is ${atMs}.` })),
+    });
     const stops: unknown[] = [];
     for (let i = 0; i < 3; i++) {
       state(session).play();
@@ -423,36 +425,36 @@ describe('playing', () => {
     expect(state(session).viewMicros).toBe(400_000);
     state(session).play();
     expect(state(session).playing).toBe(false);
-    // It is another run then, and stops as the first one did.
+    // A restart rearms the stops.
     state(session).restart();
     state(session).play();
     playThrough(session, () => 16);
     expect(state(session).viewMicros).toBe(100_000);
   });
 
-  it('says at a prepared moment only what was written for this run: not after an action or another setting', () => {
+  it('drops timed stops that an action or a changed setting has made stale', () => {
     const stops = [100, 250].map((atMs) => ({ when: { atMs }, why: `Nobody has done anything until ${atMs}.` }));
     const preset = tokenScenario({ stops });
-    const heldIn = (session: Session) => state(session).stops.map(({ when }) => 'atMs' in when && when.atMs);
-    const session = sessionOf({ stops });
+    const getStopTimes = (session: Session) => state(session).stops.map(({ when }) => 'atMs' in when && when.atMs);
+    const session = createTokenSession({ stops });
     state(session).seek(200_000);
     state(session).perform(CRASH);
-    expect(heldIn(session)).toEqual([100]);
+    expect(getStopTimes(session)).toEqual([100]);
     state(session).play();
     playThrough(session, () => 16);
     expect(state(session).stoppedBecause).toBeUndefined();
     expect(state(session).viewMicros).toBe(state(session).untilMicros);
-    // Somebody else's link to it knows nothing of what was done by whom.
+    // A link doesn't record which entries are the user's, so the run is compared with the preset.
     const { scenario } = state(session);
     const opened = createSession({ world: tokenWorld, scenario, presetOf: () => preset });
-    expect(heldIn(opened)).toEqual([100]);
+    expect(getStopTimes(opened)).toEqual([100]);
     state(session).undo();
-    expect(heldIn(session)).toEqual([100, 250]);
+    expect(getStopTimes(session)).toEqual([100, 250]);
     const other = createSession({ world: tokenWorld, scenario: { ...preset, seed: 99 }, presetOf: () => preset });
-    expect(heldIn(other)).toEqual([]);
+    expect(getStopTimes(other)).toEqual([]);
   });
 
-  it('stops as soon as the run shows what a stop waits for, and never for what one sees already', () => {
+  it('pauses when a stop’s condition becomes true, but not if it already holds', () => {
     const stops = [{ when: { figure: 'lost', min: 1 }, why: 'A job is lost.' }];
     const parameters = { ...getDefaultParameters(workQueue), ...naive.parameters };
     const session = createSession({ world: workQueue, scenario: { ...naive, parameters, stops }, now: () => 0 });
@@ -467,15 +469,15 @@ describe('playing', () => {
     expect(state(session).viewMicros).toBe(40_000_000);
   });
 
-  it('goes on, which is part of the scenario, and no longer than an hour', () => {
-    const session = sessionOf();
+  it('extending the run changes the scenario, up to one hour', () => {
+    const session = createTokenSession();
     state(session).seek(400_000);
     state(session).goOn();
     expect(state(session).scenario.untilMs).toBe(800);
     expect(state(session).playing).toBe(true);
     playThrough(session, () => 16);
     expect(state(session).viewMicros).toBe(800_000);
-    const long = sessionOf({
+    const long = createTokenSession({
       untilMs: 3_599_999,
       parameters: { nodes: 1, paceMs: 1000, latencyMs: 0, lossProbability: 0 },
     });
@@ -483,18 +485,18 @@ describe('playing', () => {
     expect(state(long).scenario.untilMs).toBe(3_600_000);
   });
 
-  it('opens where the scenario opens, and what lies before can be rewound into', () => {
-    const session = sessionOf({ opensAtMs: 150 });
+  it('opens at `opensAtMs`, and can rewind before it', () => {
+    const session = createTokenSession({ opensAtMs: 150 });
     expect(state(session)).toMatchObject({ viewMicros: 150_000, frontierMicros: 150_000, playing: false });
     state(session).seek(70_000);
     expect(state(session).frame.eventCount).toBe(freshRun(tokenWorld, tokenScenario(), 70_000).eventCount);
     expect(state(session).frontierMicros).toBe(150_000);
   });
 
-  it('falls short rather than skip an event, says so, and recovers', () => {
+  it('slows down rather than skip events, reports the effective speed, and recovers', () => {
     let clockMs = 0;
     let cost = 3;
-    const session = sessionOf({ untilMs: 4_000 }, () => (clockMs += cost));
+    const session = createTokenSession({ untilMs: 4_000 }, () => (clockMs += cost));
     state(session).play();
     for (let i = 0; i < 10; i++) state(session).advance(100);
     const { effectiveSpeed, viewMicros, frame, scenario } = state(session);
@@ -507,8 +509,8 @@ describe('playing', () => {
     expect(state(session).effectiveSpeed).toBe(1);
   });
 
-  it('steps event by event, there and back', () => {
-    const session = sessionOf();
+  it('steps forward and back by single events', () => {
+    const session = createTokenSession();
     const times: number[] = [];
     for (let i = 0; i < 12; i++) {
       state(session).stepEvent(1);
@@ -526,8 +528,8 @@ describe('playing', () => {
 });
 
 describe('a frame', () => {
-  it('is the same object while nothing happens, and another after an event', () => {
-    const session = sessionOf({ parameters: { nodes: 1, paceMs: 100, latencyMs: 0, lossProbability: 0 } });
+  it('keeps its identity until an event happens', () => {
+    const session = createTokenSession({ parameters: { nodes: 1, paceMs: 100, latencyMs: 0, lossProbability: 0 } });
     state(session).play();
     state(session).advance(10);
     const first = state(session).frame;
@@ -539,9 +541,9 @@ describe('a frame', () => {
     expect(state(session).frame).toBe(state(session).frontier);
   });
 
-  it('is renewed while nothing happens, so that figures that age with time alone do', () => {
+  it('is refreshed periodically without events, so that time-based metrics update', () => {
     const parameters = { nodes: 1, paceMs: 1000, latencyMs: 0, lossProbability: 0 };
-    const session = sessionOf({ untilMs: 5_000, parameters });
+    const session = createTokenSession({ untilMs: 5_000, parameters });
     state(session).seek(1_500_000);
     state(session).play();
     const quietBefore = state(session).frame.figures.get('quietMs')!.value!;
@@ -551,8 +553,8 @@ describe('a frame', () => {
     expect(frame.eventCount).toBe(freshRun(tokenWorld, tokenScenario({ parameters }), 1_500_000).eventCount);
   });
 
-  it('shows figures, promises and drops of its own instant, not of the frontier', () => {
-    const session = sessionOf({
+  it('has the metrics, invariants and drops of its own time, not the frontier’s', () => {
+    const session = createTokenSession({
       script: [{ atMs: 200, ...CRASH }],
       parameters: { nodes: 3, paceMs: 5, latencyMs: 3, lossProbability: 0.3 },
     });
@@ -570,7 +572,7 @@ describe('a frame', () => {
   });
 });
 
-describe('the run in sentences', () => {
+describe('the event log', () => {
   function allRows(scenario: Scenario, micros: number): Told[] {
     const rows: Told[] = [];
     freshRun(tokenWorld, scenario, micros, (entry) => {
@@ -580,8 +582,8 @@ describe('the run in sentences', () => {
     return rows;
   }
 
-  it('is told whole, by item, by address, and the youngest rows alone, at any instant', () => {
-    const session = sessionOf({ script: [{ atMs: 50, ...CRASH }], untilMs: 1_500 });
+  it('can be queried in full, by item, by address or for the latest rows, at any time', () => {
+    const session = createTokenSession({ script: [{ atMs: 50, ...CRASH }], untilMs: 1_500 });
     state(session).seek(1_500_000);
     const { scenario } = state(session);
     const all = allRows(scenario, 1_500_000);
@@ -599,8 +601,10 @@ describe('the run in sentences', () => {
     }
   });
 
-  it('forgets what lies ahead when one steps back amid the events of one instant', () => {
-    const session = sessionOf({ script: Array.from({ length: 6 }, () => ({ atMs: 20, do: 'inject', hops: 1 })) });
+  it('omits later events when stepping back within one instant', () => {
+    const session = createTokenSession({
+      script: Array.from({ length: 6 }, () => ({ atMs: 20, do: 'inject', hops: 1 })),
+    });
     state(session).seek(19_999);
     const log = () => state(session).tell({ untilMicros: state(session).viewMicros });
     const logs = [log()];
@@ -616,8 +620,8 @@ describe('the run in sentences', () => {
     }
   });
 
-  it('goes on while playing', () => {
-    const session = sessionOf();
+  it('grows during playback', () => {
+    const session = createTokenSession();
     state(session).play();
     while (state(session).playing) {
       state(session).advance(23);
@@ -626,8 +630,8 @@ describe('the run in sentences', () => {
     }
   });
 
-  it('is that of the branch after a branch', () => {
-    const session = sessionOf();
+  it('follows the new branch after a change in the past', () => {
+    const session = createTokenSession();
     state(session).seek(100_000);
     state(session).tell({});
     state(session).seek(50_000);
@@ -640,8 +644,8 @@ describe('the run in sentences', () => {
 describe('twins', () => {
   const twin = tokenScenario({ title: 'Twin', parameters: { ...tokenScenario().parameters, nodes: 5 } });
 
-  it('opens at the same moment, with the other lines as ghosts, and actions are there on return', () => {
-    const session = sessionOf();
+  it('a twin opens at the same time with the other’s series as ghosts, and switching back keeps the actions', () => {
+    const session = createTokenSession();
     state(session).seek(100_000);
     state(session).perform(CRASH);
     state(session).seek(150_000);
@@ -660,11 +664,11 @@ describe('twins', () => {
     expect(state(session).scenario).toEqual(left.scenario);
     expect(state(session).marks[0]?.own).toBe(true);
     expect(state(session).ghost).toEqual(second);
-    expectExportAgrees(session);
+    expectExportMatches(session);
   });
 
-  it('opening another scenario forgets ghost, Run A and selection', () => {
-    const session = sessionOf();
+  it('opening another scenario clears the ghost series, Run A and the selection', () => {
+    const session = createTokenSession();
     state(session).seek(100_000);
     state(session).openTwin(twin);
     state(session).select({ kind: 'address', id: 'node-1' });
@@ -681,13 +685,13 @@ describe('twins', () => {
   });
 });
 
-describe('going somewhere', () => {
-  const MS_FOR_EACH_EVENT = 0.25;
-  /** 8 ms, and what passes between two looks at the clock; an event may make more than one entry. */
-  const EVENTS_IN_A_FRAME = 32 + 2 * 8;
+describe('seeking', () => {
+  const MS_PER_EVENT = 0.25;
+  /** The 8 ms budget, plus the events between two clock checks; an event may produce several entries. */
+  const MAX_EVENTS_PER_FRAME = 32 + 2 * 8;
   const LONG: Partial<Scenario> = { untilMs: 4_000, parameters: { ...tokenScenario().parameters, paceMs: 20 } };
 
-  /** A session whose clock is the number of events that were executed, in the run itself and in every replay. */
+  /** A session whose clock counts executed events, including replayed ones. */
   function countingSession(change: Partial<Scenario> = {}) {
     let executed = 0;
     const counting = {
@@ -703,39 +707,43 @@ describe('going somewhere', () => {
     const session = createSession({
       world,
       scenario: tokenScenario({ ...LONG, ...change }),
-      now: () => executed * MS_FOR_EACH_EVENT,
+      now: () => executed * MS_PER_EVENT,
       hash: true,
     });
-    const briefly = (act: () => void, eventsMost = EVENTS_IN_A_FRAME): void => {
+    const expectWithinBudget = (act: () => void, maxEvents = MAX_EVENTS_PER_FRAME): void => {
       const before = executed;
       act();
-      expect(executed - before).toBeLessThanOrEqual(eventsMost);
+      expect(executed - before).toBeLessThanOrEqual(maxEvents);
     };
-    /** Does something, and answers in how many frames it was there. */
+    /** Performs an action, and returns the number of frames until its seek completes. */
     const frames = (act: () => void): number => {
-      // A press may take a few frames' share.
-      briefly(act, 4 * EVENTS_IN_A_FRAME);
+      // A user action may use the budget of several frames.
+      expectWithinBudget(act, 4 * MAX_EVENTS_PER_FRAME);
       let count = 0;
-      for (; state(session).goingMicros !== undefined; count++) briefly(() => state(session).advance(16));
+      for (; state(session).goingMicros !== undefined; count++) expectWithinBudget(() => state(session).advance(16));
       const { viewMicros, scenario, frame } = state(session);
       expect(frame.view.nowMicros).toBe(viewMicros);
       expect(frame.eventCount).toBe(freshRun(tokenWorld, scenario, viewMicros).eventCount);
       return count;
     };
-    return { session, briefly, frames };
+    return { session, briefly: expectWithinBudget, frames };
   }
 
-  it('takes a frame’s share of time from each frame, whatever leads there, and comes to the right moment', () => {
-    const { session, briefly, frames } = countingSession({ opensAtMs: 1_000, script: [{ atMs: 300, ...CRASH }] });
+  it('stays within the frame budget, whatever triggers it, and reaches the right time', () => {
+    const {
+      session,
+      briefly: expectWithinBudget,
+      frames,
+    } = countingSession({ opensAtMs: 1_000, script: [{ atMs: 300, ...CRASH }] });
     const at = () => state(session).viewMicros;
     expect(state(session).goingMicros).toBe(1_000_000);
     expect(frames(() => {})).toBeGreaterThan(10);
     expect(at()).toBe(1_000_000);
     expect(frames(() => state(session).seek(3_000_000))).toBeGreaterThan(10);
     expect(at()).toBe(3_000_000);
-    // Keyframes lie a frame's share apart.
+    // Keyframes are one frame budget apart.
     for (const back of [400_000, 2_900_000, 17]) expect(frames(() => state(session).seek(back))).toBe(0);
-    briefly(() => state(session).stepEvent(1));
+    expectWithinBudget(() => state(session).stepEvent(1));
     frames(() => state(session).stepMicros(500_000));
     expect(frames(() => state(session).perform({ do: 'inject', hops: 2 }))).toBe(0);
     expect(state(session).runA?.frontierMicros).toBe(3_000_000);
@@ -753,10 +761,10 @@ describe('going somewhere', () => {
     expect(frames(() => state(session).open(tokenScenario(LONG), { viewMicros: 2_000_000 }))).toBeGreaterThan(10);
     expect(at()).toBe(2_000_000);
     frames(() => state(session).seek(4_000_000));
-    expect(session.history().frontier.hash()).toBe(hashOf(state(session).scenario, 4_000_000));
+    expect(session.history().frontier.hash()).toBe(getFreshHash(state(session).scenario, 4_000_000));
   });
 
-  it('says where to and how far it has come, and is ended by a press, there', () => {
+  it('reports its target and progress, and a user action cancels it at the time reached', () => {
     const { session } = countingSession();
     state(session).seek(3_000_000);
     let reached = 0;
@@ -780,35 +788,35 @@ describe('going somewhere', () => {
     expect(state(session).goingMicros).toBe(2_000_000);
   });
 
-  it('plays on when it is there', () => {
+  it('resumes playback on arrival', () => {
     const { session } = countingSession();
     state(session).play();
     state(session).seek(1_000_000);
-    arrive(session);
+    finishSeek(session);
     expect(state(session)).toMatchObject({ playing: true, viewMicros: 1_000_000 });
   });
 
-  it('ends where something is found on the way', () => {
+  it('stops early when its search callback finds a target', () => {
     const { session } = countingSession();
     state(session).seek(3_000_000, (frontier) => (frontier.atMicros >= 700_000 ? 650_000 : undefined));
-    arrive(session);
+    finishSeek(session);
     expect(state(session).viewMicros).toBe(650_000);
     expect(state(session).frontierMicros).toBeLessThan(750_000);
   });
 
-  it('is no faster where the past is played again', () => {
-    const { session, briefly, frames } = countingSession();
+  it('replaying the past also stays within the frame budget', () => {
+    const { session, briefly: expectWithinBudget, frames } = countingSession();
     frames(() => state(session).seek(3_000_000));
     frames(() => state(session).seek(0));
     state(session).setSpeed(100);
     state(session).play();
-    for (let frame = 0; frame < 20; frame++) briefly(() => state(session).advance(16));
+    for (let frame = 0; frame < 20; frame++) expectWithinBudget(() => state(session).advance(16));
     expect(state(session).viewMicros).toBeGreaterThan(100_000);
   });
 });
 
-describe('a run that the simulation stops', () => {
-  /** Fails at every event of one instant and later, as long as node 1 is up. */
+describe('a run in which the simulation throws', () => {
+  /** Throws at every event from 50 ms on, while node 1 is up. */
   const world = {
     ...tokenWorld,
     watchers: [
@@ -825,20 +833,20 @@ describe('a run that the simulation stops', () => {
     ],
   };
 
-  it('pauses before that instant, says why, and can be rewound and changed', () => {
+  it('pauses before the failing instant, shows the error, and can be rewound and changed', () => {
     const session = createSession({ world, scenario: tokenScenario(), now: () => 0, hash: true });
     const before = freshRun(tokenWorld, tokenScenario(), 49_999).eventCount;
-    const ways = [
+    const drivers = [
       () => playThrough(session, () => 16),
       () => state(session).seek(300_000),
       () => {
         while (state(session).notice === undefined) state(session).stepEvent(1);
       },
     ];
-    for (const way of ways) {
+    for (const drive of drivers) {
       state(session).seek(30_000);
       state(session).play();
-      way();
+      drive();
       expect(state(session)).toMatchObject({
         notice: 'Time stands still at 50 ms.',
         playing: false,
@@ -851,6 +859,6 @@ describe('a run that the simulation stops', () => {
     state(session).perform(CRASH);
     state(session).seek(300_000);
     expect(state(session).viewMicros).toBe(300_000);
-    expect(session.history().frontier.hash()).toBe(hashOf(state(session).scenario, 300_000));
+    expect(session.history().frontier.hash()).toBe(getFreshHash(state(session).scenario, 300_000));
   });
 });

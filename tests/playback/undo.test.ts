@@ -5,7 +5,7 @@ import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
 const CRASH = { do: 'crash', target: 'node-1' };
 const state = (session: Session) => session.getState();
-const scriptOf = (session: Session) => state(session).scenario.script;
+const getScript = (session: Session) => state(session).scenario.script;
 
 function sessionAt(micros: number): Session {
   const session = createSession({ world: tokenWorld, scenario: tokenScenario({}), now: () => 0 });
@@ -14,7 +14,7 @@ function sessionAt(micros: number): Session {
 }
 
 describe('undo', () => {
-  it('takes an action back, stands at its moment, and redo does it again', () => {
+  it('reverts an action and returns to its time, and redo reapplies it', () => {
     const session = sessionAt(2_000);
     const before = state(session).scenario;
     expect([state(session).canUndo, state(session).canRedo]).toEqual([false, false]);
@@ -29,18 +29,18 @@ describe('undo', () => {
     expect(state(session).canRedo).toBe(false);
   });
 
-  it('restores what an action in the past had swept away', () => {
+  it('restores the later actions that an action in the past had dropped', () => {
     const session = sessionAt(5_000);
     state(session).perform(CRASH);
     const whole = state(session).scenario;
     state(session).seek(1_000);
     state(session).perform({ do: 'restart', target: 'node-1' });
-    expect(scriptOf(session)).not.toContainEqual(whole.script.at(-1));
+    expect(getScript(session)).not.toContainEqual(whole.script.at(-1));
     state(session).undo();
     expect(state(session).scenario).toEqual(whole);
   });
 
-  it('takes back a parameter that was set before anything ran', () => {
+  it('reverts a parameter set before the run started', () => {
     const session = sessionAt(0);
     const before = state(session).scenario.parameters;
     state(session).setParameter('paceMs', 4);
@@ -49,7 +49,7 @@ describe('undo', () => {
     expect(state(session).scenario.parameters).toEqual(before);
   });
 
-  it('ends the chance to redo with the next action, and keeps fifty steps', () => {
+  it('clears redo on the next action, and keeps fifty steps', () => {
     const session = sessionAt(1_000);
     for (let n = 0; n < 55; n++) state(session).perform({ do: 'inject', hops: n % 5 });
     state(session).undo();
@@ -61,32 +61,32 @@ describe('undo', () => {
   });
 });
 
-it('is still there in a session that goes on with another one’s run', () => {
+it('the undo history can be restored in a new session', () => {
   const session = sessionAt(2_000);
-  const before = scriptOf(session);
+  const before = getScript(session);
   state(session).perform(CRASH);
   const { scenario } = state(session);
   const steps = JSON.parse(JSON.stringify(session.steps()));
   const again = createSession({ world: tokenWorld, scenario, now: () => 0, steps });
   expect(state(again).canUndo).toBe(true);
   state(again).undo();
-  expect(scriptOf(again)).toEqual(before);
+  expect(getScript(again)).toEqual(before);
 });
 
-describe('a run that another one took the place of', () => {
-  const beside = (session: Session) => {
+describe('a run that was replaced by another', () => {
+  const createComparisonScenario = (session: Session) => {
     const { scenario } = state(session);
     const other = { ...scenario, parameters: { ...scenario.parameters, paceMs: 4 } };
     return sideBySide(scenario, other, { first: 'As it was', second: 'Faster' });
   };
 
-  it('is there again when the comparison is undone, with all that was done before, and Redo compares again', () => {
+  it('returns with its undo history when the comparison is undone, and redo compares again', () => {
     const session = sessionAt(2_000);
     const before = state(session).scenario;
     state(session).perform(CRASH);
     const after = state(session).scenario;
     state(session).seek(7_000);
-    const comparison = beside(session);
+    const comparison = createComparisonScenario(session);
     state(session).open(comparison, { viewMicros: 5_000 });
     state(session).perform({ do: 'restart', target: 'node-1' });
     state(session).undo();
@@ -102,7 +102,7 @@ describe('a run that another one took the place of', () => {
     expect(state(session).scenario.script.at(-1)).toMatchObject({ do: 'restart' });
   });
 
-  it('can be undone further when the browser leads back to it, but not into another scenario', () => {
+  it('keeps its undo history when the browser navigates back to it, but undo never crosses into another scenario', () => {
     const session = sessionAt(2_000);
     const before = state(session).scenario;
     state(session).perform(CRASH);
@@ -113,7 +113,7 @@ describe('a run that another one took the place of', () => {
     expect(state(session).canUndo).toBe(true);
     state(session).undo();
     expect(state(session).scenario).toEqual(before);
-    state(session).open(beside(session));
+    state(session).open(createComparisonScenario(session));
     state(session).open(after, { isByAddress: true });
     state(session).undo();
     expect(state(session).scenario).toEqual(before);

@@ -29,7 +29,7 @@ describe('there is a bet', () => {
   ])('%s', (_, scenario) => expect(hasBet(scenario)).toBe(true));
 });
 
-describe('there is none', () => {
+describe('there is no bet', () => {
   const { seed, parameters } = preset('naive');
   it.each<[string, Scenario]>([
     ['with other settings', { ...preset('naive'), parameters: { ...parameters, failureProbability: 0 } }],
@@ -44,30 +44,30 @@ describe('there is none', () => {
     ['where nothing is asked', { ...preset('naive'), question: undefined }],
   ])('%s', (_, scenario) => expect(hasBet(scenario)).toBe(false));
 
-  it('on a run of Test, whose conditions are rougher than the library’s', () => {
+  it('on a run of the Test stage, whose conditions are harsher than the preset’s', () => {
     for (const goal of challenge.goals) expect(hasBet(testScenarioOf(challenge, goal, {}, 1))).toBe(false);
   });
 
-  it('any more when a scenario that brought its own question is changed', () => {
+  it('after a scenario with a custom question is changed', () => {
     const opened = { ...preset('naive'), seed: 9, ...QUESTION };
     expect(hasBet(opened, { ...opened, seed: 10 })).toBe(false);
   });
 });
 
-it('a run is changed or not whether or not it asks something', () => {
+it('detects a changed run even without a question', () => {
   const opened = { ...preset('naive'), preset: undefined, question: undefined };
   expect(isChangedRun(opened, opened)).toBe(false);
   expect(isChangedRun(opened, { ...opened, seed: 1 })).toBe(true);
 });
 
-it('somebody’s own queue is no changed example', () => {
+it('an imported queue does not count as a changed preset', () => {
   const record = { arrivals: '0', attempts: '1', works: '5', ends: '.' };
   const own = { ...preset('your-queue'), start: { record } };
   expect(isChangedRun(own, own)).toBe(false);
   expect(isChangedRun(own, { ...own, seed: 2 })).toBe(true);
 });
 
-it('a bet is kept for the library’s question, and for no other with its name', () => {
+it('stores a bet for the preset’s question, but not for a custom question on the same preset', () => {
   keepBet(preset('naive'), 2);
   expect(readBet(preset('naive'))).toBe(2);
   const other = { ...preset('naive'), ...QUESTION };

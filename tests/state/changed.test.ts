@@ -8,7 +8,7 @@ const crash = { do: 'crash', target: 'worker-1' };
 const entry = { atMs: 5_000, ...crash } as ScenarioEntry;
 const run = (script: readonly ScenarioEntry[]): Scenario => ({ ...known, script });
 
-it('is another run where something was done that the scenario doesn’t offer, as often as it was done', () => {
+it('a run is changed by an action that the scenario doesn’t offer, or by repeating an offered one', () => {
   const offering = { ...run([entry]), offers: [crash] } as Scenario;
   expect(isChanged(offering, run([entry]))).toBe(false);
   expect(isChanged(offering, run([entry, entry]))).toBe(false);
@@ -17,8 +17,8 @@ it('is another run where something was done that the scenario doesn’t offer, a
   expect(isChanged({ ...offering, offers: undefined }, run([entry, entry]))).toBe(true);
 });
 
-it('is another run where a rule of its own decides, whatever that has decided so far', () => {
-  const ruled = (...decisions: boolean[]): Scenario => ({ ...known, rule: { name: 'afterFailure', decisions } });
-  expect(isChanged(known, ruled())).toBe(true);
-  expect(isChanged(ruled(), ruled(true))).toBe(false);
+it('a run is changed by adding a rule, but not by that rule’s decisions', () => {
+  const withRule = (...decisions: boolean[]): Scenario => ({ ...known, rule: { name: 'afterFailure', decisions } });
+  expect(isChanged(known, withRule())).toBe(true);
+  expect(isChanged(withRule(), withRule(true))).toBe(false);
 });

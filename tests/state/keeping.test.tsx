@@ -7,7 +7,7 @@ import { keptSteps } from '../../src/state/steps.ts';
 import { preset, sessionOf } from '../features/panels/withSession.tsx';
 
 const CRASH = { do: 'crash', target: 'worker-2' };
-const ADDRESS = '#/play?s=naive&r=3&do=crash:worker-2@2000.001&e=2';
+const LINK = '#/play?s=naive&r=3&do=crash:worker-2@2000.001&e=2';
 
 beforeAll(() => loadCatalogue('work-queue'));
 
@@ -25,8 +25,8 @@ afterEach(() => {
   history.replaceState(null, '', '#');
 });
 
-/** A visit of `naive`, two seconds into the run, playing. */
-function visit() {
+/** Starts URL sync for `naive`, playing at two seconds. */
+function startSync() {
   const session = sessionOf('naive');
   const entry = entryHere();
   stop = followVisit(session, () => ({ entry, looks: {}, lesson: undefined }));
@@ -48,7 +48,7 @@ describe('the view', () => {
   };
 
   it('is written to the URL with the selected process, and leaves no draft', () => {
-    const { select, setStageView } = visit().getState();
+    const { select, setStageView } = startSync().getState();
     expect(urlAfter(() => select({ kind: 'address', id: 'worker-2' }))).toBe('#/play?s=naive');
     expect(urlAfter(() => setStageView('states'))).toBe('#/play?s=naive&r=3&sel=worker-2&view=states&e=2');
     expect(urlAfter(() => select({ kind: 'address', id: 'producer-1' }))).toContain('&sel=producer-1&view=states&');
@@ -58,9 +58,9 @@ describe('the view', () => {
   });
 
   it('stays in the URL after an action', () => {
-    const { perform, setStageView } = visit().getState();
+    const { perform, setStageView } = startSync().getState();
     urlAfter(() => setStageView('messages'));
-    expect(urlAfter(() => perform(CRASH))).toBe(ADDRESS.replace('&e=', '&view=messages&e='));
+    expect(urlAfter(() => perform(CRASH))).toBe(LINK.replace('&e=', '&view=messages&e='));
   });
 
   it('is written also if it was switched before URL syncing began', () => {
@@ -74,21 +74,21 @@ describe('the view', () => {
   });
 });
 
-describe('an action while the run plays', () => {
-  it('is in the address and among the drafts within half a second, though it goes on', () => {
-    const session = visit();
+describe('an action during playback', () => {
+  it('reaches the URL and the drafts within half a second', () => {
+    const session = startSync();
     session.getState().perform(CRASH);
     for (let ms = 0; ms < 500; ms += 20) {
       vi.advanceTimersByTime(20);
       session.getState().advance(20);
     }
     expect(session.getState().playing).toBe(true);
-    expect(location.hash).toBe(ADDRESS);
+    expect(location.hash).toBe(LINK);
     expect(readDrafts()).toHaveLength(1);
   });
 
-  it('is there even where one action follows another all the time', () => {
-    const session = visit();
+  it('reaches the URL even if actions keep coming', () => {
+    const session = startSync();
     for (let ms = 0; ms < 600; ms += 100) {
       session.getState().perform({ do: 'submit' });
       vi.advanceTimersByTime(100);
@@ -99,19 +99,19 @@ describe('an action while the run plays', () => {
   it.each([
     ['left', () => window.dispatchEvent(new Event('pagehide'))],
     ['hidden', hide],
-  ])('is there at once when the page is %s', (_, go) => {
-    const session = visit();
+  ])('is saved immediately when the page is %s', (_, go) => {
+    const session = startSync();
     session.getState().perform(CRASH);
     session.getState().advance(100);
     go();
-    expect(location.hash).toBe(ADDRESS);
-    expect(readDrafts().map(({ link }) => link)).toEqual([ADDRESS.replace('&e=', '&t=2100.001&e=')]);
+    expect(location.hash).toBe(LINK);
+    expect(readDrafts().map(({ link }) => link)).toEqual([LINK.replace('&e=', '&t=2100.001&e=')]);
   });
 });
 
-describe('an address', () => {
-  it('waits for its own entry of the history where somebody has gone on before it was written', () => {
-    const session = visit();
+describe('a URL update', () => {
+  it('is deferred until its history entry is current again, if the user navigated first', () => {
+    const session = startSync();
     const own = history.state;
     session.getState().perform(CRASH);
     history.pushState(null, '', '#/play?s=poison');
@@ -121,13 +121,13 @@ describe('an address', () => {
     // The browser goes back.
     history.replaceState(own, '', '#/play?s=naive');
     entryHere();
-    expect(location.hash).toBe(ADDRESS);
+    expect(location.hash).toBe(LINK);
   });
 });
 
-describe('the moment', () => {
-  it('stands beside the address, which stays as it was', () => {
-    const session = visit();
+describe('the playback time', () => {
+  it('is saved in the history state, not in the URL', () => {
+    const session = startSync();
     session.getState().pause();
     vi.advanceTimersByTime(500);
     expect(savedMomentMs()).toBe(2_000);
@@ -137,8 +137,8 @@ describe('the moment', () => {
 });
 
 describe('drafts', () => {
-  it('of twins are two, also after coming back', () => {
-    const session = visit();
+  it('are kept separately for twin scenarios, also after switching back', () => {
+    const session = startSync();
     session.getState().perform(CRASH);
     const { opened } = session.getState();
     session.getState().openTwin(preset('poison'));
@@ -149,14 +149,14 @@ describe('drafts', () => {
     expect(readDrafts()).toHaveLength(2);
   });
 
-  it.each(['key', 'title', 'link'])('without a %s are none', (field) => {
-    const { [field]: _, ...rest }: Record<string, unknown> = { key: 'a', title: 'A run', link: ADDRESS, savedAtMs: 0 };
+  it.each(['key', 'title', 'link'])('without a %s are ignored', (field) => {
+    const { [field]: _, ...rest }: Record<string, unknown> = { key: 'a', title: 'A run', link: LINK, savedAtMs: 0 };
     localStorage.setItem('lockstep.drafts', JSON.stringify([rest]));
     expect(readDrafts()).toEqual([]);
   });
 
-  it('that the browser can’t keep are said, once', () => {
-    const session = visit();
+  it('that can’t be saved cause one notice', () => {
+    const session = startSync();
     vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
       throw new DOMException('full', 'QuotaExceededError');
     });
@@ -169,9 +169,9 @@ describe('drafts', () => {
   });
 });
 
-describe('what can be undone', () => {
-  it('outlasts a reload of the run that it led to, and belongs to no other run', () => {
-    const session = visit();
+describe('the undo history', () => {
+  it('survives a reload of the same run, and applies to no other', () => {
+    const session = startSync();
     session.getState().perform(CRASH);
     vi.advanceTimersByTime(500);
     const { world, scenario, opened } = session.getState();
@@ -179,19 +179,19 @@ describe('what can be undone', () => {
     expect(keptSteps(world, opened)).toBeUndefined();
   });
 
-  it('is forgotten where somebody has damaged it', () => {
-    const session = visit();
+  it('is discarded if corrupt', () => {
+    const session = startSync();
     session.getState().perform(CRASH);
     vi.advanceTimersByTime(500);
     const { world, scenario } = session.getState();
-    const kept = JSON.parse(sessionStorage.getItem('lockstep.steps')!);
-    kept.steps.undone[0].state.scenario.parameters.workers = -4;
-    sessionStorage.setItem('lockstep.steps', JSON.stringify(kept));
+    const stored = JSON.parse(sessionStorage.getItem('lockstep.steps')!);
+    stored.steps.undone[0].state.scenario.parameters.workers = -4;
+    sessionStorage.setItem('lockstep.steps', JSON.stringify(stored));
     expect(keptSteps(world, scenario)).toBeUndefined();
   });
 });
 
-it('keeps a moment to which somebody went before this part was there', () => {
+it('saves a seek that happened before URL sync started', () => {
   const session = sessionOf('naive');
   session.getState().seek(2_000_000);
   const entry = entryHere();

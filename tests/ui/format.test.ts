@@ -24,7 +24,7 @@ describe('formatDuration', () => {
     [-250 * MS, '−250 ms'],
   ])('%d µs reads %s', (micros, text) => expect(formatDuration(micros)).toBe(text));
 
-  it('never shows a unit full of itself', () => {
+  it('carries over to the next unit when rounding', () => {
     expect(formatDuration(999_999)).toBe('1 s');
     expect(formatDuration(59_999 * MS)).toBe('1 min');
     expect(formatDuration(3_599_999 * MS)).toBe('1 h');
@@ -39,22 +39,22 @@ describe('formatTime', () => {
     [3_723_004 * MS, '1:02:03.004'],
   ])('%d µs reads %s', (micros, text) => expect(formatTime(micros)).toBe(text));
 
-  it('shows no moment that has not come', () => expect(formatTime(12_345_999)).toBe('0:12.345'));
+  it('rounds down', () => expect(formatTime(12_345_999)).toBe('0:12.345'));
 });
 
 describe('counts, rates and shares', () => {
-  it('groups long counts', () => {
+  it('groups thousands', () => {
     expect(formatCount(999)).toBe('999');
     expect(formatCount(1_234_567)).toBe('1,234,567');
     expect(formatCount(-0.2)).toBe('0');
   });
-  it('says what a rate is per', () => expect(formatRate(2.5)).toBe('2.5 per second'));
-  it('keeps a trace of what is rare and of what is missing', () => {
+  it('gives a rate’s unit', () => expect(formatRate(2.5)).toBe('2.5 per second'));
+  it('never rounds a share to 0% or 100%', () => {
     expect(formatShare(0)).toBe('0%');
     expect(formatShare(0.0001)).toBe('<0.1%');
     expect(formatShare(0.125)).toBe('12.5%');
     expect(formatShare(0.9999)).toBe('>99.9%');
     expect(formatShare(1)).toBe('100%');
   });
-  it('has a dash where there is no number', () => expect(formatNumber(Number.NaN)).toBe('–'));
+  it('formats NaN as a dash', () => expect(formatNumber(Number.NaN)).toBe('–'));
 });

@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 
-// So do all tests of the page that look for something by its role (`tests/support/components.ts`).
-test('a search by role finds what is shown at this moment, and nothing that is hidden', () => {
+// All component tests that query by role rely on this (`tests/support/components.ts`).
+test('a role query reflects the current visibility', () => {
   const { container } = render(
     <div>
       <button type="button">One</button>

@@ -5,13 +5,13 @@ import { NewVersion } from '../../src/ui/newVersion.ts';
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));
 afterEach(() => void vi.useRealTimers());
 
-it('waits longer after each failure, at most ten seconds, and ends with the first success', async () => {
+it('backs off exponentially, up to ten seconds, until the first success', async () => {
   const seconds: number[] = [];
-  const onHere = vi.fn();
-  keepTrying(async () => (seconds.push(Date.now() / 1_000) < 7 ? Promise.reject(new Error('Away')) : 'here'), onHere);
+  const onLoaded = vi.fn();
+  keepTrying(async () => (seconds.push(Date.now() / 1_000) < 7 ? Promise.reject(new Error('Away')) : 'here'), onLoaded);
   await vi.advanceTimersByTimeAsync(100_000);
   expect(seconds).toEqual([0, 1, 3, 7, 15, 25, 35]);
-  expect(onHere.mock.calls).toEqual([['here']]);
+  expect(onLoaded.mock.calls).toEqual([['here']]);
 });
 
 it.each([
@@ -19,11 +19,11 @@ it.each([
   ['before a failure', 50, () => Promise.reject(new Error('Away'))],
   ['while it waits', 500, () => Promise.reject(new Error('Away'))],
   ['by a new version', 60_000, () => Promise.reject(new NewVersion())],
-])('does nothing more once it is stopped %s', async (_, stopMs, end) => {
+])('stops retrying when cancelled %s', async (_, stopMs, end) => {
   const load = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 100)).then(end));
-  const onHere = vi.fn();
-  setTimeout(keepTrying(load, onHere), stopMs);
+  const onLoaded = vi.fn();
+  setTimeout(keepTrying(load, onLoaded), stopMs);
   await vi.advanceTimersByTimeAsync(100_000);
   expect(load).toHaveBeenCalledOnce();
-  expect(onHere).not.toHaveBeenCalled();
+  expect(onLoaded).not.toHaveBeenCalled();
 });

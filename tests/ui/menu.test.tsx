@@ -12,7 +12,7 @@ function items(onSelect = vi.fn()) {
 }
 
 describe('Menu', () => {
-  it('opens on its first item, moves by arrows and letters, and gives the focus back on Esc', async () => {
+  it('focuses its first item, supports arrows and typeahead, and restores the focus on Esc', async () => {
     // As in development, where each effect runs twice.
     render(<MenuButton label="Worker 2" items={items()} />, { reactStrictMode: true });
     const button = screen.getByRole('button', { name: 'Worker 2' });
@@ -48,7 +48,7 @@ describe('Menu', () => {
     expect(screen.getByRole('menuitem', { name })).toHaveFocus();
   });
 
-  it('does what was chosen after it closed, with the focus back on the button', async () => {
+  it('calls onSelect after closing and restoring the focus', async () => {
     const seen: unknown[] = [];
     const onSelect = vi.fn(() => seen.push(document.activeElement?.textContent, screen.queryByRole('menu')));
     render(<MenuButton label="Worker 2" items={items(onSelect)} />);
@@ -59,7 +59,7 @@ describe('Menu', () => {
     expect(screen.queryByRole('menu')).toBeNull();
   });
 
-  it('says why an item cannot be chosen, and does nothing', async () => {
+  it('describes why an item is disabled, and ignores clicks on it', async () => {
     const onSelect = vi.fn();
     render(<MenuButton label="Worker 2" items={items(onSelect)} />);
     await userEvent.click(screen.getByRole('button'));
@@ -70,7 +70,7 @@ describe('Menu', () => {
     expect(onSelect).not.toHaveBeenCalled();
   });
 
-  it('closes on a press elsewhere, and on a second press of its button', async () => {
+  it('closes on an outside click, and on a second click of its button', async () => {
     render(
       <>
         <MenuButton label="Worker 2" items={items()} />
@@ -87,12 +87,12 @@ describe('Menu', () => {
   });
 });
 
-describe('placeBeside', () => {
+describe('popover placement', () => {
   const sides: readonly Side[] = ['right', 'left', 'below', 'above'];
   const window = { width: 400, height: 600 };
   const size = { width: 160, height: 200 };
 
-  it('covers what it is about nowhere on the page, and stays in the window where there is room', () => {
+  it('never covers its anchor, and stays within the window', () => {
     for (let left = 0; left <= 360; left += 20)
       for (let top = 0; top <= 560; top += 20) {
         const anchor = { left, top, width: 40, height: 40 };
@@ -111,23 +111,23 @@ describe('placeBeside', () => {
       }
   });
 
-  it('stands on a phone at the lower edge, on its side at the right one, and not on what it is about', () => {
+  it('on a phone, docks at the bottom in portrait and at the right in landscape, clear of its anchor', () => {
     const anchor = { left: 200, top: 380, width: 60, height: 60 };
-    const upright = placeAtThumb(anchor, { width: 384, height: 260 }, window);
-    expect(upright.top).toBeGreaterThanOrEqual(440);
-    expect(upright.top + upright.maxHeight).toBeLessThanOrEqual(600);
-    const onItsSide = placeAtThumb(anchor, { width: 256, height: 260 }, { width: 844, height: 390 });
-    expect(onItsSide).toMatchObject({ left: 580, top: 122 });
+    const portrait = placeAtThumb(anchor, { width: 384, height: 260 }, window);
+    expect(portrait.top).toBeGreaterThanOrEqual(440);
+    expect(portrait.top + portrait.maxHeight).toBeLessThanOrEqual(600);
+    const landscape = placeAtThumb(anchor, { width: 256, height: 260 }, { width: 844, height: 390 });
+    expect(landscape).toMatchObject({ left: 580, top: 122 });
   });
 
-  it('takes the first side with room, in the order asked for', () => {
+  it('uses the first preferred side that fits', () => {
     const anchor = { left: 20, top: 20, width: 40, height: 40 };
     expect(placeBeside(anchor, size, window, sides).side).toBe('right');
     expect(placeBeside(anchor, size, window, ['below', 'right']).side).toBe('below');
     expect(placeBeside({ ...anchor, left: 340 }, size, window, sides).side).toBe('left');
   });
 
-  it('scrolls where it fits nowhere whole', () => {
+  it('limits the height if no side fits', () => {
     const place = placeBeside(
       { left: 100, top: 200, width: 200, height: 40 },
       { width: 300, height: 900 },

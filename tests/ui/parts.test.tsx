@@ -12,7 +12,7 @@ afterEach(() => {
 });
 
 describe('Dialog', () => {
-  it('gives the focus back to what opened it, and closes on the cross and on a press beside it', async () => {
+  it('closes on the Close button and on a backdrop click, and restores the focus', async () => {
     function Opener() {
       const [open, setOpen] = useState(false);
       return (
@@ -41,8 +41,8 @@ describe('Dialog', () => {
   });
 });
 
-describe('small parts', () => {
-  it('Panel: the question names the region, and the reason stands where there is nothing', () => {
+describe('small components', () => {
+  it('Panel: is labelled by its question, and shows its empty state', () => {
     const { rerender } = render(<Panel question="What failed for good?">Rows</Panel>);
     expect(screen.getByRole('region', { name: 'What failed for good?' })).toHaveTextContent('Rows');
     rerender(
@@ -54,7 +54,7 @@ describe('small parts', () => {
     expect(screen.queryByText('Rows')).toBeNull();
   });
 
-  it('Lamp: each state has its own words, not only its colour', () => {
+  it('Lamp: each state has text, not only a colour', () => {
     render(
       <>
         <Lamp state="kept" label="A" />
@@ -67,15 +67,15 @@ describe('small parts', () => {
     for (const words of ['Kept', 'Not decided yet', 'Unknown']) expect(screen.getByText(words)).toBeVisible();
   });
 
-  it('Switch, Select and Segmented tell the new value', async () => {
-    const said = vi.fn();
+  it('Switch, Select and Segmented call onChange with the new value', async () => {
+    const onChange = vi.fn();
     render(
       <>
-        <Switch label="Idempotent" checked={false} onChange={said} description="Once only." />
+        <Switch label="Idempotent" checked={false} onChange={onChange} description="Once only." />
         <Select
           label="Strategy"
           value="none"
-          onChange={said}
+          onChange={onChange}
           options={[
             { value: 'none', label: 'None', sentence: 'A failed job is gone.' },
             { value: 'requeue', label: 'Back to the queue' },
@@ -84,7 +84,7 @@ describe('small parts', () => {
         <Segmented
           label="Jitter"
           value="full"
-          onChange={said}
+          onChange={onChange}
           options={[
             { value: 'none', label: 'none' },
             { value: 'full', label: 'full' },
@@ -97,48 +97,48 @@ describe('small parts', () => {
     await userEvent.click(screen.getByRole('switch'));
     await userEvent.selectOptions(screen.getByRole('combobox'), 'requeue');
     await userEvent.click(screen.getByRole('radio', { name: 'none' }));
-    expect(said.mock.calls).toEqual([[true], ['requeue'], ['none']]);
+    expect(onChange.mock.calls).toEqual([[true], ['requeue'], ['none']]);
     expect(screen.getByRole('radiogroup', { name: 'Jitter' })).toBeVisible();
   });
 });
 
 describe('lazyComponent', () => {
-  it('says that it failed, and Retry really asks again', async () => {
+  it('shows a load error, and Retry imports again', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
-    let asked = 0;
+    let importCount = 0;
     const Charts = lazyComponent('the charts', async () => {
-      asked += 1;
-      if (asked === 1) throw new Error('offline');
+      importCount += 1;
+      if (importCount === 1) throw new Error('offline');
       return { default: () => <p>Here they are</p> };
     });
     render(<Charts />);
     expect(await screen.findByText('Could not show the charts.')).toBeVisible();
-    expect(asked).toBe(1);
+    expect(importCount).toBe(1);
     await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
     expect(await screen.findByText('Here they are')).toBeVisible();
-    expect(asked).toBe(2);
+    expect(importCount).toBe(2);
   });
 
-  it('that only decorates fails without a word, and comes later', async () => {
+  it('with `silent`, shows no error and retries later', async () => {
     vi.useFakeTimers();
     vi.spyOn(console, 'error').mockImplementation(() => {});
-    let asked = 0;
+    let importCount = 0;
     const load = async () => {
-      asked += 1;
-      if (asked === 1) throw new Error('offline');
+      importCount += 1;
+      if (importCount === 1) throw new Error('offline');
       return { default: () => <p>Here they are</p> };
     };
     const Marks = lazyComponent('the marks', load, { silent: true });
     const { container } = render(<Marks />);
     await act(() => vi.advanceTimersByTimeAsync(100));
-    expect(asked).toBe(1);
+    expect(importCount).toBe(1);
     expect(container).toBeEmptyDOMElement();
     await act(() => vi.advanceTimersByTimeAsync(11_000));
     await act(() => vi.advanceTimersByTimeAsync(100));
     expect(screen.getByText('Here they are')).toBeVisible();
   });
 
-  it('keeps an error of its own in its place', async () => {
+  it('contains a render error', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     let broken = true;
     const Log = lazyComponent('the log', async () => ({
@@ -160,15 +160,15 @@ describe('lazyComponent', () => {
     expect(await screen.findByText('Rows')).toBeVisible();
   });
 
-  it('stands at once when it was fetched ahead, also where another part has just said that it loads', async () => {
+  it('renders immediately if preloaded, even beside a component that is still loading', async () => {
     const Ready = lazyComponent('the ready part', async () => ({ default: () => <p>Ready</p> }));
     await preloadModules();
-    let arrive = (_: { default: () => null }) => {};
+    let resolveImport = (_: { default: () => null }) => {};
     const Slow = lazyComponent(
       'the slow part',
-      () => new Promise<{ default: () => null }>((resolve) => (arrive = resolve)),
+      () => new Promise<{ default: () => null }>((resolve) => (resolveImport = resolve)),
     );
-    onTestFinished(() => act(async () => arrive({ default: () => null })));
+    onTestFinished(() => act(async () => resolveImport({ default: () => null })));
     render(
       <>
         <Slow />
@@ -179,7 +179,7 @@ describe('lazyComponent', () => {
     expect(screen.getByText('Loading the slow part …')).toBeVisible();
   });
 
-  it('is fetched ahead with all others, one at a time, and a failure holds up none of them', async () => {
+  it('is preloaded with the others, one at a time, and a failure blocks none of them', async () => {
     let running = 0;
     const order: string[] = [];
     const slow =
@@ -206,12 +206,12 @@ describe('lazyComponent', () => {
 });
 
 describe('lazyModule', () => {
-  it('imports anew after each failure, and never again once the module is here', async () => {
-    let asked = 0;
+  it('imports again after each failure, and caches a success', async () => {
+    let importCount = 0;
     const { load } = lazyModule(async () => {
-      asked += 1;
-      if (asked < 3) throw new TypeError('Importing a module script failed.');
-      return `module ${asked}`;
+      importCount += 1;
+      if (importCount < 3) throw new TypeError('Importing a module script failed.');
+      return `module ${importCount}`;
     });
     await expect(load()).rejects.toThrow('Importing');
     await expect(load()).rejects.toThrow('Importing');
@@ -221,7 +221,7 @@ describe('lazyModule', () => {
 });
 
 describe('a page whose files were replaced by a new version', () => {
-  /** What the host answers when it is asked for the page. */
+  /** Mocks the host's response for the page. */
   const serve = (page: () => Promise<Response>) => vi.stubGlobal('fetch', vi.fn(page));
   const script = Object.assign(document.createElement('script'), { type: 'module' });
   script.setAttribute('src', './assets/index-old.js');
@@ -230,21 +230,21 @@ describe('a page whose files were replaced by a new version', () => {
     script.remove();
     vi.unstubAllGlobals();
   });
-  const gone = () => Promise.reject(new TypeError('Importing a module script failed.'));
+  const failingImport = () => Promise.reject(new TypeError('Importing a module script failed.'));
 
-  it('is told from one whose host can’t be reached, and from one that is as it was', async () => {
+  it('is not confused with an unreachable host or an unchanged page', async () => {
     serve(() => Promise.reject(new TypeError('offline')));
-    await expect(lazyModule(gone).load()).rejects.toThrow('Importing a module');
+    await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
     serve(async () => new Response('<script type="module" src="./assets/index-old.js">'));
-    await expect(lazyModule(gone).load()).rejects.toThrow('Importing a module');
+    await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
     serve(async () => new Response('Not here', { status: 404 }));
-    await expect(lazyModule(gone).load()).rejects.toThrow('Importing a module');
+    await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
   });
 
-  it('says so in place of the part, and offers to load it', async () => {
+  it('shows a notice in place of the component, and offers a reload', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     serve(async () => new Response('<script type="module" src="./assets/index-new.js">'));
-    const Share = lazyComponent('the share dialog', gone);
+    const Share = lazyComponent('the share dialog', failingImport);
     render(<Share />);
     expect(await screen.findByText('There is a new version of this page.')).toBeVisible();
     expect(screen.getByRole('button', { name: 'Reload' })).toBeVisible();

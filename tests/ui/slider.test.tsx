@@ -5,8 +5,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NumberField, Slider, type SliderProps } from '../../src/ui/index.ts';
 import { positionOf, type Range, SLIDER_POSITIONS, stepFrom, valueAt } from '../../src/ui/sliderScale.ts';
 
-/** A parent that hears only the end, as the panels do. */
-function Held(props: Partial<SliderProps> & { readonly onCommit?: (value: number) => void }) {
+/** A parent that updates only on commit, as the panels do. */
+function ControlledSlider(props: Partial<SliderProps> & { readonly onCommit?: (value: number) => void }) {
   const [value, setValue] = useState(props.value ?? 20);
   return (
     <Slider
@@ -30,35 +30,35 @@ const range = () => screen.getByRole('slider') as HTMLInputElement;
 const field = () => screen.getByRole('spinbutton') as HTMLInputElement;
 
 describe('Slider', () => {
-  it('tells of each move, and commits a drag once, with its last value', () => {
+  it('calls onChange for each move, and commits a drag once, with its last value', () => {
     const onChange = vi.fn();
     const onCommit = vi.fn();
-    render(<Held onChange={onChange} onCommit={onCommit} />);
+    render(<ControlledSlider onChange={onChange} onCommit={onCommit} />);
     fireEvent.pointerDown(range());
     fireEvent.change(range(), { target: { value: '30' } });
     fireEvent.change(range(), { target: { value: '45' } });
     expect(onChange.mock.calls).toEqual([[30], [45]]);
     expect(onCommit).not.toHaveBeenCalled();
-    // The pointer may be anywhere when it is let go.
+    // The pointer may be released anywhere.
     fireEvent.pointerUp(window);
     expect(onCommit.mock.calls).toEqual([[45]]);
     fireEvent.blur(range());
     expect(onCommit).toHaveBeenCalledTimes(1);
   });
 
-  it('moves while it is dragged although its parent waits for the end', () => {
-    render(<Held />);
+  it('moves during a drag, although its parent updates only on commit', () => {
+    render(<ControlledSlider />);
     fireEvent.pointerDown(range());
     fireEvent.change(range(), { target: { value: '77' } });
     expect(range().value).toBe('77');
     expect(field().value).toBe('77');
   });
 
-  it('commits keys that follow each other once, when they rest', () => {
+  it('debounces consecutive key presses into one commit', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const onCommit = vi.fn();
-    render(<Held onCommit={onCommit} />);
+    render(<ControlledSlider onCommit={onCommit} />);
     range().focus();
     for (let i = 0; i < 5; i += 1) {
       fireEvent.keyDown(range(), { key: 'ArrowRight' });
@@ -73,16 +73,16 @@ describe('Slider', () => {
     expect(onCommit.mock.calls).toEqual([[25], [100]]);
   });
 
-  it('commits at once where neither finger nor key moved it, as screen readers do', () => {
+  it('commits immediately on a change without pointer or key, as from a screen reader', () => {
     const onCommit = vi.fn();
-    render(<Held onCommit={onCommit} />);
+    render(<ControlledSlider onCommit={onCommit} />);
     fireEvent.change(range(), { target: { value: '21' } });
     expect(onCommit.mock.calls).toEqual([[21]]);
   });
 
-  it('does not commit a drag that came back', () => {
+  it('does not commit a drag that ends at the original value', () => {
     const onCommit = vi.fn();
-    render(<Held onCommit={onCommit} />);
+    render(<ControlledSlider onCommit={onCommit} />);
     fireEvent.pointerDown(range());
     fireEvent.change(range(), { target: { value: '30' } });
     fireEvent.change(range(), { target: { value: '20' } });
@@ -90,22 +90,22 @@ describe('Slider', () => {
     expect(onCommit).not.toHaveBeenCalled();
   });
 
-  it('speaks its value with the unit, or with the word for a special one', () => {
-    render(<Held words={{ 0: 'never' }} />);
+  it('has `aria-valuetext` with the unit, or the label of a special value', () => {
+    render(<ControlledSlider words={{ 0: 'never' }} />);
     expect(range()).toHaveAttribute('aria-valuetext', '20 %');
     fireEvent.change(range(), { target: { value: '0' } });
     expect(range()).toHaveAttribute('aria-valuetext', 'never');
     expect(screen.getByText('never')).toBeVisible();
   });
 
-  it('is described by its sentence', () => {
-    render(<Held description="How often an attempt fails." />);
+  it('has an accessible description', () => {
+    render(<ControlledSlider description="How often an attempt fails." />);
     expect(range()).toHaveAccessibleDescription('How often an attempt fails.');
   });
 
-  it('shows a share as a percentage and hands on the share', async () => {
+  it('shows a fraction as a percentage, and commits the fraction', async () => {
     const onCommit = vi.fn();
-    render(<Held min={0} max={1} step={0.01} value={0.2} shownTimes={100} onCommit={onCommit} />);
+    render(<ControlledSlider min={0} max={1} step={0.01} value={0.2} shownTimes={100} onCommit={onCommit} />);
     expect(field().value).toBe('20');
     await userEvent.clear(field());
     await userEvent.type(field(), '7{Enter}');
@@ -113,19 +113,19 @@ describe('Slider', () => {
   });
 });
 
-describe('the number beside it', () => {
-  it('commits on Enter and on leaving, once each', async () => {
+describe('the number field', () => {
+  it('commits once for Enter followed by blur', async () => {
     const onCommit = vi.fn();
-    render(<Held onCommit={onCommit} />);
+    render(<ControlledSlider onCommit={onCommit} />);
     await userEvent.clear(field());
     await userEvent.type(field(), '33{Enter}');
     await userEvent.tab();
     expect(onCommit.mock.calls).toEqual([[33]]);
   });
 
-  it('says the range where a number lies outside, and keeps the last good one', async () => {
+  it('shows the range for an out-of-range number, and keeps the last valid one', async () => {
     const onCommit = vi.fn();
-    render(<Held onCommit={onCommit} />);
+    render(<ControlledSlider onCommit={onCommit} />);
     await userEvent.clear(field());
     await userEvent.type(field(), '900');
     expect(screen.getByRole('alert')).toHaveTextContent('from 0 to 100');
@@ -137,14 +137,14 @@ describe('the number beside it', () => {
 
   it('steps with the arrow keys, ten steps with Shift, and stops at the limit', async () => {
     const onCommit = vi.fn();
-    render(<Held value={15} onCommit={onCommit} />);
+    render(<ControlledSlider value={15} onCommit={onCommit} />);
     await userEvent.type(field(), '{ArrowUp}{Shift>}{ArrowDown}{ArrowDown}{/Shift}');
     expect(onCommit.mock.calls).toEqual([[16], [6], [0]]);
   });
 
-  it('takes a decimal comma, and gives back what Esc undoes', async () => {
+  it('accepts a decimal comma, and reverts on Esc', async () => {
     const onCommit = vi.fn();
-    render(<Held step={0.5} onCommit={onCommit} />);
+    render(<ControlledSlider step={0.5} onCommit={onCommit} />);
     await userEvent.clear(field());
     await userEvent.type(field(), '2,5{Enter}');
     expect(onCommit.mock.calls).toEqual([[2.5]]);
@@ -160,7 +160,7 @@ describe('the logarithmic track', () => {
     { min: 0.1, max: 100, step: 0.1, scale: 'log' },
   ];
 
-  it.each(ranges)('reaches both ends and runs one way (%o)', (one) => {
+  it.each(ranges)('reaches both ends and is monotonic (%o)', (one) => {
     expect(valueAt(0, one)).toBe(one.min);
     expect(valueAt(SLIDER_POSITIONS, one)).toBe(one.max);
     let before = Number.NEGATIVE_INFINITY;
@@ -171,7 +171,7 @@ describe('the logarithmic track', () => {
     }
   });
 
-  it.each(ranges)('can be walked through by the keyboard without getting stuck (%o)', (one) => {
+  it.each(ranges)('can be stepped through by keyboard without getting stuck (%o)', (one) => {
     let value = one.min;
     for (let presses = 0; value < one.max; presses += 1) {
       const next = stepFrom(value, 1, one);
@@ -182,7 +182,7 @@ describe('the logarithmic track', () => {
     expect(stepFrom(one.max, -1, one)).toBeLessThan(one.max);
   });
 
-  it('gives small values as much room as large ones', () => {
+  it('gives each order of magnitude the same space', () => {
     const one: Range = { min: 1, max: 10_000, step: 1, scale: 'log' };
     expect(positionOf(100, one)).toBeCloseTo(SLIDER_POSITIONS / 2, 6);
   });

@@ -4,19 +4,19 @@ import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../
 beforeEach(() => localStorage.clear());
 
 describe('themes', () => {
-  it('lets the link go before the stored choice, and that before the machine', () => {
+  it('prefers the URL, then the stored choice, then the system setting', () => {
     expect(resolveTheme({ link: 'projector', stored: 'dark', prefersDark: false })).toBe('projector');
     expect(resolveTheme({ link: null, stored: 'light', prefersDark: true })).toBe('light');
     expect(resolveTheme({ stored: 'system', prefersDark: true })).toBe('dark');
     expect(resolveTheme({ prefersDark: false })).toBe('light');
   });
 
-  it('passes over what is no theme', () => {
+  it('ignores invalid values', () => {
     expect(resolveTheme({ link: 'neon', stored: 'dark', prefersDark: false })).toBe('dark');
     expect(resolveTheme({ link: '__proto__', stored: 'toString', prefersDark: false })).toBe('light');
   });
 
-  it('keeps a choice, and forgets it for "as this machine"', () => {
+  it('stores a choice, and removes it for "system"', () => {
     storeThemeChoice('projector');
     expect(readThemeChoice()).toBe('projector');
     storeThemeChoice('system');
@@ -24,7 +24,7 @@ describe('themes', () => {
     expect(localStorage).toHaveLength(0);
   });
 
-  it('lives without storage', () => {
+  it('works without storage', () => {
     const broken = vi.spyOn(Storage.prototype, 'getItem').mockImplementation(() => {
       throw new DOMException('denied', 'SecurityError');
     });
@@ -32,7 +32,7 @@ describe('themes', () => {
     broken.mockRestore();
   });
 
-  it('writes the theme where the tokens read it', () => {
+  it('sets `data-theme` on the root element', () => {
     applyTheme('dark');
     expect(document.documentElement.dataset.theme).toBe('dark');
   });

@@ -3,11 +3,11 @@ import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { THEMES } from '../../src/ui/theme.ts';
 
-// Contrasts by WCAG 2.2: words 4.5:1, shapes and outlines 3:1. A hue changed by eye alone is caught here.
+// WCAG 2.2 contrast ratios: 4.5:1 for text, 3:1 for shapes and outlines.
 const css = readFileSync(resolve('src/ui/tokens.css'), 'utf8');
 const STATES = ['active', 'working', 'suspect', 'failed', 'delayed', 'duplicate', 'waiting'];
 
-function tokensOf(theme: string): Map<string, string> {
+function readTokens(theme: string): Map<string, string> {
   const block = css.match(new RegExp(`\\[data-theme="${theme}"\\]\\s*\\{([^}]*)\\}`))?.[1] ?? '';
   return new Map([...block.matchAll(/--([\w-]+):\s*(#[0-9a-f]{6});/g)].map((found) => [found[1]!, found[2]!]));
 }
@@ -26,20 +26,23 @@ function contrast(one: string, other: string): number {
 }
 
 describe.each(THEMES)('the theme %s', (theme) => {
-  const tokens = tokensOf(theme);
+  const tokens = readTokens(theme);
   const token = (name: string) => tokens.get(name) ?? `no token ${name}`;
-  const grounds = ['ground', 'surface', 'surface-sunk', 'surface-raised'];
+  const backgrounds = ['ground', 'surface', 'surface-sunk', 'surface-raised'];
 
-  it.each(grounds)('keeps words readable on %s', (ground) => {
-    for (const words of ['ink', 'ink-soft', 'accent'])
-      expect(contrast(token(words), token(ground)), words).toBeGreaterThanOrEqual(4.5);
-    expect(contrast(token('line-strong'), token(ground)), 'outlines').toBeGreaterThanOrEqual(3);
+  it.each(backgrounds)('has enough text contrast on %s', (background) => {
+    for (const textToken of ['ink', 'ink-soft', 'accent'])
+      expect(contrast(token(textToken), token(background)), textToken).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(token('line-strong'), token(background)), 'outlines').toBeGreaterThanOrEqual(3);
   });
 
-  it.each(STATES)('tells the state %s on every ground, as shape and as words', (state) => {
-    for (const ground of grounds) {
-      expect(contrast(token(`state-${state}`), token(ground)), `shape on ${ground}`).toBeGreaterThanOrEqual(3);
-      expect(contrast(token(`state-${state}-text`), token(ground)), `words on ${ground}`).toBeGreaterThanOrEqual(4.5);
+  it.each(STATES)('has enough contrast for the state %s on every background, as shape and as text', (state) => {
+    for (const background of backgrounds) {
+      expect(contrast(token(`state-${state}`), token(background)), `shape on ${background}`).toBeGreaterThanOrEqual(3);
+      expect(
+        contrast(token(`state-${state}-text`), token(background)),
+        `words on ${background}`,
+      ).toBeGreaterThanOrEqual(4.5);
     }
     expect(
       contrast(token(`state-${state}-text`), token(`state-${state}-soft`)),
@@ -47,25 +50,25 @@ describe.each(THEMES)('the theme %s', (theme) => {
     ).toBeGreaterThanOrEqual(4.5);
   });
 
-  it('keeps the words of what can be pressed readable', () => {
+  it('has enough text contrast on accent colours', () => {
     expect(contrast(token('on-accent'), token('accent'))).toBeGreaterThanOrEqual(4.5);
     expect(contrast(token('accent'), token('accent-soft'))).toBeGreaterThanOrEqual(4.5);
     expect(contrast(token('ink-soft'), token('accent-soft'))).toBeGreaterThanOrEqual(4.5);
   });
 
-  it('keeps the seven states apart from one another', () => {
+  it('gives the seven states distinct colours', () => {
     const shades = STATES.map((state) => token(`state-${state}`));
     expect(new Set(shades).size).toBe(STATES.length);
   });
 });
 
-const HOVERING = /@media \(hover: hover\) \{(?:[^{}]*\{[^{}]*\})*\s*\}/g;
+const HOVER_MEDIA_BLOCK = /@media \(hover: hover\) \{(?:[^{}]*\{[^{}]*\})*\s*\}/g;
 
-it('styles what hovers only where something can: after a tap it would stay', () => {
+it('uses `:hover` only inside `@media (hover: hover)`, since it sticks after a tap', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
   expect(files.length).toBeGreaterThan(20);
   const sticky = files.filter((file) => {
-    const rest = readFileSync(resolve('src', file), 'utf8').replace(HOVERING, '');
+    const rest = readFileSync(resolve('src', file), 'utf8').replace(HOVER_MEDIA_BLOCK, '');
     return rest.includes(':hover');
   });
   expect(sticky).toEqual([]);

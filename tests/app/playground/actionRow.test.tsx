@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 describe('an action on the stage', () => {
-  it('starts a run that stands still', async () => {
+  it('starts a paused run', async () => {
     const session = cluster();
     renderIn(session, <ActionRow isOnStage />);
     await userEvent.click(button(/^Kill the leader/));
@@ -26,7 +26,7 @@ describe('an action on the stage', () => {
     expect(session.getState().playing).toBe(true);
   });
 
-  it('comes to a run with somebody else’s rule as soon as that rule may run', () => {
+  it('appears in a run with third-party code only once that code is allowed', () => {
     const code = 'export const afterFailure = () => giveUp(); // of somebody else';
     const session = sessionOf('naive');
     const opened = { ...session.getState().opened, code, rule: { name: 'afterFailure' } as never };
@@ -37,7 +37,7 @@ describe('an action on the stage', () => {
     expect(button(/^Kill/)).toBeVisible();
   });
 
-  it('goes on with a run that had ended', async () => {
+  it('extends a run that has ended', async () => {
     const session = cluster();
     renderIn(session, <ActionRow isOnStage />);
     act(() => session.getState().seek(SECOND * 60));
@@ -48,7 +48,7 @@ describe('an action on the stage', () => {
     expect(session.getState().scenario.script).toHaveLength(2);
   });
 
-  it('can’t be done while there is nobody to do it to', async () => {
+  it('is disabled while it has no target', async () => {
     const session = cluster();
     renderIn(session, <ActionRow isOnStage />);
     await userEvent.click(button(/^Kill the leader/));
@@ -57,7 +57,7 @@ describe('an action on the stage', () => {
     expect(session.getState().scenario.script).toHaveLength(2);
   });
 
-  it('is chosen by the scenario, in its order', () => {
+  it('appears only if the scenario lists it', () => {
     renderIn(sessionOf('naive', { actions: ['outage', 'fails'] }), <ActionRow isOnStage />);
     button('Photo store down');
     slider('Fails');
@@ -67,7 +67,7 @@ describe('an action on the stage', () => {
   it.each([
     ['kill-the-leader', { do: 'crash', target: 'leader' }],
     ['naive', { do: 'crash', target: /^worker-/ }],
-  ])('is the key K, too: %s', (id, command) => {
+  ])('is also triggered by K: %s', (id, command) => {
     const session = sessionOf(id);
     performTransport(session, 'mainAction');
     const { marks, playing } = session.getState();
@@ -77,7 +77,7 @@ describe('an action on the stage', () => {
     expect(playing).toBe(true);
   });
 
-  it('can be taken back, and done again', async () => {
+  it('can be undone and redone', async () => {
     const session = cluster();
     renderIn(session, <ActionRow isOnStage />);
     expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
@@ -91,7 +91,7 @@ describe('an action on the stage', () => {
 });
 
 describe('a slider on the stage', () => {
-  it('writes one entry when it is let go', () => {
+  it('adds one script entry on release', () => {
     const session = sessionOf('naive');
     renderIn(session, <ActionRow isOnStage />);
     act(() => session.getState().seek(2 * SECOND));
@@ -107,7 +107,7 @@ describe('a slider on the stage', () => {
     expect(session.getState().playing).toBe(true);
   });
 
-  it('shows who would be cut off, cuts them off, and ends the partition at zero', () => {
+  it('previews a partition, applies it, and heals it at zero', () => {
     const session = cluster();
     renderIn(session, <ActionRow isOnStage />);
     const cut = slider('Cut off');
@@ -138,7 +138,7 @@ describe('a slider on the stage', () => {
     expect(session.getState().frame.view.rules()).toEqual([]);
   });
 
-  it('is behind a button with its value where there is little room', async () => {
+  it('collapses into a button with its value where space is limited', async () => {
     renderIn(cluster(), <ActionRow />);
     expect(screen.queryByRole('slider')).toBeNull();
     await userEvent.click(button('Cut off 0 of 5'));
@@ -149,7 +149,7 @@ describe('a slider on the stage', () => {
 describe('a hint', () => {
   const hint = () => screen.queryByText('Your turn: kill the leader.');
 
-  it('points once at what the scenario is about, when nobody did it for a while', () => {
+  it('suggests the scenario’s action once, after a period of inactivity', () => {
     vi.useFakeTimers();
     const session = sessionOf('kill-the-leader', {
       script: [SERVER_1_LEADS],
@@ -171,7 +171,7 @@ describe('a hint', () => {
     expect(hint()).toBeNull();
   });
 
-  it('goes with the run that it is about', () => {
+  it('disappears when another run opens', () => {
     vi.useFakeTimers();
     const session = sessionOf('kill-the-leader', { script: [SERVER_1_LEADS] });
     renderIn(session, <ActionRow isOnStage />);
@@ -183,7 +183,7 @@ describe('a hint', () => {
     expect(hint()).toBeNull();
   });
 
-  it('keeps silent where the scenario is about something else', () => {
+  it('is not shown if the scenario suggests no action', () => {
     vi.useFakeTimers();
     const session = sessionOf('naive');
     renderIn(session, <ActionRow isOnStage />);

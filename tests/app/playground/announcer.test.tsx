@@ -4,14 +4,14 @@ import { Announcer } from '../../../src/app/playground/Announcer.tsx';
 import { scrubbing } from '../../../src/features/panels/scrubbing.ts';
 import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
 
-test('a screen reader hears of a promise that breaks while the run plays, and where the run stands after a pause', () => {
+test('announces a violation during playback, and the position after a pause', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  // Another test may have dragged the timeline, by another clock.
+  // Another test may have scrubbed the timeline with a different clock.
   scrubbing.end();
   const session = sessionOf('naive');
   const { container } = renderIn(session, <Announcer />);
-  const pass = (ms: number) =>
+  const advanceTime = (ms: number) =>
     act(() => {
       session.getState().advance(ms);
       vi.advanceTimersByTime(ms);
@@ -20,15 +20,15 @@ test('a screen reader hears of a promise that breaks while the run plays, and wh
   act(() => session.getState().play());
   while (!isBroken()) {
     expect(container.textContent).toBe('');
-    pass(50);
+    advanceTime(50);
   }
-  for (let frame = 0; frame < 10; frame++) pass(50);
+  for (let frame = 0; frame < 10; frame++) advanceTime(50);
   expect(container.textContent).toBe('Broken: No job is lost.');
   act(() => session.getState().pause());
-  pass(400);
+  advanceTime(400);
   expect(container.textContent).toMatch(/^At .* Broken: No job is lost\.$/);
-  // What was broken before is no news.
+  // An earlier violation is not announced again.
   act(() => session.getState().play());
-  for (let frame = 0; frame < 50; frame++) pass(50);
+  for (let frame = 0; frame < 50; frame++) advanceTime(50);
   expect(container.textContent).toMatch(/^At /);
 });

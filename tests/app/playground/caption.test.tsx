@@ -18,19 +18,19 @@ beforeEach(() => {
   vi.spyOn(performance, 'now').mockImplementation(() => wallMs);
 });
 
-/** Plays on in pictures of 100 ms; after each the page has drawn what there is to draw. */
-function playOn(session: Session, pictures: number): void {
-  for (let n = 0; n < pictures; n++) {
+/** Plays frames of 100 ms, rendering after each. */
+function playFrames(session: Session, frameCount: number): void {
+  for (let n = 0; n < frameCount; n++) {
     act(() => {
       wallMs += 100;
       session.getState().advance(100);
-      // A beat comes at once after a press.
+      // A speed change counts as a user action, which bypasses the throttle.
       session.setState({ speed: session.getState().speed * (n % 2 === 0 ? 1.000001 : 1 / 1.000001) });
     });
   }
 }
 
-it('says, while the run stands, what belongs to the moment in view, and nothing that is long past', () => {
+it('while paused, shows the caption for the current time, and none from long before', () => {
   const session = sessionOf('kill-the-leader-scripted');
   const { container } = renderIn(session, <Caption />);
   act(() => session.getState().seek(870_000));
@@ -41,48 +41,48 @@ it('says, while the run stands, what belongs to the moment in view, and nothing 
   expect(container.textContent).toBe('');
 });
 
-it('says that a sentence is of an earlier moment, where the page stands still at a later one', () => {
+it('while paused, prefixes a caption from an earlier time with “Earlier”', () => {
   const session = sessionOf('kill-the-leader-scripted');
   const { container } = renderIn(session, <Caption />);
-  const said = () => container.textContent;
+  const caption = () => container.textContent;
   act(() => session.getState().seek(870_000));
-  expect(said()).toMatch(/^Earlier: Nobody hears/);
+  expect(caption()).toMatch(/^Earlier: Nobody hears/);
   act(() => session.getState().play());
-  expect(said()).toMatch(/^Nobody hears/);
-  // What to look at is no news.
+  expect(caption()).toMatch(/^Nobody hears/);
+  // The scenario's `watch` text gets no prefix.
   const { opensAtMs = 0, watch } = session.getState().opened;
   act(() => session.getState().pause());
   act(() => session.getState().seek(opensAtMs * 1_000 + 1_000));
-  expect(said()).toBe(watch);
+  expect(caption()).toBe(watch);
 });
 
-it('tells the run while it plays, one sentence at a time, each for as long as it takes to read', () => {
+it('during playback, shows one caption at a time, long enough to read', () => {
   const session = sessionOf('kill-the-leader-scripted', { stops: [] });
   const { container } = renderIn(session, <Caption />);
   act(() => session.getState().play());
-  let said = container.textContent;
+  let caption = container.textContent;
   let sinceMs = wallMs;
-  const all = [said];
+  const all = [caption];
   for (let n = 0; n < 150; n++) {
-    playOn(session, 1);
-    if (container.textContent === said) continue;
-    if (said) expect(wallMs - sinceMs, said).toBeGreaterThanOrEqual(1_500);
-    said = container.textContent;
+    playFrames(session, 1);
+    if (container.textContent === caption) continue;
+    if (caption) expect(wallMs - sinceMs, caption).toBeGreaterThanOrEqual(1_500);
+    caption = container.textContent;
     sinceMs = wallMs;
-    if (said) all.push(said);
+    if (caption) all.push(caption);
   }
   expect(all.slice(0, 2)).toEqual([session.getState().opened.watch, 'Server 1, the leader, crashes.']);
   expect(all.some((text) => /runs out first/.test(text))).toBe(true);
   expect(all.some((text) => /leads term 2/.test(text))).toBe(true);
 });
 
-it('tells what broke a promise, and offers to explain it', async () => {
+it('describes what violated an invariant, and offers “Why?”', async () => {
   const session = sessionOf('naive', { stops: [] });
   renderIn(session, <Caption />);
   act(() => session.getState().play());
   const isBroken = () => session.getState().frame.promises.some(({ verdict }) => verdict.kind === 'broken');
-  for (let n = 0; n < 100 && !isBroken(); n++) playOn(session, 1);
-  playOn(session, 16);
+  for (let n = 0; n < 100 && !isBroken(); n++) playFrames(session, 1);
+  playFrames(session, 16);
   screen.getByText(/^Worker 1 fails job 1\b.*lost/);
   const { result } = renderHook(useWhyQuery);
   await userEvent.click(screen.getByRole('button', { name: 'Why?' }));
@@ -90,11 +90,11 @@ it('tells what broke a promise, and offers to explain it', async () => {
   expect(result.current).toMatchObject({ about: { kind: 'promise', id: 'noJobLost' } });
 });
 
-it('says once that a promise broke where no caption tells it', () => {
+it('shows a generic caption for a violation that no other caption covers', () => {
   const session = sessionOf('naive', { stops: [] });
   renderIn(session, <Caption />);
   act(() => session.getState().play());
-  playOn(session, 1);
+  playFrames(session, 1);
   const { frame, speed } = session.getState();
   const late = { kind: 'broken', atMicros: 1, entryId: 1, because: '' } as const;
   const promises = frame.promises.map((lamp, n) => (n === 0 ? { ...lamp, verdict: late } : lamp));
@@ -103,34 +103,34 @@ it('says once that a promise broke where no caption tells it', () => {
   screen.getByText(`A promise is broken: “${promises[0]!.title}”.`);
 });
 
-it('does not say again, when the run stands later, why it stood before', () => {
+it('does not repeat an earlier stop’s reason at a later pause', () => {
   const session = sessionOf('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
   renderIn(session, <Caption />);
   act(() => session.getState().play());
-  playOn(session, 25);
+  playFrames(session, 25);
   screen.getByText('Watch the floor.');
   act(() => session.getState().play());
-  playOn(session, 100);
+  playFrames(session, 100);
   act(() => session.getState().pause());
   expect(screen.queryByText('Watch the floor.')).toBeNull();
 });
 
-it('says why the run stands still where nobody stopped it, and nothing when somebody did', () => {
+it('shows the reason for an automatic stop, but none for a manual pause', () => {
   const session = sessionOf('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
   const { container } = renderIn(session, <Caption />);
   act(() => session.getState().play());
-  playOn(session, 10);
+  playFrames(session, 10);
   act(() => session.getState().pause());
   expect(container).not.toHaveTextContent('floor');
   act(() => session.getState().play());
-  playOn(session, 10);
+  playFrames(session, 10);
   expect(session.getState().playing).toBe(false);
   expect(container).toHaveTextContent('Watch the floor.');
   act(() => session.getState().stepEvent(1));
   expect(container).not.toHaveTextContent('floor');
 });
 
-it('says after a change in the past what both runs came to, as soon as the new one has come as far', () => {
+it('after a change in the past, compares both runs once the new one has caught up', () => {
   const session = sessionOf('naive', { stops: [] });
   renderIn(session, <Caption />);
   const { seek, setParameter } = session.getState();
@@ -143,7 +143,7 @@ it('says after a change in the past what both runs came to, as soon as the new o
   screen.getByText(/^At 40 s, this run: \d+ of \d+ done, 0 lost\. The other run: \d+ of \d+ done, [1-9]\d* lost\.$/);
 });
 
-it('does not compare with a run that had hardly gone on', () => {
+it('does not compare with a run that had barely progressed', () => {
   const session = sessionOf('naive');
   renderIn(session, <Caption />);
   const { seek, setParameter } = session.getState();
@@ -154,7 +154,7 @@ it('does not compare with a run that had hardly gone on', () => {
   expect(screen.queryByText(/The other run: /)).toBeNull();
 });
 
-it('answers a press on a lost job with what became of it, and offers to explain it', async () => {
+it('shows what happened to a selected lost job, and offers “Why?”', async () => {
   const session = sessionOf('naive', { stops: [] });
   renderIn(session, <Caption />);
   act(() => session.getState().seek(6_000_000));

@@ -16,13 +16,13 @@ import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
 beforeAll(() => loadCatalogue('distribution'));
 beforeEach(() => localStorage.clear());
 
-/** The second side goes by the real clock: as the player does, it is driven until both are there. */
-function arrive(session: Session): void {
+/** Advances like the player until both sides finish seeking. The second side uses the real clock. */
+function finishSeek(session: Session): void {
   const { playable } = comparisonOf(session);
   while (playable.getState().goingMicros !== undefined) playable.getState().advance(16);
 }
 
-it('puts any other policy on one side, at the same moment; then there is no bet on it', async () => {
+it('switches one side’s policy at the same playback time, which removes the bet', async () => {
   const session = sessionOf('one-slow-worker');
   const second = comparisonOf(session).getState().second!;
   session.getState().seek(10_000_000);
@@ -37,15 +37,15 @@ it('puts any other policy on one side, at the same moment; then there is no bet 
   await userEvent.click(screen.getByRole('button', { name: 'Least busy first' }));
   await userEvent.click(screen.getByRole('menuitemradio', { name: /^Random/ }));
   screen.getByRole('button', { name: 'Random' });
-  act(() => arrive(session));
+  act(() => finishSeek(session));
   expect(session.getState().frame.view.parameters.dispatchPolicy).toBe('roundRobin');
   expect(second.getState().frame.view.parameters.dispatchPolicy).toBe('random');
   expect(second.getState().viewMicros).toBe(10_000_000);
   expect(screen.queryByText(/Which rule notices/)).toBeNull();
 });
 
-/** Two runs beside each other, with the way out of them. */
-function besideIt(id: string, atMicros: number, other: Parameters, seed?: number) {
+/** Renders a comparison of a preset and a changed copy. */
+function renderComparison(id: string, atMicros: number, other: Parameters, seed?: number) {
   const session = sessionOf(id);
   session.getState().seek(atMicros);
   const { scenario } = session.getState();
@@ -55,11 +55,11 @@ function besideIt(id: string, atMicros: number, other: Parameters, seed?: number
   });
   const second = comparisonOf(session).getState().second!;
   renderIn(session, <Sides second={second} isPhone={false} chosen="first" onChoose={() => {}} />);
-  act(() => arrive(session));
+  act(() => finishSeek(session));
   return { session, scenario, changed, second };
 }
 
-const crashed = (session: Session) => {
+const getCrashed = (session: Session) => {
   const { view } = session.getState().frame;
   return view.addresses().filter((address) => view.process(address)!.status === 'crashed');
 };
@@ -67,16 +67,16 @@ const pressKill = (session: Session) =>
   act(() => {
     pressMainAction(session);
     session.getState().pause();
-    arrive(session);
+    finishSeek(session);
   });
 
 it.each([
-  ['“As it was”', ({ changed }: ReturnType<typeof besideIt>) => changed],
-  ['“Changed”', ({ scenario }: ReturnType<typeof besideIt>) => scenario],
+  ['“As it was”', ({ changed }: ReturnType<typeof renderComparison>) => changed],
+  ['“Changed”', ({ scenario }: ReturnType<typeof renderComparison>) => scenario],
 ] as const)(
-  'is left by closing %s: the other run goes on alone at the same moment, and Undo compares again',
+  'closing %s continues the other run at the same time, and Undo restores the comparison',
   async (name, left) => {
-    const shown = besideIt('naive', 5_000_000, { workers: 2 });
+    const shown = renderComparison('naive', 5_000_000, { workers: 2 });
     const { session } = shown;
     await userEvent.click(screen.getByRole('button', { name: `Close ${name}` }));
     const { scenario, viewMicros, undo } = session.getState();
@@ -88,29 +88,31 @@ it.each([
   },
 );
 
-it('crashes the same worker in both runs, also where another one is busy in the second', () => {
-  const { session, second } = besideIt('naive', 1_000_000, { processingMs: 700 });
+it('crashes the same worker in both runs, even if a different one is busy in the second', () => {
+  const { session, second } = renderComparison('naive', 1_000_000, { processingMs: 700 });
   const busy = ({ getState }: Session) =>
     getState().world.kernel.resolveRole('busy-worker', getState().frame.view, () => 0);
   while ([session, second].some((one) => busy(one) === undefined) || busy(session) === busy(second))
     act(() => {
       session.getState().seek(session.getState().viewMicros + 100_000);
-      arrive(session);
+      finishSeek(session);
     });
   pressKill(session);
-  expect(crashed(session)).toHaveLength(1);
-  expect(crashed(second)).toEqual(crashed(session));
+  expect(getCrashed(session)).toHaveLength(1);
+  expect(getCrashed(second)).toEqual(getCrashed(session));
 });
 
-it('names whom the script crashed, so that a run beside it loses the same worker', () => {
+it('resolves the script’s role targets, so that a compared run loses the same worker', () => {
   const alone = sessionOf('worker-dies', { script: [{ atMs: 6_000, do: 'crash', target: 'any-worker' }] });
   alone.getState().seek(7_000_000);
   const { frontier, scenario } = alone.getState();
-  expect(withTargetsOf(frontier, scenario).script).toEqual([{ atMs: 6_000, do: 'crash', target: crashed(alone)[0] }]);
+  expect(withTargetsOf(frontier, scenario).script).toEqual([
+    { atMs: 6_000, do: 'crash', target: getCrashed(alone)[0] },
+  ]);
 });
 
-it('says so where each run has its own leader, and where there is none', () => {
-  const { session, second } = besideIt('elect', 900_000, {}, 8);
+it('shows a notice if the runs have different leaders, or none', () => {
+  const { session, second } = renderComparison('elect', 900_000, {}, 8);
   const leader = ({ getState }: Session) =>
     getState().world.kernel.resolveRole('leader', getState().frame.view, () => 0);
   const [here, there] = [leader(session), leader(second)].map((one) => one?.replace('-', ' '));
@@ -121,7 +123,7 @@ it('says so where each run has its own leader, and where there is none', () => {
     session.getState().undo();
     session.getState().seek(0);
     session.getState().perform({ do: 'crash', target: 'leader' });
-    arrive(session);
+    finishSeek(session);
   });
   expect(session.getState().notice).toMatch(/^Nothing happened in “As it was”: /);
 });

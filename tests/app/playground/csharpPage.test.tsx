@@ -7,12 +7,12 @@ import { isListed, worldOfPreset } from '../../../src/worlds/worldIndex.ts';
 
 const programs = Object.keys(import.meta.glob('../../../docs/csharp/*/Program.cs'));
 
-test.each(csharpInterfaces)('$name of the series stands beside ours, with a way to the stage and to a rule', (one) => {
+test.each(csharpInterfaces)('shows the series’ $name beside ours, with links to a scenario and an exercise', (one) => {
   render(<CSharpPage />);
   const part = within(screen.getByRole('region', { name: one.name }));
   const [series, ours] = part.getAllByRole('figure').map(({ textContent }) => textContent);
   for (const member of one.series) expect(series).toContain(member);
-  // All of it, up to the brace that closes it.
+  // The whole interface, up to its closing brace.
   expect(ours).toMatch(new RegExp(`interface ${one.name}\\s*\\{[^{}]*(\\{ get; \\}[^{}]*)*\\}$`));
   for (const type of one.types) expect(part.getByText(new RegExp(`(type|interface) ${type}\\b[^]*\\}$`))).toBeTruthy();
   expect(part.getByRole('link')).toHaveAttribute('href', `#/play?s=${one.preset}`);
@@ -20,7 +20,7 @@ test.each(csharpInterfaces)('$name of the series stands beside ours, with a way 
   for (const exercise of one.exercises) expect(programs).toContain(`../../docs/csharp/${exercise}/Program.cs`);
 });
 
-test('members that the series does not have are marked, and only those', () => {
+test('marks exactly the members that the series lacks', () => {
   render(<CSharpPage />);
   const marked = (name: string) =>
     [...screen.getByRole('region', { name }).querySelectorAll('mark')].map(({ textContent }) => textContent);
@@ -29,7 +29,7 @@ test('members that the series does not have are marked, and only those', () => {
   expect(marked('IDeadLetterQueue')).toEqual(['void Add(IWorkItem item, string reason);']);
 });
 
-test('the lines to write into a test are those that the recorder explains', () => {
+test('the test snippet matches the recorder’s documentation', () => {
   render(<CSharpPage />);
   const steps = within(screen.getByRole('region', { name: 'See your own test run' }));
   const codes = steps.getAllByRole('listitem').map((step) => step.querySelector('pre')?.textContent ?? '');

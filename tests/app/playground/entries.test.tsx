@@ -20,19 +20,19 @@ const PRESETS = [
 
 beforeAll(() => loadCatalogue('work-queue'));
 
-/** Until these are let through, the page doesn't know yet that the browser has gone elsewhere: a busy machine is slow to tell. */
+/** While true, navigation events are withheld from the page, as on a busy machine that delivers them late. */
 let isHeld = false;
 const hold = (event: Event) => isHeld && event.stopImmediatePropagation();
-const MOVES = ['popstate', 'hashchange'] as const;
+const NAVIGATION_EVENTS = ['popstate', 'hashchange'] as const;
 
 beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
-  for (const move of MOVES) window.addEventListener(move, hold);
+  for (const move of NAVIGATION_EVENTS) window.addEventListener(move, hold);
 });
 afterEach(() => {
   cleanup();
-  for (const move of MOVES) window.removeEventListener(move, hold);
+  for (const move of NAVIGATION_EVENTS) window.removeEventListener(move, hold);
   vi.useRealTimers();
   localStorage.clear();
   history.replaceState(null, '', '#');
@@ -42,29 +42,29 @@ function Page() {
   return <Playground query={useRoute().query} />;
 }
 
-const pass = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
+const advanceTime = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
 
-function letThrough(): Promise<void> {
+function releaseEvents(): Promise<void> {
   isHeld = false;
   return act(async () => void window.dispatchEvent(new PopStateEvent('popstate')));
 }
 
-/** Numbers from 0 to below `most`, always the same ones for a seed. */
-function randomFrom(seed: number): (most: number) => number {
+/** A seeded generator of integers in [0, `limit`). */
+function createRandom(seed: number): (limit: number) => number {
   let state = seed;
-  return (most) => {
+  return (limit) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * most);
+    return Math.floor((state / 2 ** 32) * limit);
   };
 }
 
 it.each([1, 2, 3, 4, 5, 6])(
-  'each entry of the history keeps its own run, whatever the timing (seed %i)',
+  'each history entry keeps its own run, regardless of event timing (seed %i)',
   async (seed) => {
-    const random = randomFrom(seed);
+    const random = createRandom(seed);
     const entries = [{ name: PRESETS[0]!, actions: 0 }];
     let at = 0;
-    /** The entry whose run stands on the stage. */
+    /** The entry whose run is displayed. */
     let shown = entries[0]!;
     history.pushState(null, '', `#/play?s=${PRESETS[0]}`);
     render(<Page />);
@@ -72,7 +72,7 @@ it.each([1, 2, 3, 4, 5, 6])(
       if (entries[at + by] === undefined) return;
       at += by;
       history.go(by);
-      await pass(1);
+      await advanceTime(1);
       if (!isHeld) shown = entries[at]!;
     };
     for (let step = 0; step < 30; step++) {
@@ -82,24 +82,24 @@ it.each([1, 2, 3, 4, 5, 6])(
         const name = PRESETS.find((one) => entries.every((entry) => entry.name !== one))!;
         entries.splice(++at, entries.length, { name, actions: 0 });
         location.hash = `#/play?s=${name}`;
-        await pass(1);
+        await advanceTime(1);
         if (!isHeld) shown = entries[at]!;
       } else if (next === 1) {
         const kill = screen.getByRole('button', { name: /^Kill a worker/ });
         if (kill.getAttribute('aria-disabled') === 'false') shown.actions += 1;
         fireEvent.click(kill);
-      } else if (next === 2) await pass(random(500));
+      } else if (next === 2) await advanceTime(random(500));
       else await move(next === 3 ? 1 : -1);
       if (random(2) === 0) {
-        await letThrough();
+        await releaseEvents();
         shown = entries[at]!;
       }
     }
-    await letThrough();
-    await pass(1_000);
+    await releaseEvents();
+    await advanceTime(1_000);
     while (at > 0) await move(-1);
     for (const { name, actions } of entries) {
-      await pass(1_000);
+      await advanceTime(1_000);
       const opened = openLink(location.hash);
       const { script = [], ...run } = opened.ok ? opened.value.scenario : {};
       expect({ ...run, actions: script.length - preset(name).script.length }).toMatchObject({ preset: name, actions });

@@ -7,7 +7,7 @@ import NotesPage from '../../../src/features/presenter/NotesPage.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
-// A hundred runs for each goal are the page's; four show the same here.
+// The page uses 100 runs per goal; 4 are enough here.
 vi.mock('../../../src/worlds/work-queue/lesson/challenge.ts', async (original) => {
   const { challenge } = await original<typeof import('../../../src/worlds/work-queue/lesson/challenge.ts')>();
   return { challenge: { ...challenge, runCount: 4 } };
@@ -19,7 +19,7 @@ const lesson = () => within(screen.getByRole('complementary', { name: 'Lesson' }
 /** The card of one goal. */
 const goal = (title: string) => within(lesson().getByRole('heading', { name: title }).closest('section')!);
 
-// How these come is another test's affair (`worlds.test.tsx`).
+// Loading is tested in `worlds.test.tsx`.
 beforeAll(() => loadCatalogue('work-queue'));
 
 beforeEach(() => {
@@ -39,7 +39,7 @@ afterEach(() => {
 });
 
 describe('Implement, and then Test', () => {
-  it('choosing settings says what they do to both situations, and Test runs the same ones over the seeds', async () => {
+  it('the sliders grade both situations, and Test runs the same settings over many seeds', async () => {
     const { unmount } = open('implement');
     await userEvent.click(await lesson().findByRole('radio', { name: 'Sliders' }));
     await lesson().findByRole('heading', { name: 'The outage' });
@@ -56,7 +56,7 @@ describe('Implement, and then Test', () => {
     expect(goal('The broken file').getByText('No job is lost.').closest('li')).toHaveTextContent('–');
     await userEvent.click(run);
     await lesson().findByText('8 runs finished.');
-    // Nobody set a limit on receives, so the poison job can only vanish: in every run, from the first seed on.
+    // Without a receive limit, the poison job is lost in every run, starting with seed 1.
     const lost = goal('The broken file').getByText('No job is lost.').closest('li')!;
     expect(lost).toHaveTextContent('0 of 4');
     await userEvent.click(within(lost).getByRole('button', { name: 'Watch seed 1, where it failed' }));
@@ -77,7 +77,7 @@ describe('the ladder', () => {
     expect(strip.queryByRole('rowheader', { name: 'Your rule' })).toBeNull();
   });
 
-  it('has a row for the rule that somebody wrote, on the same jobs', async () => {
+  it('has a row for the user’s rule, on the same jobs', async () => {
     act(() => writeCode(afterFailure, afterFailure.solution.code, undefined));
     open('reflect');
     const row = (await lesson().findByRole('rowheader', { name: 'Your rule' })).parentElement!;
@@ -94,15 +94,15 @@ describe('the end of a workshop', () => {
   it.each([
     ['01-work-queues', 'Next: Workshop 2', '#/learn/02-sharing-work'],
     ['04-consensus', 'All scenarios', '#/'],
-  ])('of %s leads on to %s', async (id, name, href) => {
+  ])('%s links to %s', async (id, name, href) => {
     await loadCatalogue('replicated-queue');
     render(<Playground query={new URLSearchParams(`lesson=${id}&stage=reflect`)} />);
     expect(await lesson().findByRole('link', { name })).toHaveAttribute('href', href);
   });
 });
 
-describe('what was guessed in Discuss', () => {
-  it('is met again in Reflect, with the ladder and the way to what is still broken', async () => {
+describe('a guess from Discuss', () => {
+  it('reappears in Reflect, with the ladder and a link to what is still broken', async () => {
     const { unmount } = open('discuss');
     const [guess] = await lesson().findAllByRole('textbox');
     await userEvent.type(guess!, 'In the table');
@@ -112,18 +112,18 @@ describe('what was guessed in Discuss', () => {
     await lesson().findByText('In the table');
     const rung = () => lesson().getByRole('rowheader', { name: 'No retry' }).closest('tr')!;
     await waitFor(() => expect(rung()).not.toHaveTextContent('…'));
-    // The naive distributor loses some, and sends nothing to the tray.
-    const [lost, , tray] = within(rung()).getAllByRole('cell');
+    // The naive distributor loses jobs, and dead-letters none.
+    const [lost, , deadLetters] = within(rung()).getAllByRole('cell');
     expect(Number.parseInt(lost!.textContent!, 10)).toBeGreaterThan(0);
-    expect(tray).toHaveTextContent(/^0$/);
+    expect(deadLetters).toHaveTextContent(/^0$/);
     lesson().getByRole('button', { name: 'The queue crashes' });
   });
 });
 
-describe('the notes for who leads', () => {
+describe('the facilitator notes', () => {
   const note = /Play first, explain afterwards/;
 
-  it('stand on a page of their own, and never beside the run', async () => {
+  it('appear on their own page, never beside the run', async () => {
     const { unmount } = open('context');
     await lesson().findByText(/Customers upload/);
     expect(lesson().queryByText(note)).toBeNull();

@@ -8,16 +8,16 @@ import {
 } from '../../../src/app/playground/overlay/nextCaption.ts';
 
 const news = (text: string): Line => ({ id: text, text, isNews: true });
-const said = (captions: Captions) => captions.shown?.text;
+const getShownText = (captions: Captions) => captions.shown?.text;
 
-it('news come one after the other, each for as long as it takes to read, and none is left out', () => {
+it('queued captions are shown in order, each long enough to read, and none is skipped', () => {
   let captions = nextCaption(SILENCE, [news('a')], 10_000);
   captions = nextCaption(captions, [news('b'), news('c')], 10_100);
-  expect(said(captions)).toBe('a');
+  expect(getShownText(captions)).toBe('a');
   captions = nextCaption(captions, [], 15_000);
-  expect(said(captions)).toBe('b');
+  expect(getShownText(captions)).toBe('b');
   expect(isHeld(captions, 19_900)).toBe(true);
   captions = nextCaption(captions, [], 20_000);
-  expect(said(captions)).toBe('c');
+  expect(getShownText(captions)).toBe('c');
   expect(isHeld(captions, 25_000)).toBe(false);
 });

@@ -24,9 +24,9 @@ function Sheet() {
 
 const onClose = vi.fn();
 
-async function start(): Promise<Session> {
+async function startRound(): Promise<Session> {
   workWith(() => createLocalWorker(worldOf));
-  // What is promised is looked up as time passes.
+  // The clock must advance, because invariants are checked as time passes.
   let clockMs = 0;
   const session = sessionOf('on-call-square-2017', {}, () => (clockMs += 20));
   renderIn(
@@ -42,18 +42,18 @@ async function start(): Promise<Session> {
   return session;
 }
 
-/** The clock goes on until a moment, or until the run stands still. */
+/** Plays until the given time, or until the run pauses. */
 function playTo(session: Session, seconds: number): void {
   while (session.getState().playing && session.getState().viewMicros < seconds * 1_000_000)
     act(() => session.getState().advance(50));
 }
-const setting = (session: Session, parameter: string, value: Json) =>
+const setParameter = (session: Session, parameter: string, value: Json) =>
   act(() => session.getState().setParameter(parameter, value));
 
-it('says by how much an action came too late, and shows it in its row', async () => {
-  const session = await start();
+it('shows how much too late an action was, and marks it in its row', async () => {
+  const session = await startRound();
   playTo(session, 15);
-  setting(session, 'retryStrategy', 'exponential');
+  setParameter(session, 'retryStrategy', 'exponential');
   screen.getByText('You can act once more');
   playTo(session, 60);
   expect(session.getState().viewMicros).toBeLessThan(20_000_000);
@@ -67,21 +67,21 @@ it('says by how much an action came too late, and shows it in its row', async ()
   closeAsked();
 });
 
-it('lets nobody act a third time, and says how much time was left', async () => {
-  const session = await start();
+it('allows only two actions, and shows how much time was left', async () => {
+  const session = await startRound();
   playTo(session, 11);
-  setting(session, 'maxReceiveCount', 5);
-  setting(session, 'workers', 13);
+  setParameter(session, 'maxReceiveCount', 5);
+  setParameter(session, 'workers', 13);
   screen.getByText('Let’s see …');
   const { scenario } = session.getState();
-  setting(session, 'workers', 14);
+  setParameter(session, 'workers', 14);
   expect(session.getState().scenario).toEqual(scenario);
   playTo(session, 60);
   await screen.findByRole('region', { name: 'Saved, 4.8 s before it was too late' });
   closeAsked();
 });
 
-it('has no way back before it is over', () => {
+it('offers no Undo until the round is over', () => {
   const session = sessionOf('on-call-square-2017');
   const row = (isOver: boolean) => (
     <AnswersContext value={() => isOver}>

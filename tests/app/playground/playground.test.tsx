@@ -7,22 +7,22 @@ import { loadCatalogue, worldOf } from '../../../src/state/catalogues.ts';
 import { starting } from '../../../src/state/starting.ts';
 
 const open = (query: string) => render(<Playground query={new URLSearchParams(query)} />);
-/** Follows a link: the page is at another entry of the browser's history then. */
+/** Follows a link, which adds a history entry. */
 function follow(rerender: ReturnType<typeof open>['rerender'], query: string): void {
   history.pushState(null, '', `#/play?${query}`);
   rerender(<Playground query={new URLSearchParams(query)} />);
 }
-/** Something in a part that loads on its own. */
-const arriving = (role: string, name: string) => screen.findByRole(role, { name });
+/** Finds an element in a lazily loaded component. */
+const findByRole = (role: string, name: string) => screen.findByRole(role, { name });
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
-/** A control in the drawer of settings, which is closed at first. */
-const setting = async (role: string, name: string) => {
+/** Finds a control in the settings drawer, opening it if necessary. */
+const findSetting = async (role: string, name: string) => {
   if (screen.queryByRole('complementary', { name: 'What if' }) === null) await userEvent.click(button('What if'));
-  return arriving(role, name);
+  return findByRole(role, name);
 };
 const isChanged = () => screen.queryByRole('heading', { level: 1, name: /\(changed\)$/ }) !== null;
 
-// How these come is another test's affair (`worlds.test.tsx`).
+// Loading is tested in `worlds.test.tsx`.
 beforeAll(() => loadCatalogue('work-queue'));
 
 beforeEach(() => {
@@ -34,8 +34,11 @@ afterEach(() => {
   localStorage.clear();
 });
 
-/** Drives the player by hand: each call is one picture, 50 ms after the last. No picture takes any time, so none is cut short. */
-function pictures() {
+/**
+ * Mocks animation frames, and returns a function that runs `count` of them, 50 ms apart. The clock is frozen within a
+ * frame, so none exceeds its budget.
+ */
+function mockAnimationFrames() {
   const waiting: FrameRequestCallback[] = [];
   let nowMs = 1_000;
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
@@ -50,14 +53,14 @@ function pictures() {
     });
 }
 
-/** jsdom's files can't be read; a browser's can. */
-function fileOf(text: string): File {
+/** Creates a file with `arrayBuffer()`, which jsdom lacks. */
+function createFile(text: string): File {
   const bytes = new TextEncoder().encode(text);
   return Object.assign(new File([text], 'bad.json'), { arrayBuffer: () => Promise.resolve(bytes.buffer) });
 }
 
 describe('a link', () => {
-  it('opens its scenario paused, with the question, and without a number that gives the answer away', async () => {
+  it('opens its scenario paused, with the question, and without a metric that reveals the answer', async () => {
     open('s=naive');
     screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?' });
     screen.getByRole('heading', { level: 2, name: /How many/ });
@@ -75,7 +78,7 @@ describe('a link', () => {
     ['names a workshop that there is not', 'lesson=99-zebras', /no open workshop "99-zebras"/],
     ['names a stage that there is not', 'lesson=01-work-queues&stage=zebra', /no stage "zebra": expected context/],
     ['names no scenario at all', '', /does not name a scenario/],
-  ])('that %s says so, and opens nothing in its place', async (_, query, sentence) => {
+  ])('that %s shows an error, and opens no fallback', async (_, query, sentence) => {
     open(query);
     expect(await screen.findByRole('alert')).toHaveTextContent(sentence);
     expect(screen.queryByRole('button', { name: 'Play' })).toBeNull();
@@ -85,12 +88,12 @@ describe('a link', () => {
   it.each([
     ['once', 's%3Dnaive%26r%3D3'],
     ['twice', 's%253Dnaive%2526r%253D3'],
-  ])('whose query was encoded %s on the way opens all the same', (_, query) => {
+  ])('whose query was percent-encoded %s still opens', (_, query) => {
     open(query);
     screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?' });
   });
 
-  it('that asks for a stage that there is not offers the workshop', async () => {
+  it('to an unknown stage offers the workshop', async () => {
     open('lesson=01-work-queues&stage=zebra');
     expect(await screen.findByRole('link', { name: /^Open workshop 1/ })).toHaveAttribute(
       'href',
@@ -98,7 +101,7 @@ describe('a link', () => {
     );
   });
 
-  it('that is bad, but names a scenario of the library, offers that one', async () => {
+  it('that is invalid but names a preset offers that preset', async () => {
     open('s=naive&set=failureProbability:7');
     expect(await screen.findByRole('link', { name: /^Open “Where is wedding-1.jpg/ })).toHaveAttribute(
       'href',
@@ -106,20 +109,20 @@ describe('a link', () => {
     );
   });
 
-  it('is a visit: opening, playing and looking keep nothing on this device', async () => {
-    const show = pictures();
+  it('saves no draft for opening and playing alone', async () => {
+    const runFrames = mockAnimationFrames();
     open('s=naive');
     await userEvent.click(button('Play'));
-    await show(20);
+    await runFrames(20);
     await userEvent.click(button('Pause'));
     await act(() => new Promise((resolve) => setTimeout(resolve, 700)));
     expect(localStorage.getItem('lockstep.drafts')).toBeNull();
     expect(location.hash).toBe('');
   });
 
-  it('follows an edit once it has settled, and keeps a draft of it', async () => {
+  it('is updated after an edit, debounced, and a draft is saved', async () => {
     open('s=naive');
-    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
     expect(location.hash).toBe('');
     await waitFor(() => expect(location.hash).toContain('set=retryStrategy:requeue'));
     expect(JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]')).toHaveLength(1);
@@ -137,34 +140,34 @@ describe('a link', () => {
     ['worker-50', 'Worker 50 does not exist in this run: there are 4.'],
     ['producer-7', 'Producer 7 does not exist in this run: there is only one.'],
     ['photo-store', 'The photo store does not exist in this run.'],
-  ])('that selects %s, who is not there, opens and says so', (address, sentence) => {
-    open(`s=naive&sel=${address}`);
+  ])('that selects the nonexistent %s opens with a notice', (url, sentence) => {
+    open(`s=naive&sel=${url}`);
     screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?' });
     screen.getByText(sentence);
   });
 
-  it('that selects someone who is there says nothing', () => {
+  it('that selects an existing process shows no notice', () => {
     open('s=naive&sel=worker-4');
     expect(screen.queryByText(/not on the stage/)).toBeNull();
   });
 
-  it('that is bad offers to open a file instead, and says what is wrong with that', async () => {
+  it('that is invalid offers to open a file instead, and reports errors in that file', async () => {
     const user = userEvent.setup({ applyAccept: false });
     open('s=naiv');
-    await arriving('button', 'Open a file …');
+    await findByRole('button', 'Open a file …');
     const file = screen.getByLabelText('Scenario file');
-    await user.upload(file, fileOf('once upon a time'));
+    await user.upload(file, createFile('once upon a time'));
     await screen.findByText(/the file bad.json, line 1, column 1/i);
     expect(location.hash).toBe('');
-    await user.upload(file, fileOf('{"format":1,"preset":"poison","seed":99}'));
+    await user.upload(file, createFile('{"format":1,"preset":"poison","seed":99}'));
     await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=2'));
   });
 
-  it('makes way for a file that is dropped on the room', async () => {
+  it('is replaced by a file dropped on the page', async () => {
     open('s=naive');
     const drop = (content: string) =>
-      fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files: [fileOf(content)] } });
-    // What takes it comes after the room.
+      fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files: [createFile(content)] } });
+    // The drop handler is loaded lazily.
     await waitFor(() => expect(drop('once upon a time')).toBe(false));
     await screen.findByText(/the file bad.json, line 1, column 1/i);
     expect(location.hash).toBe('');
@@ -172,9 +175,9 @@ describe('a link', () => {
     await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=2'));
   });
 
-  it('that is bad keeps what was just changed, and offers the way back to it', async () => {
+  it('that is invalid saves the previous edit, and links back to it', async () => {
     const { rerender } = open('s=naive');
-    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
     follow(rerender, 's=naiv');
     const back = await screen.findByRole('link', { name: /^Back to “Where is wedding-1.jpg/ });
     expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&set=retryStrategy:requeue&e=2');
@@ -184,18 +187,18 @@ describe('a link', () => {
     expect(isChanged()).toBe(true);
   });
 
-  it('that follows another keeps what was just changed in the one before', async () => {
+  it('that replaces another saves the previous edit as a draft', async () => {
     const { rerender } = open('s=naive');
-    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
     follow(rerender, 's=poison');
     const drafts: { link: string }[] = JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]');
     expect(drafts.map(({ link }) => link)).toEqual(['#/play?s=naive&r=3&set=retryStrategy:requeue&e=2']);
   });
 });
 
-describe('a run that stops with an error while it starts', () => {
-  /** A mistake of ours that shows with some settings only. */
-  function failWhere(isBad: (parameters: Parameters) => boolean): void {
+describe('a run that throws on startup', () => {
+  /** Injects a bug that occurs only with certain parameters. */
+  function throwOnStartupIf(isBad: (parameters: Parameters) => boolean): void {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     const { kernel } = worldOf('work-queue')!;
     const { cast } = kernel;
@@ -204,22 +207,22 @@ describe('a run that stops with an error while it starts', () => {
       return cast(parameters);
     });
   }
-  const said = /^This run can’t start, because of a mistake in Lockstep/;
+  const message = /^This run can’t start, because of a mistake in Lockstep/;
 
-  it('says so', async () => {
-    failWhere(({ workers }) => workers === 9);
+  it('shows an error', async () => {
+    throwOnStartupIf(({ workers }) => workers === 9);
     open('s=naive&r=3&set=workers:9&e=2');
-    expect(await screen.findByRole('alert')).toHaveTextContent(said);
+    expect(await screen.findByRole('alert')).toHaveTextContent(message);
     expect(screen.getByRole('alert')).toHaveTextContent('a bug');
     screen.getByRole('link', { name: 'Go to the start page' });
   });
 
-  it('leaves the run before it as it was, with what can be undone', async () => {
-    failWhere(({ workers }) => workers === 9);
+  it('keeps the previous run and its undo history', async () => {
+    throwOnStartupIf(({ workers }) => workers === 9);
     const { rerender } = open('s=naive');
     await userEvent.click(button('Kill a worker'));
     follow(rerender, 's=naive&r=3&set=workers:9&e=2');
-    expect(screen.getByRole('alert')).toHaveTextContent(said);
+    expect(screen.getByRole('alert')).toHaveTextContent(message);
     const back = screen.getByRole('link', { name: /^Back to “Where is wedding-1.jpg/ }).getAttribute('href')!;
     follow(rerender, back.slice(back.indexOf('?') + 1));
     expect(isChanged()).toBe(true);
@@ -227,16 +230,16 @@ describe('a run that stops with an error while it starts', () => {
     expect(isChanged()).toBe(false);
   });
 
-  it('says so of one that runs beside another, too', () => {
-    failWhere(({ poisonItems }) => (poisonItems as readonly number[]).length > 0);
+  it('shows an error in a comparison too', () => {
+    throwOnStartupIf(({ poisonItems }) => (poisonItems as readonly number[]).length > 0);
     open('s=naive&vs=poison');
-    expect(screen.getByRole('alert')).toHaveTextContent(said);
+    expect(screen.getByRole('alert')).toHaveTextContent(message);
     expect(screen.queryByRole('link', { name: /^Back to/ })).toBeNull();
   });
 });
 
 describe('Start', () => {
-  it('plays, unless the scenario asks something that has no answer yet', () => {
+  it('plays, unless the scenario has an open bet', () => {
     starting.ask();
     const { unmount } = open('s=naive');
     button('Play');
@@ -250,9 +253,9 @@ describe('Start', () => {
 });
 
 describe('the keyboard', () => {
-  it('plays by Space, steps by arrows, restarts by R, from anywhere but a field', async () => {
-    // No picture comes by itself, so that no time goes by between two keys.
-    pictures();
+  it('plays with Space, steps with arrows and restarts with R, except in a text field', async () => {
+    // Mock animation frames, so that no time passes between keys.
+    mockAnimationFrames();
     open('s=naive');
     await userEvent.keyboard(' ');
     button('Pause');
@@ -263,14 +266,14 @@ describe('the keyboard', () => {
     expect(moment).toHaveValue('200000');
     await userEvent.keyboard('r');
     expect(moment).toHaveValue('0');
-    await userEvent.click(await setting('spinbutton', 'Failure rate, as a number'));
+    await userEvent.click(await findSetting('spinbutton', 'Failure rate, as a number'));
     await userEvent.keyboard('k');
     button('Play');
   });
 });
 
-describe('single letters', () => {
-  it('are no keys any more once they are switched off', async () => {
+describe('single-key shortcuts', () => {
+  it('can be switched off', async () => {
     open('s=naive');
     await userEvent.click(button('Where is wedding-1.jpg?'));
     await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Single-letter shortcuts/ }));
@@ -282,16 +285,16 @@ describe('single letters', () => {
 });
 
 describe('an issue', () => {
-  it('is reported from the menu, with the link to this scenario and this moment filled in', async () => {
+  it('is reported from the menu, prefilled with a link to the scenario and time', async () => {
     vi.stubEnv('REPOSITORY_URL', 'https://example.org/owner/name');
     const opened = vi.spyOn(window, 'open').mockReturnValue(null);
     open('s=naive');
     await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
     await userEvent.click(button('Where is wedding-1.jpg?'));
     await userEvent.click(await screen.findByRole('menuitem', { name: 'Report an issue with this scenario' }));
-    const address = new URL(String(opened.mock.calls[0]?.[0]));
-    expect(address.pathname).toMatch(/\/issues\/new$/);
-    expect(address.searchParams.get('body')).toMatch(/#\/play\?s=naive&r=3&t=100&/);
+    const url = new URL(String(opened.mock.calls[0]?.[0]));
+    expect(url.pathname).toMatch(/\/issues\/new$/);
+    expect(url.searchParams.get('body')).toMatch(/#\/play\?s=naive&r=3&t=100&/);
   });
 
   it('cannot be reported if no repository is configured', async () => {
@@ -303,7 +306,7 @@ describe('an issue', () => {
 });
 
 describe('the scenario’s name', () => {
-  it('is the menu of its world, in which a twin takes its place at the same moment', async () => {
+  it('opens a menu that switches to a twin scenario at the same time', async () => {
     open('s=retry-at-once');
     await userEvent.keyboard('{Shift>}{ArrowRight}{ArrowRight}{ArrowRight}{/Shift}');
     await userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
@@ -314,7 +317,7 @@ describe('the scenario’s name', () => {
 });
 
 describe('the drawers', () => {
-  it('are closed at first, open one at a time, and close by the same press', async () => {
+  it('start closed, open one at a time, and toggle on click', async () => {
     open('s=naive');
     expect(screen.queryByRole('complementary')).toBeNull();
     await userEvent.click(button('Story'));
@@ -332,9 +335,9 @@ describe('the drawers', () => {
 });
 
 describe('undo', () => {
-  it('takes the last change back by Ctrl+Z and makes it again by Ctrl+Shift+Z, by the letter and not by its place', async () => {
+  it('works with Ctrl+Z and Ctrl+Shift+Z, by letter rather than key position', async () => {
     open('s=naive');
-    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
     expect(isChanged()).toBe(true);
     fireEvent.keyDown(document.body, { key: 'z', code: 'KeyY', ctrlKey: true });
     expect(isChanged()).toBe(false);
@@ -343,27 +346,27 @@ describe('undo', () => {
   });
 });
 
-describe('the changed past', () => {
-  it('is said in one line, with the way back to the run before', async () => {
+describe('a change in the past', () => {
+  it('shows a notice, and a button for the previous run', async () => {
     open('s=naive');
     for (let n = 0; n < 12; n++) await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
     await userEvent.keyboard('{Shift>}{ArrowLeft}{ArrowLeft}{/Shift}');
-    await userEvent.click(await setting('button', 'Submit a job'));
+    await userEvent.click(await findSetting('button', 'Submit a job'));
     screen.getByText('You changed the past. The run before is kept.');
     expect(isChanged()).toBe(true);
     await userEvent.click(button('The other run'));
     expect(isChanged()).toBe(false);
   });
 
-  it('is said until the next action', async () => {
+  it('shows its notice until the next action', async () => {
     open('s=naive');
     for (let n = 0; n < 12; n++) await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
     await userEvent.keyboard('{Shift>}{ArrowLeft}{ArrowLeft}{/Shift}');
-    await userEvent.click(await setting('button', 'Submit a job'));
-    const said = 'You changed the past. The run before is kept.';
-    screen.getByText(said);
+    await userEvent.click(await findSetting('button', 'Submit a job'));
+    const message = 'You changed the past. The run before is kept.';
+    screen.getByText(message);
     await userEvent.click(button('Submit a job'));
-    expect(screen.queryByText(said)).toBeNull();
+    expect(screen.queryByText(message)).toBeNull();
     button('The other run');
   });
 });
@@ -372,7 +375,7 @@ describe('Share', () => {
   const dialog = () => screen.findByRole('dialog', { name: 'Share' });
   const field = (within_: HTMLElement) => within(within_).getByRole<HTMLInputElement>('textbox');
 
-  it('gives the short form, copies it, and says beside the QR code how long it is', async () => {
+  it('shows and copies the short link, and gives its length beside the QR code', async () => {
     const user = userEvent.setup();
     open('s=naive');
     await user.click(button('Share'));
@@ -388,7 +391,7 @@ describe('Share', () => {
   it.each([
     ['leads to the published page', 'https://example.org/lockstep/', 'https://example.org/lockstep/', 0],
     ['says that its link ends with the laptop', '', `${location.origin}/`, 1],
-  ])('%s where a laptop serves this one, published at “%s”', async (_, site, start, sentences) => {
+  ])('%s when served from a laptop, with the site URL “%s”', async (_, site, start, sentences) => {
     const { dataset } = document.documentElement;
     onTestFinished(() => void delete dataset.site);
     dataset.site = site;
@@ -398,7 +401,7 @@ describe('Share', () => {
     expect(screen.queryAllByText(/only while the laptop/)).toHaveLength(sentences);
   });
 
-  it('takes the moment along, unless that is switched off', async () => {
+  it('includes the current time, unless that is switched off', async () => {
     open('s=naive');
     await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
     await userEvent.keyboard('s');
@@ -408,7 +411,7 @@ describe('Share', () => {
     expect(field(share).value).not.toContain('&t=');
   });
 
-  it('offers the scenario’s own page where the site has one, unless the run was changed', async () => {
+  it('uses the scenario’s preview page if the site has one, unless the run was changed', async () => {
     const mark = Object.assign(document.createElement('meta'), { name: 'scenario-pages', content: 's/' });
     document.head.append(mark);
     onTestFinished(() => mark.remove());
@@ -425,12 +428,12 @@ describe('Share', () => {
   it.each([
     ['is no JSON', 'once upon a time', /the file bad.json, line 1, column 1/i],
     ['is no scenario', '{"format":1,"world":"moon","seed":1,"untilMs":1000}', /moon/],
-  ])('says what is wrong with a file that %s, and leaves the run as it was', async (_, text, sentence) => {
+  ])('reports a file that %s, and keeps the current run', async (_, text, sentence) => {
     const user = userEvent.setup({ applyAccept: false });
     open('s=naive');
     await user.keyboard('s');
     const share = await dialog();
-    await user.upload(within(share).getByLabelText('Scenario file'), fileOf(text));
+    await user.upload(within(share).getByLabelText('Scenario file'), createFile(text));
     expect(await within(share).findByRole('alert')).toHaveTextContent(sentence);
     screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?', hidden: true });
   });
@@ -442,21 +445,21 @@ it('Escape closes one thing at a time: the QR code, then the lesson, then the qu
   open('lesson=01-work-queues&stage=observe&s=naive');
   await userEvent.click(await screen.findByRole('button', { name: /^Stages and notes/ }));
   await userEvent.click(screen.getByRole('menuitem', { name: 'QR code for the room' }));
-  const dialog = await arriving('dialog', 'Workshop 1');
-  const here = () => [
+  const dialog = await findByRole('dialog', 'Workshop 1');
+  const getVisibility = () => [
     screen.queryByRole('dialog') !== null,
     screen.queryByRole('complementary', { name: 'Lesson' }) !== null,
     screen.queryByRole('heading', { level: 2, name: /How many/ }) !== null,
   ];
-  expect(here()).toEqual([true, true, true]);
+  expect(getVisibility()).toEqual([true, true, true]);
   fireEvent.keyDown(dialog, { key: 'Escape' });
-  expect(here()).toEqual([true, true, true]);
-  // The browser closes a dialog by itself.
+  expect(getVisibility()).toEqual([true, true, true]);
+  // Simulate the browser's own handling of Escape in a dialog.
   fireEvent(dialog, new Event('cancel', { cancelable: true }));
   fireEvent(dialog, new Event('close'));
-  expect(here()).toEqual([false, true, true]);
+  expect(getVisibility()).toEqual([false, true, true]);
   fireEvent.keyDown(screen.getByRole('button', { name: /^Stages and notes/ }), { key: 'Escape' });
-  expect(here()).toEqual([false, false, true]);
+  expect(getVisibility()).toEqual([false, false, true]);
   await userEvent.keyboard('{Escape}');
-  expect(here()).toEqual([false, false, false]);
+  expect(getVisibility()).toEqual([false, false, false]);
 });

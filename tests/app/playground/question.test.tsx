@@ -10,21 +10,21 @@ import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
 beforeAll(() => loadCatalogue('replicated-queue'));
 beforeEach(() => localStorage.clear());
 
-const SHOWN = { after: 'crash', figure: 'leadersNow', min: 1 } as const;
-const ASKED = { question: 'How long?', opensAtMs: 600, stops: [], shownWhen: SHOWN } as const;
+const SHOWN_WHEN = { after: 'crash', figure: 'leadersNow', min: 1 } as const;
+const QUESTION = { question: 'How long?', opensAtMs: 600, stops: [], shownWhen: SHOWN_WHEN } as const;
 const ANSWERS = [{ text: 'Not long.', right: true, because: 'They wait.' }, { text: 'For ever.' }] as const;
 
-/** A question of its own, on a run in which nothing happens by itself. */
-function asked() {
+/** Creates a session with a custom question, in which nothing happens without a user action. */
+function createQuestionSession() {
   const script = [{ atMs: 20, do: 'elect', target: 'server-1' }];
   const offers = [{ do: 'crash', target: 'leader' }];
-  return sessionOf('kill-the-leader', { ...ASKED, preset: undefined, answers: ANSWERS, script, offers });
+  return sessionOf('kill-the-leader', { ...QUESTION, preset: undefined, answers: ANSWERS, script, offers });
 }
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const heading = () => screen.queryByRole('heading', { name: 'How long?' });
 
-it('an answer is the bet and starts the run; the card makes room for the picture', async () => {
-  const session = asked();
+it('choosing an answer places the bet, starts the run and collapses the card', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   expect(heading()).not.toBeNull();
   expect(screen.queryByText('They wait.')).toBeNull();
@@ -35,27 +35,31 @@ it('an answer is the bet and starts the run; the card makes room for the picture
 });
 
 it.each([
-  ['Play', (session: ReturnType<typeof asked>) => session.getState().play()],
-  ['an action', (session: ReturnType<typeof asked>) => session.getState().perform({ do: 'crash', target: 'leader' })],
-])('%s closes the bet, too', async (_, act_) => {
-  const session = asked();
+  ['Play', (session: ReturnType<typeof createQuestionSession>) => session.getState().play()],
+  [
+    'an action',
+    (session: ReturnType<typeof createQuestionSession>) =>
+      session.getState().perform({ do: 'crash', target: 'leader' }),
+  ],
+])('%s also closes betting', async (_, action) => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
-  act(() => act_(session));
+  act(() => action(session));
   expect(heading()).toBeNull();
   await userEvent.click(button('How long? The question'));
   expect(heading()).not.toBeNull();
   expect(screen.queryByRole('button', { name: 'For ever.' })).toBeNull();
 });
 
-it('comes back when the run has shown the answer, with the reason, and shows it again', async () => {
-  const session = asked();
+it('reopens with the explanation once the run has shown the answer, and can replay it', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   await userEvent.click(button('For ever.'));
   act(() => session.getState().seek(800_000));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
   expect(heading()).toBeNull();
   act(() => session.getState().seek(1_500_000));
-  // While the run goes on, the picture is free.
+  // The card stays collapsed during playback.
   await screen.findByRole('button', { name: 'How long? You were wrong. Read it' });
   expect(heading()).toBeNull();
   act(() => session.getState().pause());
@@ -71,8 +75,8 @@ it('comes back when the run has shown the answer, with the reason, and shows it 
   button('How long? You were wrong. Read it');
 });
 
-it('leaves the picture free on a phone: a line says the outcome, and opens the reason', async () => {
-  const session = asked();
+it('stays collapsed on a phone, with a button that shows the outcome and opens the explanation', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question isPhone />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
@@ -83,8 +87,8 @@ it('leaves the picture free on a phone: a line says the outcome, and opens the r
   screen.getByText('They wait.');
 });
 
-it('makes room again when one acts, with the answer still at hand', async () => {
-  const session = asked();
+it('collapses again on a user action, and can be reopened', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
@@ -96,8 +100,8 @@ it('makes room again when one acts, with the answer still at hand', async () => 
   screen.getByText('They wait.');
 });
 
-it('says so when the bet was right', async () => {
-  const session = asked();
+it('reports a correct bet', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
@@ -105,8 +109,8 @@ it('says so when the bet was right', async () => {
   await screen.findByText('You were right.');
 });
 
-it('can be closed and opened again, and the bet is open still', async () => {
-  const session = asked();
+it('can be closed and reopened without closing betting', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   await userEvent.keyboard('{Escape}');
   expect(heading()).toBeNull();
@@ -115,8 +119,8 @@ it('can be closed and opened again, and the bet is open still', async () => {
   expect(session.getState().playing).toBe(true);
 });
 
-it('a run that was changed in another way answers nothing', async () => {
-  const session = asked();
+it('gives no answer if the run was changed in another way', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'server-3' }));
@@ -125,8 +129,8 @@ it('a run that was changed in another way answers nothing', async () => {
   await screen.findByRole('button', { name: 'How long? You changed this run' });
 });
 
-it('a run that was changed before anyone bet asks nothing, until the change is undone', async () => {
-  const session = asked();
+it('is hidden if the run was changed before the bet, until the change is undone', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question />);
   act(() => session.getState().setSeed(9));
   expect(heading()).toBeNull();
@@ -135,8 +139,8 @@ it('a run that was changed before anyone bet asks nothing, until the change is u
   expect(heading()).not.toBeNull();
 });
 
-it('numbers its answers as people hold up fingers, and the keys 1 to 3 press them', async () => {
-  const session = asked();
+it('numbers its answers, and the digit keys choose them', async () => {
+  const session = createQuestionSession();
   const { container } = renderIn(session, <Question />);
   expect([...container.querySelectorAll('[data-answers] > button')].map((one) => one.textContent)).toEqual([
     '1Not long.',
@@ -148,15 +152,15 @@ it('numbers its answers as people hold up fingers, and the keys 1 to 3 press the
   expect(session.getState().playing).toBe(true);
 });
 
-it('waits as a chip where somebody reads about something else', async () => {
-  const session = asked();
+it('starts collapsed while the lesson is about something else', async () => {
+  const session = createQuestionSession();
   renderIn(session, <Question isLater />);
   expect(heading()).toBeNull();
   await userEvent.click(button('How long? Place your bet'));
   expect(heading()).not.toBeNull();
 });
 
-it('says beside the answer what was different in a real outage, and where its report is', async () => {
+it('shows how a real outage differed, and links to its report', async () => {
   const session = sessionOf('cloudflare-2020');
   renderIn(session, <Question />);
   expect(screen.queryByText('What was different')).toBeNull();

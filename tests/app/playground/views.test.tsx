@@ -105,7 +105,7 @@ describe('the view in a link', () => {
     expect(screen.queryByRole('region', { name: 'States' })).toBeNull();
   });
 
-  it('is refused in one sentence if unknown, and the way back keeps the view', async () => {
+  it('gives an error if unknown, and the link back keeps the previous view', async () => {
     const follow = open('s=naive&view=states');
     await chart();
     act(() => follow('s=poison&view=chart'));

@@ -9,7 +9,9 @@ import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { world as leaderElection } from '../../../src/worlds/leader-election/index.ts';
 import { fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
 
-/** How the belfry comes: each load takes the next answer from here; with none left, it comes at once. */
+/**
+ * Controls loading of the fake world: each load takes the next of `answers`, or resolves immediately if there is none.
+ */
 const belfry = vi.hoisted(() => ({ answers: [] as (() => Promise<Catalogue>)[], loads: 0 }));
 
 vi.mock('../../../src/worlds/worldIndex.prepared.ts', async (original) => {
@@ -32,7 +34,7 @@ vi.mock('../../../src/worlds/parts.ts', async (original) => {
 });
 
 const playground = (query: string) => <Playground query={new URLSearchParams(query)} />;
-/** Follows a link: the page is at another entry of the browser's history then. */
+/** Follows a link, which adds a history entry. */
 function follow(rerender: ReturnType<typeof render>['rerender'], query: string): void {
   history.pushState(null, '', `#/play?${query}`);
   rerender(playground(query));
@@ -45,23 +47,23 @@ beforeEach(() => {
 });
 
 describe('a world', () => {
-  // First of all: what has come stays.
-  it('is asked for by a link, and offered again where it could not be fetched', async () => {
+  // Must run first, because a loaded world is cached.
+  it('is loaded for a link, with a retry after a failure', async () => {
     belfry.answers.push(() => Promise.reject(new Error('no network')));
     vi.spyOn(console, 'error').mockImplementation(() => {});
     render(playground('s=evening'));
     expect(screen.getByRole('status')).toHaveTextContent('the world “Belfry”');
     await screen.findByText('Could not show the world “Belfry”.');
 
-    let come: (catalogue: Catalogue) => void = () => {};
-    belfry.answers.push(() => new Promise((resolve) => (come = resolve)));
+    let resolveLoad: (catalogue: Catalogue) => void = () => {};
+    belfry.answers.push(() => new Promise((resolve) => (resolveLoad = resolve)));
     await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
     expect(screen.getByRole('status')).toHaveTextContent('the world “Belfry”');
-    await act(async () => come(fakeCatalogue));
+    await act(async () => resolveLoad(fakeCatalogue));
     await title('Evening bells');
   });
 
-  it('is here at once for the next link', async () => {
+  it('is cached for the next link', async () => {
     await loadCatalogue('belfry');
     const { loads } = belfry;
     render(playground('s=morning'));
@@ -69,12 +71,12 @@ describe('a world', () => {
     expect(belfry.loads).toBe(loads);
   });
 
-  it('refuses a panel of another world', async () => {
+  it('rejects a panel of another world', async () => {
     render(playground('s=evening&p=log-grid'));
     await screen.findByText(/the link's p \(panel\) is "log-grid": expected controls, actions/i);
   });
 
-  it('gives way to another world, and comes back', async () => {
+  it('can be switched to another world and back', async () => {
     const { rerender } = render(playground('s=evening'));
     follow(rerender, 's=naive');
     await title('Where is wedding-1.jpg?');
@@ -82,7 +84,7 @@ describe('a world', () => {
     await title('Evening bells');
   });
 
-  it('brings its promises also where another world stood before', async () => {
+  it('shows its own invariants after another world', async () => {
     const { rerender } = render(playground('s=naive'));
     await title('Where is wedding-1.jpg?');
     follow(rerender, 's=paused-zombie');
@@ -90,7 +92,7 @@ describe('a world', () => {
     await screen.findByText(new RegExp(leaderElection.watchers[0]!.title));
   });
 
-  it('is found in a packed link', async () => {
+  it('is loaded for a packed link', async () => {
     const checked = checkScenario(plainInput, fakeCatalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
     const link = writeLink(checked.value, {}, fakeCatalogue);
@@ -102,7 +104,7 @@ describe('a world', () => {
   it.each([
     ['s=evenin', 'The link\'s s: there is no scenario "evenin" in the library. Did you mean evening?'],
     ['s=naiv', 'The link\'s s: there is no scenario "naiv" in the library. Did you mean naive?'],
-  ])('does not hide that %s names nothing', async (query, sentence) => {
+  ])('reports that %s names no scenario', async (query, sentence) => {
     render(playground(query));
     await screen.findByText(sentence);
   });

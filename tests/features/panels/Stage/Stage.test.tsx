@@ -149,7 +149,7 @@ describe('the stage, once measured', () => {
       vi.mocked(drawMarks).mockClear();
       act(() => session.getState().stepEvent(1));
       const changed = texts().filter((text, i) => text !== before[i]).length;
-      // The background and the decorations also use `drawMarks`.
+      // The background and the decorations also use the same function.
       const drawn = vi.mocked(drawMarks).mock.calls.length;
       expect(drawn, `event ${n}`).toBeLessThanOrEqual(changed + 2);
     }

@@ -16,11 +16,11 @@ export default defineConfig({
     target: 'es2022',
     // A small font inlined as `data:` would be refused by `font-src 'self'`.
     assetsInlineLimit: 0,
-    // Every browser that understands our target preloads modules by itself.
+    // Every browser that supports our target also supports `modulepreload`.
     modulePreload: { polyfill: false },
     // The playground and the editor are each about this large.
     chunkSizeWarningLimit: 700,
-    // The licences of what is bundled ask to travel with it.
+    // The licences of bundled dependencies must be distributed with them.
     license: { fileName: 'licenses.md' },
     rolldownOptions: {
       checks: { pluginTimings: false },

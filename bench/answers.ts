@@ -9,23 +9,23 @@ import { catalogue } from '../src/worlds/released.ts';
  */
 
 export type Question = { readonly preset: string; readonly seed: number };
-/** `missing` where this side has no such scenario. */
+/** `missing` if this commit has no such scenario. */
 export type Answer = { readonly digest: string; readonly seconds: number } | { readonly missing: true };
 
-/** What is timed runs longer than the scenario: most are so short that their start is half of the work. */
-const LONGER = 5;
+/** The timed run is this many times longer than the scenario, so that startup cost doesn't dominate. */
+const DURATION_FACTOR = 5;
 
-const worldOf = new Map(catalogue.worlds.map((world) => [world.id, world]));
-const presetOf = new Map(catalogue.presets.map((preset) => [preset.preset!, preset]));
+const worldsById = new Map(catalogue.worlds.map((world) => [world.id, world]));
+const presetsById = new Map(catalogue.presets.map((preset) => [preset.preset!, preset]));
 
-function answer({ preset, seed }: Question): Answer {
-  const scenario = presetOf.get(preset);
+function handleRequest({ preset, seed }: Question): Answer {
+  const scenario = presetsById.get(preset);
   if (scenario === undefined) return { missing: true };
-  const world = worldOf.get(scenario.world)!;
-  // Texts are no result, so the scenario itself is left out of the digest.
+  const world = worldsById.get(scenario.world)!;
+  // The scenario's text is not a result, so the digest excludes the scenario.
   const { scenario: _, ...result } = runScenario({ ...scenario, seed }, world, { hash: true });
   const digest = createHash('sha256').update(JSON.stringify(result)).digest('hex').slice(0, 16);
-  const long = { ...scenario, seed, untilMs: Math.min(scenario.untilMs * LONGER, 3_600_000) };
+  const long = { ...scenario, seed, untilMs: Math.min(scenario.untilMs * DURATION_FACTOR, 3_600_000) };
   const start = process.cpuUsage();
   runScenario(long, world);
   return { digest, seconds: process.cpuUsage(start).user / 1e6 };
@@ -34,5 +34,5 @@ function answer({ preset, seed }: Question): Answer {
 const listed = catalogue.presets.map(({ preset, world, seed }) => ({ preset, world, seed }));
 
 process.on('message', (question: Question | 'which') =>
-  process.send!(question === 'which' ? listed : answer(question)),
+  process.send!(question === 'which' ? listed : handleRequest(question)),
 );

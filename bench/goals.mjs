@@ -1,5 +1,5 @@
-// The table of the project's goals: npm run bench
-// Version 1.0.0 and the working tree take turns, and only processor time counts, so that a busy machine falsifies neither.
+// Prints the performance goals and their measurements: npm run bench
+// Version 1.0.0 and the working tree alternate and are measured in CPU time, so machine load doesn't skew the results.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
@@ -7,20 +7,20 @@ import process from 'node:process';
 import { mean } from 'd3-array';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import { EMPTY_PAGE, framesOf, p95, servePage, workUntilStage } from './pages.mjs';
+import { EMPTY_PAGE, measureFirstRenderMs, measureFrames, p95, servePage } from './pages.mjs';
 import { git, median, ROOT, startSide, withCommit } from './sides.mjs';
 
-const RELEASED = '9f863e8';
+const BASELINE_COMMIT = '9f863e8';
 /** Version 1.0.0 has no benchmark program for these rows. This later commit has one that fits its sources. */
 const BASELINE_PROGRAM = '8d8a9364:bench/figures.ts';
 const TURNS = 5;
 const PAGE_TURNS = 7;
 
 /**
- * What Node measures. `goal` is the largest share of 1.0.0's cost; `most` holds for the figure itself. Many `turns` count
- * by their mean, with all pauses of the garbage collector.
+ * The benchmarks that run in Node. `goal` is the maximum ratio to version 1.0.0, and `most` an absolute limit. Those
+ * with `turns` use the mean instead of the median, so that garbage collection pauses count.
  */
-const FIGURES = /** @type {const} */ ([
+const NODE_BENCHMARKS = /** @type {const} */ ([
   { id: 'recorded', words: 'Raft, 600 s recorded: µs an event', goal: 0.65, turns: 20 },
   { id: 'seeds', words: 'kill-the-leader, 30 s: ms a seed', goal: 0.53, turns: 50 },
   { id: 'looks', words: 'any moment of a long run, p95: ms', goal: 0.7 },
@@ -28,10 +28,10 @@ const FIGURES = /** @type {const} */ ([
   { id: 'servers', words: 'an event with 101 servers, not 5: times', most: 2 },
 ]);
 
-const UNTIL_STAGE = { words: "work until a link's stage stands: ms", link: '#/play?s=naive', goal: 0.38 };
+const FIRST_RENDER = { words: "work until a link's stage stands: ms", link: '#/play?s=naive', goal: 0.38 };
 
-/** Work of a frame on a processor four times as slow, p95. */
-const FRAMES = [
+/** Scenarios for the p95 frame time under 4× CPU throttling. */
+const FRAME_BENCHMARKS = [
   { words: 'naive', link: '#/play?s=naive&until=60000', goal: 0.7 },
   { words: 'a Raft cluster', link: '#/play?s=kill-the-leader&until=10000', goal: 0.67 },
   {
@@ -63,21 +63,21 @@ function line(words, before, now, { goal, most }) {
 }
 
 /**
- * By turns, so that a machine that slows down slows both.
+ * Alternates between both sides, so that a slowdown of the machine affects them equally.
  * @param {number} turns
  * @param {() => Promise<number>} before
  * @param {() => Promise<number>} now
  */
-async function inTurns(turns, before, now, middleOf = median) {
+async function measureAlternately(turns, before, now, aggregate = median) {
   /** @type {number[]} */
-  const olds = [];
+  const beforeSamples = [];
   /** @type {number[]} */
-  const news = [];
+  const nowSamples = [];
   for (let turn = 0; turn < turns; turn++) {
-    olds.push(await before());
-    news.push(await now());
+    beforeSamples.push(await before());
+    nowSamples.push(await now());
   }
-  return /** @type {const} */ ([middleOf(olds), middleOf(news)]);
+  return /** @type {const} */ ([aggregate(beforeSamples), aggregate(nowSamples)]);
 }
 
 /**
@@ -93,18 +93,18 @@ function addBaselineProgram(tree) {
 export async function benchGoals() {
   console.log(`${cpus()[0]?.model ?? 'unknown processor'} · ${cpus().length} cores · Node ${process.version}\n`);
   console.log(`${''.padEnd(42)}${'1.0.0'.padStart(8)}${'now'.padStart(8)}   ratio    goal`);
-  await withCommit(RELEASED, async (tree, folder) => {
+  await withCommit(BASELINE_COMMIT, async (tree, folder) => {
     addBaselineProgram(tree);
-    for (const { id, words, ...aim } of FIGURES) {
-      // New processes, so that no row inherits what V8 has learnt in another.
+    for (const { id, words, ...aim } of NODE_BENCHMARKS) {
+      // Fresh processes, so that no benchmark inherits another's JIT state.
       const old = await startSide(tree, 'bench/baseline.ts', join(folder, 'before.mjs'));
       const now = await startSide(ROOT, 'bench/figures.ts', join(folder, 'now.mjs'));
-      // The first turn only warms up.
+      // Warm-up.
       await old.ask(id);
       await now.ask(id);
       line(
         words,
-        ...(await inTurns(
+        ...(await measureAlternately(
           'turns' in aim ? aim.turns : TURNS,
           () => old.ask(id),
           () => now.ask(id),
@@ -123,16 +123,18 @@ export async function benchGoals() {
     const { executablePath, args } = await findBrowser();
     const browser = await chromium.launch({ executablePath, args });
     try {
-      const { words, link, ...aim } = UNTIL_STAGE;
-      const until = (/** @type {string} */ url) => () => workUntilStage(browser, url + link);
-      line(words, ...(await inTurns(TURNS, until(oldPage.url), until(newPage.url))), aim);
-      const least = p95((await framesOf(browser, EMPTY_PAGE)).work);
+      const { words, link, ...aim } = FIRST_RENDER;
+      const until = (/** @type {string} */ url) => () => measureFirstRenderMs(browser, url + link);
+      line(words, ...(await measureAlternately(TURNS, until(oldPage.url), until(newPage.url))), aim);
+      const emptyPageMs = p95((await measureFrames(browser, EMPTY_PAGE)).work);
       console.log(
-        `\nwork of a frame, processor 4 × slower, p95: ms (an empty page that writes a number: ${least.toFixed(1)})`,
+        `\nwork of a frame, processor 4 × slower, p95: ms (an empty page that writes a number: ${emptyPageMs.toFixed(1)})`,
       );
-      for (const { words, link, goal } of FRAMES) {
-        const frames = (/** @type {string} */ url) => async () => p95((await framesOf(browser, url + link)).work);
-        line(`  ${words}`, ...(await inTurns(PAGE_TURNS, frames(oldPage.url), frames(newPage.url))), { goal });
+      for (const { words, link, goal } of FRAME_BENCHMARKS) {
+        const frames = (/** @type {string} */ url) => async () => p95((await measureFrames(browser, url + link)).work);
+        line(`  ${words}`, ...(await measureAlternately(PAGE_TURNS, frames(oldPage.url), frames(newPage.url))), {
+          goal,
+        });
       }
     } finally {
       await browser.close();

@@ -2,8 +2,8 @@ import { createSimulation, type KernelWorld, type Process, secondsToMicros } fro
 import type { Effect, Env, Fold } from '../src/simulation/kernel/types.ts';
 
 /*
- * Five servers as Raft has them in quiet times: a leader's heartbeats every 50 ms, an answer to each, and an election
- * timer that starts anew with every heartbeat. Nearly nothing happens in a handler, so what is measured is the kernel.
+ * Five servers that mimic an idle Raft cluster: leader heartbeats every 50 ms, a reply to each, and an election timer
+ * that each heartbeat resets. The handlers do almost nothing, so this measures the kernel.
  */
 
 const SERVERS = ['server-1', 'server-2', 'server-3', 'server-4', 'server-5'];
@@ -12,9 +12,9 @@ const SECONDS = 1_000;
 
 type State = { readonly beats: number; readonly answers: number };
 
-const BEAT = { kind: 'startTimer', name: 'heartbeat', afterMicros: 50_000 } as const;
+const HEARTBEAT_TIMER = { kind: 'startTimer', name: 'heartbeat', afterMicros: 50_000 } as const;
 
-function patience(env: Env): Effect {
+function electionTimer(env: Env): Effect {
   const afterMicros = 150_000 + Math.floor(env.random('electionTimeout') * 150_000);
   return { kind: 'startTimer', name: 'election', afterMicros };
 }
@@ -22,12 +22,12 @@ function patience(env: Env): Effect {
 const server: Process<State, never> = {
   boot: (_, env) => ({
     state: { beats: 0, answers: 0 },
-    effects: [env.address === LEADER ? BEAT : (patience(env) as Effect<never>)],
+    effects: [env.address === LEADER ? HEARTBEAT_TIMER : (electionTimer(env) as Effect<never>)],
   }),
   handle(state, event, env) {
     if (event.type === 'timer') {
       const message = { kind: 'appendEntries', term: 1, entries: [] };
-      const effects: Effect<never>[] = [BEAT];
+      const effects: Effect<never>[] = [HEARTBEAT_TIMER];
       for (const to of SERVERS) if (to !== env.address) effects.push({ kind: 'send', to, message });
       return { state: { beats: state.beats + 1, answers: state.answers }, effects };
     }
@@ -35,7 +35,7 @@ const server: Process<State, never> = {
     if (event.message.kind === 'appendEntriesResult')
       return { state: { beats: state.beats, answers: state.answers + 1 }, effects: [] };
     const message = { kind: 'appendEntriesResult', term: 1, success: true };
-    const effects = [patience(env) as Effect<never>, { kind: 'send', to: event.from, message } as const];
+    const effects = [electionTimer(env) as Effect<never>, { kind: 'send', to: event.from, message } as const];
     return { state: { beats: state.beats + 1, answers: state.answers }, effects };
   },
   stateName: () => 'up',
@@ -57,13 +57,13 @@ const world: KernelWorld = {
   perform: () => ({ missed: 'nothing can be done here' }),
 };
 
-/** Six listeners, as many as a world has promises; each looks at the one process that the entry names. */
+/** Six folds, as many as a world has invariants. Each reads the process that the entry names. */
 const folds = Array.from({ length: 6 }, (_, n): Fold<number> => {
-  const hears =
+  const entryKinds =
     n % 2 === 0 ? ['messageDelivered', 'timerFired'] : ['messageSent', 'messageDropped', 'messageDelivered'];
   return {
     id: `fold-${n}`,
-    entryKinds: hears,
+    entryKinds,
     start: 0,
     step: (count, entry, view) => count + (view.process(entry.address)?.status === 'up' ? 1 : 0),
   };
@@ -83,12 +83,12 @@ function run(isRecorded: boolean): number {
   return (simulation.eventCount * 1_000) / (performance.now() - start);
 }
 
-/** Small events a second: what the kernel itself costs. */
+/** Measures the kernel's own overhead, in trivial events per second. */
 export function benchHeartbeats(): void {
   const best = (isRecorded: boolean) => Math.max(...Array.from({ length: 7 }, () => run(isRecorded)));
-  const line = (words: string, perSecond: number, aim: string) =>
-    console.log(`  ${words.padEnd(33)} ${Math.round(perSecond).toLocaleString('en')} events/s${aim}`);
+  const printRow = (label: string, perSecond: number, goal: string) =>
+    console.log(`  ${label.padEnd(33)} ${Math.round(perSecond).toLocaleString('en')} events/s${goal}`);
   console.log(`kernel · heartbeats of five servers, ${SECONDS} simulated seconds, small events`);
-  line('nobody listening', best(false), '');
-  line('recording, with six folds', best(true), ' (aim ≥ 100,000)');
+  printRow('nobody listening', best(false), '');
+  printRow('recording, with six folds', best(true), ' (aim ≥ 100,000)');
 }

@@ -5,9 +5,9 @@ import { world as workQueue } from '../src/worlds/work-queue/index.ts';
 import { BUSY } from './kernel.ts';
 
 const MINUTES = 10;
-const LOOKS = 300;
+const SEEK_COUNT = 300;
 
-function recording(): History {
+function recordHistory(): History {
   const history = new History({
     world: workQueue.kernel,
     parameters: BUSY,
@@ -20,26 +20,26 @@ function recording(): History {
   return history;
 }
 
-/** How long a look at a random instant takes, and what the recording costs in memory. */
+/** Measures the time to seek to a random position, and the recording's memory use. */
 export function benchHistory(): void {
   globalThis.gc?.();
   const before = process.memoryUsage().heapUsed;
-  const history = recording();
+  const history = recordHistory();
   globalThis.gc?.();
-  const held = process.memoryUsage().heapUsed - before;
+  const heapBytes = process.memoryUsage().heapUsed - before;
   const times: number[] = [];
-  for (let k = 0; k < LOOKS; k++) {
+  for (let k = 0; k < SEEK_COUNT; k++) {
     const micros = Math.floor(draw(1, 'bench', k) * history.frontierMicros);
     const start = performance.now();
     history.at(micros);
     times.push(performance.now() - start);
   }
   times.sort((a, b) => a - b);
-  const at = (p: number) => times[Math.floor(p * (LOOKS - 1))]!.toFixed(1);
+  const percentile = (p: number) => times[Math.floor(p * (SEEK_COUNT - 1))]!.toFixed(1);
   console.log(`history · a recording of ${MINUTES} minutes, ${history.keyframeCount} keyframes`);
-  console.log(`  at(random instant)   p50 ${at(0.5)} ms · p95 ${at(0.95)} ms (aim ≤ 16 ms)`);
+  console.log(`  at(random instant)   p50 ${percentile(0.5)} ms · p95 ${percentile(0.95)} ms (aim ≤ 16 ms)`);
   const measured =
-    globalThis.gc === undefined ? 'not measured (needs --expose-gc)' : `${(held / 1e6).toFixed(1)} MB on the heap`;
+    globalThis.gc === undefined ? 'not measured (needs --expose-gc)' : `${(heapBytes / 1e6).toFixed(1)} MB on the heap`;
   console.log(
     `  memory               keyframes ${(history.bytes / 1e6).toFixed(1)} MB by our own count · ${measured} (aim ≤ 20 MB)`,
   );

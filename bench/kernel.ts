@@ -6,7 +6,7 @@ import { world as replicatedQueue } from '../src/worlds/replicated-queue/index.t
 import { world as workQueue } from '../src/worlds/work-queue/index.ts';
 import { type MeasuredRun, measureMachines, printMachines, RAFT } from './machines.ts';
 
-/** Eight busy workers, failures and retries: the run that the figures are taken on. */
+/** The benchmark workload: eight busy workers with failures and retries. */
 export const BUSY = {
   ...getDefaultParameters(workQueue),
   workers: 8,
@@ -24,22 +24,22 @@ export const BUSY = {
 
 const SECONDS = 1_000;
 
-/** Who listens: nobody, someone who records the trace, or that one and all promises and measures. */
-type Listening = 'nobody' | 'trace' | 'everybody';
+/** What observes the run: nothing, a trace recorder, or the recorder plus all checkers and metrics. */
+type Observers = 'nobody' | 'trace' | 'everybody';
 
 const WORK_QUEUE: MeasuredRun = {
-  words: 'work-queue, 8 workers',
+  label: 'work-queue, 8 workers',
   world: workQueue.kernel,
   parameters: BUSY,
   script: [],
   seconds: SECONDS,
 };
 
-/** The leader goes down at 100 s and is back at 200 s; each second a job. */
+/** The leader crashes at 100 s and restarts at 200 s. One job arrives per second. */
 const ELECTION: MeasuredRun = {
-  words: 'leader-election, leader killed',
+  label: 'leader-election, leader killed',
   world: leaderElection.kernel,
-  // Its producers are those of the work queue, whose machines read more than this world lets one set.
+  // This world reuses the work queue's producers, which read parameters that it doesn't expose.
   parameters: { ...getDefaultParameters(workQueue), ...getDefaultParameters(leaderElection) },
   script: [
     { atMicros: secondsToMicros(100), command: { do: 'crash', target: 'coordinator-1' } },
@@ -51,7 +51,7 @@ const ELECTION: MeasuredRun = {
 function run(
   { world, parameters, script, seconds }: MeasuredRun,
   folds: readonly Fold[],
-  listening: Listening,
+  observers: Observers,
 ): { seconds: number; events: number } {
   const entries: unknown[] = [];
   const simulation = createSimulation({
@@ -59,33 +59,35 @@ function run(
     parameters,
     seed: 7,
     script,
-    ...(listening === 'nobody' ? {} : { onEntry: (entry) => entries.push(entry) }),
-    ...(listening === 'everybody' ? { folds } : {}),
+    ...(observers === 'nobody' ? {} : { onEntry: (entry) => entries.push(entry) }),
+    ...(observers === 'everybody' ? { folds } : {}),
   });
   const start = performance.now();
   simulation.runUntil(secondsToMicros(seconds));
   return { seconds: (performance.now() - start) / 1_000, events: simulation.eventCount };
 }
 
-/** Kernel events a second beside the bare cost of the same machines' transitions, best of several in one process. */
-function benchRun(one: MeasuredRun, folds: readonly Fold[]): void {
-  const { events } = run(one, folds, 'everybody');
-  const bare = measureMachines(one);
-  const best = (listening: Listening) =>
-    Math.min(...Array.from({ length: 5 }, () => run(one, folds, listening).seconds));
-  const line = (words: string, seconds: number, aim: string) => {
+/** Compares the kernel's events per second with the bare cost of the same transitions. Best of several runs. */
+function benchRun(workload: MeasuredRun, folds: readonly Fold[]): void {
+  const { events } = run(workload, folds, 'everybody');
+  const bare = measureMachines(workload);
+  const best = (observers: Observers) =>
+    Math.min(...Array.from({ length: 5 }, () => run(workload, folds, observers).seconds));
+  const printRow = (words: string, seconds: number, goal: string) => {
     const perSecond = Math.round(events / seconds).toLocaleString('en');
     const ratio = (bare.xstate / seconds).toFixed(2);
-    console.log(`  ${words.padEnd(33)} ${perSecond} events/s · ratio ${ratio}${aim}`);
+    console.log(`  ${words.padEnd(33)} ${perSecond} events/s · ratio ${ratio}${goal}`);
   };
-  console.log(`kernel · ${one.words}, ${one.seconds} simulated seconds, ${events.toLocaleString('en')} events`);
+  console.log(
+    `kernel · ${workload.label}, ${workload.seconds} simulated seconds, ${events.toLocaleString('en')} events`,
+  );
   printMachines("the machines' transitions alone", bare);
-  line('the kernel, nobody listening', best('nobody'), '');
-  line('the kernel, recording', best('trace'), ' (aim ≥ 0.5)');
-  line('and all promises and measures', best('everybody'), '');
+  printRow('the kernel, nobody listening', best('nobody'), '');
+  printRow('the kernel, recording', best('trace'), ' (aim ≥ 0.5)');
+  printRow('and all promises and measures', best('everybody'), '');
 }
 
-/** The worlds, each beside its machines. The ratio is to what XState alone would take for the same transitions. */
+/** Benchmarks the worlds. Ratios are relative to XState alone performing the same transitions. */
 export function benchKernel(): void {
   benchRun(WORK_QUEUE, [...workQueue.watchers, ...workQueue.measures]);
   benchRun(ELECTION, [...leaderElection.watchers, ...leaderElection.measures]);

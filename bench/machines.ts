@@ -14,36 +14,45 @@ import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts'
 import { world as replicatedQueue } from '../src/worlds/replicated-queue/index.ts';
 import { xstateProcess } from '../tests/support/xstateProcess.ts';
 
-/** A run of which the transitions are measured. */
+/** A workload whose state machine transitions are measured. */
 export type MeasuredRun = {
-  readonly words: string;
+  readonly label: string;
   readonly world: KernelWorld;
   readonly parameters: Parameters;
   readonly script: readonly ScriptEntry[];
   readonly seconds: number;
 };
 
-/** Seconds that the machines' transitions of one run take, and how many there are. */
+/** Seconds that a run's transitions take with each implementation, and their number. */
 export type BareSeconds = { readonly table: number; readonly xstate: number; readonly events: number };
 
-type Handled = { readonly process: Process; readonly state: unknown; readonly event: ProcessEvent; readonly env: Env };
+type RecordedTransition = {
+  readonly process: Process;
+  readonly state: unknown;
+  readonly event: ProcessEvent;
+  readonly env: Env;
+};
 
-/** The world with every transition written down as it happens: what was handled, from which state, with which environment. */
-function recordingWorld(world: KernelWorld, handled: Handled[], replace: (process: Process) => Process): KernelWorld {
+/** Wraps a world so that every transition is recorded with its event, state and environment. */
+function recordingWorld(
+  world: KernelWorld,
+  transitions: RecordedTransition[],
+  replace: (process: Process) => Process,
+): KernelWorld {
   const wrapped = new Map<Process, Process>();
   const wrap = (process: Process): Process => {
-    const known = wrapped.get(process);
-    if (known !== undefined) return known;
+    const cached = wrapped.get(process);
+    if (cached !== undefined) return cached;
     const replaced = replace(process);
-    const made: Process = {
+    const recorder: Process = {
       ...replaced,
       handle: (state, event, env) => {
-        handled.push({ process: replaced, state, event, env });
+        transitions.push({ process: replaced, state, event, env });
         return replaced.handle(state, event, env);
       },
     };
-    wrapped.set(process, made);
-    return made;
+    wrapped.set(process, recorder);
+    return recorder;
   };
   return {
     ...world,
@@ -51,34 +60,36 @@ function recordingWorld(world: KernelWorld, handled: Handled[], replace: (proces
   };
 }
 
-const byXState = (process: Process) => xstateProcess((process as MachineProcess<unknown>).machine) as Process;
+const toXStateProcess = (process: Process) => xstateProcess((process as MachineProcess<unknown>).machine) as Process;
 
-/** The same transitions of a run by the flat table and by XState itself, by turns in one process, the best of several. */
+/**
+ * Times a run's transitions with the flat table and with XState, alternating in one process. Best of several rounds.
+ */
 export function measureMachines({ world, parameters, script, seconds }: MeasuredRun): BareSeconds {
-  const record = (replace: (process: Process) => Process): readonly Handled[] => {
-    const handled: Handled[] = [];
-    const recording = recordingWorld(world, handled, replace);
+  const record = (replace: (process: Process) => Process): readonly RecordedTransition[] => {
+    const transitions: RecordedTransition[] = [];
+    const recording = recordingWorld(world, transitions, replace);
     createSimulation({ world: recording, parameters, seed: 7, script }).runUntil(secondsToMicros(seconds));
-    return handled;
+    return transitions;
   };
-  const again = (handled: readonly Handled[]) => {
+  const timeReplay = (transitions: readonly RecordedTransition[]) => {
     const start = performance.now();
-    for (const { process, state, event, env } of handled) process.handle(state as never, event, env);
+    for (const { process, state, event, env } of transitions) process.handle(state as never, event, env);
     return (performance.now() - start) / 1_000;
   };
-  const byTable = record((process) => process);
-  const theirs = record(byXState);
+  const tableTransitions = record((process) => process);
+  const xstateTransitions = record(toXStateProcess);
   let table = Number.POSITIVE_INFINITY;
   let xstate = Number.POSITIVE_INFINITY;
   for (let round = 0; round < 5; round++) {
-    table = Math.min(table, again(byTable));
-    xstate = Math.min(xstate, again(theirs));
+    table = Math.min(table, timeReplay(tableTransitions));
+    xstate = Math.min(xstate, timeReplay(xstateTransitions));
   }
-  return { table, xstate, events: byTable.length };
+  return { table, xstate, events: tableTransitions.length };
 }
 
-/** Every two seconds the leader dies, and a second later whoever is down comes back. */
-function randomFaults(seconds: number): readonly ScriptEntry[] {
+/** Crashes the leader every two seconds, and restarts all crashed servers a second later. */
+function createLeaderKills(seconds: number): readonly ScriptEntry[] {
   const script: ScriptEntry[] = [];
   for (let second = 2; second < seconds; second += 2) {
     script.push({ atMicros: secondsToMicros(second), command: { do: 'crash', target: 'leader' } });
@@ -94,20 +105,20 @@ function randomFaults(seconds: number): readonly ScriptEntry[] {
 
 const RAFT_SECONDS = 120;
 
-/** Five servers, a write each 200 ms, and a leader that dies again and again. */
+/** Five servers, a write every 200 ms, and repeated leader crashes. */
 export const RAFT: MeasuredRun = {
-  words: 'five Raft servers, leader killed',
+  label: 'five Raft servers, leader killed',
   world: replicatedQueue.kernel,
   parameters: { ...getDefaultParameters(replicatedQueue), operationIntervalMs: 200 },
-  script: randomFaults(RAFT_SECONDS),
+  script: createLeaderKills(RAFT_SECONDS),
   seconds: RAFT_SECONDS,
 };
 
-/** A line for one run: the table's transitions beside XState's. */
-export function printMachines(words: string, { table, xstate, events }: BareSeconds): void {
+/** Prints the table's throughput next to XState's. */
+export function printMachines(label: string, { table, xstate, events }: BareSeconds): void {
   const perSecond = (seconds: number) => Math.round(events / seconds).toLocaleString('en');
   const times = (xstate / table).toFixed(2);
   console.log(
-    `  ${words.padEnd(33)} ${perSecond(table)} transitions/s · by XState ${perSecond(xstate)} · ${times} times as fast`,
+    `  ${label.padEnd(33)} ${perSecond(table)} transitions/s · by XState ${perSecond(xstate)} · ${times} times as fast`,
   );
 }

@@ -4,7 +4,7 @@ import { benchHistory } from './history.ts';
 import { benchKernel } from './kernel.ts';
 import { benchSweep } from './sweep.ts';
 
-/** Single parts in more detail, as ratios taken in one run. */
+/** Detailed benchmarks of individual components, as ratios measured within one run. */
 export async function main(_: readonly string[], { workerUrl }: { workerUrl: URL }): Promise<void> {
   console.log(`${cpus()[0]?.model ?? 'unknown processor'} · ${cpus().length} cores · Node ${process.version}\n`);
   benchKernel();

@@ -1,26 +1,28 @@
-// The built page in Chromium: a comparison beside a single run, how soon buttons answer under a CPU four times as slow while a
-// run that is as dear as a link can make it goes to a far moment, and all messages at a glance.
+// Benchmarks the built page in Chromium: a comparison against a single run, click latency under 4× CPU throttling
+// during the most expensive seek that a link allows, and the message view.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import { eventsOf, FRAME_CATEGORIES, SLOWDOWN, servePage, workByFrame } from './pages.mjs';
+import { FRAME_CATEGORIES, getCpuMsPerFrame, parseTraceEvents, SLOWDOWN, servePage } from './pages.mjs';
 import { ROOT } from './sides.mjs';
 
-const WATCHED_MS = 6_000;
+const MEASURE_MS = 6_000;
 const TURNS = 3;
 
-/** The same run alone, and on both sides of a comparison. */
-const ALONE = '#/play?s=naive&until=60000';
-const BESIDE = '#/play?s=naive&vs=naive&until=60000';
-
-/** 31 servers, 9 clients with a write each millisecond, every promise watched; it never comes there within the bench. */
-const DEAREST = '#/play?s=elect&until=40000&set=servers:31,clients:9,operationIntervalMs:1&t=40000';
-const PRESSES = 12;
+/** The same run alone and on both sides of a comparison. */
+const SINGLE_RUN_LINK = '#/play?s=naive&until=60000';
+const COMPARISON_LINK = '#/play?s=naive&vs=naive&until=60000';
 
 /**
- * In the page: how many animation frames there are in so much wall time.
+ * 31 servers and 9 clients that write every millisecond, with all invariants checked. The seek outlasts the benchmark.
+ */
+const HEAVIEST_LINK = '#/play?s=elect&until=40000&set=servers:31,clients:9,operationIntervalMs:1&t=40000';
+const CLICK_COUNT = 12;
+
+/**
+ * Runs in the page: counts the animation frames within `forMs`.
  * @param {number} forMs
  */
 function countFrames(forMs) {
@@ -36,8 +38,8 @@ function countFrames(forMs) {
   });
 }
 
-/** In the page: notes of each press how long it waits for what runs, and after how long it is answered, in milliseconds. */
-function notePresses() {
+/** Runs in the page: records each click's input delay and the time until it is handled, in milliseconds. */
+function recordClicks() {
   /** @type {{ waitedMs: number, answeredMs: number }[]} */
   const presses = [];
   Object.assign(globalThis, { presses });
@@ -55,16 +57,16 @@ function notePresses() {
  * @param {import('playwright').Browser} browser
  * @param {string} url
  */
-async function benchPresses(browser, url) {
+async function benchClicks(browser, url) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-  await page.addInitScript(notePresses);
-  await page.goto(url + DEAREST);
+  await page.addInitScript(recordClicks);
+  await page.goto(url + HEAVIEST_LINK);
   const session = await page.context().newCDPSession(page);
   await page.getByText('Going to 0:40').waitFor();
   await page.waitForLoadState('networkidle');
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
   const slider = page.getByRole('slider', { name: 'Moment of the run' });
-  for (let press = 0; press < PRESSES; press++) {
+  for (let press = 0; press < CLICK_COUNT; press++) {
     await page.waitForTimeout(500);
     await page.getByRole('button', { name: 'Next event' }).click();
     await slider.press('End');
@@ -77,8 +79,9 @@ async function benchPresses(browser, url) {
   /** @param {'waitedMs' | 'answeredMs'} what */
   const times = (what) => {
     const sorted = presses.map((press) => press[what]).sort((a, b) => a - b);
-    const at = (/** @type {number} */ p) => (sorted[Math.floor(p * (sorted.length - 1))] ?? Number.NaN).toFixed(0);
-    return `p50 ${at(0.5)} ms · longest ${at(1)} ms`;
+    const percentile = (/** @type {number} */ p) =>
+      (sorted[Math.floor(p * (sorted.length - 1))] ?? Number.NaN).toFixed(0);
+    return `p50 ${percentile(0.5)} ms · longest ${percentile(1)} ms`;
   };
   console.log(
     `page · the dearest run on its way to a far moment, CPU ${SLOWDOWN} times as slow, ${presses.length} presses`,
@@ -89,12 +92,11 @@ async function benchPresses(browser, url) {
 }
 
 /**
- * What a frame takes of the processor, in milliseconds, by the clock of the page's own thread: it stands while others have
- * the processor.
+ * CPU milliseconds per frame, by the main thread's own clock, which stops while other processes run.
  * @param {import('playwright').Browser} browser
  * @param {string} url
  */
-async function workOfFrame(browser, url) {
+async function measureFrameCpuMs(browser, url) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
   await page.goto(url);
   const session = await page.context().newCDPSession(page);
@@ -108,26 +110,26 @@ async function workOfFrame(browser, url) {
   await page.keyboard.press('Space');
   await page.waitForTimeout(500);
   const before = await workedMs();
-  const frames = await page.evaluate(countFrames, WATCHED_MS);
+  const frames = await page.evaluate(countFrames, MEASURE_MS);
   const work = ((await workedMs()) - before) / frames;
   await page.close();
   return work;
 }
 
 /**
- * A frame of a comparison beside a frame of the same run alone, by turns.
+ * Compares the frame cost of a comparison with that of the same run alone, alternating.
  * @param {import('playwright').Browser} browser
  * @param {string} url
  */
 async function benchComparison(browser, url) {
   const ratios = [];
   for (let turn = 0; turn < TURNS; turn++) {
-    const alone = await workOfFrame(browser, url + ALONE);
-    ratios.push((await workOfFrame(browser, url + BESIDE)) / alone);
+    const alone = await measureFrameCpuMs(browser, url + SINGLE_RUN_LINK);
+    ratios.push((await measureFrameCpuMs(browser, url + COMPARISON_LINK)) / alone);
   }
-  const [least, middle, most] = ratios.sort((a, b) => a - b).map((ratio) => ratio.toFixed(1));
+  const [min, median, max] = ratios.sort((a, b) => a - b).map((ratio) => ratio.toFixed(1));
   console.log(
-    `page · a frame of a comparison takes ${middle} times the work of one run alone (${least} to ${most}; aim ≤ 2)`,
+    `page · a frame of a comparison takes ${median} times the work of one run alone (${min} to ${max}; aim ≤ 2)`,
   );
 }
 
@@ -138,9 +140,9 @@ export async function benchPage() {
   const browser = await chromium.launch({ executablePath, args });
   try {
     await benchComparison(browser, url);
-    await benchPresses(browser, url);
+    await benchClicks(browser, url);
     console.log('page · all messages at a glance, 1366 × 650 (aim: no frame over 50 ms)');
-    for (const [words, link] of Object.entries(MESSAGES)) await benchMessages(browser, url + link, words);
+    for (const [label, link] of Object.entries(MESSAGE_VIEW_LINKS)) await benchMessages(browser, url + link, label);
   } finally {
     await browser.close();
     await close();
@@ -148,19 +150,19 @@ export async function benchPage() {
   }
 }
 
-/** Long runs whose messages are shown at a glance: the first has about 200,000. */
-const MESSAGES = {
+/** Long runs for the message view. The first has about 200,000 messages. */
+const MESSAGE_VIEW_LINKS = {
   'ten minutes of Raft': '#/play?s=kill-the-leader&until=600000&t=600000',
   '50 workers': '#/play?s=one-is-not-enough&set=arrivalRatePerSecond:25,workers:50&until=60000&t=30000',
 };
 
 /**
- * The longest that a frame takes while all messages of a run are opened, shown as a whole, zoomed, moved and followed.
+ * Measures frame times while the message view is opened, fitted, zoomed, panned and played.
  * @param {import('playwright').Browser} browser
  * @param {string} url
- * @param {string} words
+ * @param {string} label
  */
-async function benchMessages(browser, url, words) {
+async function benchMessages(browser, url, label) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
   await page.goto(url);
   await page.locator('[data-address]').first().waitFor();
@@ -170,7 +172,7 @@ async function benchMessages(browser, url, words) {
   await page.getByText('Messages', { exact: true }).click();
   const messages = page.getByRole('region', { name: 'Who said what to whom, and when?' });
   await messages.press('0');
-  await page.waitForTimeout(WATCHED_MS);
+  await page.waitForTimeout(MEASURE_MS);
   await page.mouse.move(700, 300);
   for (let turn = 0; turn < 20; turn++) await page.mouse.wheel(0, -120);
   await page.mouse.down();
@@ -178,9 +180,11 @@ async function benchMessages(browser, url, words) {
   await page.mouse.up();
   await page.keyboard.press('KeyR');
   await page.keyboard.press('Space');
-  await page.waitForTimeout(WATCHED_MS);
-  const work = workByFrame(eventsOf(await browser.stopTracing())).sort((a, b) => a - b);
-  const at = (/** @type {number} */ p) => (work[Math.floor(p * (work.length - 1))] ?? Number.NaN).toFixed(1);
-  console.log(`  ${words.padEnd(20)} work of a frame p50 ${at(0.5)} ms · p95 ${at(0.95)} ms · longest ${at(1)} ms`);
+  await page.waitForTimeout(MEASURE_MS);
+  const work = getCpuMsPerFrame(parseTraceEvents(await browser.stopTracing())).sort((a, b) => a - b);
+  const percentile = (/** @type {number} */ p) => (work[Math.floor(p * (work.length - 1))] ?? Number.NaN).toFixed(1);
+  console.log(
+    `  ${label.padEnd(20)} work of a frame p50 ${percentile(0.5)} ms · p95 ${percentile(0.95)} ms · longest ${percentile(1)} ms`,
+  );
   await page.close();
 }

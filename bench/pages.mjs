@@ -1,14 +1,14 @@
-// Built pages in Chromium, and what their own thread does.
+// Helpers for serving a built page and profiling its main thread in Chromium.
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { preview } from 'vite';
 import { openTab, sleep } from './tab.mjs';
 
 export const SLOWDOWN = 4;
-const WATCHED_MS = 6_000;
-const SIZE = { width: 1_366, height: 650 };
+const MEASURE_MS = 6_000;
+const DESKTOP = { width: 1_366, height: 650 };
 
-/** What no page can be below: each frame writes a number. */
+/** The baseline: a page that only writes a number on each frame. */
 export const EMPTY_PAGE = `data:text/html,<body><script>
   let count = 0;
   const next = () => { document.body.textContent = String(count++); requestAnimationFrame(next); };
@@ -16,7 +16,7 @@ export const EMPTY_PAGE = `data:text/html,<body><script>
 </script>`;
 
 /**
- * Builds the page of a folder with sources, and serves it.
+ * Builds and serves the page of a source tree.
  * @param {string} root
  * @param {string} outDir
  */
@@ -38,8 +38,8 @@ export async function servePage(root, outDir) {
 
 export const FRAME_CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline'];
 
-/** Tasks of the renderer's main thread that a frame is made of. */
-const FRAME_WORK = new Set([
+/** Names of the main-thread trace events that make up a frame. */
+const FRAME_EVENT_NAMES = new Set([
   'FireAnimationFrame',
   'UpdateLayoutTree',
   'Layout',
@@ -53,91 +53,93 @@ const FRAME_WORK = new Set([
  * @typedef {{ name: string, ph: string, ts: number, dur: number, tdur?: number, pid: number, tid: number, args?: { data?: { type?: string } } }} Traced
  * @param {Traced} event
  */
-export const processorMs = ({ dur, tdur = dur }) => tdur / 1_000;
+export const getCpuMs = ({ dur, tdur = dur }) => tdur / 1_000;
 
 /**
- * Work in milliseconds for each frame: what the main thread did from one animation frame to the next.
+ * Main-thread CPU milliseconds per frame, from one animation frame to the next.
  * @param {Traced[]} events
  */
-export function workByFrame(events) {
-  const done = events.filter((event) => event.ph === 'X' && FRAME_WORK.has(event.name)).sort((a, b) => a.ts - b.ts);
+export function getCpuMsPerFrame(events) {
+  const done = events
+    .filter((event) => event.ph === 'X' && FRAME_EVENT_NAMES.has(event.name))
+    .sort((a, b) => a.ts - b.ts);
   /** @type {number[]} */
   const work = [];
   let endOfLast = 0;
   for (const event of done) {
-    // Some tasks are told of twice, one within the other.
+    // Skip events nested in one that was already counted.
     if (event.ts < endOfLast) continue;
     endOfLast = event.ts + event.dur;
     const isNew = event.name === 'FireAnimationFrame';
     if (!isNew && work.length === 0) continue;
-    work.push((isNew ? 0 : (work.pop() ?? 0)) + processorMs(event));
+    work.push((isNew ? 0 : (work.pop() ?? 0)) + getCpuMs(event));
   }
   return work;
 }
 
 /** @param {Buffer} trace @returns {Traced[]} */
-export const eventsOf = (trace) => JSON.parse(trace.toString()).traceEvents;
+export const parseTraceEvents = (trace) => JSON.parse(trace.toString()).traceEvents;
 
 /** @param {readonly number[]} numbers */
 export const p95 = (numbers) =>
   numbers.toSorted((a, b) => a - b)[Math.floor(0.95 * (numbers.length - 1))] ?? Number.NaN;
 
 /**
- * The work of each frame while a scenario plays on a slow processor, in milliseconds, and how many frames there are in a second of playing.
+ * Plays a scenario under CPU throttling. Returns each frame's CPU milliseconds and the frame rate.
  * @param {import('playwright').Browser} browser
  * @param {string} url
  * @param {import('./tab.mjs').Device} device
  */
-export async function framesOf(browser, url, device = SIZE) {
+export async function measureFrames(browser, url, device = DESKTOP) {
   const tab = await openTab(browser, device);
   await tab.go(url);
   if (url !== EMPTY_PAGE) {
     await tab.until(() => document.querySelector('[data-address]') !== null);
-    // What loads right after the first picture is no work of a frame.
+    // Wait for the lazy imports after the first render, which are not frame work.
     await sleep(2_000);
     await tab.press('Space');
   }
   await tab.slowDown(SLOWDOWN);
   await sleep(500);
   await browser.startTracing(undefined, { categories: FRAME_CATEGORIES });
-  await sleep(WATCHED_MS);
-  const events = eventsOf(await browser.stopTracing());
+  await sleep(MEASURE_MS);
+  const events = parseTraceEvents(await browser.stopTracing());
   await tab.close();
-  // A run may stop by itself before the time is over.
+  // The run may stop before the measurement ends.
   const starts = events.filter(({ name }) => name === 'FireAnimationFrame').map(({ ts }) => ts);
   const seconds = (Math.max(...starts) - Math.min(...starts)) / 1_000_000;
-  return { work: workByFrame(events), perSecond: (starts.length - 1) / seconds };
+  return { work: getCpuMsPerFrame(events), perSecond: (starts.length - 1) / seconds };
 }
 
-const STANDS = 'the stage stands';
+const FIRST_RENDER_MARK = 'the stage stands';
 
-/** In the page: marks the task that draws the first picture of the stage. */
-function markStage() {
-  const watch = new MutationObserver(() => {
+/** Runs in the page: sets a performance mark at the stage's first render. */
+function markFirstRender() {
+  const observer = new MutationObserver(() => {
     if (document.querySelector('[data-address]') === null) return;
-    watch.disconnect();
+    observer.disconnect();
     requestAnimationFrame(() => performance.mark('the stage stands'));
   });
-  watch.observe(document, { subtree: true, childList: true });
+  observer.observe(document, { subtree: true, childList: true });
 }
 
 /**
- * What the page's thread does from the start until the stage of a link is drawn, in milliseconds.
+ * Main-thread CPU milliseconds from navigation to the stage's first render.
  * @param {import('playwright').Browser} browser
  * @param {string} url
  */
-export async function workUntilStage(browser, url) {
-  const tab = await openTab(browser, SIZE);
-  await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: `(${markStage})()` });
+export async function measureFirstRenderMs(browser, url) {
+  const tab = await openTab(browser, DESKTOP);
+  await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: `(${markFirstRender})()` });
   await browser.startTracing(undefined, { categories: ['toplevel', 'blink.user_timing'] });
   await tab.go(url);
-  // Asking the page meanwhile would take of its time.
+  // Sleep instead of polling, which would use the page's CPU time.
   await sleep(2_000);
-  const events = eventsOf(await browser.stopTracing());
+  const events = parseTraceEvents(await browser.stopTracing());
   await tab.close();
-  const mark = events.find(({ name }) => name === STANDS);
+  const mark = events.find(({ name }) => name === FIRST_RENDER_MARK);
   if (mark === undefined) throw new Error(`After two seconds no stage stands at ${url}`);
   return events
     .filter(({ name, pid, tid, ts }) => /RunTask$/.test(name) && pid === mark.pid && tid === mark.tid && ts < mark.ts)
-    .reduce((sum, event) => sum + processorMs(event), 0);
+    .reduce((sum, event) => sum + getCpuMs(event), 0);
 }

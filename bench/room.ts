@@ -7,18 +7,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { nameOf } from '../src/cli/live/guards.ts';
 import type { Used } from './roomServer.ts';
 
-export { serveRooms } from './roomServer.ts';
+export { runBenchServer } from './roomServer.ts';
 
-/** While it plays, a wall says so often where its run stands. */
-const CLOCK_MS = 500;
+/** How often a presenter sends its playback position while playing. */
+const CLOCK_INTERVAL_MS = 500;
 const SECONDS = 15;
 
-const keyOf = () => randomBytes(16).toString('base64url');
+const createKey = () => randomBytes(16).toString('base64url');
 
-/** Walls and phones as plain HTTP clients of one server. */
-class People {
+/** Simulates presenters and participants as plain HTTP clients of one server. */
+class Clients {
   readonly delaysMs: number[] = [];
-  /** How many have heard something. */
+  /** Number of clients that have received an update. */
   heard = 0;
   private readonly sockets = new Set<Socket>();
   private readonly agent = new Agent({ keepAlive: true, maxSockets: Number.POSITIVE_INFINITY });
@@ -44,72 +44,74 @@ class People {
     return new Promise((resolve) => this.ask(`/live/${name}/${verb}`, key, message, () => {}, resolve));
   }
 
-  private ask(path: string, key: string, message?: object, hear = (_: string) => {}, end = () => {}): void {
+  private ask(path: string, key: string, message?: object, onData = (_: string) => {}, onEnd = () => {}): void {
     const method = message ? 'POST' : 'GET';
     const options = { host: '127.0.0.1', port: this.port, agent: this.agent, method, path };
-    const asking = request({ ...options, headers: { 'x-lockstep': key } }, (response) => {
-      response.setEncoding('utf8').on('data', hear).on('end', end);
+    const outgoing = request({ ...options, headers: { 'x-lockstep': key } }, (response) => {
+      response.setEncoding('utf8').on('data', onData).on('end', onEnd);
     });
-    asking.on('socket', (socket) => this.sockets.add(socket));
-    asking.end(message && JSON.stringify(message));
+    outgoing.on('socket', (socket) => this.sockets.add(socket));
+    outgoing.end(message && JSON.stringify(message));
   }
 }
 
-/** In a process that holds nothing else: what bundles this code would need more than the server. */
+/** Runs the server in a separate process, because the bundler in this one uses more memory than the server. */
 function startServer(): ChildProcess {
-  const code = `import(${JSON.stringify(import.meta.url)}).then(({ serveRooms }) => serveRooms())`;
+  const code = `import(${JSON.stringify(import.meta.url)}).then(({ runBenchServer }) => runBenchServer())`;
   return spawn(process.execPath, ['-e', code], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
 }
 
-async function usedBy(server: ChildProcess): Promise<Used> {
+async function getUsage(server: ChildProcess): Promise<Used> {
   server.send('used');
   const [used] = await once(server, 'message');
   return used;
 }
 
-async function measure(gatherings: number, peopleInEach: number): Promise<void> {
+async function measure(sessionCount: number, participantsPerSession: number): Promise<void> {
   const server = startServer();
   const [port] = await once(server, 'message');
-  const people = new People(port);
-  const walls = Array.from({ length: gatherings }, () => {
-    const key = keyOf();
+  const clients = new Clients(port);
+  const presenters = Array.from({ length: sessionCount }, () => {
+    const key = createKey();
     return { key, name: nameOf(key) };
   });
-  const lead = (message: object) => (wall: (typeof walls)[number]) =>
-    people.post(wall.name, 'lead', wall.key, { sinceMs: 1, ...message });
+  const sendUpdate = (message: object) => (presenter: (typeof presenters)[number]) =>
+    clients.post(presenter.name, 'lead', presenter.key, { sinceMs: 1, ...message });
   const clock = () => ({ viewMicros: 1_000_000, atMs: Date.now(), speed: 0.5 });
-  await Promise.all(walls.map(lead({ run: { opened: '#/play?s=naive' }, ask: 'naive' })));
+  await Promise.all(presenters.map(sendUpdate({ run: { opened: '#/play?s=naive' }, ask: 'naive' })));
 
-  const phones = walls.flatMap(({ name }) => Array.from({ length: peopleInEach }, () => ({ name, key: keyOf() })));
-  for (const { name, key } of phones) people.listen(name, key);
-  while (people.heard < phones.length) await sleep(50);
+  const participants = presenters.flatMap(({ name }) =>
+    Array.from({ length: participantsPerSession }, () => ({ name, key: createKey() })),
+  );
+  for (const { name, key } of participants) clients.listen(name, key);
+  while (clients.heard < participants.length) await sleep(50);
   const bet = { ask: 'naive', place: 1 };
-  await Promise.all(phones.map(({ name, key }) => people.post(name, 'say', key, { bet })));
+  await Promise.all(participants.map(({ name, key }) => clients.post(name, 'say', key, { bet })));
   await sleep(1000);
 
-  people.delaysMs.length = 0;
-  const [before, bytesBefore, fromMs] = [await usedBy(server), people.bytesRead, performance.now()];
-  // Each wall has its own beat.
+  clients.delaysMs.length = 0;
+  const [before, bytesBefore, fromMs] = [await getUsage(server), clients.bytesRead, performance.now()];
+  // Stagger the presenters' updates.
   await Promise.all(
-    walls.map(async (wall, place) => {
-      await sleep((place / gatherings) * CLOCK_MS);
-      for (let beat = 0; beat < (SECONDS * 1000) / CLOCK_MS; beat++)
-        await Promise.all([lead({ clock: clock() })(wall), sleep(CLOCK_MS)]);
+    presenters.map(async (presenter, place) => {
+      await sleep((place / sessionCount) * CLOCK_INTERVAL_MS);
+      for (let tick = 0; tick < (SECONDS * 1000) / CLOCK_INTERVAL_MS; tick++)
+        await Promise.all([sendUpdate({ clock: clock() })(presenter), sleep(CLOCK_INTERVAL_MS)]);
     }),
   );
-  const [after, bytesAfter, passedMs] = [await usedBy(server), people.bytesRead, performance.now() - fromMs];
+  const [after, bytesAfter, passedMs] = [await getUsage(server), clients.bytesRead, performance.now() - fromMs];
   server.kill();
 
-  const delays = people.delaysMs.sort((a, b) => a - b);
-  const at = (share: number) => delays[Math.floor(delays.length * share)];
+  const delays = clients.delaysMs.sort((a, b) => a - b);
+  const percentile = (share: number) => delays[Math.floor(delays.length * share)];
   console.log(
-    `${gatherings} × ${peopleInEach}: ${Math.round((bytesAfter - bytesBefore) / passedMs)} kB/s · ` +
-      `news after ${at(0.5)} ms (p95 ${at(0.95)}) · ${(((after.cpuMs - before.cpuMs) / passedMs) * 100).toFixed(1)} % of a core · ` +
+    `${sessionCount} × ${participantsPerSession}: ${Math.round((bytesAfter - bytesBefore) / passedMs)} kB/s · ` +
+      `news after ${percentile(0.5)} ms (p95 ${percentile(0.95)}) · ${(((after.cpuMs - before.cpuMs) / passedMs) * 100).toFixed(1)} % of a core · ` +
       `${Math.round(after.memoryMB)} MB · ${delays.length} clocks heard`,
   );
 }
 
-/** What a live server needs for one big workshop, and for many. */
+/** Measures the live server's resource use for one large session and for many small ones. */
 export async function main(): Promise<void> {
   await measure(1, 300);
   await measure(200, 20);

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { listen } from '../src/cli/live/listen.ts';
 import { createLiveServer } from '../src/cli/live/server.ts';
 
-/** What the server has used until now. */
+/** The server's resource use so far. */
 export type Used = { readonly cpuMs: number; readonly memoryMB: number };
 
-/** A live server in a process of its own, which answers each message by what it has used. */
-export async function serveRooms(): Promise<void> {
+/** Runs a live server in this process, and replies to each IPC message with its resource use. */
+export async function runBenchServer(): Promise<void> {
   const page = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   writeFileSync(join(page, 'index.html'), '<html lang="en"></html>');
   const listening = await listen(createLiveServer({ page, addresses: ['http://127.0.0.1/'] }), 0, '127.0.0.1');

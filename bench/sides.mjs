@@ -1,4 +1,4 @@
-// A commit beside the working tree: both are bundled and run by turns, each in a process of its own.
+// Helpers for comparing a commit with the working tree. Each side is bundled and runs in its own process.
 import { fork, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,23 +28,23 @@ function lockedDependencies(folder) {
 }
 
 /**
- * A commit with other packages than the working tree gets its own; else both share them.
+ * Shares the working tree's `node_modules` if the lockfiles match, and otherwise installs the commit's own.
  * @param {string} tree
  */
-function bringPackages(tree) {
+function installDependencies(tree) {
   const [ours, theirs] = [ROOT, tree].map(lockedDependencies);
   if (ours === theirs) return symlinkSync(join(ROOT, 'node_modules'), join(tree, 'node_modules'));
   const { status } = spawnSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], {
     cwd: tree,
     stdio: ['ignore', 'ignore', 'inherit'],
-    // On Windows npm is no program, but a script for the shell.
+    // On Windows, npm is a shell script, not an executable.
     shell: process.platform === 'win32',
   });
   if (status !== 0) throw new Error('The packages of the earlier version could not be fetched.');
 }
 
 /**
- * Lends a folder with the files of a commit, ready to be run, and takes it back.
+ * Checks out a commit with its dependencies in a temporary worktree, calls `use`, and removes the worktree.
  * @template T
  * @param {string} revision
  * @param {(tree: string, folder: string) => Promise<T>} use
@@ -56,7 +56,7 @@ export async function withCommit(revision, use) {
   const tree = join(folder, 'tree');
   try {
     git('worktree', 'add', '--detach', tree, revision);
-    bringPackages(tree);
+    installDependencies(tree);
     return await use(tree, folder);
   } finally {
     git('worktree', 'remove', '--force', tree);
@@ -87,16 +87,16 @@ export async function startSide(tree, program, file) {
   await bundle.close();
   const child = fork(file, { execArgv: ['--expose-gc'] });
   return {
-    /** @param {import('node:child_process').Serializable} question @returns {Promise<any>} */
-    ask: (question) =>
+    /** @param {import('node:child_process').Serializable} request @returns {Promise<any>} */
+    ask: (request) =>
       new Promise((resolve, reject) => {
         const ended = () => reject(new Error(`The side of ${tree} ended before it answered.`));
         child.once('exit', ended);
-        child.once('message', (answer) => {
+        child.once('message', (reply) => {
           child.off('exit', ended);
-          resolve(answer);
+          resolve(reply);
         });
-        child.send(question);
+        child.send(request);
       }),
     stop: () => child.disconnect(),
   };

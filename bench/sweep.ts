@@ -7,9 +7,9 @@ import { catalogue } from '../src/worlds/released.ts';
 
 const ROUNDS = 3;
 
-type Measured = { readonly alone: number; readonly together: number };
+type Timings = { readonly alone: number; readonly together: number };
 
-async function once(scenario: Scenario, seedCount: number, workerUrl: URL): Promise<Measured> {
+async function measureSweep(scenario: Scenario, seedCount: number, workerUrl: URL): Promise<Timings> {
   const plan = planSweep(scenario, catalogue, { seeds: { first: 1, last: seedCount } });
   if (!plan.ok) throw new Error(plan.problem.sentence);
   const seconds = async (createWorker: Parameters<typeof runSweep>[1]['createWorker'], workerCount: number) => {
@@ -25,24 +25,24 @@ async function once(scenario: Scenario, seedCount: number, workerUrl: URL): Prom
   return { alone, together };
 }
 
-/** The best of some rounds by its ratio: other work on the machine takes from the one or the other. */
-async function line(words: string, scenario: Scenario, seedCount: number, workerUrl: URL): Promise<void> {
-  let best: Measured | undefined;
+/** Prints the round with the best ratio, since other load on the machine may slow either measurement. */
+async function printBestRound(label: string, scenario: Scenario, seedCount: number, workerUrl: URL): Promise<void> {
+  let best: Timings | undefined;
   for (let round = 0; round < ROUNDS; round++) {
-    const next = await once(scenario, seedCount, workerUrl);
+    const next = await measureSweep(scenario, seedCount, workerUrl);
     if (best === undefined || next.alone / next.together > best.alone / best.together) best = next;
   }
   const { alone, together } = best!;
   const times = (alone / together).toFixed(2);
   console.log(
-    `  ${words.padEnd(33)} ${alone.toFixed(2)} s in one thread · ${together.toFixed(2)} s over all · ${times} times as fast`,
+    `  ${label.padEnd(33)} ${alone.toFixed(2)} s in one thread · ${together.toFixed(2)} s over all · ${times} times as fast`,
   );
 }
 
-/** The same seeds in one thread that has just been started, and over all cores as the command line does it. */
+/** Compares a sweep on one fresh worker thread with the same sweep on all cores, as the CLI runs it. */
 export async function benchSweep(workerUrl: URL): Promise<void> {
   const scenario = catalogue.presets.find((preset) => preset.preset === 'naive')!;
   console.log(`sweep · "naive" over ${availableParallelism()} threads (aim: close to that many times)`);
-  await line('200 seeds', scenario, 200, workerUrl);
-  await line('200 seeds, ten times as long', { ...scenario, untilMs: scenario.untilMs * 10 }, 200, workerUrl);
+  await printBestRound('200 seeds', scenario, 200, workerUrl);
+  await printBestRound('200 seeds, ten times as long', { ...scenario, untilMs: scenario.untilMs * 10 }, 200, workerUrl);
 }

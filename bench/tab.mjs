@@ -1,15 +1,15 @@
-// A tab that no debugger listens to. In a page of Playwright's, Chromium notes where each call came from, and for that V8 parses
-// the page's scripts a second time: work that nobody's browser does.
+// A browser tab without an attached debugger. In a Playwright page, Chromium records stack traces, which makes V8 parse
+// the scripts twice. Real browsers don't do that work.
 
 /** @typedef {{ width: number, height: number, isPhone?: boolean }} Device */
 
-const WAIT_MOST_MS = 60_000;
+const POLL_TIMEOUT_MS = 60_000;
 
 /** @param {number} ms */
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
- * An empty tab in a profile of its own.
+ * Opens a blank tab in its own browser context.
  * @param {import('playwright').Browser} browser
  * @param {Device} device
  */
@@ -21,21 +21,21 @@ export async function openTab(browser, { width, height, isPhone = false }) {
   const { sessionId } = await session.send('Target.attachToTarget', { targetId, flatten: false });
 
   /** @type {Map<number, (answer: { result?: any, error?: { message: string } }) => void>} */
-  const waiting = new Map();
+  const pending = new Map();
   session.on('Target.receivedMessageFromTarget', ({ message }) => {
     const answer = JSON.parse(message);
-    waiting.get(answer.id)?.(answer);
+    pending.get(answer.id)?.(answer);
   });
 
   /**
-   * A command of the DevTools protocol (https://chromedevtools.github.io/devtools-protocol/).
+   * Sends a DevTools protocol command (https://chromedevtools.github.io/devtools-protocol/).
    * @param {string} method
    * @returns {Promise<any>}
    */
   const send = (method, params = {}) =>
     new Promise((resolve, reject) => {
-      const id = waiting.size + 1;
-      waiting.set(id, ({ result, error }) =>
+      const id = pending.size + 1;
+      pending.set(id, ({ result, error }) =>
         error ? reject(new Error(`${method}: ${error.message}`)) : resolve(result),
       );
       const message = JSON.stringify({ id, method, params });
@@ -54,7 +54,7 @@ export async function openTab(browser, { width, height, isPhone = false }) {
     /** @param {number} rate */
     slowDown: (rate) => send('Emulation.setCPUThrottlingRate', { rate }),
     /**
-     * Asks the page until it answers with something.
+     * Polls a function in the page until it returns a truthy value.
      * @template Given, Answer
      * @param {(given: Given) => Answer} ask runs in the page
      * @param {Given} [given]
@@ -62,7 +62,7 @@ export async function openTab(browser, { width, height, isPhone = false }) {
      */
     async until(ask, given) {
       const expression = `(${ask})(${JSON.stringify(given)})`;
-      for (const endMs = Date.now() + WAIT_MOST_MS; Date.now() < endMs; await sleep(100)) {
+      for (const endMs = Date.now() + POLL_TIMEOUT_MS; Date.now() < endMs; await sleep(100)) {
         const { result } = await send('Runtime.evaluate', { expression, returnByValue: true });
         if (result.value) return result.value;
       }

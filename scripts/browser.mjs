@@ -1,4 +1,4 @@
-// Finds a Chromium for the tests, or installs one by the platform's means. Never pretends: without one it throws a sentence.
+// Finds or installs a Chromium for the tests. Without one it throws, so that browser tests are never skipped silently.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -7,8 +7,8 @@ import { chromium } from 'playwright';
 
 const AS_ROOT = process.getuid?.() === 0;
 
-/** Playwright switches these off. Chromium heeds only the last such list, so ours repeats them. */
-const OFF_FOR_PLAYWRIGHT = [
+/** Features that Playwright disables. Chromium only honours the last `--disable-features`, so ours must repeat them. */
+const PLAYWRIGHT_DISABLED_FEATURES = [
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
   'HttpsUpgrades',
@@ -27,15 +27,15 @@ const OFF_FOR_PLAYWRIGHT = [
   'msEdgeUpdateLaunchServicesPreferredVersion',
 ];
 
-/** And it switches these on. */
-const ON_FOR_PLAYWRIGHT = ['CDPScreenshotNewSurface', 'SkipListAccountsWithoutGaiaCookies'];
+/** Features that Playwright enables. */
+const PLAYWRIGHT_ENABLED_FEATURES = ['CDPScreenshotNewSurface', 'SkipListAccountsWithoutGaiaCookies'];
 
-/** With each window, Chromium would start two pages for its address bar, and a spare process. Nobody types an address here. */
-const OFF_FOR_SPEED = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess'];
+/** Otherwise Chromium starts two pages for the address bar and a spare renderer process for every window. */
+const SLOW_FEATURES = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess'];
 
 /**
- * Keeps Chromium from talking to anyone but the page under test.
- * As root its sandbox cannot start, so it is switched off there and only there.
+ * Disables Chromium's background network traffic. The sandbox cannot start as root, so it is disabled in that case
+ * only.
  */
 const BROWSER_ARGS = [
   ...(AS_ROOT ? ['--no-sandbox'] : []),
@@ -45,30 +45,37 @@ const BROWSER_ARGS = [
   '--disable-sync',
   '--no-first-run',
   '--disable-quic',
-  `--disable-features=${[...OFF_FOR_PLAYWRIGHT, ...OFF_FOR_SPEED]}`,
+  `--disable-features=${[...PLAYWRIGHT_DISABLED_FEATURES, ...SLOW_FEATURES]}`,
 ];
 
 /**
- * Tests open hundreds of pages, and each lives for seconds: fewer processes start sooner, and V8 optimises only what is very hot.
- * The bench does without these, because nobody's browser has them.
+ * Tests open hundreds of short-lived pages, so use fewer processes and let V8 optimise only very hot code. Benchmarks
+ * omit these flags, because real browsers don't have them.
  */
-const FOR_SHORT_VISITS = [
+const TEST_ARGS = [
   '--in-process-gpu',
-  `--enable-features=${[...ON_FOR_PLAYWRIGHT, 'NetworkServiceInProcess2']}`,
+  `--enable-features=${[...PLAYWRIGHT_ENABLED_FEATURES, 'NetworkServiceInProcess2']}`,
   '--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000',
 ];
 
-/** Chromium without its windows and menus, which Debian packs on its own. Without the flag, it rounds letter widths to pixels. */
-const SHELL = { name: 'chromium-headless-shell', args: ['--font-render-hinting=none'] };
+/** Debian's separate package of headless Chromium. Without the flag, it rounds glyph widths to whole pixels. */
+const HEADLESS_SHELL = { name: 'chromium-headless-shell', args: ['--font-render-hinting=none'] };
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome', 'microsoft-edge'];
+const EXECUTABLE_NAMES = [
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+  'chrome',
+  'microsoft-edge',
+];
 
 /** @param {string} name */
-const onPath = (name) =>
+const getPathCandidates = (name) =>
   (process.env.PATH ?? '').split(delimiter).flatMap((folder) => (folder ? [join(folder, name)] : []));
 
 /** @returns {string[]} where the platform's browsers usually are, best first */
-function usualPlaces() {
+function getDefaultLocations() {
   if (process.platform === 'win32') {
     const roots = [process.env.PROGRAMFILES, process.env['PROGRAMFILES(X86)'], process.env.LOCALAPPDATA];
     const programs = [
@@ -79,21 +86,21 @@ function usualPlaces() {
     return programs.flatMap((program) => roots.flatMap((root) => (root ? [join(root, program)] : [])));
   }
   const applications = ['Chromium', 'Google Chrome', 'Microsoft Edge'];
-  const inMac = applications.map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`);
-  return [...NAMES.flatMap(onPath), ...inMac, '/snap/bin/chromium'];
+  const macPaths = applications.map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`);
+  return [...EXECUTABLE_NAMES.flatMap(getPathCandidates), ...macPaths, '/snap/bin/chromium'];
 }
 
 /**
- * The path of a Chromium that is already here: `CHROMIUM_PATH`, Playwright's own, or the system's.
+ * The path of an installed Chromium: `CHROMIUM_PATH`, Playwright's own, or the system's.
  * @returns {string | undefined}
  */
 function locateBrowser() {
-  const named = process.env.CHROMIUM_PATH;
-  if (named) {
-    if (!existsSync(named)) throw new Error(`CHROMIUM_PATH names ${named}, and there is no such file.`);
-    return named;
+  const configured = process.env.CHROMIUM_PATH;
+  if (configured) {
+    if (!existsSync(configured)) throw new Error(`CHROMIUM_PATH names ${configured}, and there is no such file.`);
+    return configured;
   }
-  return [chromium.executablePath(), ...usualPlaces()].find((path) => path && existsSync(path));
+  return [chromium.executablePath(), ...getDefaultLocations()].find((path) => path && existsSync(path));
 }
 
 /** @type {(command: string, ...args: string[]) => boolean} */
@@ -105,14 +112,14 @@ function install() {
   if (AS_ROOT && existsSync('/etc/debian_version')) {
     console.log('No Chromium found. Installing it with apt-get.');
     const get = (/** @type {string[]} */ ...names) => run('apt-get', 'install', '-y', '-q', ...names);
-    return run('apt-get', 'update', '-q') && (get('chromium', SHELL.name) || get('chromium'));
+    return run('apt-get', 'update', '-q') && (get('chromium', HEADLESS_SHELL.name) || get('chromium'));
   }
   console.log('No Chromium found. Installing it with Playwright.');
   return run('npx', 'playwright', 'install', 'chromium');
 }
 
 /**
- * A Chromium and how to start it; installs one where there is none.
+ * Returns Chromium's launch options, and installs it if needed.
  * @returns {{ executablePath: string, args: string[] }}
  * @throws a sentence that says what to do, if there is no browser and none can be installed
  */
@@ -128,10 +135,10 @@ export function findBrowser() {
 }
 
 /**
- * How the tests start the Chromium that is here. `findBrowser` installs one if there is none.
+ * Launch options for tests. Unlike `findBrowser`, this never installs Chromium.
  * @returns {{ executablePath: string | undefined, args: string[] }}
  */
 export function testBrowser() {
-  const shell = process.env.CHROMIUM_PATH ? undefined : onPath(SHELL.name).find(existsSync);
-  return { executablePath: shell ?? locateBrowser(), args: [...BROWSER_ARGS, ...FOR_SHORT_VISITS, ...SHELL.args] };
+  const shell = process.env.CHROMIUM_PATH ? undefined : getPathCandidates(HEADLESS_SHELL.name).find(existsSync);
+  return { executablePath: shell ?? locateBrowser(), args: [...BROWSER_ARGS, ...TEST_ARGS, ...HEADLESS_SHELL.args] };
 }

@@ -10,19 +10,19 @@ const ROOT = resolve(fileURLToPath(import.meta.url), '../..');
 export const PAGE = join(ROOT, 'dist');
 
 /**
- * Runs `vite build` in a process of its own, and ends this one where that fails.
- * @param {string[]} words
+ * Runs `vite build` in a child process, and exits if it fails.
+ * @param {string[]} args
  */
-export function build(...words) {
+export function build(...args) {
   const vite = join(ROOT, 'node_modules/vite/bin/vite.js');
-  const { status } = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'error', ...words], {
+  const { status } = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'error', ...args], {
     cwd: ROOT,
     stdio: 'inherit',
   });
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** Builds the page, also packed: twenty phones that load it at once share one Wi-Fi. */
+/** Builds the page and gzips its assets, because a roomful of phones loads it over one Wi-Fi network. */
 export function buildPage() {
   build();
   for (const name of readdirSync(PAGE, { recursive: true, encoding: 'utf8' }))

@@ -2,8 +2,8 @@ import { normalizePath, type Rolldown } from 'vite';
 import { WORLD_IDS } from '../src/worlds/order.ts';
 
 /**
- * The named chunks. Each takes the modules under its paths in `src/`, and all that they import statically, except what
- * an earlier chunk has taken. `tests/browser/journeys/firstLoad.test.ts` checks what a first visit downloads.
+ * The named chunks. Each contains the modules under its paths in `src/` and their static imports, except those in an
+ * earlier chunk. `tests/browser/journeys/firstLoad.test.ts` checks what a first visit downloads.
  */
 const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // The entry point, and small modules that several routes share.

@@ -1,4 +1,4 @@
-// `npm run gallery`: all that is drawn on the stage, on one page.
+// `npm run gallery`: renders everything that the stage draws on one page.
 import { bundleAndRun } from './bundle.mjs';
 
 await bundleAndRun('scripts/gallery.tsx');

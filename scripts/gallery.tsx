@@ -15,66 +15,66 @@ import { stageLoaders } from '../src/worlds/parts.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
 /*
- * For whoever changes how runs are drawn: every figure in its states and sizes, and every scenario as it opens and half-way, on
- * light and on dark ground.
+ * A visual reference for changes to the drawing code: every shape in all its states and sizes, and every scenario at
+ * its opening and half-way through, in the light and dark themes.
  */
 
 const FOLDER = 'gallery';
 const STAGE: Size = { width: 1000, height: 520 };
 
-type Looks = { readonly looks: unknown; readonly atMicros: number };
+type ShapeSample = { readonly looks: unknown; readonly atMicros: number };
 
-/** What the worlds make of each figure. */
-const seen = new Map<Shape<unknown>, Map<string, Looks>>();
+/** The distinct states in which the worlds draw each shape. */
+const samplesByShape = new Map<Shape<unknown>, Map<string, ShapeSample>>();
 
-/** Other names are no other state, nor are other numbers, but for none. */
-const stateOf = (looks: unknown): string =>
+/** A key that groups similar props: it ignores names, and only distinguishes whether a number is positive. */
+const getStateKey = (looks: unknown): string =>
   JSON.stringify(looks, (name, value) => {
     if (Array.isArray(value)) return value.slice(0, 1);
     if (typeof value === 'number') return value > 0;
     return typeof value === 'string' && !/tone$/i.test(name) ? '' : value;
   });
 
-function noteFigures({ groups }: SceneLayout, frame: Frame): void {
-  const moment: SceneContext = { view: frame.view, fold: (id) => frame.fold(id) };
-  for (const { group, placements: places } of groups) {
-    const states = seen.get(group.shape) ?? new Map<string, Looks>();
-    seen.set(group.shape, states);
-    for (const { address } of places) {
-      const looks = group.getProps(address, moment);
-      const state = stateOf(looks);
+function collectShapeSamples({ groups }: SceneLayout, frame: Frame): void {
+  const context: SceneContext = { view: frame.view, fold: (id) => frame.fold(id) };
+  for (const { group, placements } of groups) {
+    const states = samplesByShape.get(group.shape) ?? new Map<string, ShapeSample>();
+    samplesByShape.set(group.shape, states);
+    for (const { address } of placements) {
+      const looks = group.getProps(address, context);
+      const state = getStateKey(looks);
       if (!states.has(state)) states.set(state, { looks: structuredClone(looks), atMicros: frame.atMicros });
     }
   }
 }
 
-function drawFigure(figure: Shape<unknown>, size: ShapeSize, { looks, atMicros }: Looks) {
+function drawShape(shape: Shape<unknown>, size: ShapeSize, { looks, atMicros }: ShapeSample) {
   const [width, height] = [Math.min(size.width[1], STAGE.width), Math.min(size.height[1], STAGE.height)];
   const box = { x: 0, y: 0, width, height };
-  const body = figure.getBody?.(box, size.name, 1, 'x') ?? box;
-  const pen = new Painter(1, MIN_FONT_PX.x);
-  figure.draw(looks, { address: '', box, body, isRound: figure.isRound === true, size: size.name }, pen);
-  return { size: box, marks: [...pen.marks, ...pen.gauges.map((gauge) => gaugeAt(gauge, atMicros))] };
+  const body = shape.getBody?.(box, size.name, 1, 'x') ?? box;
+  const painter = new Painter(1, MIN_FONT_PX.x);
+  shape.draw(looks, { address: '', box, body, isRound: shape.isRound === true, size: size.name }, painter);
+  return { size: box, marks: [...painter.marks, ...painter.gauges.map((gauge) => gaugeAt(gauge, atMicros))] };
 }
 
-function drawn({ tag: Tag, attributes, text, marks }: Mark, place: number) {
+function renderMark({ tag: Tag, attributes, text, marks }: Mark, index: number) {
   return (
-    <Tag key={place} {...attributes}>
-      {text ?? marks?.map(drawn)}
+    <Tag key={index} {...attributes}>
+      {text ?? marks?.map(renderMark)}
     </Tag>
   );
 }
 
 let count = 0;
 
-/** Drawn once and shown twice: colours are those of the place where it is shown. */
+/** Defined once and shown in both themes: the `<use>` copy inherits its own colours. */
 function Picture({ size: { width, height }, marks }: { readonly size: Size; readonly marks: readonly Mark[] }) {
   const id = `picture-${++count}`;
   const size = { width, height, viewBox: `0 0 ${width} ${height}` };
   return (
     <span>
       <svg data-theme="light" {...size} aria-hidden="true">
-        <g id={id}>{marks.map(drawn)}</g>
+        <g id={id}>{marks.map(renderMark)}</g>
       </svg>
       <svg data-theme="dark" {...size} aria-hidden="true">
         <use href={`#${id}`} />
@@ -83,7 +83,7 @@ function Picture({ size: { width, height }, marks }: { readonly size: Size; read
   );
 }
 
-async function scenarios(selected: readonly Scenario[]) {
+async function renderScenarios(selected: readonly Scenario[]) {
   const sections = [];
   for (const scenario of selected) {
     const { preset, title, opensAtMs = 0, untilMs } = scenario;
@@ -97,7 +97,7 @@ async function scenarios(selected: readonly Scenario[]) {
       session.getState().seek(msToMicros(atMs));
       const { frame } = session.getState();
       const { plan, marks } = stillOf(stage, frame, STAGE);
-      noteFigures(plan, frame);
+      collectShapeSamples(plan, frame);
       return <Picture key={atMs} size={STAGE} marks={marks} />;
     });
     sections.push(
@@ -110,20 +110,20 @@ async function scenarios(selected: readonly Scenario[]) {
   return sections;
 }
 
-function figures() {
+function renderShapes() {
   const files = import.meta.glob<{ readonly [name: string]: Shape<unknown> }>('../src/scene/shapes/*.ts', {
     eager: true,
   });
   return Object.values(files).flatMap((file) =>
-    Object.entries(file).flatMap(([name, figure]) => {
-      // Some of these are no figures, but parts of them.
-      const states = seen.get(figure);
+    Object.entries(file).flatMap(([name, shape]) => {
+      // Skip exports that are helpers rather than shapes.
+      const states = samplesByShape.get(shape);
       if (states === undefined) return [];
-      return figure.sizes.map((size) => (
+      return shape.sizes.map((size) => (
         <section key={`${name} ${size.name}`}>
           <h2>{`${name}, ${size.name}`}</h2>
           {[...states].map(([state, looks]) => (
-            <Picture key={state} {...drawFigure(figure, size, looks)} />
+            <Picture key={state} {...drawShape(shape, size, looks)} />
           ))}
         </section>
       ));
@@ -131,7 +131,7 @@ function figures() {
   );
 }
 
-const fontOf = (family: string, file: string): string => {
+const createFontFace = (family: string, file: string): string => {
   const font = readFileSync(`node_modules/@fontsource-variable/${file}-latin-wght-normal.woff2`, 'base64');
   return `@font-face { font-family: "${family} Variable"; font-weight: 100 900; src: url(data:font/woff2;base64,${font}); }`;
 };
@@ -144,7 +144,7 @@ const STYLE = `
   .number { font-family: var(--font-numbers); }
 `;
 
-/** `ids`: draws only these library scenarios, and their figures. */
+/** `ids` limits the gallery to these presets and their shapes. */
 export async function main(ids: readonly string[]): Promise<number> {
   const unknown = ids.find((id) => !catalogue.presets.some(({ preset }) => preset === id));
   if (unknown !== undefined) {
@@ -153,14 +153,16 @@ export async function main(ids: readonly string[]): Promise<number> {
   }
   const selected = catalogue.presets.filter(({ preset }) => ids.length === 0 || ids.includes(preset!));
   const tokens = readFileSync('src/ui/tokens.css', 'utf8').replaceAll(':root[', '[');
-  const fonts = fontOf('Inter', 'inter/files/inter') + fontOf('JetBrains Mono', 'jetbrains-mono/files/jetbrains-mono');
+  const fonts =
+    createFontFace('Inter', 'inter/files/inter') +
+    createFontFace('JetBrains Mono', 'jetbrains-mono/files/jetbrains-mono');
   const head = `<meta charset="utf-8"><title>Gallery · Lockstep</title><style>${tokens}${fonts}${STYLE}</style>`;
-  // The figures are known once all runs were drawn.
-  const runs = renderToStaticMarkup(await scenarios(selected));
+  // Render the scenarios first, because that collects the shapes' states.
+  const runs = renderToStaticMarkup(await renderScenarios(selected));
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(
     `${FOLDER}/index.html`,
-    `<!doctype html><html lang="en">${head}${renderToStaticMarkup(figures())}${runs}`,
+    `<!doctype html><html lang="en">${head}${renderToStaticMarkup(renderShapes())}${runs}`,
   );
   console.log(`${count} pictures, each on light and on dark ground: ${FOLDER}/index.html`);
   return 0;

@@ -4,16 +4,16 @@ import type { IndexedWorld } from '../src/worlds/worldIndex.prepared.ts';
 import { preparedSources } from './prepared.ts';
 
 /*
- * What the build puts first into the head of the page: what it may do, and a few lines that begin to fetch what the address names.
+ * Vite plugin that prepends the Content Security Policy and a preload script for the current route to the page's head.
  */
 
 /**
- * All that the built page may do. There is no way out: nothing is loaded from, or sent to, another origin.
- * WebAssembly is refused here, too: the sandbox for learners' code compiles it in a worker, which follows the policy of its own
- * response. A host that sends this policy as a header must add 'wasm-unsafe-eval' for the worker.
- * `style-src` needs 'unsafe-inline' because React and D3 set style attributes for what moves.
+ * The page's Content Security Policy: nothing is loaded from, or sent to, another origin.
+ * WebAssembly is blocked too. The sandbox for learners' code compiles it in a worker, which follows the policy of its
+ * own response, so a host that sends this policy as a header must add 'wasm-unsafe-eval' for the worker.
+ * `style-src` needs 'unsafe-inline' because React and D3 animate through style attributes.
  */
-const policyWith = (script: string) =>
+const createPolicy = (script: string) =>
   [
     "default-src 'none'",
     `script-src 'self' 'sha256-${createHash('sha256').update(script).digest('base64')}'`,
@@ -28,22 +28,25 @@ const policyWith = (script: string) =>
   ].join('; ');
 
 /**
- * A link to a scenario needs the playground and its world. Without these lines the browser would learn that only when the
- * page's own code runs.
+ * An inline script that preloads the playground and the world of a scenario link. Otherwise the browser would discover
+ * them only after the entry chunk has run.
  */
-function fetchesAtOnce(worldIndex: readonly IndexedWorld[], filesOf: (chunk: string) => readonly string[]): string {
-  const worlds = worldIndex.map(({ world, presets }) => [filesOf(world), presets.join(' ')]);
+function createPreloadScript(
+  worldIndex: readonly IndexedWorld[],
+  getChunkFiles: (chunk: string) => readonly string[],
+): string {
+  const worlds = worldIndex.map(({ world, presets }) => [getChunkFiles(world), presets.join(' ')]);
   return `{
   const { hash } = location;
   const [, preset] = /^#\\/(?:play|learn).*?(?:[?&]s=([\\w-]+)|$)/.exec(hash) ?? [];
   const [files] = ${JSON.stringify(worlds)}.find(([, presets]) => presets.split(' ').includes(preset)) ?? [];
   const fetchFirst = (rel, href, as) => document.head.append(Object.assign(document.createElement('link'), { rel, href, as, crossOrigin: '' }));
-  if (/^#\\/(play|learn)/.test(hash)) for (const href of [...${JSON.stringify(filesOf('playground'))}, ...(files ?? [])])
+  if (/^#\\/(play|learn)/.test(hash)) for (const href of [...${JSON.stringify(getChunkFiles('playground'))}, ...(files ?? [])])
     href.endsWith('.css') ? fetchFirst('preload', href, 'style') : fetchFirst('modulepreload', href, 'script');
 }`;
 }
 
-/** Not under `npm run dev`: Vite injects styles and scripts there. */
+/** Build only: the dev server injects styles and scripts that the policy would block. */
 export function head(): Plugin {
   return {
     name: 'lockstep:head',
@@ -52,36 +55,39 @@ export function head(): Plugin {
       order: 'post',
       async handler(html, { bundle = {} }) {
         const { worldIndex } = await preparedSources();
-        const chunkOf = (name: string): Rolldown.OutputChunk => {
+        const getChunk = (name: string): Rolldown.OutputChunk => {
           const chunk = Object.values(bundle).find((one) => one.type === 'chunk' && one.name === name);
           if (chunk?.type !== 'chunk') throw new Error(`The page has no file ${name}.`);
           return chunk;
         };
-        const first = ['page', 'playground'].flatMap((name) => [chunkOf(name).fileName, ...chunkOf(name).imports]);
-        const filesOf = (name: string): readonly string[] => {
-          const { fileName, imports, viteMetadata } = chunkOf(name);
-          const later = imports.filter((one) => !first.includes(one));
-          return [fileName, ...later, ...(viteMetadata?.importedCss ?? [])].map((file) => `./${file}`);
+        const entryFiles = ['page', 'playground'].flatMap((name) => [
+          getChunk(name).fileName,
+          ...getChunk(name).imports,
+        ]);
+        const getChunkFiles = (name: string): readonly string[] => {
+          const { fileName, imports, viteMetadata } = getChunk(name);
+          const extraImports = imports.filter((one) => !entryFiles.includes(one));
+          return [fileName, ...extraImports, ...(viteMetadata?.importedCss ?? [])].map((file) => `./${file}`);
         };
         const font = Object.keys(bundle).find((file) => /\/inter-latin-wght-normal-.*woff2$/.test(file));
         if (font === undefined) throw new Error('The page has no letters.');
-        const script = fetchesAtOnce(worldIndex, filesOf);
+        const script = createPreloadScript(worldIndex, getChunkFiles);
         const charset = '<meta charset="utf-8" />';
         const tags: HtmlTagDescriptor[] = [
           {
             tag: 'meta',
-            attrs: { 'http-equiv': 'Content-Security-Policy', content: policyWith(script) },
+            attrs: { 'http-equiv': 'Content-Security-Policy', content: createPolicy(script) },
             injectTo: 'head-prepend',
           },
-          // A browser looks for it in the first thousand letters only.
+          // Browsers only look for the charset in the first 1024 bytes.
           { tag: 'meta', attrs: { charset: 'utf-8' }, injectTo: 'head-prepend' },
-          // All words are in it. Coming later, it would move what stands there already.
+          // Preload the main font to avoid a layout shift.
           {
             tag: 'link',
             attrs: { rel: 'preload', as: 'font', type: 'font/woff2', crossorigin: true, href: `./${font}` },
             injectTo: 'head-prepend',
           },
-          // Before the style sheets, or it would wait for them.
+          // Before the style sheets, which would block it.
           { tag: 'script', children: script, injectTo: 'head-prepend' },
         ];
         return { html: html.replace(charset, ''), tags };

@@ -1,4 +1,4 @@
-// Leads a workshop from this computer: npm run live -- --help
+// Starts a live session server on this computer: npm run live -- --help
 import { readFileSync } from 'node:fs';
 import { buildPage, PAGE } from './build.mjs';
 import { bundleAndRun } from './bundle.mjs';

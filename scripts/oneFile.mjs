@@ -1,4 +1,4 @@
-// `npm run one-file`: packs the built site into one HTML file beside it, which opens from a disk.
+// `npm run one-file`: packs the built site into a single HTML file that opens from disk.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import process from 'node:process';

@@ -3,21 +3,21 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /*
- * All of the built site in one HTML file, for rooms without internet. `oneFileStart.js` unpacks it in the browser.
+ * Packs the built site into one HTML file for use without internet. `oneFileStart.js` unpacks it in the browser.
  *
- * A page from a disk may load nothing beside itself. But it may run modules from `blob:` addresses, under names that an import map
- * gives them. Workers have no import map, so there all that is loaded stands in the code as `data:`.
+ * A `file:` page can't load neighbouring files, but it can run modules from `blob:` URLs through an import map. Workers
+ * have no import map, so their dependencies are inlined as `data:` URLs.
  */
 
-/** Beside the page on its host: the share dialog offers it (`features/share/SaveForOffline.tsx`). */
+/** Published next to the page, where the share dialog offers it (`features/share/SaveForOffline.tsx`). */
 export const ONE_FILE = 'lockstep.html';
 
-/** Fonts for other writings than ours are left out: the device has its own. */
+/** Non-Latin fonts are left out: the device's own fonts cover those scripts. */
 const NOT_PACKED = /^(?!assets\/)|\.gz$|(?<!-latin)-wght-normal-[\w-]+\.woff2$|assets\/(live|WatchedFolder)-/;
 
 const NONCE = 'lockstep';
 
-/** The file runs its own code, and reaches nothing else. */
+/** The file may run its own code, but not access the network. */
 const POLICY = [
   "default-src 'none'",
   `script-src 'nonce-${NONCE}' blob: data: 'wasm-unsafe-eval'`,
@@ -30,9 +30,11 @@ const POLICY = [
   "form-action 'none'",
 ].join('; ');
 
-const START = readFileSync(new URL('./oneFileStart.js', import.meta.url), 'utf8');
+const BOOTSTRAP = readFileSync(new URL('./oneFileStart.js', import.meta.url), 'utf8');
 
-/** Packs the site in a folder. Links that people copy from the file lead to `siteUrl`; '' where it is published nowhere. */
+/**
+ * Packs the site in `folder`. Links copied from the file point to `siteUrl`, which is '' if the site is not published.
+ */
 export function oneFile(folder: string, siteUrl: string): string {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll('\\', '/'))
@@ -41,7 +43,7 @@ export function oneFile(folder: string, siteUrl: string): string {
   const files = names.map((name) => {
     const bytes = readFileSync(join(folder, name));
     if (!name.endsWith('.js')) return { name, bytes };
-    const code = named(bytes.toString(), new Set(names));
+    const code = rewriteReferences(bytes.toString(), new Set(names));
     if (/Worker-/.test(name) && code.includes(',import.meta.url'))
       throw new Error(`${name} loads something that was not packed: from a disk, it could not start.`);
     return { name, bytes: Buffer.from(code) };
@@ -50,7 +52,7 @@ export function oneFile(folder: string, siteUrl: string): string {
   const scripts = [...index.matchAll(/<script type="module"[^>]* src="\.\/([^"]+)"/g)].map(([, name]) => name);
   const styles = [...index.matchAll(/<link rel="stylesheet"[^>]* href="\.\/([^"]+)"/g)].map(([, name]) => name);
   const icon = readFileSync(join(folder, 'favicon.svg')).toString('base64');
-  const start = START.replace(
+  const start = BOOTSTRAP.replace(
     '/* what was packed */',
     `const FILES = ${JSON.stringify(files.map(({ name, bytes }) => [name, bytes.length]))};
 const SCRIPTS = ${JSON.stringify(scripts)};
@@ -84,21 +86,23 @@ ${licences}</script>
 `;
 }
 
-/** A file's code, which names others as `oneFileStart.js` knows them. */
-function named(code: string, names: ReadonlySet<string>): string {
-  const isPacked = (leaf: string) => names.has(`assets/${leaf}`);
+/** Rewrites a module's references to other files into the names that `oneFileStart.js` resolves. */
+function rewriteReferences(code: string, names: ReadonlySet<string>): string {
+  const isPacked = (fileName: string) => names.has(`assets/${fileName}`);
   return (
     code
-      .replace(/new URL\([`"']([\w.-]+)[`"'],import\.meta\.url\)\.href/g, (whole, leaf: string) =>
-        isPacked(leaf) ? `lockstep.address("${leaf}")` : whole,
+      .replace(/new URL\([`"']([\w.-]+)[`"'],import\.meta\.url\)\.href/g, (match, fileName: string) =>
+        isPacked(fileName) ? `lockstep.address("${fileName}")` : match,
       )
-      .replace(/\.\/([\w.-]+\.js)\b/g, (whole, leaf: string) => (isPacked(leaf) ? `lockstep/${leaf}` : whole))
-      // What the bundler would fetch ahead of a part: only its styles are missing.
+      .replace(/\.\/([\w.-]+\.js)\b/g, (match, fileName: string) =>
+        isPacked(fileName) ? `lockstep/${fileName}` : match,
+      )
+      // Of the dependencies that Vite would preload for a chunk, only the style sheets need loading.
       .replace(/__vite__mapDeps\(\[[^\]]*\]\)/g, 'lockstep.styled($&)')
   );
 }
 
-/** The site's own page, with the mark by which the share dialog knows of the file and its size. */
+/** Adds the meta tag from which the share dialog learns of the file and its size. */
 export function withOneFile(indexHtml: string, bytes: number): string {
   const before = indexHtml.replace(/<meta name="one-file"[^>]*>/, '');
   return before.replace('<title>', `<meta name="one-file" content="${bytes}"><title>`);

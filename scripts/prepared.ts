@@ -3,15 +3,18 @@ import { normalizePath, type Plugin, runnerImport } from 'vite';
 
 type Sources = typeof import('./preparedSources.ts');
 
-let running: Promise<Sources> | undefined;
+let cached: Promise<Sources> | undefined;
 
-/** What the build needs of the sources. They run only once, because most of them import every world. */
+/** Evaluates the sources that the build needs. Cached, because most of them import every world. */
 export function preparedSources(): Promise<Sources> {
-  running ??= runnerImport<Sources>(resolve(import.meta.dirname, 'preparedSources.ts')).then(({ module }) => module);
-  return running;
+  cached ??= runnerImport<Sources>(resolve(import.meta.dirname, 'preparedSources.ts')).then(({ module }) => module);
+  return cached;
 }
 
-/** Runs each `*.prepared.ts` in the build: the page gets what it exports as plain data, without all that it leans on. */
+/**
+ * Evaluates each `*.prepared.ts` at build time and replaces it with its exports as plain data, so that its imports are
+ * not bundled.
+ */
 export function prepared(): Plugin {
   return {
     name: 'lockstep:prepared',
@@ -19,7 +22,7 @@ export function prepared(): Plugin {
     enforce: 'pre',
     // With `--watch`, the sources may have changed since the last build.
     buildStart() {
-      running = undefined;
+      cached = undefined;
     },
     load: {
       filter: { id: /\.prepared\.ts$/ },

@@ -1,6 +1,6 @@
 export { worldIndex } from '../src/worlds/worldIndex.prepared.ts';
 
-/** Each `*.prepared.ts`, by its path from here. */
+/** Every `*.prepared.ts` module, by its path relative to this file. */
 export const modules = import.meta.glob<{ readonly [name: string]: unknown }>('../src/**/*.prepared.ts', {
   eager: true,
 });

@@ -7,13 +7,13 @@ import { msToMicros } from '../src/simulation/kernel/time.ts';
 import { catalogue } from '../src/worlds/released.ts';
 import type { Preview } from './previews.ts';
 
-/* The page in which `previews.mjs` takes its pictures, one after another. */
+/* The page in which `previews.mjs` renders the preview images. */
 
 export type PreviewPage = typeof globalThis & { photograph: typeof photograph };
 
 const presetOf = (id: string | undefined) => catalogue.presets.find(({ preset }) => preset === id);
 
-/** A moment of a library scenario as a PNG, in base64. */
+/** Renders a preset at a given time as a base64 PNG. */
 async function photograph(moment: Pick<Preview, 'preset' | 'atMs'> & Size): Promise<string> {
   const { preset, atMs, width, height } = moment;
   const scenario = presetOf(preset)!;

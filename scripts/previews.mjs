@@ -1,5 +1,5 @@
-// `npm run previews`: gives each library scenario of the built site a page that shows something where its link is shared.
-// `npm run previews -- naive herd` writes only the pages of these scenarios, for a quick look.
+// `npm run previews`: adds a link preview page for each preset to the built site.
+// `npm run previews -- naive herd` writes only the pages of these presets.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -13,26 +13,26 @@ const ROOT = resolve(fileURLToPath(import.meta.url), '../..');
 const SITE = join(ROOT, 'dist');
 
 /** @param {string} sentence */
-function refuse(sentence) {
+function fail(sentence) {
   console.error(sentence);
   process.exit(2);
 }
 
 const siteUrl = (process.env.SITE_URL ?? '').replace(/\/*$/, '/');
 if (!/^https?:\/\/[^\s#?]+$/.test(siteUrl))
-  refuse('Set SITE_URL to the address that the site will have, such as https://example.org/lockstep/.');
-if (!existsSync(join(SITE, 'index.html'))) refuse('There is no built site in dist/: run `npm run build` first.');
+  fail('Set SITE_URL to the address that the site will have, such as https://example.org/lockstep/.');
+if (!existsSync(join(SITE, 'index.html'))) fail('There is no built site in dist/: run `npm run build` first.');
 
 const { module } = await runnerImport(join(ROOT, 'scripts/previews.ts'));
-const { shared, previewOf, pageOf, withPreviews, PICTURE, WIDTH, HEIGHT } =
+const { shared, createPreview, renderPreviewPage, withPreviews, PICTURE, WIDTH, HEIGHT } =
   /** @type {typeof import('./previews.ts')} */ (module);
 
 const ids = process.argv.slice(2);
 const unknown = ids.find((id) => !shared.some(({ preset }) => preset === id));
-if (unknown !== undefined) refuse(`No scenario with a preview is called "${unknown}".`);
+if (unknown !== undefined) fail(`No scenario with a preview is called "${unknown}".`);
 const selected = shared.filter(({ preset = '' }) => ids.length === 0 || ids.includes(preset));
 
-// One page takes all pictures: it draws them, and nobody has to wait for a room.
+// One page draws all images on a canvas, so the playground never has to load.
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-previews-'));
 await build({
   configFile: false,
@@ -61,21 +61,21 @@ const page = await browser.newPage({ colorScheme: 'light' });
 await page.goto(`http://127.0.0.1:${port}/previewPage.html`);
 
 for (const scenario of selected) {
-  const one = previewOf(scenario);
+  const previewData = createPreview(scenario);
   const picture = await page.evaluate(
     (moment) => /** @type {import('./previewPage.ts').PreviewPage} */ (globalThis).photograph(moment),
-    { ...one, width: WIDTH, height: HEIGHT },
+    { ...previewData, width: WIDTH, height: HEIGHT },
   );
-  const place = join(SITE, 's', one.id);
-  mkdirSync(place, { recursive: true });
-  writeFileSync(join(place, PICTURE), Buffer.from(picture, 'base64'));
-  writeFileSync(join(place, 'index.html'), pageOf(one, siteUrl));
+  const pageFolder = join(SITE, 's', previewData.id);
+  mkdirSync(pageFolder, { recursive: true });
+  writeFileSync(join(pageFolder, PICTURE), Buffer.from(picture, 'base64'));
+  writeFileSync(join(pageFolder, 'index.html'), renderPreviewPage(previewData, siteUrl));
 }
 await browser.close();
 await server.close();
 rmSync(folder, { recursive: true });
 
 const index = join(SITE, 'index.html');
-// From then on, Share offers the page of every scenario, so all of them must exist.
+// With this meta tag, the share dialog offers every preset's page, so only add it after a full run.
 if (ids.length === 0) writeFileSync(index, withPreviews(readFileSync(index, 'utf8'), siteUrl));
 console.log(`${selected.length} of ${shared.length} scenarios have a page in dist/s/, for links under ${siteUrl}`);

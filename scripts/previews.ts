@@ -9,46 +9,46 @@ import { catalogue } from '../src/worlds/released.ts';
 import { isListed } from '../src/worlds/worldIndex.ts';
 
 /*
- * What people see of a shared link before they open it. All that a link says stands behind `#`, which no program sends: so each
- * library scenario has a page of its own, `s/<id>/`, whose text speaks for it. Whoever opens that page is in the run at once.
+ * Link previews. A link's content is in its fragment, which is never sent to a server, so each preset gets a static
+ * page `s/<id>/` with Open Graph tags. That page redirects visitors to the run.
  */
 
 export type Preview = {
   readonly id: string;
   readonly title: string;
   readonly question: string;
-  /** What happens: a sentence each, with its time. */
+  /** The run's captions, each with its time. */
   readonly story: readonly string[];
-  /** The picture shows the run of this library scenario, at the moment at which it has shown its answer. */
+  /** The image shows this preset at `atMs`, when the answer to its question becomes visible. */
   readonly preset: string;
   readonly atMs: number;
 };
 
-/** How many moments of a run are asked whether they show the answer. */
-const MOMENTS = 100;
+/** Number of points in time at which a run is checked for the answer. */
+const SAMPLE_COUNT = 100;
 
-/** The scenarios that have a page. */
+/** The presets that get a preview page. */
 export const shared: readonly Scenario[] = catalogue.presets.filter(({ preset }) => isListed(preset));
 
-export function previewOf(scenario: Scenario): Preview {
+export function createPreview(scenario: Scenario): Preview {
   const id = scenario.preset!;
-  // Where a person should act, it was done already.
-  const told = catalogue.presets.find(({ preset }) => preset === `${id}-scripted`) ?? scenario;
+  // If the preset expects user actions, use its scripted variant.
+  const scripted = catalogue.presets.find(({ preset }) => preset === `${id}-scripted`) ?? scenario;
   const world = catalogue.worlds.find((one) => one.id === scenario.world)!;
   const { title, question = scenario.watch ?? '' } = scenario;
-  const story = narrate(told, world)
-    .filter(({ text }) => text !== told.watch)
+  const story = narrate(scripted, world)
+    .filter(({ text }) => text !== scripted.watch)
     .map(({ atMs, text }) => `${(atMs / 1000).toFixed(1)} s: ${text}`);
-  const atMs = shownAtMs(told, world);
-  return { id, title, question, story, preset: told.preset!, atMs };
+  const atMs = findAnswerMs(scripted, world);
+  return { id, title, question, story, preset: scripted.preset!, atMs };
 }
 
-/** When the run has first shown the answer to its question. */
-function shownAtMs(scenario: Scenario, world: World): number {
+/** The first time at which the run shows the answer to its question. */
+function findAnswerMs(scenario: Scenario, world: World): number {
   const session = createSession({ world, scenario, now: () => 0 });
   const { opensAtMs = 0, untilMs } = scenario;
-  for (let moment = 1; moment < MOMENTS; moment++) {
-    const atMs = Math.round(opensAtMs + (moment * (untilMs - opensAtMs)) / MOMENTS);
+  for (let sample = 1; sample < SAMPLE_COUNT; sample++) {
+    const atMs = Math.round(opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT);
     session.getState().seek(msToMicros(atMs));
     if (isShown(scenario, session.getState())) return atMs;
   }
@@ -58,7 +58,7 @@ function shownAtMs(scenario: Scenario, world: World): number {
 const FORWARD = readFileSync(new URL('./forward.js', import.meta.url), 'utf8');
 const FORWARD_HASH = createHash('sha256').update(FORWARD).digest('base64');
 
-/** What the page may do: send people on, and show its picture. */
+/** The page may only redirect and show its image. */
 const POLICY = `default-src 'none'; script-src 'sha256-${FORWARD_HASH}'; style-src 'unsafe-inline'; img-src 'self'`;
 
 const STYLE = `
@@ -67,8 +67,8 @@ const STYLE = `
   img { width: 100%; height: auto; }
 `;
 
-/** The page of a scenario. `siteUrl` is where the site will be, with a slash at the end: previews need whole addresses. */
-export function pageOf({ id, title, question, story, atMs }: Preview, siteUrl: string): string {
+/** A preset's preview page. `siteUrl` is the site's URL with a trailing slash, since previews need absolute URLs. */
+export function renderPreviewPage({ id, title, question, story, atMs }: Preview, siteUrl: string): string {
   const alt = `The run after ${atMs / 1000} seconds.`;
   return `<!doctype html>
 <html lang="en">
@@ -77,19 +77,19 @@ export function pageOf({ id, title, question, story, atMs }: Preview, siteUrl: s
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
     <script>${FORWARD}</script>
     <meta name="viewport" content="width=device-width, initial-scale=1" />
-    <title>${escaped(title)} · Lockstep</title>
-    <meta name="description" content="${escaped(question)}" />
-    ${tagsOf({ title, text: question, url: `${siteUrl}s/${id}/`, picture: `${siteUrl}s/${id}/${PICTURE}`, alt })}
+    <title>${escapeHtml(title)} · Lockstep</title>
+    <meta name="description" content="${escapeHtml(question)}" />
+    ${renderOpenGraphTags({ title, text: question, url: `${siteUrl}s/${id}/`, picture: `${siteUrl}s/${id}/${PICTURE}`, alt })}
     <style>${STYLE}</style>
   </head>
   <body>
-    <h1>${escaped(title)}</h1>
-    <p>${escaped(question)}</p>
+    <h1>${escapeHtml(title)}</h1>
+    <p>${escapeHtml(question)}</p>
     <p><a href="../../#/play?s=${id}">Play this run</a>. It needs JavaScript.</p>
     <img src="${PICTURE}" width="${WIDTH}" height="${HEIGHT}" alt="${alt}" />
     <h2>What happens</h2>
     <ul>
-${story.map((sentence) => `      <li>${escaped(sentence)}</li>`).join('\n')}
+${story.map((sentence) => `      <li>${escapeHtml(sentence)}</li>`).join('\n')}
     </ul>
   </body>
 </html>
@@ -100,7 +100,7 @@ export const PICTURE = 'picture.png';
 export const WIDTH = 1200;
 export const HEIGHT = 630;
 
-type Tags = {
+type OpenGraphData = {
   readonly title: string;
   readonly text: string;
   readonly url: string;
@@ -108,8 +108,8 @@ type Tags = {
   readonly alt: string;
 };
 
-/** What chat programs read of a page. */
-function tagsOf({ title, text, url, picture, alt }: Tags): string {
+/** The Open Graph tags that chat apps read. */
+function renderOpenGraphTags({ title, text, url, picture, alt }: OpenGraphData): string {
   const tags = {
     'og:type': 'website',
     'og:site_name': 'Lockstep',
@@ -123,21 +123,27 @@ function tagsOf({ title, text, url, picture, alt }: Tags): string {
     'twitter:card': 'summary_large_image',
   };
   return Object.entries(tags)
-    .map(([property, content]) => `<meta property="${property}" content="${escaped(content)}" />`)
+    .map(([property, content]) => `<meta property="${property}" content="${escapeHtml(content)}" />`)
     .join('\n    ');
 }
 
 /**
- * The site's own page, with a picture for whoever shares it, and with the mark by which the page knows that scenarios have
- * pages of their own (`features/share/scenarioPage.ts`).
+ * Adds Open Graph tags to the site's index page, and the meta tag that tells the app that preview pages exist
+ * (`features/share/scenarioPage.ts`).
  */
 export function withPreviews(indexHtml: string, siteUrl: string): string {
   const [, text = ''] = /name="description" content="([^"]*)"/.exec(indexHtml) ?? [];
   const picture = `${siteUrl}s/naive/${PICTURE}`;
-  const tags = tagsOf({ title: 'Lockstep', text, url: siteUrl, picture, alt: 'Jobs on their way to four workers.' });
+  const tags = renderOpenGraphTags({
+    title: 'Lockstep',
+    text,
+    url: siteUrl,
+    picture,
+    alt: 'Jobs on their way to four workers.',
+  });
   const before = indexHtml.replace(/ *<meta name="scenario-pages"[\s\S]*(?=<\/head>)/, '');
   return before.replace('</head>', `  <meta name="scenario-pages" content="s/" />\n    ${tags}\n  </head>`);
 }
 
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');

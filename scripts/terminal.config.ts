@@ -4,8 +4,8 @@ import { defineConfig, type Plugin } from 'vite';
 
 const CSHARP = new URL('../docs/csharp/', import.meta.url);
 
-/** Puts beside the commands what learners' rules need: the engine, and the C# programs to begin with. */
-const rules: Plugin = {
+/** Emits the assets that learners' rules need: the QuickJS engine and the C# starter programs. */
+const ruleAssets: Plugin = {
   name: 'lockstep:rules',
   generateBundle() {
     const file = createRequire(import.meta.url).resolve('quickjs-wasi/quickjs.wasm');
@@ -18,10 +18,10 @@ const rules: Plugin = {
   },
 };
 
-/** Builds the commands for the package, with all that they need but Node. */
+/** Bundles the CLI for the package, with all dependencies except Node. */
 export default defineConfig({
   publicDir: false,
-  plugins: [rules],
+  plugins: [ruleAssets],
   ssr: { noExternal: true },
   build: {
     ssr: true,
@@ -33,7 +33,7 @@ export default defineConfig({
         nodeWorker: 'src/analysis/nodeWorker.ts',
         programThread: 'scripts/programThread.mjs',
       },
-      // A terminal needs the lessons' names, not their words.
+      // The CLI needs the lessons' metadata, not their content.
       external: /\/lesson\/words\.ts$/,
       output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
     },

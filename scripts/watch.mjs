@@ -1,4 +1,4 @@
-// Shows each log of a folder as soon as it is written: npm run watch -- --help
+// Plays each log in a folder as soon as it is written: npm run watch -- --help
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { buildPage, PAGE } from './build.mjs';
@@ -11,7 +11,7 @@ await bundleAndRun('src/cli/live/watch.ts', {
     buildPage();
   },
   call: 'npm run watch --',
-  // npm goes to the project's folder, and says here where it was called.
+  // npm changes to the project's folder, and passes the original working directory in INIT_CWD.
   folder: process.env.INIT_CWD,
   homepage: JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')).homepage,
 });

@@ -12,7 +12,7 @@ const TAIL_BYTES = 100;
 const IGNORED_FOLDERS = /^(?:\..*|node_modules|obj)$/;
 
 type FileInfo = { readonly path: string; readonly sizeBytes: number; readonly changedMs: number };
-type KnownFile = FileInfo & { readonly sinceMs: number; readonly isTold: boolean };
+type KnownFile = FileInfo & { readonly sinceMs: number; readonly isReported: boolean };
 
 /** Detects new and changed logs in a folder tree. It has no timer: the caller polls `scan`. */
 export class LogFolder {
@@ -35,11 +35,11 @@ export class LogFolder {
       const known = this.#files?.get(file.path);
       const isSame = known?.sizeBytes === file.sizeBytes && known.changedMs === file.changedMs;
       const sinceMs = this.#files === undefined ? Math.min(nowMs, file.changedMs) : nowMs;
-      return isSame ? known : { ...file, sinceMs, isTold: false };
+      return isSame ? known : { ...file, sinceMs, isReported: false };
     });
-    const completed = files.filter((file) => !file.isTold && isComplete(file, nowMs));
+    const completed = files.filter((file) => !file.isReported && isComplete(file, nowMs));
     this.#files = new Map(
-      files.map((file) => [file.path, { ...file, isTold: file.isTold || completed.includes(file) }]),
+      files.map((file) => [file.path, { ...file, isReported: file.isReported || completed.includes(file) }]),
     );
     return completed.sort((a, b) => a.changedMs - b.changedMs).map(({ path }) => path);
   }

@@ -50,7 +50,7 @@ export class Playhead {
   /** See `DerivedStateCache.compute` for `forceRefresh`. */
   look(forceRefresh: boolean): ShownState {
     const { recording, micros, moment } = this;
-    return this.shown.of({ recording, viewMicros: micros, here: moment }, forceRefresh);
+    return this.shown.of({ recording, viewMicros: micros, run: moment }, forceRefresh);
   }
 
   toBeginning(): void {

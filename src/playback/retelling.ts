@@ -6,7 +6,7 @@ import type { Session } from './session.ts';
 export type Hearer = { readonly addEntry: OnEntry };
 
 type Segment<Collector> = {
-  readonly heard: Collector;
+  readonly collector: Collector;
   /** The last replayed event, and the time of the last entry. */
   event: number;
   lastMicros: Micros;
@@ -20,15 +20,15 @@ const EVENTS_PER_BATCH = 32;
  * Replays the trace on demand, in segments that are cached until the run changes. Works a few milliseconds at a time,
  * so that it never blocks a frame.
  */
-export class Retelling<Heard extends Hearer> {
+export class Retelling<Collector extends Hearer> {
   /** Sparse array, indexed by position in the run. Segments that were never requested are missing. */
-  private readonly stretches: (Segment<Heard> | undefined)[] = [];
+  private readonly stretches: (Segment<Collector> | undefined)[] = [];
   private history: History | undefined;
   private forgotten = 0;
 
   constructor(
     private readonly session: Session,
-    private readonly listen: () => Heard,
+    private readonly listen: () => Collector,
     private readonly now: () => number = () => performance.now(),
   ) {}
 
@@ -40,7 +40,7 @@ export class Retelling<Heard extends Hearer> {
     for (let index = Math.floor((before?.eventCount ?? 0) / EVENTS_PER_SEGMENT); ; index++) {
       const start = index * EVENTS_PER_SEGMENT;
       const end = start + EVENTS_PER_SEGMENT;
-      const segment = this.stretches[index] ?? { heard: this.listen(), event: start || BEFORE_BOOT, lastMicros: 0 };
+      const segment = this.stretches[index] ?? { collector: this.listen(), event: start || BEFORE_BOOT, lastMicros: 0 };
       this.stretches[index] = segment;
       while (segment.event < end) {
         if (segment.lastMicros > toMicros || segment.event >= history.frontier.eventCount) return true;
@@ -49,7 +49,7 @@ export class Retelling<Heard extends Hearer> {
         const next = Math.min(end, segment.event + EVENTS_PER_BATCH);
         segment.event = history.replay(segment.event, next, (entry, view) => {
           segment.lastMicros = entry.atMicros;
-          segment.heard.addEntry(entry, view);
+          segment.collector.addEntry(entry, view);
         });
       }
       if (segment.lastMicros > toMicros) return true;
@@ -57,9 +57,9 @@ export class Retelling<Heard extends Hearer> {
   }
 
   /** The collectors of all cached segments, in run order. There may be gaps between them. */
-  heard(): readonly Heard[] {
+  heard(): readonly Collector[] {
     this.keepUp();
-    return this.stretches.flatMap((segment) => segment?.heard ?? []);
+    return this.stretches.flatMap((segment) => segment?.collector ?? []);
   }
 
   /** The narrowest time range, by keyframes, that contains the entries with these ids. */

@@ -14,7 +14,7 @@ type Inputs = {
   readonly recording: Recording;
   readonly viewMicros: Micros;
   /** The run at the playhead. */
-  readonly here: RunView;
+  readonly run: RunView;
 };
 
 /** The part of the session state that is derived from the recording and the playhead. */
@@ -91,7 +91,7 @@ export class Shown {
   }
 
   private takeFrames(inputs: Inputs, forceRefresh: boolean): MomentFrame {
-    const { here, recording } = inputs;
+    const { run, recording } = inputs;
     const isStale = forceRefresh || this.figuresAgeMs >= METRICS_INTERVAL_MS;
     if (isStale) this.figuresAgeMs = 0;
     const refresh = (frame: MomentFrame | undefined, moment: RunView): MomentFrame => {
@@ -99,7 +99,7 @@ export class Shown {
       return isSame && !(isStale && frame.atMicros !== moment.nowMicros) ? frame : createFrame(recording, moment);
     };
     const frontier = refresh(this.frontier, recording.history.frontier);
-    this.frame = here === recording.history.frontier ? frontier : refresh(this.frame, here);
+    this.frame = run === recording.history.frontier ? frontier : refresh(this.frame, run);
     this.frontier = frontier;
     return frontier;
   }

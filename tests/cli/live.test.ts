@@ -2,7 +2,7 @@ import type { NetworkInterfaceInfo } from 'node:os';
 import { test as base, describe, expect } from 'vitest';
 import { rankAddresses } from '../../src/cli/live/addresses.ts';
 import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
-import { siteAt } from '../../src/cli/live/site.ts';
+import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
 import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
 import { askAt, barePage, kill, PHONE, SECRET, startLive } from '../support/liveServer.ts';
 
@@ -150,5 +150,5 @@ test.each([
   ['example.org', undefined],
   ['javascript:alert(1)', undefined],
 ])('links to keep under %s begin with %s', (address, site) => {
-  expect(siteAt(address)).toBe(site);
+  expect(toSiteBaseUrl(address)).toBe(site);
 });

@@ -1,35 +1,37 @@
 import { expect, test } from 'vitest';
-import { pageOf, previewOf, shared, withPreviews } from '../../scripts/previews.ts';
+import { createPreview, renderPreviewPage, shared, withPreviews } from '../../scripts/previews.ts';
 
 const SITE = 'https://example.org/lockstep/';
 const byId = (id: string) => shared.find(({ preset }) => preset === id)!;
 
 test('a scenario’s page says in text what chat programs show, and what happens', () => {
   const scenario = byId('naive');
-  const preview = previewOf(scenario);
+  const preview = createPreview(scenario);
   const page = new Map(
-    [...pageOf(preview, SITE).matchAll(/<meta property="([^"]+)" content="([^"]*)"/g)].map(([, key, text]) => [
-      key,
-      text,
-    ]),
+    [...renderPreviewPage(preview, SITE).matchAll(/<meta property="([^"]+)" content="([^"]*)"/g)].map(
+      ([, key, text]) => [key, text],
+    ),
   );
   expect(page.get('og:title')).toBe(scenario.title);
   expect(page.get('og:description')).toBe(scenario.question);
   expect(page.get('og:url')).toBe(`${SITE}s/naive/`);
   expect(page.get('og:image')).toMatch(`${SITE}s/naive/`);
   expect(preview.story.join()).toContain('wedding-1.jpg');
-  for (const sentence of preview.story) expect(pageOf(preview, SITE)).toContain(sentence);
+  for (const sentence of preview.story) expect(renderPreviewPage(preview, SITE)).toContain(sentence);
 });
 
 test('no text of a scenario is read as HTML', () => {
-  const page = pageOf({ ...previewOf(byId('elect')), title: '"><b>', story: ['<script>1 & 2</script>'] }, SITE);
+  const page = renderPreviewPage(
+    { ...createPreview(byId('elect')), title: '"><b>', story: ['<script>1 & 2</script>'] },
+    SITE,
+  );
   expect(page).not.toContain('"><b>');
   expect(page).toContain('&lt;script>1 &amp; 2&lt;/script>');
 });
 
 test('scenarios that no list has get no page, but lend theirs what a person should do', () => {
   expect(shared.filter(({ preset }) => preset!.endsWith('-scripted'))).toEqual([]);
-  expect(previewOf(byId('kill-the-leader')).preset).toBe('kill-the-leader-scripted');
+  expect(createPreview(byId('kill-the-leader')).preset).toBe('kill-the-leader-scripted');
 });
 
 test('the site’s own page is marked once, however many times that is done', () => {

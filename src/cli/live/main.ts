@@ -7,7 +7,7 @@ import { rankAddresses } from './addresses.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
 import { createLiveServer, type LiveOptions } from './server.ts';
-import { siteAt } from './site.ts';
+import { toSiteBaseUrl } from './site.ts';
 
 const formatHelp = (
   call: string,
@@ -59,7 +59,7 @@ export async function main(argv: readonly string[], environment: Surroundings): 
   const isMultiSession = flags.has('--many');
   if (isMultiSession && url === undefined) return fail('--many needs --url: expected the address that people open');
   const published = values.get('--site');
-  const site = siteAt(published ?? (isMultiSession ? url : homepage));
+  const site = toSiteBaseUrl(published ?? (isMultiSession ? url : homepage));
   if (published !== undefined && site === undefined)
     return fail(`--site is ${JSON.stringify(published)}: expected an address that begins with https://`);
 
@@ -69,7 +69,7 @@ export async function main(argv: readonly string[], environment: Surroundings): 
   const serve = (options: Pick<LiveOptions, 'secret' | 'addresses'>) =>
     listen(createLiveServer({ page, publicHost, site, ...options }), port.value, host);
   if (isMultiSession) {
-    const address = siteAt(url)!;
+    const address = toSiteBaseUrl(url)!;
     const listening = await serve({ addresses: [address] });
     if (!listening.ok) return fail(listening.problem.sentence);
     process.stdout.write(`Each trainer begins a workshop here: ${address}lead\n`);

@@ -6,7 +6,7 @@ import sirv from 'sirv';
 import { readWhole, readWords } from '../options.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
-import { siteAt } from './site.ts';
+import { toSiteBaseUrl } from './site.ts';
 
 const HELP = `Lockstep shows what happens behind cloud services when many computers work together.
 
@@ -39,7 +39,7 @@ export async function main(
   const port = readWhole('--port', values.get('--port') ?? '4321', 0, 65_535);
   if (!port.ok) return fail(port.problem.sentence);
 
-  const site = siteAt(homepage) ?? '';
+  const site = toSiteBaseUrl(homepage) ?? '';
   const index = readFileSync(join(page, 'index.html'), 'utf8').replace('<html ', `<html data-site="${site}" `);
   const files = sirv(page, { etag: true, gzip: true });
   const server = createServer((request, response) => {

@@ -5,7 +5,7 @@ import { LogFolder } from '../logFolder.ts';
 import { readWhole, readWords } from '../options.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
-import { siteAt } from './site.ts';
+import { toSiteBaseUrl } from './site.ts';
 import { createWatchServer } from './watchServer.ts';
 
 const formatHelp = (
@@ -61,7 +61,7 @@ export async function main(argv: readonly string[], environment: Surroundings): 
   build?.();
   const { server, show } = createWatchServer({
     page,
-    site: siteAt(homepage) ?? '',
+    site: toSiteBaseUrl(homepage) ?? '',
     keepsNames: flags.has('--keep-names'),
   });
   const listening = await listen(server, port.value, '127.0.0.1');

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, inject } from 'vitest';
-import { pageOf, previewOf, shared } from '../../../scripts/previews.ts';
+import { createPreview, renderPreviewPage, shared } from '../../../scripts/previews.ts';
 import { expect, microsOf, ready, test, type Visit } from '../../support/journey.ts';
 
 /** The URL of a scenario's preview page, with a time. */
@@ -11,7 +11,7 @@ beforeAll(() => {
   const folder = join(inject('pageFolder'), 's/naive');
   mkdirSync(folder, { recursive: true });
   const scenario = shared.find(({ preset }) => preset === 'naive')!;
-  writeFileSync(join(folder, 'index.html'), pageOf(previewOf(scenario), inject('pageUrl')));
+  writeFileSync(join(folder, 'index.html'), renderPreviewPage(createPreview(scenario), inject('pageUrl')));
 });
 
 async function expectSharedRun({ page }: Visit): Promise<void> {

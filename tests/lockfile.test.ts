@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
-type Locked = {
+type LockedPackage = {
   readonly version?: string;
   readonly resolved?: string;
   readonly optionalDependencies?: Record<string, string>;
@@ -10,11 +10,11 @@ type Locked = {
 
 const ROOT = join(import.meta.dirname, '..');
 const read = (path: string) => JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
-const LOCKED: { readonly [path: string]: Locked } = read('package-lock.json').packages;
+const LOCKED: { readonly [path: string]: LockedPackage } = read('package-lock.json').packages;
 const MANIFEST: { devDependencies: Record<string, string>; dependencies: Record<string, string> } =
   read('package.json');
 
-/** Tools that ship a native binary for each platform, as packages named by a platform. */
+/** Tools with native binaries: the package name prefix, and the required platforms. */
 const NATIVE = {
   TypeScript: ['@typescript/typescript-', ['linux-x64', 'linux-arm64', 'darwin-arm64', 'win32-x64']],
   rolldown: ['@rolldown/binding-', ['linux-x64-gnu', 'linux-arm64-gnu', 'darwin-arm64', 'win32-x64-msvc']],
@@ -22,24 +22,24 @@ const NATIVE = {
   'Lightning CSS': ['lightningcss-', ['linux-x64-gnu', 'linux-arm64-gnu', 'darwin-arm64', 'win32-x64-msvc']],
 } as const;
 
-describe('the lock', () => {
-  test('names no address, so that every registry serves', () => {
-    const withAddress = Object.entries(LOCKED).filter(([, { resolved }]) => resolved !== undefined);
-    expect(withAddress.map(([path]) => path)).toEqual([]);
+describe('package-lock.json', () => {
+  test('has no resolved URLs, so that it works with any registry', () => {
+    const withUrl = Object.entries(LOCKED).filter(([, { resolved }]) => resolved !== undefined);
+    expect(withUrl.map(([path]) => path)).toEqual([]);
   });
 
-  // A lock that is made beside an existing node_modules forgets the platforms that are not installed.
+  // A lockfile generated next to an existing node_modules omits the platforms that are not installed.
   test.each(Object.entries(NATIVE))('has %s for every platform', (_, [prefix, platforms]) => {
     const missing = platforms.filter((platform) => LOCKED[`node_modules/${prefix}${platform}`] === undefined);
     expect(missing).toEqual([]);
   });
 
-  test('has one version of what the bundler is made of', () => {
+  test('has a single copy of Vite and of Rolldown', () => {
     const copies = Object.keys(LOCKED).filter((path) => /(^|\/)node_modules\/(rolldown|vite)$/.test(path));
     expect(copies.sort()).toEqual(['node_modules/rolldown', 'node_modules/vite']);
   });
 
-  test('holds Vitest and its companions at one exact version', () => {
+  test('pins Vitest and its packages to the same version', () => {
     const versions = Object.entries(LOCKED)
       .filter(([path]) => /^node_modules\/(vitest|@vitest\/[^/]+)$/.test(path))
       .map(([, { version }]) => version);
@@ -48,7 +48,7 @@ describe('the lock', () => {
     expect(MANIFEST.devDependencies['@vitest/browser-playwright']).toBe(MANIFEST.devDependencies.vitest);
   });
 
-  test('follows a manifest of exact versions', () => {
+  test('matches the exact versions in package.json', () => {
     const ranges = Object.entries({ ...MANIFEST.dependencies, ...MANIFEST.devDependencies });
     expect(ranges.filter(([, range]) => !/^\d+\.\d+\.\d+$/.test(range))).toEqual([]);
     for (const [name, version] of ranges) expect(LOCKED[`node_modules/${name}`]?.version, name).toBe(version);

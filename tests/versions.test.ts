@@ -4,21 +4,21 @@ import { expect, test } from 'vitest';
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
 
-test('asks for the versions of Node that Vite needs, and the README names the same', () => {
+test('requires the same Node versions as Vite, and the README lists them', () => {
   const { engines } = JSON.parse(read('package.json'));
-  const { engines: ofVite } = JSON.parse(read('node_modules/vite/package.json'));
-  expect(engines.node).toBe(ofVite.node.replace(/(\d+\.\d+)\.0/g, '$1'));
+  const { engines: viteEngines } = JSON.parse(read('node_modules/vite/package.json'));
+  expect(engines.node).toBe(viteEngines.node.replace(/(\d+\.\d+)\.0/g, '$1'));
   for (const version of engines.node.match(/\d+\.\d+/g)) expect(read('README.md')).toContain(version);
 });
 
-test('names the package in the docs as `npm pack` does', () => {
+test('the docs use the tarball name that `npm pack` produces', () => {
   const { name, version } = JSON.parse(read('package.json'));
   const pages = ['docs/cli.md', 'docs/workshops.md'].map(read).join('\n');
   const named = pages.match(/\blockstep-[\d.]+\.tgz/g);
   expect(new Set(named)).toEqual(new Set([`${name}-${version}.tgz`]));
 });
 
-test('names the same versions of .NET in the docs and on the page', () => {
+test('the docs and the page name the same .NET versions', () => {
   const named = (path: string) =>
     read(path)
       .match(/\.NET\s+\d+(?: or \d+)?/)?.[0]
@@ -27,8 +27,8 @@ test('names the same versions of .NET in the docs and on the page', () => {
   expect(named('src/app/pages/CSharpPage.tsx')).toBe(named('docs/csharp/README.md'));
 });
 
-/** The major versions of December 2026. */
-const CURRENT: { readonly [action: string]: number } = {
+/** The latest major versions as of December 2026. */
+const CURRENT_ACTION_VERSIONS: { readonly [action: string]: number } = {
   checkout: 7,
   'setup-node': 7,
   'configure-pages': 6,
@@ -36,8 +36,9 @@ const CURRENT: { readonly [action: string]: number } = {
   'deploy-pages': 5,
 };
 
-test('publishes with the current actions of GitHub, or newer ones', () => {
+test('the Pages workflow uses current GitHub Actions versions', () => {
   const used = [...read('.github/workflows/pages.yml').matchAll(/uses: actions\/([\w-]+)@v(\d+)/g)];
-  expect(used.map(([, action]) => action).sort()).toEqual(Object.keys(CURRENT).sort());
-  for (const [, action, major] of used) expect(Number(major), action).toBeGreaterThanOrEqual(CURRENT[action!]!);
+  expect(used.map(([, action]) => action).sort()).toEqual(Object.keys(CURRENT_ACTION_VERSIONS).sort());
+  for (const [, action, major] of used)
+    expect(Number(major), action).toBeGreaterThanOrEqual(CURRENT_ACTION_VERSIONS[action!]!);
 });

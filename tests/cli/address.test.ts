@@ -12,16 +12,16 @@ it.each([
   ['s/poison', '#/play?s=poison'],
   ['s/poison/index.html?fbclid=x#t=5000&sel=worker-2.', '#/play?s=poison&t=5000&sel=worker-2'],
   ['s/a/#/play?s=poison&r=4&e=1', `${SITE}s/a/#/play?s=poison&r=4&e=1`],
-])('%s opens its scenario', (address, link) => {
-  expect(linkAt(SITE + address)).toEqual({ ok: true, value: link });
+])('%s opens its scenario', (url, link) => {
+  expect(linkAt(SITE + url)).toEqual({ ok: true, value: link });
 });
 
-it('opens a page with a preview also through a program that checks links', () => {
-  const address = `https://eur01.safelinks.protection.outlook.com/?url=${encodeURIComponent(`${SITE}s/poison/`)}&data=05%7C02`;
-  expect(linkAt(address)).toEqual({ ok: true, value: '#/play?s=poison' });
+it('unwraps a preview page URL from Outlook Safe Links', () => {
+  const url = `https://eur01.safelinks.protection.outlook.com/?url=${encodeURIComponent(`${SITE}s/poison/`)}&data=05%7C02`;
+  expect(linkAt(url)).toEqual({ ok: true, value: '#/play?s=poison' });
 });
 
-it('says which workshops and stages there are', () => {
+it('reports an unknown lesson or stage', () => {
   expect(linkAt(`${SITE}#/learn/09-none`)).toMatchObject({ problem: { where: 'lesson' } });
   expect(linkAt(`${SITE}#/learn/01-work-queues?stage=nap`)).toMatchObject({ problem: { where: 'stage' } });
 });

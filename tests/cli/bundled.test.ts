@@ -9,7 +9,7 @@ import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** The command line as people call it: bundled, in a process of its own. */
+/** Runs the CLI as users do: bundled, in a child process. */
 function sim(line: readonly string[], { stdin = '', readLines = Number.POSITIVE_INFINITY } = {}) {
   return new Promise<{ status: number | null; stdout: string; stderr: string }>((resolve, reject) => {
     const child = spawn(process.execPath, ['scripts/sim.mjs', ...line], { cwd: ROOT });
@@ -17,7 +17,7 @@ function sim(line: readonly string[], { stdin = '', readLines = Number.POSITIVE_
     let stderr = '';
     child.stdout.on('data', (chunk) => {
       stdout += chunk;
-      // A reader that has seen enough goes away, as head does.
+      // Close the pipe early, as `head` does.
       if (stdout.split('\n').length > readLines) child.stdout.destroy();
     });
     child.stderr.on('data', (chunk) => {
@@ -38,7 +38,7 @@ const naive = (() => {
 const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('the bundled command', () => {
-  test('gives the same run as the source, to the hash, from a preset and from standard input', async () => {
+  test('produces the same result and hash as the source, from a preset and from stdin', async () => {
     const [byName, byInput] = await Promise.all([
       sim(['run', 'naive', '--hash']),
       sim(['run', '-', '--hash'], { stdin: JSON.stringify(naive) }),
@@ -49,7 +49,7 @@ describe('the bundled command', () => {
     expect(JSON.parse(byInput.stdout)).toEqual(expected);
   });
 
-  test('sweeps over worker threads and prints in order of the seeds', async () => {
+  test('sweeps in worker threads and prints in seed order', async () => {
     const seeds = { first: 1, last: 40 };
     const { status, stdout, stderr } = await sim(['sweep', 'naive', '--seeds', '1..40', '--hash']);
     const plan = planSweep(naive, catalogue, { seeds, hash: true });
@@ -64,7 +64,7 @@ describe('the bundled command', () => {
     ).toEqual(expected);
   });
 
-  test('bad input ends with 2 and one line, without a stack', async () => {
+  test('exits with 2 and one line, without a stack trace, on bad input', async () => {
     const [unknown, broken] = await Promise.all([
       sim(['run', 'naiv']),
       sim(['run', '-'], { stdin: '['.repeat(10_000) }),
@@ -75,7 +75,7 @@ describe('the bundled command', () => {
     expect(broken.stderr).toMatch(/^standard input, line 1, column 33: it is nested more than 32 deep: .*\n$/);
   });
 
-  test('a reader that goes away ends it quietly', async () => {
+  test('exits quietly when the pipe is closed', async () => {
     const [told, swept] = await Promise.all([
       sim(['tell', 'defaults-sqs'], { readLines: 3 }),
       sim(['sweep', 'naive', '--seeds', '1..300'], { readLines: 3 }),

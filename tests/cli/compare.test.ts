@@ -3,19 +3,19 @@ import { expect, test } from 'vitest';
 import { main } from '../../src/cli/main.ts';
 
 async function sim(...line: string[]) {
-  const said = { stdout: '', stderr: '' };
-  const sink = (name: keyof typeof said) => ({
+  const output = { stdout: '', stderr: '' };
+  const sink = (name: keyof typeof output) => ({
     write(text: string) {
-      said[name] += text;
+      output[name] += text;
       return true;
     },
     once: () => {},
   });
   const status = await main(line, { stdin: Readable.from([]), stdout: sink('stdout'), stderr: sink('stderr') });
-  return { status, ...said };
+  return { status, ...output };
 }
 
-const cellsOf = (table: string, row: string) =>
+const getCells = (table: string, row: string) =>
   table
     .split('\n')
     .find((line) => line.startsWith(row))
@@ -25,8 +25,8 @@ const cellsOf = (table: string, row: string) =>
 test('compare prints both sides of a scenario in two columns', async () => {
   const { status, stdout } = await sim('compare', 'one-slow-worker', '--until-ms', '20000');
   expect(status).toBe(0);
-  expect(cellsOf(stdout, 'Longest wait')).toEqual(['8400 ms', '400 ms']);
-  expect(cellsOf(stdout, 'No worker idles')).toEqual(['broken at 10.900 s', 'kept']);
+  expect(getCells(stdout, 'Longest wait')).toEqual(['8400 ms', '400 ms']);
+  expect(getCells(stdout, 'No worker idles')).toEqual(['broken at 10.900 s', 'kept']);
 });
 
 test('compare prints any two scenarios of one world', async () => {
@@ -34,7 +34,7 @@ test('compare prints any two scenarios of one world', async () => {
   expect(stdout).toContain('Everyone at the same moment  Random delays\n');
 });
 
-test('run prints the results of both sides; a change concerns both', async () => {
+test('run prints the results of both sides, and --set applies to both', async () => {
   const { stdout } = await sim('run', 'one-slow-worker', '--until-ms', '20000', '--set', 'dispatchPolicy=random');
   const { first, second } = JSON.parse(stdout);
   expect(first.measures).toEqual(second.measures);
@@ -47,6 +47,6 @@ test.each([
     ['compare', 'naive', 'one-slow-worker'],
     'the scenarios are of the worlds work-queue and distribution: expected one world\n',
   ],
-])('%j is refused in one sentence', async (line, sentence) => {
-  expect(await sim(...line)).toEqual({ status: 2, stdout: '', stderr: sentence });
+])('%j is rejected with a one-line error', async (line, message) => {
+  expect(await sim(...line)).toEqual({ status: 2, stdout: '', stderr: message });
 });

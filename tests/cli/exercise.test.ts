@@ -29,8 +29,11 @@ const ruleHost: RuleHost = {
   patience: { firstMs: HOUR_MS, nextMs: HOUR_MS },
 };
 
-/** The command that starts a program in a process of its own. It does this with each `question`, and `say` prints. */
-function program(each: string): string {
+/**
+ * Writes a program and returns the command that starts it. `handler` runs for each `question`, and can print JSON with
+ * `say`.
+ */
+function program(handler: string): string {
   writeFileSync(
     join(folder, 'program.mjs'),
     `import { createInterface } from 'node:readline';
@@ -39,17 +42,17 @@ function program(each: string): string {
      createInterface({ input: process.stdin }).on('line', async (line) => {
        const question = JSON.parse(line);
        count++;
-       ${each}
+       ${handler}
      });`,
   );
   return `"${process.execPath}" program.mjs`;
 }
 
 async function exercise(line: readonly string[], patience = ruleHost.patience) {
-  const said = { stdout: '', stderr: '' };
-  const sink = (name: keyof typeof said) => ({
+  const output = { stdout: '', stderr: '' };
+  const sink = (name: keyof typeof output) => ({
     write(text: string) {
-      said[name] += text;
+      output[name] += text;
       return true;
     },
     once: () => {},
@@ -60,24 +63,24 @@ async function exercise(line: readonly string[], patience = ruleHost.patience) {
     stderr: sink('stderr'),
     ruleHost: { ...ruleHost, patience },
   });
-  return { status, ...said };
+  return { status, ...output };
 }
 
 const STARTER = "question.failed.attempt >= 5 ? { do: 'giveUp' } : { do: 'retryNow' }";
 
-it('gives the same run with a program in another process as with the function', async () => {
+it('an external program produces the same run as the equivalent function', async () => {
   const log: string[] = [];
-  // As Windows may write it: a byte order mark, and two characters at the end of a line.
+  // Windows-style output: a byte order mark and CRLF line endings.
   const command = program(`
     if (count === 1) process.stdout.write('\\uFEFFwarning\\r\\n\\uFEFF');
     process.stdout.write('here\\r\\n');
     say({ ...(${STARTER}), count });
   `);
   const { decide, close } = startProgram(afterFailure, command, { ...ruleHost, onLog: (line) => log.push(line) });
-  const place = { world: workQueue, library: catalogue.presets };
+  const context = { world: workQueue, library: catalogue.presets };
   for (const situation of afterFailure.situations) {
-    const byFunction = gradeSituation(afterFailure, situation, decideWith(afterFailure.starter), place).scenario;
-    expect(gradeSituation(afterFailure, situation, decide, place).scenario).toEqual(byFunction);
+    const byFunction = gradeSituation(afterFailure, situation, decideWith(afterFailure.starter), context).scenario;
+    expect(gradeSituation(afterFailure, situation, decide, context).scenario).toEqual(byFunction);
     const { rule: _, ...plain } = byFunction;
     const byProgram = runScenario(plain, workQueue, { hash: true, decider: { rule: afterFailure.rule, decide } });
     expect(byProgram.hash).toBe(runScenario(byFunction, workQueue, { hash: true }).hash);
@@ -86,18 +89,18 @@ it('gives the same run with a program in another process as with the function', 
   expect(new Set(log)).toEqual(new Set(['warning', 'here']));
 });
 
-it('says at once that a printed line is no answer, and goes on when one comes', async () => {
-  const heard = join(folder, 'heard');
+it('warns immediately about a printed line that is not an answer, and continues when the answer arrives', async () => {
+  const signalFile = join(folder, 'heard');
   const command = program(`
     const { existsSync } = await import('node:fs');
     console.log('here');
-    while (!existsSync(${JSON.stringify(heard)})) await new Promise((resolve) => setTimeout(resolve, 10));
+    while (!existsSync(${JSON.stringify(signalFile)})) await new Promise((resolve) => setTimeout(resolve, 10));
     say({ do: 'giveUp' });
   `);
   const log: string[] = [];
   const onLog = (line: string) => {
     log.push(line);
-    if (line.includes('no answer yet')) writeFileSync(heard, '');
+    if (line.includes('no answer yet')) writeFileSync(signalFile, '');
   };
   const { decide, close } = startProgram(afterFailure, command, { ...ruleHost, onLog });
   expect(decide({ failed: { job: 1, attempt: 1, random: 0.5 } })).toEqual({ do: 'giveUp' });
@@ -108,7 +111,7 @@ it('says at once that a printed line is no answer, and goes on when one comes', 
   ]);
 });
 
-it('lists all exercises, and each has its program in C#', async () => {
+it('lists all exercises, each of which has a C# program', async () => {
   const { status, stdout } = await exercise(['list']);
   expect(status).toBe(0);
   for (const { id, question } of exercises) {
@@ -117,13 +120,13 @@ it('lists all exercises, and each has its program in C#', async () => {
   }
 });
 
-it('ends with 0 where all checks hold; yes and no stand in answer', async () => {
+it('exits with 0 if all checks pass, reading booleans from the answer field', async () => {
   const command = program('say({ answer: question.write.token >= question.seen.highestToken });');
   const { status, stdout } = await exercise([accept.id, '--exec', command, '--runs', '3']);
   expect([status, stdout.match(/^✓ .* 3 of 3$/gm)?.length]).toEqual([0, accept.checks.length + 1]);
 });
 
-it('ends with 1 and a link that opens the first failure, or a file where the link would be too long', async () => {
+it('exits with 1 and a link to the first failure, or writes a file if the link is too long', async () => {
   const line = [afterFailure.id, '--runs', '2', '--exec', program(`say(${STARTER});`)];
   const [check] = afterFailure.checks;
   const linked = await exercise(line);
@@ -140,13 +143,13 @@ it('ends with 1 and a link that opens the first failure, or a file where the lin
   expect(file).toEqual({ ok: true, value: opened.ok && opened.value.scenario });
 });
 
-it('writes the rule to begin with into a new file, and tries what a learner makes of it', async () => {
+it('creates a missing rule file from the starter code, and grades later edits', async () => {
   const line = [afterFailure.id, 'my-rule.ts', '--runs', '1'];
   const file = join(folder, 'my-rule.ts');
-  const begun = await exercise(line);
-  expect([begun.status, begun.stderr]).toEqual([1, 'my-rule.ts is new. It has the rule to begin with.\n']);
+  const firstRun = await exercise(line);
+  expect([firstRun.status, firstRun.stderr]).toEqual([1, 'my-rule.ts is new. It has the rule to begin with.\n']);
   expect(readFileSync(file, 'utf8')).toContain(afterFailure.starter.code);
-  const opened = readLink(/Watch it: (.*)/.exec(begun.stdout)![1], catalogue);
+  const opened = readLink(/Watch it: (.*)/.exec(firstRun.stdout)![1], catalogue);
   expect(opened).toMatchObject({ ok: true, value: { scenario: { code: afterFailure.starter.code } } });
 
   writeFileSync(file, afterFailure.solution.code);
@@ -161,8 +164,8 @@ it('writes the rule to begin with into a new file, and tries what a learner make
   });
 });
 
-/** Puts a `dotnet` first in the path, which knows a rule by its words, and runs no C#. */
-function pretendDotnet(): void {
+/** Puts a fake `dotnet` first in PATH. It recognises a rule by its text and runs no C#. */
+function stubDotnet(): void {
   const code = `#!${process.execPath}
     const [command, , , file] = process.argv.slice(2);
     const rule = require('node:fs').readFileSync(file, 'utf8');
@@ -174,12 +177,12 @@ function pretendDotnet(): void {
   onTestFinished(() => void vi.unstubAllEnvs());
 }
 
-it('runs a C# file by itself, and says what that needs where it does not start', async () => {
-  pretendDotnet();
+it('runs a C# file directly, and names the required SDK if it fails to start', async () => {
+  stubDotnet();
   const line = [afterFailure.id, 'my rule.cs', '--runs', '1'];
   const file = join(folder, 'my rule.cs');
-  const begun = await exercise(line);
-  expect([begun.status, begun.stderr]).toEqual([1, 'my rule.cs is new. It has the rule to begin with.\n']);
+  const firstRun = await exercise(line);
+  expect([firstRun.status, firstRun.stderr]).toEqual([1, 'my rule.cs is new. It has the rule to begin with.\n']);
   const program = readFileSync(file, 'utf8');
   expect(program).toBe(readFileSync('docs/csharp/after-failure/Program.cs', 'utf8'));
 
@@ -193,21 +196,21 @@ it('runs a C# file by itself, and says what that needs where it does not start',
   });
 });
 
-it('shows what a rule prints in the first run, up to a cap', async () => {
+it('shows the console output of a rule in the first run, up to a limit', async () => {
   const file = join(folder, 'printing.ts');
-  const tried = async (body: string) => {
+  const gradeWith = async (body: string) => {
     writeFileSync(file, afterFailure.solution.code.replace('{\n', `{\n  ${body}\n`));
     return exercise([afterFailure.id, 'printing.ts', '--runs', '2']);
   };
-  const { status, stderr } = await tried('console.log("here", failed, undefined, NaN);');
+  const { status, stderr } = await gradeWith('console.log("here", failed, undefined, NaN);');
   expect(status).toBe(0);
   expect(stderr).toMatch(/^here \{"job":\d+,"attempt":1,"random":[\d.]+,"waited":0\} undefined NaN\n/);
-  const lines = (await tried('for (let n = 0; n < 60; n++) console.log(n);')).stderr.trimEnd().split('\n');
+  const lines = (await gradeWith('for (let n = 0; n < 60; n++) console.log(n);')).stderr.trimEnd().split('\n');
   expect(lines.length).toBe(101);
   expect(lines.slice(-2)).toEqual(['39', '… What else your rule prints is left out.']);
 });
 
-it('reads a rule in UTF-16, and says where another encoding begins', async () => {
+it('reads a UTF-16 rule file, and reports the line of an unsupported encoding', async () => {
   const code = `// größer\r\n${afterFailure.solution.code}`;
   writeFileSync(join(folder, 'encoded.ts'), Buffer.from(`\ufeff${code}`, 'utf16le'));
   const line = [afterFailure.id, 'encoded.ts', '--runs', '1'];
@@ -218,24 +221,24 @@ it('reads a rule in UTF-16, and says where another encoding begins', async () =>
   );
 });
 
-it('tries a file again at each save', async () => {
+it('--watch grades the file again on each save', async () => {
   const file = join(folder, 'watched.ts');
   const line = ['scripts/sim.mjs', 'exercise', afterFailure.id, file, '--watch', '--runs', '1'];
   const child = spawn(process.execPath, line, { cwd: join(import.meta.dirname, '../..') });
   onTestFinished(() => void child.kill());
-  let said = '';
-  const says = (words: RegExp) =>
+  let output = '';
+  const waitForOutput = (pattern: RegExp) =>
     new Promise<void>((resolve) => {
-      const look = () => words.test(said) && resolve();
-      child.stdout.on('data', look);
-      look();
+      const check = () => pattern.test(output) && resolve();
+      child.stdout.on('data', check);
+      check();
     });
   child.stdout.on('data', (chunk) => {
-    said += chunk;
+    output += chunk;
   });
-  await says(/✗.*Watch it/s);
+  await waitForOutput(/✗.*Watch it/s);
   writeFileSync(file, afterFailure.solution.code);
-  await says(/(✓.*\n){4}/);
+  await waitForOutput(/(✓.*\n){4}/);
 });
 
 it.each([
@@ -269,8 +272,8 @@ it.each([
     'say({ do: "retryAfter", ms: count });',
     /^Same question, other answer \(50 of 50\)\. Take time and chance from the question, and keep nothing between two questions\.\n$/,
   ],
-])('says in one sentence what is wrong with a program that %s', async (_, each, sentence) => {
-  const patience = each.includes('count === 1') ? { firstMs: HOUR_MS, nextMs: 1 } : undefined;
-  const line = [afterFailure.id, '--runs', '3', '--exec', program(each)];
-  expect(await exercise(line, patience)).toEqual({ status: 2, stdout: '', stderr: expect.stringMatching(sentence) });
+])('prints a one-line error for a program that %s', async (_, handler, message) => {
+  const patience = handler.includes('count === 1') ? { firstMs: HOUR_MS, nextMs: 1 } : undefined;
+  const line = [afterFailure.id, '--runs', '3', '--exec', program(handler)];
+  expect(await exercise(line, patience)).toEqual({ status: 2, stdout: '', stderr: expect.stringMatching(message) });
 });

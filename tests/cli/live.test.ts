@@ -35,20 +35,18 @@ const test = base.extend('live', async ({}, { onCleanup }) => {
 const clock = { viewMicros: 5, atMs: 1, speed: 0 };
 
 describe('a live server', () => {
-  test('serves the page with the one word that tells it of the workshop, and no service worker', async ({ live }) => {
+  test('serves the page with the session name injected, and without the service worker', async ({ live }) => {
     expect((await live.ask('/')).text).toBe(`<!doctype html><html data-live="${NAME}" data-site="" lang="en"></html>`);
     expect((await live.ask('/file.js')).text).toBe('here');
     expect((await live.ask('/offline.js')).status).toBe(404);
   });
 
-  test('serves nothing that lies beside the page', async ({ live }) => {
+  test('serves no files outside the page folder', async ({ live }) => {
     for (const path of ['/../secret.txt', '/%2e%2e/secret.txt', '//../secret.txt', '/..%2fsecret.txt'])
       expect(await live.ask(path), path).toEqual({ status: 404, text: 'There is no such file.' });
   });
 
-  test('answers to addresses in digits, to localhost and to the name it was given, and to no other', async ({
-    live,
-  }) => {
+  test('accepts only IP addresses, localhost and the configured name as Host', async ({ live }) => {
     const statusAs = async (host: string) => (await live.ask('/', { headers: { host } })).status;
     expect(await statusAs(`localhost:${live.port}`)).toBe(200);
     expect(await statusAs('192.168.1.20:4321')).toBe(200);
@@ -59,20 +57,20 @@ describe('a live server', () => {
     expect(await statusAs('127.0.0.1.stranger.example')).toBe(421);
   });
 
-  test('lets only the secret lead', async ({ live }) => {
+  test('requires the secret to present', async ({ live }) => {
     expect((await live.lead({ sinceMs: 1, clock })).status).toBe(204);
     expect((await live.lead({ sinceMs: 2, clock: { ...clock, viewMicros: 9 } }, {})).status).toBe(403);
-    // The name of the workshop stands in each phone's page, and is no key.
+    // The session name is in every participant's page, so it must not work as a key.
     expect((await live.lead({ sinceMs: 2, clock }, { 'x-lockstep': NAME })).status).toBe(403);
     expect((await live.news()).clock).toEqual(clock);
   });
 
-  test('tells an older wall that another one leads', async ({ live }) => {
+  test('rejects an older presenter once a newer one has taken over', async ({ live }) => {
     expect((await live.lead({ sinceMs: 5, clock })).status).toBe(204);
     expect((await live.lead({ sinceMs: 4, clock })).status).toBe(409);
   });
 
-  test('refuses other sites, whoever has no key, and messages that are none', async ({ live }) => {
+  test('rejects other origins, invalid keys and malformed messages', async ({ live }) => {
     const bet = { bet: { ask: 'q', place: 1 } };
     expect((await live.say(bet)).status).toBe(200);
     expect((await live.say(bet, { origin: `http://127.0.0.1:${live.port}` })).status).toBe(200);
@@ -84,26 +82,28 @@ describe('a live server', () => {
     expect((await live.say('x'.repeat(9000))).status).toBe(413);
     expect((await live.ask(`/live/${NAME}/say`)).status).toBe(405);
     expect((await live.ask('/live/another/news')).status).toBe(410);
-    // After all that, it is still there.
+    // The server survives all of that.
     expect((await live.ask('/')).status).toBe(200);
   });
 
-  test('takes a burst from one phone, and hears others meanwhile', async ({ live }) => {
+  test('rate-limits one participant after a burst, without affecting others', async ({ live }) => {
     const statuses = [];
-    for (let press = 0; press < 40; press++) statuses.push((await live.say({})).status);
+    for (let count = 0; count < 40; count++) statuses.push((await live.say({})).status);
     expect(statuses.slice(0, 20)).toEqual(Array(20).fill(200));
     expect(statuses).toContain(429);
     expect((await live.say({}, { 'x-lockstep': 'the-key-of-another-phone' })).status).toBe(200);
   });
 
-  test('tells addresses and bets to the wall alone', async ({ live }) => {
+  test('sends join URLs and bets only to the presenter', async ({ live }) => {
     await live.lead({ sinceMs: 1, clock, ask: 'q' });
     await live.say({ bet: { ask: 'q', place: 1 } });
     expect(Object.keys(await live.news())).toEqual(['heard', 'clock']);
     expect((await live.news(SECRET)).ways).toEqual({ addresses: ADDRESSES, notesKey: notesKeyOf(SECRET) });
   });
 
-  test('hears a press where the wall lets people act, and tells them how long they wait', async ({ live }) => {
+  test('accepts participant actions only when the presenter allows them, and returns the cooldown', async ({
+    live,
+  }) => {
     const crash = { do: 'crash', target: 'server-1' };
     expect((await live.act(crash)).status).toBe(403);
     await live.lead({ sinceMs: 1, isOpen: true });
@@ -115,7 +115,9 @@ describe('a live server', () => {
     expect((await live.news(SECRET)).presses).toEqual([{ number: 1, press: crash, by: name }]);
   });
 
-  test('lets the trainer’s phone steer the wall, and nobody else; it can not lead', async ({ live }) => {
+  test('the notes key can remote-control the presenter but cannot present, and participants can do neither', async ({
+    live,
+  }) => {
     const notesKey = notesKeyOf(SECRET);
     const next = { do: 'step', by: 1 };
     expect((await live.steer(next, PHONE)).status).toBe(403);
@@ -127,7 +129,7 @@ describe('a live server', () => {
   });
 });
 
-const at = (address: string): NetworkInterfaceInfo[] => [
+const createInterfaces = (address: string): NetworkInterfaceInfo[] => [
   { family: 'IPv4', internal: address.startsWith('127.'), address, netmask: '', mac: '', cidr: null },
 ];
 
@@ -138,8 +140,10 @@ test.each([
   ['Windows with VirtualBox', { 'Ethernet 3': '192.168.56.1', 'Wi-Fi': '10.20.30.40' }, '10.20.30.40'],
   ['a phone’s hotspot', { en0: '172.20.10.2', awdl0: '169.254.3.4' }, '172.20.10.2'],
   ['no network at all', { lo: '127.0.0.1' }, undefined],
-])('phones come in by the right address of %s', (_, interfaces, expected) => {
-  const list = Object.fromEntries(Object.entries(interfaces).map(([name, address]) => [name, at(address)]));
+])('picks the right join address for %s', (_, interfaces, expected) => {
+  const list = Object.fromEntries(
+    Object.entries(interfaces).map(([name, address]) => [name, createInterfaces(address)]),
+  );
   expect(rankAddresses(list)[0]).toBe(expected);
 });
 
@@ -149,6 +153,6 @@ test.each([
   ['https://example.org', 'https://example.org/'],
   ['example.org', undefined],
   ['javascript:alert(1)', undefined],
-])('links to keep under %s begin with %s', (address, site) => {
+])('the site URL of %s is %s', (address, site) => {
   expect(toSiteBaseUrl(address)).toBe(site);
 });

@@ -19,7 +19,7 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
   const ask = askAt(port);
   return {
     ask,
-    /** A trainer begins a workshop: where it is, and the secret. */
+    /** Creates a session, and returns its name and secret. */
     async begin() {
       const { status, to = '' } = await ask('/lead');
       expect(status).toBe(303);
@@ -29,7 +29,7 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
     lead: (name: string, key: string, body: object = {}) =>
       ask(`/live/${name}/lead`, { method: 'POST', headers: { 'x-lockstep': key }, body: { sinceMs: 1, ...body } }),
     listen: (name: string, key = PHONE) => ask(`/live/${name}/news?heard=`, { headers: { 'x-lockstep': key } }),
-    /** A phone that goes on listening. */
+    /** A participant that keeps its update stream open. */
     stay: (name: string) => fetch(`http://127.0.0.1:${port}/live/${name}/news`, { headers: { 'x-lockstep': PHONE } }),
     async restart() {
       await kill(server);
@@ -39,31 +39,31 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
 });
 
 const clock = { viewMicros: 5, atMs: 1, speed: 0 };
-const newsIn = ({ text }: { readonly text: string }): SessionUpdate => JSON.parse(text);
+const parseUpdate = ({ text }: { readonly text: string }): SessionUpdate => JSON.parse(text);
 
-test('each trainer gets an address of their own, and phones find it there', async ({ host }) => {
+test('each presenter gets a session URL that participants can join', async ({ host }) => {
   const [mine, yours] = [await host.begin(), await host.begin()];
   expect(mine.name).not.toBe(yours.name);
   expect(mine.name).toBe(nameOf(mine.secret));
   expect((await host.lead(mine.name, mine.secret, { clock })).status).toBe(204);
-  expect(newsIn(await host.listen(mine.name, mine.secret)).ways).toEqual({
+  expect(parseUpdate(await host.listen(mine.name, mine.secret)).ways).toEqual({
     addresses: [`${SITE}${mine.name}`],
     notesKey: notesKeyOf(mine.secret),
   });
   const page = `<!doctype html><html data-live="${mine.name}" data-site="${SITE}" lang="en"></html>`;
   expect((await host.ask(`/${mine.name}`)).text).toBe(page);
-  // A phone's keyboard begins with a capital letter, and links to a run with a slash.
+  // Phone keyboards capitalise the first letter, and links to a run add a trailing slash.
   expect((await host.ask(`/${mine.name.toUpperCase()}`)).text).toBe(page);
   expect(await host.ask(`/${mine.name}/`)).toMatchObject({ status: 303, to: `../${mine.name}` });
-  expect(newsIn(await host.listen(mine.name)).clock).toEqual(clock);
+  expect(parseUpdate(await host.listen(mine.name)).clock).toEqual(clock);
 });
 
-test('whoever comes without the name of a workshop joins none', async ({ host }) => {
+test('a URL without a session name joins no session', async ({ host }) => {
   expect((await host.ask('/')).text).toBe(`<!doctype html><html data-site="${SITE}" lang="en"></html>`);
   expect((await host.ask('/no-such-page')).status).toBe(404);
 });
 
-test('a trainer leads their own workshop only, and nobody without the secret begins one', async ({ host }) => {
+test('a presenter controls only their own session, which cannot start without its secret', async ({ host }) => {
   const [mine, yours] = [await host.begin(), await host.begin()];
   expect((await host.lead(mine.name, mine.name)).status).toBe(403);
   expect((await host.lead(mine.name, yours.secret)).status).toBe(503);
@@ -73,26 +73,26 @@ test('a trainer leads their own workshop only, and nobody without the secret beg
     expect((await host.lead(mine.name, key, { clock })).status).toBe(403);
 });
 
-test('a server that has forgotten everything still knows who leads, and whose phone steers', async ({ host }) => {
+test('the secret and the notes key still work after a server restart', async ({ host }) => {
   const { name, secret } = await host.begin();
   await host.lead(name, secret, { clock });
   await host.restart();
   expect(await host.listen(name)).toMatchObject({ status: 503, text: 'Its wall is not here now.' });
   expect((await host.lead(name, secret, { clock, notes: { answer: 2 } })).status).toBe(204);
-  expect(newsIn(await host.listen(name)).clock).toEqual(clock);
-  expect(newsIn(await host.listen(name, notesKeyOf(secret))).notes).toEqual({ answer: 2 });
+  expect(parseUpdate(await host.listen(name)).clock).toEqual(clock);
+  expect(parseUpdate(await host.listen(name, notesKeyOf(secret))).notes).toEqual({ answer: 2 });
 });
 
-test('a trainer hears that all places are taken', async ({ host }) => {
-  const workshops = await Promise.all(Array.from({ length: LIVE_LIMITS.gatherings }, host.begin));
+test('rejects new sessions when the server is full', async ({ host }) => {
+  const sessions = await Promise.all(Array.from({ length: LIVE_LIMITS.gatherings }, host.begin));
   const late = await host.begin();
-  const phones = await Promise.all(
-    workshops.map(async ({ name, secret }) => {
+  const participants = await Promise.all(
+    sessions.map(async ({ name, secret }) => {
       await host.lead(name, secret, { clock });
       return host.stay(name);
     }),
   );
-  expect(phones.map(({ status }) => status)).toEqual(workshops.map(() => 200));
+  expect(participants.map(({ status }) => status)).toEqual(sessions.map(() => 200));
   expect(await host.ask('/lead')).toMatchObject({ status: 503, text: expect.stringContaining('Try again later') });
   expect((await host.lead(late.name, late.secret)).status).toBe(503);
 });
@@ -100,9 +100,9 @@ test('a trainer hears that all places are taken', async ({ host }) => {
 test.each([
   [['--many'], '--many needs --url'],
   [['--many', '--url', 'workshop.example'], '--url is "workshop.example"'],
-])('live %j is refused: %s', async (words, sentence) => {
+])('live %j is rejected: %s', async (args, message) => {
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  expect(await main(words, { page: '', call: 'live' })).toBe(2);
-  expect(written.mock.lastCall?.[0]).toContain(sentence);
+  expect(await main(args, { page: '', call: 'live' })).toBe(2);
+  expect(written.mock.lastCall?.[0]).toContain(message);
   written.mockRestore();
 });

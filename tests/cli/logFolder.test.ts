@@ -6,7 +6,7 @@ import { LogFolder, QUIET_MS } from '../../src/cli/logFolder.ts';
 
 const HOUR_AGO_S = Date.now() / 1_000 - 3_600;
 
-/** A folder with two old files. `write` adds to a file there, and `look` tells what was noticed at a moment. */
+/** A folder with two old files. `write` appends to a file, and `look` returns the files detected at a given time. */
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('tests', async ({}, { onCleanup }) => {
   const home = mkdtempSync(join(tmpdir(), 'lockstep-watch-'));
@@ -24,7 +24,7 @@ const test = base.extend('tests', async ({}, { onCleanup }) => {
   return { home, path, write, look };
 });
 
-test('first come all logs that are there, the newest last, and then only new ones', ({ tests: { look, write } }) => {
+test('reports all existing logs first, newest last, and then only changed ones', ({ tests: { look, write } }) => {
   expect(look(0)).toEqual([join('deep', 'older.csv'), 'newer.jsonl']);
   expect(look(QUIET_MS)).toEqual([]);
   write('deep/older.csv', 'more');
@@ -33,7 +33,7 @@ test('first come all logs that are there, the newest last, and then only new one
   expect(look(3 * QUIET_MS + 1)).toEqual([]);
 });
 
-test('a file counts only when nobody writes there any more', ({ tests: { look, write } }) => {
+test('reports a file only after writes to it have stopped', ({ tests: { look, write } }) => {
   look(0);
   for (let part = 0; part < 4; part++) {
     write('run.jsonl', '{"event":"done"}\n');
@@ -42,13 +42,13 @@ test('a file counts only when nobody writes there any more', ({ tests: { look, w
   expect(look(4 * QUIET_MS)).toEqual(['run.jsonl']);
 });
 
-test('the last line of a C# recording says so at once', ({ tests: { look, write } }) => {
+test('reports a C# recording immediately after its final line', ({ tests: { look, write } }) => {
   look(0);
   write('run.jsonl', `${'{"event":"done"}\n'.repeat(50)}{"at":"…","event":"over"}\r\n`);
   expect(look(1)).toEqual(['run.jsonl']);
 });
 
-test('nobody takes empty files, other kinds, or what programs keep for themselves, for a log', ({ tests }) => {
+test('ignores empty files, other file types and tool folders', ({ tests }) => {
   tests.look(0);
   tests.write('empty.log', '');
   tests.write('Tests.cs', 'class');
@@ -60,7 +60,7 @@ test('nobody takes empty files, other kinds, or what programs keep for themselve
   expect(tests.look(QUIET_MS + 1)).toEqual([]);
 });
 
-test('a folder may vanish and come back', ({ tests: { home, path, look, write } }) => {
+test('tolerates the folder disappearing and reappearing', ({ tests: { home, path, look, write } }) => {
   look(0);
   renameSync(path, join(home, 'elsewhere'));
   expect(look(1)).toBeUndefined();

@@ -14,13 +14,13 @@ import { belfry, fakeCatalogue, plainInput } from '../support/fakeWorld.ts';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-cli-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const fileOf = (name: string, content: string): string => {
+const writeTempFile = (name: string, content: string): string => {
   const path = join(folder, name);
   writeFileSync(path, content);
   return path;
 };
 
-/** Runs a command line over the belfry; what it printed and how it ended. */
+/** Runs the CLI on the belfry world, and returns its exit status and output. */
 async function sim(line: readonly string[], { stdin = '', isTTY = false } = {}) {
   let stdout = '';
   let stderr = '';
@@ -54,7 +54,7 @@ const evening = (fields: object = {}): Scenario => {
 const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('shrink', () => {
-  test('says which promise holds, or that all of them do', async () => {
+  test('reports that there is no violation to shrink', async () => {
     const nothing = await sim(['shrink', 'evening']);
     expect([nothing.status, nothing.stdout, nothing.stderr]).toEqual([1, '', 'This run breaks no promise.\n']);
     const { stderr } = await sim(['shrink', 'evening', '--promise', 'noBellCracks']);
@@ -92,42 +92,42 @@ describe('run', () => {
   });
 
   test.each([
-    ['a file', async () => sim(['run', fileOf('evening.json', exportScenario(evening(), belfry)), '--hash'])],
+    ['a file', async () => sim(['run', writeTempFile('evening.json', exportScenario(evening(), belfry)), '--hash'])],
     ['standard input', async () => sim(['run', '-', '--hash'], { stdin: exportScenario(evening(), belfry) })],
     ['a link', async () => sim(['run', '#/play?s=evening', '--hash'])],
     [
       'a link in a file',
-      async () => sim(['run', fileOf('link.txt', 'https://example.org/#/play?s=evening\n'), '--hash']),
+      async () => sim(['run', writeTempFile('link.txt', 'https://example.org/#/play?s=evening\n'), '--hash']),
     ],
-  ])('%s is the same scenario', async (_, run) => {
+  ])('%s gives the same scenario', async (_, run) => {
     const { hash } = runScenario(evening(), belfry, { hash: true });
     expect((await run()).json().hash).toBe(hash);
   });
 
-  test('--trace writes a line an entry, with its cause', async () => {
+  test('--trace writes one line per entry, with its cause', async () => {
     const path = join(folder, 'trace.ndjson');
     expect((await sim(['run', 'evening', '--trace', path])).status).toBe(0);
     const entries = readFileSync(path, 'utf8')
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line));
-    const heard: unknown[] = [];
-    runScenario(evening(), belfry, { onEntry: (entry) => heard.push(asJson(entry)) });
-    expect(entries).toEqual(heard);
+    const expected: unknown[] = [];
+    runScenario(evening(), belfry, { onEntry: (entry) => expected.push(asJson(entry)) });
+    expect(entries).toEqual(expected);
     expect(Object.keys(entries[0])).toEqual(['id', 'atMicros', 'kind', 'address', 'causeId', 'data']);
   });
 
-  test('--fail-on-broken ends with 1 where a promise broke, and only there', async () => {
-    const statusOf = async (probability: number, ...more: string[]) =>
+  test('--fail-on-broken exits with 1 only if an invariant is violated', async () => {
+    const getStatus = async (probability: number, ...more: string[]) =>
       (await sim(['run', 'evening', '--set', `crackProbability=${probability}`, ...more])).status;
-    expect(await statusOf(1)).toBe(0);
-    expect(await statusOf(1, '--fail-on-broken')).toBe(1);
-    expect(await statusOf(0, '--fail-on-broken')).toBe(0);
+    expect(await getStatus(1)).toBe(0);
+    expect(await getStatus(1, '--fail-on-broken')).toBe(1);
+    expect(await getStatus(0, '--fail-on-broken')).toBe(0);
   });
 });
 
 describe('tell', () => {
-  test('sentences in order with their time, then counts and promises', async () => {
+  test('prints timestamped events in order, then metrics and invariants', async () => {
     const { status, stdout } = await sim(['tell', 'evening', '--set', 'crackProbability=0']);
     expect(status).toBe(0);
     const lines = stdout.split('\n');
@@ -142,14 +142,14 @@ describe('tell', () => {
     expect(times.length).toBe(112);
   });
 
-  test('a broken promise is told with its moment', async () => {
+  test('prints a violated invariant with its time', async () => {
     const { stdout } = await sim(['tell', 'evening', '--set', 'crackProbability=1']);
     expect(stdout).toContain('  broken  No bell cracks at 0.100 s: a bell cracked\n');
   });
 });
 
 describe('sweep', () => {
-  test('one line a run, in order of the seeds, with what was varied', async () => {
+  test('prints one line per run, in seed order, with the varied parameters', async () => {
     const { status, stdout, stderr } = await sim(['sweep', 'evening', '--seeds', '3..5', '--vary', 'bells=2,4']);
     expect(status).toBe(0);
     expect(stderr).toBe('');
@@ -169,7 +169,7 @@ describe('sweep', () => {
     expect(lines[3]).toMatchObject(asJson({ promises, measures, hash: null }) as object);
   });
 
-  test('without --seeds it takes the scenario’s own', async () => {
+  test('uses the scenario’s seed without --seeds', async () => {
     const { stdout } = await sim(['sweep', 'evening', '--vary', 'muffled=true,false']);
     expect(
       stdout
@@ -179,7 +179,7 @@ describe('sweep', () => {
     ).toEqual([7, 7]);
   });
 
-  test('shards, one after another, print the whole', async () => {
+  test('concatenated shards equal the whole sweep', async () => {
     const line = ['sweep', 'evening', '--seeds', '1..7', '--until-ms', '2000', '--hash'];
     const whole = (await sim(line)).stdout;
     const shards = await Promise.all(
@@ -188,27 +188,27 @@ describe('sweep', () => {
     expect(shards.join('')).toBe(whole);
   });
 
-  test('progress goes to a terminal only, and is wiped at the end', async () => {
+  test('shows progress only on a TTY, and clears it at the end', async () => {
     const { stderr } = await sim(['sweep', 'evening', '--seeds', '1..4', '--until-ms', '500'], { isTTY: true });
     expect(stderr).toContain('\r2 of 4 runs');
     expect(stderr.endsWith('\r\u001b[K')).toBe(true);
   });
 
-  test('--verdicts leaves out the figures, and nothing else', async () => {
+  test('--verdicts omits only the metrics', async () => {
     const line = ['sweep', 'evening', '--seeds', '1..3'];
-    const linesOf = (text: string) =>
+    const parseLines = (text: string) =>
       text
         .trim()
         .split('\n')
-        .map((one) => JSON.parse(one));
-    const whole = linesOf((await sim(line)).stdout);
+        .map((result) => JSON.parse(result));
+    const whole = parseLines((await sim(line)).stdout);
     expect(Object.keys(whole[0].measures).length).toBeGreaterThan(0);
-    expect(linesOf((await sim([...line, '--verdicts'])).stdout)).toEqual(
-      whole.map((one) => ({ ...one, measures: {} })),
+    expect(parseLines((await sim([...line, '--verdicts'])).stdout)).toEqual(
+      whole.map((result) => ({ ...result, measures: {} })),
     );
   });
 
-  test('--fail-on-broken looks at every run', async () => {
+  test('--fail-on-broken considers every run', async () => {
     const line = ['sweep', 'evening', '--seeds', '1..2', '--fail-on-broken', '--vary'];
     expect((await sim([...line, 'crackProbability=1,0'])).status).toBe(1);
     expect((await sim([...line, 'crackProbability=0,0.0'])).status).toBe(2);
@@ -223,27 +223,27 @@ describe('sweep', () => {
 });
 
 describe('link and open', () => {
-  test('a scenario becomes a link, and the link the scenario', async () => {
+  test('a scenario round-trips through a link', async () => {
     const { stdout } = await sim(['link', 'evening', '--set', 'bells=5']);
     expect(stdout).toBe('#/play?s=evening&r=7&set=bells:5&e=2\n');
     const opened = await sim(['open', stdout.trim()]);
     expect(opened.stdout).toBe(exportScenario(evening({ parameters: { bells: 5 } }), belfry));
   });
 
-  test('--base makes a whole address, which open takes too', async () => {
+  test('--base produces a full URL, which open accepts', async () => {
     const base = 'https://example.org/lockstep/';
     const { stdout } = await sim(['link', '-', '--base', base], { stdin: JSON.stringify(plainInput) });
     expect(stdout.startsWith(`${base}#/play?r=42&e=2&d=1.`)).toBe(true);
     expect((await sim(['open', stdout.trim()])).json()).toMatchObject(plainInput);
   });
 
-  test('a link through link keeps what it shows', async () => {
+  test('link preserves the view state of a link', async () => {
     const link = '#/play?s=evening&r=7&t=5000&sel=bell-2&theme=dark&e=2';
     expect((await sim(['link', link])).stdout).toBe(`${link}\n`);
     expect((await sim(['link', link, '--until-ms', '4000'])).stdout).not.toContain('t=5000');
   });
 
-  test('a long link says on stderr that a file is safer', async () => {
+  test('warns on stderr about a long link', async () => {
     const script = Array.from({ length: 1_500 }, (_, index) => ({
       atMs: index,
       do: 'pause',
@@ -264,7 +264,7 @@ describe('link and open', () => {
 });
 
 describe('search', () => {
-  test('prints a short run that breaks the promise, and ends with 1', async () => {
+  test('prints a short run that violates the invariant, and exits with 1', async () => {
     const { status, stderr, json } = await sim(['search', 'evening', '--promise', 'noBellCracks', '--seeds', '1..50']);
     expect(status).toBe(1);
     expect(runScenario(json(), belfry).promises).toContainEqual(
@@ -274,7 +274,7 @@ describe('search', () => {
     expect((await sim(['open', link])).json()).toEqual(json());
   });
 
-  test('says what was tried where it finds nothing, and ends with 0', async () => {
+  test('reports what it tried if it finds nothing, and exits with 0', async () => {
     const line = ['search', 'evening', '--promise', 'noBellCracks', '--seeds', '1..3', '--set', 'crackProbability=0'];
     const { status, stdout, stderr } = await sim(line);
     expect(status).toBe(0);
@@ -296,13 +296,13 @@ describe('search', () => {
 });
 
 describe('compare', () => {
-  test('shows a promise that is still undecided as open', async () => {
+  test('shows an undecided invariant as open', async () => {
     expect((await sim(['compare', 'evening', 'morning'])).stdout).toMatch(/^Everyone rings +open +open$/m);
   });
 });
 
 describe('worlds', () => {
-  test('the catalogue describes all that a scenario may speak of', async () => {
+  test('describes everything that a scenario can refer to', async () => {
     const { status, json } = await sim(['worlds']);
     expect(status).toBe(0);
     const { worlds, presets } = json();
@@ -317,7 +317,7 @@ describe('worlds', () => {
 });
 
 describe('help', () => {
-  test.each([[[]], [['help']], [['--help']], [['run', '--help']]])('%j names every command', async (line) => {
+  test.each([[[]], [['help']], [['--help']], [['run', '--help']]])('%j lists every command', async (line) => {
     const { status, stdout } = await sim(line);
     expect(status).toBe(0);
     for (const name of ['worlds', 'run', 'tell', 'sweep', 'link', 'open']) expect(stdout).toContain(`\n  ${name}`);
@@ -325,7 +325,7 @@ describe('help', () => {
 });
 
 describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
-  const big = fileOf('big.json', '');
+  const big = writeTempFile('big.json', '');
   truncateSync(big, 50_000_000);
 
   test.each<[readonly string[], string]>([
@@ -342,12 +342,12 @@ describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
     [['run', folder], `${folder} is a folder: expected a scenario's JSON file`],
     [['run', big], `${big} is 50000000 bytes long: expected a scenario of at most 1000000 characters`],
     [
-      ['run', fileOf('half.json', '{"format": 1,')],
+      ['run', writeTempFile('half.json', '{"format": 1,')],
       'half.json, line 1, column 14: the text ends here: expected a key in double quotes',
     ],
-    [['run', fileOf('deep.json', '['.repeat(10_000))], 'it is nested more than 32 deep: expected less'],
-    [['run', fileOf('proto.json', '{"__proto__": {}}')], 'the key "__proto__" is not allowed'],
-    [['run', fileOf('empty.json', '')], 'empty.json, line 1, column 1: it is empty: expected JSON'],
+    [['run', writeTempFile('deep.json', '['.repeat(10_000))], 'it is nested more than 32 deep: expected less'],
+    [['run', writeTempFile('proto.json', '{"__proto__": {}}')], 'the key "__proto__" is not allowed'],
+    [['run', writeTempFile('empty.json', '')], 'empty.json, line 1, column 1: it is empty: expected JSON'],
     [['run', '#/play?s=evening&r=x'], 'the link\'s r (seed) is "x": expected a whole number from 0 to 4294967295'],
     [['run', '%23/play%3Fs=nosuch'], 'there is no scenario "nosuch" in the library'],
     [['run', 'evening', '--sed', '1'], 'run has no option "--sed". Did you mean --seed?'],
@@ -391,19 +391,19 @@ describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
       '--base is "example.org": expected an address such as https://example.org/lockstep/',
     ],
     [['worlds', 'all'], 'the command worlds takes no arguments: expected worlds alone'],
-  ])('%j', async (line, sentence) => {
+  ])('%j', async (line, message) => {
     const { status, stdout, stderr } = await sim(line);
-    expect(stderr).toContain(sentence);
+    expect(stderr).toContain(message);
     expect(stderr).toMatch(/^[^\n]+\n$/);
     expect(stdout).toBe('');
     expect(status).toBe(2);
   });
 
-  test('standard input that never ends is not read to its end', async () => {
-    let given = 0;
+  test('stops reading an endless stdin', async () => {
+    let chunkCount = 0;
     function* zeros() {
       for (;;) {
-        given += 1;
+        chunkCount += 1;
         yield Buffer.alloc(1_000_000, 0x20);
       }
     }
@@ -425,10 +425,10 @@ describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
       2,
       'standard input is too large: expected a scenario of at most 1000000 characters\n',
     ]);
-    expect(given).toBeLessThan(30);
+    expect(chunkCount).toBeLessThan(30);
   });
 
-  test('bytes that are no text', async () => {
+  test('a file that is not valid UTF-8', async () => {
     const path = join(folder, 'bytes.json');
     writeFileSync(path, Buffer.from([0x7b, 0xff, 0xfe, 0x7d]));
     const { status, stderr } = await sim(['run', path]);

@@ -6,7 +6,7 @@ const run = (...decisions: readonly boolean[]) => {
   return terminal(['run', '-'], JSON.stringify(scenario));
 };
 
-it('says in one sentence that a run asks what nobody has answered', async () => {
+it('prints a one-line error when a run needs more decisions than were recorded', async () => {
   expect(await run(true, false)).toEqual({
     status: 2,
     stdout: '',

@@ -6,7 +6,10 @@ import { getQuestionFields } from '../support/exerciseQuestions.ts';
 import { missingIn, readReleases } from '../support/releasedNames.ts';
 import { type Came, runLine } from '../support/terminalLine.ts';
 
-/* Command lines as scripts have them, from the lists of released names: each option counts, and exit status and names stay. */
+/*
+ * Released command lines, as scripts may use them: every option must still have an effect, and exit statuses and field
+ * names must not change.
+ */
 
 type Released = {
   readonly terminal: { readonly [line: string]: Came };
@@ -38,17 +41,17 @@ describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers 
   });
 
   test.each(Object.entries(terminal))('%s', async (line, { status, names }) => {
-    const came = await runLine(line);
-    expect(came.status, came.said).toBe(status);
-    expect(names.filter((name) => !came.names.includes(name))).toEqual([]);
+    const outcome = await runLine(line);
+    expect(outcome.status, outcome.said).toBe(status);
+    expect(names.filter((name) => !outcome.names.includes(name))).toEqual([]);
     for (const [option] of line.matchAll(/ --[\w-]+(?: (?!--)\S+)?/g)) {
-      // Without it, all thousand seeds would follow.
+      // Without it, all 1,000 seeds would run.
       if (option.startsWith(' --seeds')) continue;
-      // Without it, an exercise would judge a hundred runs. One more says something else, too.
-      const isDear = line.startsWith('exercise') && option.startsWith(' --runs');
-      const other = isDear ? option.replace(/\d+/, (runs) => `${Number(runs) + 1}`) : '';
-      const { said } = await runLine(line.replace(option, other));
-      expect(said, `without${option}`).not.toBe(came.said);
+      // Without --runs, an exercise would grade 100 runs. Adding one run changes the output too, and is cheaper.
+      const isExpensive = line.startsWith('exercise') && option.startsWith(' --runs');
+      const replacement = isExpensive ? option.replace(/\d+/, (runs) => `${Number(runs) + 1}`) : '';
+      const { said } = await runLine(line.replace(option, replacement));
+      expect(said, `without${option}`).not.toBe(outcome.said);
     }
   });
 });

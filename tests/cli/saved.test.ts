@@ -4,9 +4,9 @@ import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { terminal } from '../support/terminal.ts';
 
-const saved = (words: readonly string[], stdin = '') => terminal(['saved', ...words], stdin);
+const saved = (args: readonly string[], stdin = '') => terminal(['saved', ...args], stdin);
 
-test('says what would have saved a run, until when, what it costs, and what it still saves later', async () => {
+test('prints each fix with its deadline, its cost, and its partial effect when applied later', async () => {
   expect(await saved(['naive'])).toEqual({
     status: 0,
     stdout: `No job is lost: broken at 2.5 s
@@ -17,14 +17,14 @@ test('says what would have saved a run, until when, what it costs, and what it s
   });
 });
 
-test('answers for one promise of several, and says where only being fast helps', async () => {
+test('--promise selects one invariant, and a fix that only works immediately is marked', async () => {
   const { stdout } = await saved(['dead-worker', '--promise', 'noJobLost']);
   expect(stdout).toBe(`No job is lost: broken at 3.4 s
   Restart worker 2 · only at once, until 3.4 s
 `);
 });
 
-test('says that nothing would have saved it', async () => {
+test('reports that no fix was found', async () => {
   const { status, stdout } = await saved(['slow-spell']);
   expect([status, stdout]).toEqual([
     0,
@@ -32,21 +32,21 @@ test('says that nothing would have saved it', async () => {
   ]);
 });
 
-test('says that no promise breaks, or not the one that was asked for', async () => {
+test('reports that no invariant, or not the requested one, is violated', async () => {
   const nothing = { status: 1, stdout: '' };
   expect(await saved(['idempotent'])).toEqual({ ...nothing, stderr: 'This run breaks no promise.\n' });
   const { stderr } = await saved(['naive', '--promise', 'queueBounded']);
   expect(stderr).toBe('This run does not break queueBounded.\n');
 });
 
-test('refuses a promise that there is not, and a run with a recorded rule', async () => {
+test('rejects an unknown invariant, and a run with a recorded rule', async () => {
   const unknown = await saved(['naive', '--promise', 'noPhotoLost']);
   expect([unknown.status, unknown.stdout]).toEqual([2, '']);
   expect(unknown.stderr).toContain('--promise is "noPhotoLost": expected noJobLost, ');
   const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
   const file = JSON.parse(exportScenario(naive, worldOf('work-queue')!));
-  const ruled = JSON.stringify({ ...file, rule: { name: 'afterFailure', decisions: [] } });
-  const { status, stderr } = await saved(['-'], ruled);
+  const withRule = JSON.stringify({ ...file, rule: { name: 'afterFailure', decisions: [] } });
+  const { status, stderr } = await saved(['-'], withRule);
   expect([status, stderr]).toEqual([
     2,
     'This run follows a recorded rule, which can’t answer new questions: expected a run without a rule\n',

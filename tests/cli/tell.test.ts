@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { outageOf } from '../../src/worlds/outages.ts';
 import { terminal } from '../support/terminal.ts';
 
-test('ends with what was different where a real outage is played, and with its report', async () => {
+test('a real outage ends with its differences from the simulation and a link to its report', async () => {
   const { different, report } = outageOf('cloudflare-2020')!;
   const { status, stdout } = await terminal(['tell', 'cloudflare-2020']);
   expect(status).toBe(0);

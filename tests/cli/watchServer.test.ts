@@ -18,7 +18,7 @@ const test = base.extend('watch', async ({}, { onCleanup }) => {
   return { ask: askAt(port), port, show: (text: string) => show({ name: 'run.jsonl', bytes: Buffer.from(text) }) };
 });
 
-test('the page learns that it may ask, and gets the latest log', async ({ watch: { ask, show } }) => {
+test('marks the page as watching a folder, and serves the latest log', async ({ watch: { ask, show } }) => {
   expect((await ask('/')).text).toBe('<!doctype html><html data-live="folder" data-site="" lang="en"></html>');
   expect((await ask('/watch/log')).status).toBe(204);
   show('first');
@@ -27,7 +27,7 @@ test('the page learns that it may ask, and gets the latest log', async ({ watch:
   expect(await ask('/watch/log?had=1')).toMatchObject({ status: 200, text: 'second' });
 });
 
-test('no other website gets a log', async ({ watch: { ask, port, show } }) => {
+test('does not serve logs to other origins', async ({ watch: { ask, port, show } }) => {
   show('secret');
   const askAs = async (headers: Record<string, string>) => (await ask('/watch/log', { headers })).status;
   expect(await askAs({ origin: `http://127.0.0.1:${port}` })).toBe(200);

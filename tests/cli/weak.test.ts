@@ -4,9 +4,9 @@ import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { terminal } from '../support/terminal.ts';
 
-const weak = (words: readonly string[], stdin = '') => terminal(['weak', ...words], stdin);
+const weak = (args: readonly string[], stdin = '') => terminal(['weak', ...args], stdin);
 
-test('says when each process is weak, and what breaks', async () => {
+test('prints when each process is vulnerable, and which invariants are violated', async () => {
   expect(await weak(['race', '--fault', 'crash'])).toEqual({
     status: 0,
     stdout: `A crash of 3.75 s breaks promises:
@@ -18,7 +18,7 @@ test('says when each process is weak, and what breaks', async () => {
   });
 });
 
-test('tries all faults, and shortens a long list', async () => {
+test('tries all faults, and truncates a long list', async () => {
   const { status, stdout } = await weak(['one-is-not-enough']);
   expect([status, stdout]).toEqual([
     0,
@@ -35,7 +35,7 @@ A network partition of 15 s breaks promises:
   ]);
 });
 
-test('says that nothing is weak', async () => {
+test('reports that no weak spot was found', async () => {
   expect(await weak(['idempotent', '--fault', 'crash'])).toEqual({
     status: 1,
     stdout: 'A crash of 3 s breaks no promise (174 moments tried).\n',
@@ -43,7 +43,7 @@ test('says that nothing is weak', async () => {
   });
 });
 
-test('refuses a fault that there is not, and a run with a recorded rule', async () => {
+test('rejects an unknown fault, and a run with a recorded rule', async () => {
   expect(await weak(['exponential', '--fault', 'crsh'])).toEqual({
     status: 2,
     stdout: '',
@@ -51,8 +51,8 @@ test('refuses a fault that there is not, and a run with a recorded rule', async 
   });
   const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
   const file = JSON.parse(exportScenario(naive, worldOf('work-queue')!));
-  const ruled = JSON.stringify({ ...file, rule: { name: 'afterFailure', decisions: [] } });
-  const { status, stderr } = await weak(['-'], ruled);
+  const withRule = JSON.stringify({ ...file, rule: { name: 'afterFailure', decisions: [] } });
+  const { status, stderr } = await weak(['-'], withRule);
   expect([status, stderr]).toEqual([
     2,
     'This run follows a recorded rule, which can’t answer new questions: expected a run without a rule\n',

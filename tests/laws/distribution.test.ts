@@ -5,7 +5,7 @@ import { fractions, lawOptions, playLive } from '../support/generated.ts';
 import { draftsOf } from '../support/generateScenario.ts';
 import { LAWS } from '../support/laws.ts';
 
-/** Jobs come and go fast enough for something to happen within the two simulated seconds. */
+/** Short timings, so that something happens within two simulated seconds. */
 const lively = {
   arrivalRatePerSecond: 10,
   processingMs: 150,
@@ -18,9 +18,9 @@ const lively = {
 const scenarios = draftsOf(distribution, { untilMs: 2_000, plansMost: 30, lively }).map(playLive);
 const choices = fc.array(fractions, { minLength: 1, maxLength: 4 });
 
-describe('the laws, over generated scenarios of shared work', () => {
-  for (const [n, [sentence, law]] of LAWS.entries())
-    it(sentence, () => {
+describe('kernel properties in generated work distribution scenarios', () => {
+  for (const [n, [title, law]] of LAWS.entries())
+    it(title, () => {
       fc.assert(fc.property(scenarios, choices, law), lawOptions(25, n));
     });
 });

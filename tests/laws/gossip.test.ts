@@ -8,13 +8,13 @@ import { eachStep, LAWS } from '../support/laws.ts';
 
 const choices = fc.array(fractions, { minLength: 1, maxLength: 6 });
 
-describe('the laws, over generated worlds of gossips', () => {
-  for (const [n, [sentence, law]] of LAWS.entries())
-    it(sentence, () => {
+describe('kernel properties in generated gossip scenarios', () => {
+  for (const [n, [title, law]] of LAWS.entries())
+    it(title, () => {
       fc.assert(fc.property(gossipScenarios, choices, law), lawOptions(60, n));
     });
 
-  it('another seed is another run', () => {
+  it('different seeds give different runs', () => {
     const hashes = Array.from({ length: 200 }, (_, seed) => {
       const world = gossipWorld();
       return play({ world, parameters: GOSSIP_PARAMETERS, seed, script: [], untilMicros: 50_000 }).hash;
@@ -23,13 +23,16 @@ describe('the laws, over generated worlds of gossips', () => {
   });
 });
 
-/** Everything that was drawn in a run, by stream: of processes, and of links (lost, or the delays of the copies). */
-function drawsOf(scenario: Generated, extra: ExtraDraw | undefined) {
+/**
+ * All random draws of a run, by stream. A link's draws are inferred from each message's loss or the delays of its
+ * copies.
+ */
+function collectDraws(scenario: Generated, extra: ExtraDraw | undefined) {
   const streams = new Map<string, unknown[]>();
   const add = (stream: string, value: unknown) => {
-    const known = streams.get(stream);
-    if (known === undefined) streams.set(stream, [value]);
-    else known.push(value);
+    const draws = streams.get(stream);
+    if (draws === undefined) streams.set(stream, [value]);
+    else draws.push(value);
   };
   const world = gossipWorld(extra, (address, purpose, value) => add(`${address} ${purpose}`, value));
   const fates = new Map<number, { stream: string; fate: unknown }>();
@@ -38,8 +41,8 @@ function drawsOf(scenario: Generated, extra: ExtraDraw | undefined) {
     {
       onEntry({ id, kind, address, data }) {
         if (kind === 'messageSent') {
-          const { kind: about, key } = data.message as { kind: string; key?: string };
-          fates.set(id, { stream: `${address}>${data.to as Address} ${about} ${key ?? ''}`, fate: [] });
+          const { kind: messageKind, key } = data.message as { kind: string; key?: string };
+          fates.set(id, { stream: `${address}>${data.to as Address} ${messageKind} ${key ?? ''}`, fate: [] });
         }
         const sent = fates.get(data.messageId as number);
         if (
@@ -63,9 +66,9 @@ function drawsOf(scenario: Generated, extra: ExtraDraw | undefined) {
   return streams;
 }
 
-describe('streams', () => {
-  // What changes the network itself, or what may move a message by hand, would be seen as another draw.
-  const unmoved = gossipScenarios.map((scenario) => ({
+describe('random streams', () => {
+  // Leave out commands that change the network or a message's timing: they would look like a different draw.
+  const stableNetworkScenarios = gossipScenarios.map((scenario) => ({
     ...scenario,
     parameters: { ...scenario.parameters, latency: 'exponential', lossProbability: 0.2, latencyMeanMs: 10 },
     script: scenario.script.filter(({ command }) => !['set', 'delay', 'drop', 'slowLink'].includes(command.do)),
@@ -75,18 +78,18 @@ describe('streams', () => {
     purpose: fc.constantFrom('jitter', 'victim', 'labour', 'idle thoughts'),
   });
 
-  it('a draw added to one process changes no draw of any other stream: process, link or fate', () => {
+  it('an extra draw in one process does not affect any other process, link or fate stream', () => {
     let compared = 0;
     fc.assert(
-      fc.property(unmoved, extraDraw, (scenario, extra) => {
-        const before = drawsOf(scenario, undefined);
-        const after = drawsOf(scenario, extra);
+      fc.property(stableNetworkScenarios, extraDraw, (scenario, extra) => {
+        const before = collectDraws(scenario, undefined);
+        const after = collectDraws(scenario, extra);
         for (const [stream, drawn] of before) {
           if (stream === `${extra.of} ${extra.purpose}`) continue;
           const now = after.get(stream) ?? [];
           for (let i = 0; i < Math.min(drawn.length, now.length); i++) {
             const rules = ['partitioned', 'cut'];
-            // A cut takes a message before any draw is looked at.
+            // A cut drops the message regardless of the draw.
             if (rules.includes(drawn[i] as string) || rules.includes(now[i] as string)) continue;
             if (JSON.stringify(now[i]) !== JSON.stringify(drawn[i]))
               expect([stream, i, now[i]]).toEqual([stream, i, drawn[i]]);
@@ -99,7 +102,7 @@ describe('streams', () => {
     expect(compared).toBeGreaterThan(50 * lawOptions(60).numRuns);
   });
 
-  it('a draw from a stream of its own, which decides nothing, changes nothing at all', () => {
+  it('an unused draw from a separate stream does not change the run', () => {
     fc.assert(
       fc.property(gossipScenarios, (scenario) => {
         const world = gossipWorld({ of: 'node-2', purpose: 'idle thoughts' });
@@ -110,14 +113,14 @@ describe('streams', () => {
   });
 });
 
-/** How the verb is counted; a message by its id and the next that fits are two things. */
-function verbOf({ do: verb, message }: Command): string {
+/** The key under which a command is counted. Targeting a message by id and by filter count separately. */
+function getCommandKey({ do: verb, message }: Command): string {
   const isNext = (verb === 'drop' || verb === 'delay') && message === undefined;
   return `commandGiven ${verb}${isNext ? ' next' : ''}`;
 }
 
 describe('the generated scenarios', () => {
-  it('hold every command and every kind of entry at least 50 times', () => {
+  it('cover every command and every kind of entry at least 50 times', () => {
     const counts = new Map<string, number>();
     for (const scenario of fc.sample(gossipScenarios, { numRuns: 400, seed: 1 })) {
       for (const { kind, data, causeId } of play(scenario).entries) {
@@ -125,7 +128,7 @@ describe('the generated scenarios', () => {
         if (kind === 'messageDropped') names.push(`${kind} ${data.reason as string}`);
         if (data.rule !== undefined && kind === 'messageDelayed') names.push('messageDelayed because awaited');
         if (data.rule !== undefined && data.reason === 'byHand') names.push('messageDropped because awaited');
-        if (kind === 'commandGiven') names.push(verbOf(data.command as Command));
+        if (kind === 'commandGiven') names.push(getCommandKey(data.command as Command));
         if (kind === 'resumed' && (data.waited as number) > 1) names.push('resumed to several');
         if (kind === 'started' && causeId !== 0) names.push('started later');
         for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);

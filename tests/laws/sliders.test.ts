@@ -7,16 +7,16 @@ import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../..
 import { catalogue } from '../../src/worlds/released.ts';
 
 /*
- * A person may move any slider to its ends and back while the run plays. That never stops a run, and it breaks no promise but
- * those that the parameter itself names (`mayBreak`). Every world of the catalogue is held by this.
+ * In every world, a user may move any slider to its extremes and back during a run. That must never abort the run, nor
+ * violate any invariant except those in the parameter's `mayBreak`.
  */
 
 const SEEDS = 40;
 const MOVES = 6;
 const UNTIL_MS = 20_000;
 
-/** The values that a person would try: both ends of a slider, or every choice. */
-function extremesOf(parameter: ParameterDescription): readonly Json[] {
+/** Both ends of a slider, or every choice. */
+function getExtremes(parameter: ParameterDescription): readonly Json[] {
   switch (parameter.kind) {
     case 'number':
       return [parameter.min, parameter.max];
@@ -29,19 +29,22 @@ function extremesOf(parameter: ParameterDescription): readonly Json[] {
   }
 }
 
-/** A run of the world's defaults in which some sliders are moved, each to an end and back. */
-function movedAbout(world: World, seed: number): { scenario: Scenario; moved: readonly ParameterDescription[] } {
+/** A scenario with default parameters, in which random sliders move to an extreme and back. */
+function createSliderScenario(
+  world: World,
+  seed: number,
+): { scenario: Scenario; moved: readonly ParameterDescription[] } {
   let draws = 0;
-  const chance = () => draw(seed, `sliders:${world.id}`, draws++);
-  const pick = <T>(from: readonly T[]): T => from[Math.floor(chance() * from.length)]!;
+  const random = () => draw(seed, `sliders:${world.id}`, draws++);
+  const pick = <T>(from: readonly T[]): T => from[Math.floor(random() * from.length)]!;
   const movable = world.parameters.filter(({ changes }) => changes !== 'restart');
   const moved = Array.from({ length: MOVES }, () => pick(movable));
   const script: ScenarioEntry[] = moved.flatMap((parameter) => {
-    const atMs = Math.round(chance() * UNTIL_MS * 0.7);
-    const backMs = atMs + Math.round(chance() * UNTIL_MS * 0.25);
+    const atMs = Math.round(random() * UNTIL_MS * 0.7);
+    const backMs = atMs + Math.round(random() * UNTIL_MS * 0.25);
     const set = { do: 'set', parameter: parameter.name };
     return [
-      { ...set, atMs, value: pick(extremesOf(parameter)) },
+      { ...set, atMs, value: pick(getExtremes(parameter)) },
       { ...set, atMs: backMs, value: parameter.default },
     ];
   });
@@ -54,12 +57,12 @@ function movedAbout(world: World, seed: number): { scenario: Scenario; moved: re
   return { scenario, moved };
 }
 
-describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('sliders of the world %s', (_, world) => {
-  it.each(Array.from({ length: SEEDS }, (_, k) => k + 1))('harm nothing that they do not name, seed %i', (seed) => {
-    const { scenario, moved } = movedAbout(world, seed);
+describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('sliders in %s', (_, world) => {
+  it.each(Array.from({ length: SEEDS }, (_, k) => k + 1))('violate no invariant outside mayBreak, seed %i', (seed) => {
+    const { scenario, moved } = createSliderScenario(world, seed);
     const { promises } = runScenario(scenario, world);
-    const excused = moved.flatMap(({ mayBreak = [] }) => mayBreak);
-    const broken = promises.filter(({ id, kept }) => kept === false && !excused.includes(id));
+    const allowed = moved.flatMap(({ mayBreak = [] }) => mayBreak);
+    const broken = promises.filter(({ id, kept }) => kept === false && !allowed.includes(id));
     expect(broken, JSON.stringify(scenario.script)).toEqual([]);
   });
 });

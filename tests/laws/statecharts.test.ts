@@ -10,7 +10,7 @@ import { catalogue } from '../../src/worlds/released.ts';
 import { played, storiesOf } from '../support/peopleAct.ts';
 import { getMachines, recordCharts } from '../support/statecharts.ts';
 
-/** What is left for the view on a laptop, on a laptop with an open drawer, and on a phone. */
+/** The view's size on a laptop, on a laptop with an open drawer, and on a phone. */
 const SIZES = [
   { width: 1_310, height: 446 },
   { width: 970, height: 446 },

@@ -5,15 +5,12 @@ import { lawOptions } from '../support/generated.ts';
 import { storiesOf } from '../support/peopleAct.ts';
 import { wrongIn } from '../support/whyLaw.ts';
 
-describe.each(catalogue.worlds.map((world) => [world.id, world] as const))(
-  'every answer to “why?” in %s',
-  (id, world) => {
-    it('is true whatever people do, leaves nobody out, and what it offers helps', () => {
-      const stories = storiesOf(catalogue.presets.filter((preset) => preset.world === id));
-      const property = fc.property(stories, (story) => {
-        expect(wrongIn(story, world)).toEqual([]);
-      });
-      fc.assert(property, { ...lawOptions(12, 400), endOnFailure: true });
+describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('answers to “Why?” in %s', (id, world) => {
+  it('are true and complete under random user actions, and their suggested fixes work', () => {
+    const stories = storiesOf(catalogue.presets.filter((preset) => preset.world === id));
+    const property = fc.property(stories, (story) => {
+      expect(wrongIn(story, world)).toEqual([]);
     });
-  },
-);
+    fc.assert(property, { ...lawOptions(12, 400), endOnFailure: true });
+  });
+});

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { glossary } from '../../src/curriculum/glossary.ts';
 import { everySentence, type Text } from '../support/sentences.ts';
 
-/** Ways of saying it that sound translated, each with what one says instead. */
-const PLAIN: readonly (readonly [instead: string, phrase: RegExp])[] = [
+/** Phrases that sound translated, each with advice on what to write instead. */
+const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] = [
   [
     'name who acts',
     /(?:^|[.!?:;] )(?:Who|Whoever|Whose|Whom) (?:(?!\b(?:is|are|does|did|would|will|can|has)\b)[^.!?:]){2,}[.!]/,
@@ -19,16 +19,16 @@ const PLAIN: readonly (readonly [instead: string, phrase: RegExp])[] = [
 const texts = everySentence('src').filter(
   ({ where, isComment }) => !isComment && !where.startsWith('src/curriculum/glossary.ts'),
 );
-const found = (phrase: RegExp, among: readonly Text[]) =>
-  among.flatMap(({ where, text }) => {
+const findMatches = (phrase: RegExp, candidates: readonly Text[]) =>
+  candidates.flatMap(({ where, text }) => {
     const match = phrase.exec(text);
     return match === null ? [] : [`${where}: ${match[0]}`];
   });
 
-test.each(glossary)('"$term" is the one word for it', ({ not }) => {
-  expect(found(new RegExp(`\\b(?:${not.join('|')})\\b`, 'i'), texts)).toEqual([]);
+test.each(glossary)('user-facing text uses no synonym of "$term"', ({ not }) => {
+  expect(findMatches(new RegExp(`\\b(?:${not.join('|')})\\b`, 'i'), texts)).toEqual([]);
 });
 
-test.each(PLAIN)('sentences say it plainly: %s', (_, phrase) => {
-  expect(found(phrase, texts)).toEqual([]);
+test.each(AWKWARD_PHRASES)('user-facing text is in plain English: %s', (_, phrase) => {
+  expect(findMatches(phrase, texts)).toEqual([]);
 });

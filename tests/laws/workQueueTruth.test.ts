@@ -12,16 +12,16 @@ import type {
 import { WorkQueueRun } from '../support/workQueue.ts';
 import { CALM_MS, type Chaos, chaos } from '../support/workQueueChaos.ts';
 
-/** Where all is calm for so long that everything that can end has ended. */
+/** Long enough after the last fault for all work to finish. */
 const END_MS = CALM_MS + 30_000;
 
 type Loss = { readonly itemId: number; readonly atMs: number };
 
 /**
- * What is lost, found the dumb way: after every event look into every process, disk and message for every job that
- * was ever acknowledged. It shares nothing with the tracker but the definition.
+ * A brute-force oracle for lost jobs: after every event, it searches every process, disk and message for each
+ * acknowledged job. It shares no code with the tracker.
  */
-class Searcher {
+class LossOracle {
   readonly losses: Loss[] = [];
   readonly acknowledged = new Set<number>();
   readonly wanted = new Set<number>();
@@ -39,10 +39,10 @@ class Searcher {
       if (kind === 'effectApplied') this.done.add(itemId);
     }
     const { view } = simulation;
-    const found = somewhere(view);
-    const kept = (view.process('result-store')!.disk as ResultStoreData | undefined)?.ledger;
+    const found = findExistingJobs(view);
+    const ledger = (view.process('result-store')!.disk as ResultStoreData | undefined)?.ledger;
     for (const itemId of this.wanted) {
-      if (kept?.has(itemId)) this.done.add(itemId);
+      if (ledger?.has(itemId)) this.done.add(itemId);
       if (this.done.has(itemId)) this.wanted.delete(itemId);
       else if (!found.has(itemId)) {
         this.wanted.delete(itemId);
@@ -52,8 +52,8 @@ class Searcher {
   }
 }
 
-/** Every job that anyone holds, or that is in a message. */
-function somewhere(view: WorldView): ReadonlySet<number> {
+/** The ids of all jobs held by a process or a disk, or carried by a message. */
+function findExistingJobs(view: WorldView): ReadonlySet<number> {
   const found = new Set<number>();
   for (const address of view.addresses()) {
     const { kind, status, state, data, disk } = view.process(address)!;
@@ -64,8 +64,8 @@ function somewhere(view: WorldView): ReadonlySet<number> {
       }
     }
     if (kind === 'dead-letter-queue') {
-      for (const tray of [data, disk] as (DeadLetterQueue | undefined)[])
-        for (const letter of tray?.letters ?? []) found.add(letter.item.id);
+      for (const deadLetters of [data, disk] as (DeadLetterQueue | undefined)[])
+        for (const letter of deadLetters?.letters ?? []) found.add(letter.item.id);
     }
     if (status === 'crashed') continue;
     if (kind === 'worker') for (const { item } of (data as ImageWorker).fetched) found.add(item.id);
@@ -83,7 +83,7 @@ function somewhere(view: WorldView): ReadonlySet<number> {
       letter?: { item: { id: number } };
       others?: { item: { id: number } }[];
     };
-    for (const one of others) found.add(one.item.id);
+    for (const other of others) found.add(other.item.id);
     if (item !== undefined) found.add(item.id);
     if (letter !== undefined) found.add(letter.item.id);
     if (message.kind === 'store') found.add(message.itemId as number);
@@ -91,48 +91,52 @@ function somewhere(view: WorldView): ReadonlySet<number> {
   return found;
 }
 
-function watched({ parameters, script, seed }: Chaos): { readonly run: WorkQueueRun; readonly searcher: Searcher } {
+function runWithOracle({ parameters, script, seed }: Chaos): {
+  readonly run: WorkQueueRun;
+  readonly searcher: LossOracle;
+} {
   const run = new WorkQueueRun(parameters, script, seed);
-  const searcher = new Searcher();
+  const oracle = new LossOracle();
   const endMicros = msToMicros(END_MS);
   for (let next = run.simulation.nextAtMicros(); next !== undefined && next <= endMicros; ) {
     run.simulation.step();
-    searcher.look(run);
+    oracle.look(run);
     next = run.simulation.nextAtMicros();
   }
-  return { run: run.runUntil(END_MS), searcher };
+  return { run: run.runUntil(END_MS), searcher: oracle };
 }
 
-const inOrder = (losses: readonly Loss[]) => losses.slice().sort((a, b) => a.atMs - b.atMs || a.itemId - b.itemId);
+const sortLosses = (losses: readonly Loss[]) => losses.slice().sort((a, b) => a.atMs - b.atMs || a.itemId - b.itemId);
 
-describe('whatever goes wrong', () => {
+describe('under random faults', () => {
   const seeds = Array.from({ length: 44 }, (_, k) => k + 1);
-  const told = new Map<string, number>();
+  const kindCounts = new Map<string, number>();
 
-  it.each(seeds)('run %i: the tracker says lost exactly what is nowhere, when it is', (seed) => {
-    const { run, searcher } = watched(chaos(seed, { wipes: seed % 4 === 0 }));
+  it.each(seeds)('run %i: the tracker reports the same losses as the oracle, at the same times', (seed) => {
+    const { run, searcher: oracle } = runWithOracle(chaos(seed, { wipes: seed % 4 === 0 }));
     const tracker = run.simulation.foldState<WorkTracker>('noJobLost');
-    const said = tracker.losses.map(({ itemId, atMicros }) => ({ itemId, atMs: atMicros / 1_000 }));
-    expect(inOrder(said)).toEqual(inOrder(searcher.losses));
-    expect(run.verdict('noJobLost').kind).toBe(searcher.losses.length > 0 ? 'broken' : 'kept');
-    for (const promise of ['conservation', 'queueBounded']) expect(run.verdict(promise)).toEqual({ kind: 'kept' });
-    // A queue whose clock was moved can note a first failure that is later than the last.
+    const reported = tracker.losses.map(({ itemId, atMicros }) => ({ itemId, atMs: atMicros / 1_000 }));
+    expect(sortLosses(reported)).toEqual(sortLosses(oracle.losses));
+    expect(run.verdict('noJobLost').kind).toBe(oracle.losses.length > 0 ? 'broken' : 'kept');
+    for (const invariantId of ['conservation', 'queueBounded'])
+      expect(run.verdict(invariantId)).toEqual({ kind: 'kept' });
+    // With a skewed clock, the broker can record a first failure that is later than the last.
     if (run.facts('skewed').every(({ address }) => address !== 'broker'))
       expect(run.verdict('deadLetterKeepsReason').kind).toBe('kept');
-    // Each job is counted once, and the book forgets who is nowhere any more.
-    expect(run.figure('arrivals')).toBe(searcher.acknowledged.size);
-    expect(Object.values(tracker.counts).reduce((a, b) => a + b, 0)).toBe(searcher.acknowledged.size);
-    const found = somewhere(run.simulation.view);
+    // Each job is counted once, and the tracker drops jobs that no longer exist anywhere.
+    expect(run.figure('arrivals')).toBe(oracle.acknowledged.size);
+    expect(Object.values(tracker.counts).reduce((a, b) => a + b, 0)).toBe(oracle.acknowledged.size);
+    const found = findExistingJobs(run.simulation.view);
     for (const [itemId, { status }] of tracker.open.entries())
       expect(found.has(itemId), `job ${itemId}, ${status}`).toBe(true);
     for (const { kind, data } of run.entries) {
-      const what = kind === 'itemDeleted' ? `${kind}:${String(data.why)}` : kind;
-      told.set(what, (told.get(what) ?? 0) + 1);
+      const key = kind === 'itemDeleted' ? `${kind}:${String(data.why)}` : kind;
+      kindCounts.set(key, (kindCounts.get(key) ?? 0) + 1);
     }
-    for (const { because } of tracker.losses) told.set(because.replace(/\d+/g, 'n'), 1);
+    for (const { because } of tracker.losses) kindCounts.set(because.replace(/\d+/g, 'n'), 1);
   });
 
-  it('and all of it did go wrong in these runs', () => {
+  it('the runs above covered every kind of fault', () => {
     const kinds = [
       'crashed',
       'diskWiped',
@@ -152,23 +156,25 @@ describe('whatever goes wrong', () => {
       'itemDeleted:givenUp',
       'itemDeleted:done',
     ];
-    expect(kinds.filter((kind) => (told.get(kind) ?? 0) < 5)).toEqual([]);
+    expect(kinds.filter((kind) => (kindCounts.get(kind) ?? 0) < 5)).toEqual([]);
   });
 });
 
-describe('at least once', () => {
+describe('at-least-once delivery', () => {
   const fixed = { maxAttempts: 0, retentionMs: 0, messageLossProbability: 0.2 };
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('run %i: nothing is lost where nobody gives up and no disk is wiped', (seed) => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])('run %i: no job is lost with unlimited attempts and no wiped disk', (seed) => {
     const retryStrategy = ['requeue', 'immediate', 'exponential'][seed % 3];
-    const run = new WorkQueueRun(...of(chaos(100 + seed, { fixed: { ...fixed, retryStrategy } }))).runUntil(END_MS);
+    const run = new WorkQueueRun(...toRunArguments(chaos(100 + seed, { fixed: { ...fixed, retryStrategy } }))).runUntil(
+      END_MS,
+    );
     expect(run.facts('crashed').length).toBeGreaterThan(0);
     expect(run.facts('messageDropped', { reason: 'lost' }).length).toBeGreaterThan(0);
     expect(run.verdict('noJobLost')).toEqual({ kind: 'kept' });
   });
 });
 
-describe('at most once', () => {
-  // A producer that submits again, a redrive and a doubled message each make a second job of one job.
+describe('at-most-once delivery', () => {
+  // A resubmission, a redrive or a duplicated message would each duplicate a job.
   const fixed = {
     retryStrategy: 'none',
     submitAttempts: 1,
@@ -178,17 +184,17 @@ describe('at most once', () => {
     idempotent: false,
     jobTimeoutMs: 0,
     retentionMs: 0,
-    // Often over before the queue has been told to forget the job.
+    // Short enough that it often expires before the broker receives the delete.
     visibilityTimeoutMs: 250,
   };
   it.each([1, 2, 3, 4, 5, 6, 7, 8])('run %i: no job takes effect twice', (seed) => {
-    const run = new WorkQueueRun(...of(chaos(200 + seed, { fixed }))).runUntil(END_MS);
+    const run = new WorkQueueRun(...toRunArguments(chaos(200 + seed, { fixed }))).runUntil(END_MS);
     expect(run.results.effects).toBeGreaterThan(0);
     expect(run.verdict('eachJobTakesEffectOnce')).toEqual({ kind: 'kept' });
     expect(run.figure('duplicates')).toBe(0);
   });
 });
 
-function of({ parameters, script, seed }: Chaos): [Chaos['parameters'], Chaos['script'], number] {
+function toRunArguments({ parameters, script, seed }: Chaos): [Chaos['parameters'], Chaos['script'], number] {
   return [parameters, script, seed];
 }

@@ -6,7 +6,7 @@ import { backoffDelayMs } from '../../src/worlds/work-queue/protocol/retries/exp
 import { DistributionRun, set, uploads } from '../support/distribution.ts';
 import { NO_DELAY, WorkQueueRun } from '../support/workQueue.ts';
 
-/** Delays before the first retries, in seconds, as the world makes them: hidden in the queue after each failure. */
+/** The delays before the first retries, in seconds: how long the queue hides the job after each failure. */
 function delays(parameters: Record<string, unknown>, count: number): number[] {
   const run = new WorkQueueRun({
     ...NO_DELAY,
@@ -61,9 +61,9 @@ describe('published delays', () => {
   });
 });
 
-describe('retries multiply over layers', () => {
-  it('each delivery that tries three times, four deliveries: 3 × 4 calls (SRE workbook: aᵏ)', () => {
-    // Two layers: the worker’s own attempts, and the queue’s deliveries (each holder dies before it settles).
+describe('retries multiply across layers', () => {
+  it('four deliveries with three attempts each make 3 × 4 calls (SRE workbook: aᵏ)', () => {
+    // Two layers: the worker's own attempts, and the queue's redeliveries (the worker crashes before it acknowledges).
     const run = new WorkQueueRun(
       {
         ...NO_DELAY,
@@ -86,15 +86,15 @@ describe('retries multiply over layers', () => {
   });
 });
 
-describe('a worker with nothing to do takes half of what another one has waiting', () => {
+describe('an idle worker steals half of the queue of another worker', () => {
   it.each([
     [1, 1],
     [2, 1],
     [3, 2],
     [7, 4],
     [8, 4],
-  ])('of %i jobs it takes %i, the oldest (Go, runtime/proc.go: n − n/2)', (waiting, taken) => {
-    // Worker 1 has one job in hand and the others waiting before worker 2 may take any.
+  ])('of %i jobs it steals the oldest %i (Go, runtime/proc.go: n − n/2)', (waiting, taken) => {
+    // Before stealing is enabled, worker 1 is processing one job and has the rest queued.
     const script = [
       ...uploads(waiting + 1, 1_000),
       ...Array.from({ length: waiting + 1 }, () => ({ atMs: 1_000, do: 'assign', target: 'worker-1' })),
@@ -107,11 +107,11 @@ describe('a worker with nothing to do takes half of what another one has waiting
   });
 });
 
-describe('a storm of retries ends by itself below the hidden capacity, and not above', () => {
+describe('a retry storm ends by itself below the hidden capacity, but not above it', () => {
   /** Four workers and one second of work: C = 4 jobs a second. */
   const CAPACITY = 4;
 
-  /** How many jobs are done in time in a minute, long after ten seconds in which nothing was done. */
+  /** How many jobs finish in time during one minute, long after a ten-second stall. */
   function doneInTime(retries: number, share: number): { readonly done: number; readonly arriving: number } {
     const arrivalRatePerSecond = (share * CAPACITY) / (1 + retries);
     const run = new DistributionRun(
@@ -122,7 +122,7 @@ describe('a storm of retries ends by itself below the hidden capacity, and not a
     return { done: run.runUntil(1_260_000).figure('inTime')! - before, arriving: 60 * arrivalRatePerSecond };
   }
 
-  // Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021: where each job may be asked for 1 + R times.
+  // Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021. Each job may be submitted 1 + R times.
   it.each([1, 2, 3])('C ÷ (1 + R), with %i retries', (retries) => {
     const below = doneInTime(retries, 0.9);
     expect(Math.abs(below.done - below.arriving)).toBeLessThanOrEqual(1);
@@ -130,7 +130,7 @@ describe('a storm of retries ends by itself below the hidden capacity, and not a
   });
 });
 
-describe('the autoscaler of Kubernetes (horizontal-pod-autoscale.md)', () => {
+describe('the Kubernetes autoscaler (horizontal-pod-autoscale.md)', () => {
   const parameters = { minWorkers: 1, maxWorkers: 100, jobsPerWorker: 2 };
 
   it.each([
@@ -140,26 +140,26 @@ describe('the autoscaler of Kubernetes (horizontal-pod-autoscale.md)', () => {
     ['10% above the target changes nothing', 10, 22, 10],
     ['and so does 10% below', 10, 18, 10],
     ['a little more does', 10, 23, 12],
-  ])('%s', (_, workers, unfinished, wanted) => {
-    expect(getDesiredWorkers(unfinished, { ...parameters, workers })).toBe(wanted);
+  ])('%s', (_, workers, unfinished, desired) => {
+    expect(getDesiredWorkers(unfinished, { ...parameters, workers })).toBe(desired);
   });
 });
 
 describe('circuit breakers', () => {
-  const afterAnswers = (breaker: Breaker, answers: string) =>
-    [...answers].reduce((now, answer) => recordOutcome(now, 1, answer === '+', { breakerFailures: 5 }), breaker);
+  const afterOutcomes = (breaker: Breaker, outcomes: string) =>
+    [...outcomes].reduce((state, outcome) => recordOutcome(state, 1, outcome === '+', { breakerFailures: 5 }), breaker);
 
-  it('five failures in a row, and no success between them (Envoy, consecutive_5xx)', () => {
-    expect(afterAnswers(CLOSED, '----').is).toBe('closed');
-    expect(afterAnswers(CLOSED, '----+----').is).toBe('closed');
-    expect(afterAnswers(CLOSED, '----+-----').is).toBe('open');
+  it('opens after five consecutive failures (Envoy, consecutive_5xx)', () => {
+    expect(afterOutcomes(CLOSED, '----').is).toBe('closed');
+    expect(afterOutcomes(CLOSED, '----+----').is).toBe('closed');
+    expect(afterOutcomes(CLOSED, '----+-----').is).toBe('open');
   });
 
-  it('half open, one test decides: a success closes it, a failure opens it again (Polly)', () => {
+  it('when half open, one probe decides: success closes it, failure reopens it (Polly)', () => {
     expect(allowsRequest({ is: 'halfOpen' })).toBe(true);
     const tested: Breaker = { is: 'halfOpen', test: 1 };
     expect(allowsRequest(tested)).toBe(false);
-    expect(afterAnswers(tested, '+')).toEqual(CLOSED);
-    expect(afterAnswers(tested, '-').is).toBe('open');
+    expect(afterOutcomes(tested, '+')).toEqual(CLOSED);
+    expect(afterOutcomes(tested, '-').is).toBe('open');
   });
 });

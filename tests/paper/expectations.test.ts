@@ -4,11 +4,11 @@ import { missed } from '../support/watchedRun.ts';
 
 const replay = library.find(({ preset }) => preset === 'your-queue')!;
 
-test('a scenario without expectations misses none', () => {
+test('a scenario without expectations has no unmet ones', () => {
   expect(missed({ ...replay, expects: undefined }, 1)).toEqual([]);
 });
 
-test('the same scenario misses an expectation that it does not meet', () => {
+test('an unmet expectation is reported', () => {
   const expects = [{ figure: 'completions', atMs: 1, min: 1 }];
   expect(missed({ ...replay, expects }, 1)).toEqual([expect.stringContaining('completions is 0')]);
 });

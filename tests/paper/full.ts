@@ -30,11 +30,12 @@ import { SHARED_WORK, type SharedWork, timesInSystem } from './sharedWork.ts';
 import { mean, quantile, standardError } from './statistics.ts';
 
 /**
- * The published numbers at full length, over seeds in parallel: `npm run paper`. Prints a table (Markdown) with
- * estimate, 95 % confidence interval, the published value and the tolerance; exit status 1 where one is missed.
+ * `npm run paper`: checks the published numbers at full length, running seeds in parallel. Prints a Markdown table with
+ * each estimate, its 95 % confidence interval, the published value and the tolerance. Exits with 1 if any is out of
+ * tolerance.
  */
 
-type Take =
+type Statistic =
   | 'kept'
   | 'withoutLeader'
   | 'split'
@@ -63,24 +64,24 @@ type Model =
   | { readonly kind: 'withoutLeader'; readonly minMs: number; readonly maxMs: number }
   | { readonly kind: 'split'; readonly servers: number; readonly failed: number; readonly latencyShare: number };
 
-/** A published number; `tolerance` is the relative one of the published table. */
-type Row = { readonly name: string; readonly take: Take; readonly expected: number; readonly tolerance: number };
+/** A published number. `take` names the statistic, and `tolerance` is relative. */
+type Row = { readonly name: string; readonly take: Statistic; readonly expected: number; readonly tolerance: number };
 
-/** A model, over how many seeds it is run, and what is read off its runs. */
+/** A model, its number of seeds, and the published numbers to compare it with. */
 type Study = {
   readonly model: Model;
   readonly seeds: number;
   readonly rows: readonly Row[];
-  /** What is made of the seeds' values: their mean, unless said otherwise. */
+  /** How the seeds' values are aggregated. Defaults to the mean. */
   readonly summary?: 'median';
 };
 
-function occ(strategy: OccStrategy, words: string, expected: number): Study {
-  const name = `100 clients, one row: calls, ${words}`;
+function occ(strategy: OccStrategy, label: string, expected: number): Study {
+  const name = `100 clients, one row: calls, ${label}`;
   return { model: { kind: 'occ', strategy }, seeds: 100, rows: [{ name, take: 'calls', expected, tolerance: 0.05 }] };
 }
 
-/** Who gets the next job: the policies of a dispatcher. */
+/** The dispatcher's load balancing policies. */
 const POLICIES: readonly Study[] = SHARED_WORK.map((row) => ({
   model: { kind: 'sharedWork', row, jobs: 60_000 },
   seeds: 8,
@@ -94,7 +95,7 @@ const POLICIES: readonly Study[] = SHARED_WORK.map((row) => ({
   ],
 }));
 
-/** Figure 16 of the Raft paper: the ranges whose median must be met. */
+/** Figure 16 of the Raft paper: the timeout ranges whose median must match. */
 const FIGURE_16: readonly Study[] = FIGURE_16_MEDIANS.filter((row) => row.onlyOrder !== true).map(
   ({ minMs, maxMs, medianMs }) => ({
     model: { kind: 'withoutLeader', minMs, maxMs },
@@ -111,7 +112,7 @@ const FIGURE_16: readonly Study[] = FIGURE_16_MEDIANS.filter((row) => row.onlyOr
   }),
 );
 
-/** Split votes where every link has the same latency (Ongaro 2014, 9.1). */
+/** Split votes with equal latency on every link (Ongaro 2014, 9.1). */
 const SPLIT_VOTES: readonly Study[] = (
   [
     [5, 0, 0.2],
@@ -133,9 +134,9 @@ const SPLIT_VOTES: readonly Study[] = (
   ],
 }));
 
-const isWithin = (value: number, least: number, most: number) => value >= least && value <= most;
+const isWithin = (value: number, min: number, max: number) => value >= min && value <= max;
 
-/** What an election must keep to on every single seed. */
+/** Properties of elections that must hold for every seed. */
 const ELECTION_RULES: { readonly [rule: string]: (seed: number) => boolean } = {
   'Kubernetes, takeover 15 to 23.8 s after the last renewal': (seed: number) =>
     isWithin(takeover(seed).sinceRenewal, 15, 23.8),
@@ -148,13 +149,15 @@ const ELECTION_RULES: { readonly [rule: string]: (seed: number) => boolean } = {
   'Fencing on: no stale write is accepted': (seed: number) => !acceptsStaleWrite(seed, true),
   'Raft, 2 % of messages lost: a new leader in time': (seed: number) => leadsInTimeUnderLoss(0.02, seed),
   'Raft, 10 % of messages lost: a new leader in time': (seed: number) => leadsInTimeUnderLoss(0.1, seed),
-  ...Object.fromEntries(Object.keys(WAYS_TO_LEAD).flatMap((way) => [0.02, 0.1].map((loss) => rulesOfLoss(way, loss)))),
+  ...Object.fromEntries(
+    Object.keys(WAYS_TO_LEAD).flatMap((variant) => [0.02, 0.1].map((loss) => createLossRule(variant, loss))),
+  ),
 };
 
-function rulesOfLoss(way: string, loss: number): [string, (seed: number) => boolean] {
-  const withinS = getElectionTimeLimitMs(underLoss(way, loss) as ElectionParams) / 1_000;
-  const name = `${loss * 100} % of messages lost, ${way}: nobody leads for ${withinS.toFixed(1)} s at most`;
-  return [name, (seed) => leadsInTime(way, loss, seed)];
+function createLossRule(variant: string, loss: number): [string, (seed: number) => boolean] {
+  const withinS = getElectionTimeLimitMs(underLoss(variant, loss) as ElectionParams) / 1_000;
+  const name = `${loss * 100} % of messages lost, ${variant}: nobody leads for ${withinS.toFixed(1)} s at most`;
+  return [name, (seed) => leadsInTime(variant, loss, seed)];
 }
 
 const ELECTIONS: readonly Study[] = Object.keys(ELECTION_RULES).map((rule) => ({
@@ -168,7 +171,10 @@ const hasExpectations = ({ expects = [] }: Scenario) => expects.length > 0;
 /** Scenarios with no outcome to check, such as the replay of a log. A row for them would pass whatever happened. */
 const UNCHECKED_PRESETS = library.filter((scenario) => !hasExpectations(scenario)).map(({ preset }) => preset!);
 
-/** Two are not meant to make a point on any seed: one is swept over many, and the other's seed was looked for. */
+/**
+ * Two presets aren't expected to hold for every seed: one is meant for sweeps, and the other's seed was found by
+ * search.
+ */
 const SCENARIOS: readonly Study[] = library
   .filter(hasExpectations)
   .map(({ preset }) => preset!)
@@ -241,8 +247,8 @@ const STUDIES: readonly Study[] = [
   ...SCENARIOS,
 ];
 
-/** What one seed says of a model. */
-function measure(model: Model, seed: number): Partial<Record<Take, number>> {
+/** Runs a model with one seed. */
+function measure(model: Model, seed: number): Partial<Record<Statistic, number>> {
   switch (model.kind) {
     case 'election':
       return { kept: ELECTION_RULES[model.rule]!(seed) ? 1 : 0 };
@@ -259,18 +265,19 @@ function measure(model: Model, seed: number): Partial<Record<Take, number>> {
     case 'sharedWork':
       return { time: mean(settled(timesInSystem(model.row, model.jobs, seed))) };
     case 'attempts': {
-      const more = { failureProbability: 0.3, maxReceiveCount: 3, retryStrategy: 'requeue', itemSize: 'constant' };
-      const run = runQueue(markovian(0.5, 4, model.jobs, more), seed);
+      const overrides = { failureProbability: 0.3, maxReceiveCount: 3, retryStrategy: 'requeue', itemSize: 'constant' };
+      const run = runQueue(markovian(0.5, 4, model.jobs, overrides), seed);
       return { attempts: run.attempts / model.jobs, deadLettered: run.deadLettered / model.jobs };
     }
     case 'queue': {
-      const more: Parameters = model.capacity === undefined ? {} : { queueCapacity: model.capacity, submitAttempts: 1 };
-      const run = runQueue(markovian(model.rho, model.servers, model.jobs, more), seed);
+      const overrides: Parameters =
+        model.capacity === undefined ? {} : { queueCapacity: model.capacity, submitAttempts: 1 };
+      const run = runQueue(markovian(model.rho, model.servers, model.jobs, overrides), seed);
       return {
         time: mean(settled(run.times)),
         wait: mean(settled(run.waits)),
         p99: quantile(settled(run.times), 0.99),
-        dropped: mean(settled(run.dropped).map((is) => (is ? 1 : 0))),
+        dropped: mean(settled(run.dropped).map((isDropped) => (isDropped ? 1 : 0))),
         throughput: run.times.length / (run.endedMs / 1_000),
       };
     }
@@ -278,51 +285,51 @@ function measure(model: Model, seed: number): Partial<Record<Take, number>> {
 }
 
 type Task = { readonly study: number; readonly seed: number };
-type Answer = Partial<Record<Take, number>>;
+type Sample = Partial<Record<Statistic, number>>;
 
-/** Runs all tasks on all cores; each worker gets the next as soon as it is free. */
-function runAll(tasks: readonly Task[], onDone: (task: Task, answer: Answer) => void): Promise<void> {
+/** Runs the tasks in a pool with one worker thread per core. */
+function runAll(tasks: readonly Task[], onDone: (task: Task, sample: Sample) => void): Promise<void> {
   let next = 0;
-  const lanes = Array.from({ length: Math.min(availableParallelism(), tasks.length) }, () => {
+  const workers = Array.from({ length: Math.min(availableParallelism(), tasks.length) }, () => {
     const worker = new Worker(new URL(import.meta.url), { workerData: 'paper' });
     return new Promise<void>((resolve, reject) => {
       let current: Task | undefined;
-      const give = () => {
+      const sendNextTask = () => {
         current = tasks[next++];
         if (current !== undefined) return worker.postMessage(current);
         worker.terminate().then(() => resolve(), reject);
       };
-      worker.on('message', (answer: Answer) => {
-        onDone(current!, answer);
-        give();
+      worker.on('message', (sample: Sample) => {
+        onDone(current!, sample);
+        sendNextTask();
       });
       worker.on('error', reject);
-      give();
+      sendNextTask();
     });
   });
-  return Promise.all(lanes).then(() => undefined);
+  return Promise.all(workers).then(() => undefined);
 }
 
-/** `words`: only the rows whose name has them. */
-export async function main([words = '']: readonly string[] = []): Promise<number> {
-  const answers: Answer[][] = STUDIES.map(() => []);
-  const isChosen = ({ rows }: Study) => rows.some(({ name }) => name.includes(words));
+/** Runs only the rows whose name contains `filter`. */
+export async function main([filter = '']: readonly string[] = []): Promise<number> {
+  const samples: Sample[][] = STUDIES.map(() => []);
+  const isChosen = ({ rows }: Study) => rows.some(({ name }) => name.includes(filter));
   const tasks = STUDIES.flatMap((one, study) =>
     isChosen(one) ? Array.from({ length: one.seeds }, (_, k) => ({ study, seed: k + 1 })) : [],
   );
-  const unchecked = UNCHECKED_PRESETS.filter((preset) => preset.includes(words));
+  const unchecked = UNCHECKED_PRESETS.filter((preset) => preset.includes(filter));
   const uncheckedNote = `Not checked, because they state no expected outcome: ${unchecked.join(', ')}.`;
   if (tasks.length === 0) {
     if (unchecked.length === 0) {
-      console.error(`No row contains "${words}".`);
+      console.error(`No row contains "${filter}".`);
       return 2;
     }
     console.log(uncheckedNote);
     return 0;
   }
   let done = 0;
-  await runAll(tasks, ({ study, seed }, answer) => {
-    answers[study]![seed - 1] = answer;
+  await runAll(tasks, ({ study, seed }, sample) => {
+    samples[study]![seed - 1] = sample;
     done++;
     if (process.stderr.isTTY) process.stderr.write(`\r${done} of ${tasks.length} runs`);
   });
@@ -334,8 +341,8 @@ export async function main([words = '']: readonly string[] = []): Promise<number
     if (!isChosen(one)) return;
     const { rows, summary } = one;
     for (const { name, take, expected, tolerance } of rows) {
-      const values = answers[study]!.map((answer) => answer[take]!);
-      const { found, from, to } = summary === 'median' ? medianOf(values) : meanOf(values);
+      const values = samples[study]!.map((sample) => sample[take]!);
+      const { found, from, to } = summary === 'median' ? estimateMedian(values) : estimateMean(values);
       const holds = Math.abs(found - expected) <= tolerance * expected;
       if (!holds) missed++;
       const digits = expected >= 100 ? 0 : expected >= 1 ? 3 : 5;
@@ -350,14 +357,14 @@ export async function main([words = '']: readonly string[] = []): Promise<number
 
 type Estimate = { readonly found: number; readonly from: number; readonly to: number };
 
-function meanOf(values: readonly number[]): Estimate {
+function estimateMean(values: readonly number[]): Estimate {
   const found = mean(values);
   const half = 1.96 * standardError(values);
   return { found, from: found - half, to: found + half };
 }
 
-/** The interval by ranks: the median's rank has the standard error 1/(2√n). */
-function medianOf(values: readonly number[]): Estimate {
+/** The confidence interval comes from ranks: the median's relative rank has the standard error 1/(2√n). */
+function estimateMedian(values: readonly number[]): Estimate {
   const ranks = (1.96 * 0.5) / Math.sqrt(values.length);
   return {
     found: quantile(values, 0.5),

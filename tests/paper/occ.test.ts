@@ -13,8 +13,8 @@ const PUBLISHED: { readonly [strategy in OccStrategy]: number } = {
 
 const RUNS = 12;
 
-describe('a hundred clients and one row', () => {
-  const found = new Map(
+describe('100 clients updating one row', () => {
+  const callsByStrategy = new Map(
     (Object.keys(PUBLISHED) as OccStrategy[]).map((strategy) => [
       strategy,
       Array.from({ length: RUNS }, (_, seed) => runOcc(strategy, 100, seed).calls),
@@ -22,16 +22,16 @@ describe('a hundred clients and one row', () => {
   );
 
   it.each(Object.entries(PUBLISHED) as [OccStrategy, number][])('%s: about %i calls', (strategy, published) => {
-    const calls = found.get(strategy)!;
+    const calls = callsByStrategy.get(strategy)!;
     // Four standard errors of our own mean, and 1 % for the sampling error of the published one.
     expect(Math.abs(mean(calls) - published)).toBeLessThan(4 * standardError(calls) + 0.01 * published);
   });
 
   it('none > exponential > decorrelated > equal, full', () => {
-    const of = (strategy: OccStrategy) => mean(found.get(strategy)!);
-    expect(of('noBackoff')).toBeGreaterThan(of('exponential'));
-    expect(of('exponential')).toBeGreaterThan(of('decorrelated'));
-    expect(of('decorrelated')).toBeGreaterThan(of('equal'));
-    expect(of('decorrelated')).toBeGreaterThan(of('full'));
+    const meanCalls = (strategy: OccStrategy) => mean(callsByStrategy.get(strategy)!);
+    expect(meanCalls('noBackoff')).toBeGreaterThan(meanCalls('exponential'));
+    expect(meanCalls('exponential')).toBeGreaterThan(meanCalls('decorrelated'));
+    expect(meanCalls('decorrelated')).toBeGreaterThan(meanCalls('equal'));
+    expect(meanCalls('decorrelated')).toBeGreaterThan(meanCalls('full'));
   });
 });

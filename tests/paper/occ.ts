@@ -9,8 +9,8 @@ import {
 import { backoffDelayMs, type Jitter } from '../../src/worlds/work-queue/protocol/retries/exponential.ts';
 
 /**
- * Clients that each want to update one row once, by optimistic concurrency control: read the version, write with it,
- * start again after a backoff where someone else was quicker. After Marc Brooker's model (AWS Architecture Blog,
+ * Clients that each update the same row once, with optimistic concurrency control: read the version, write
+ * conditionally, and retry after a backoff on conflict. Follows Marc Brooker's model (AWS Architecture Blog,
  * "Exponential Backoff And Jitter"): base 5 ms, cap 2,000 ms, network |N(10, 2)| ms each way.
  */
 export type OccStrategy = 'noBackoff' | 'exponential' | 'decorrelated' | 'equal' | 'full';
@@ -101,12 +101,15 @@ const world: KernelWorld = {
   perform: () => ({ missed: 'there are no commands here' }),
 };
 
-/** Runs until every client has written once; answers how many writes were tried (the post's "calls") and how long it took. */
+/**
+ * Runs until every client has written once. Returns the number of attempted writes (the post's "calls") and the
+ * duration.
+ */
 export function runOcc(strategy: OccStrategy, clients: number, seed: number): { calls: number; tookMs: number } {
   const parameters: Parameters = { strategy, clients };
   const simulation = createSimulation({ world, parameters, seed, script: [] });
   while (simulation.step()) {
-    // until nothing is on its way and nobody waits
+    // Run until no events are left.
   }
   const data = simulation.view.process('row')!.data as { version: number; writes: number };
   if (data.version !== clients) throw new Error(`${data.version} of ${clients} clients wrote`);

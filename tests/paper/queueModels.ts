@@ -2,15 +2,15 @@ import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 
 /**
- * The textbook models, run on the real work-queue world: links without delay, long polling, no failures, ample
- * visibility. One unit of time is the mean service time, 1,000 ms.
+ * The time unit of the textbook queueing models: the mean service time. The models run on the real work queue world,
+ * with zero latency, long polling, no failures and a very long visibility timeout.
  */
 export const SERVICE_MS = 1_000;
 
 const defaults = Object.fromEntries(workQueue.parameters.map(({ name, default: value }) => [name, value]));
 
-/** Poisson arrivals, exponential service, `servers` workers, load `rho` for each. */
-export function markovian(rho: number, servers: number, jobs: number, more: Parameters = {}): Parameters {
+/** Parameters for M/M/c: Poisson arrivals, exponential service times, and `servers` workers with utilisation `rho`. */
+export function markovian(rho: number, servers: number, jobs: number, overrides: Parameters = {}): Parameters {
   return {
     ...defaults,
     linkMs: 0,
@@ -22,25 +22,25 @@ export function markovian(rho: number, servers: number, jobs: number, more: Para
     workers: servers,
     visibilityTimeoutMs: 43_200_000,
     itemCount: jobs,
-    ...more,
+    ...overrides,
   };
 }
 
 export type QueueRun = {
-  /** Time from submission to the first start of work, in service times, in the order of starting. */
+  /** Time from submission to the first attempt, in service times, in start order. */
   readonly waits: readonly number[];
-  /** Time from submission to the result, in service times, in the order of completion. */
+  /** Time from submission to the result, in service times, in completion order. */
   readonly times: readonly number[];
   /** Whether each submission was dropped, in order. */
   readonly dropped: readonly boolean[];
-  /** ∫N(t)dt in service times, and the last instant. */
+  /** ∫N(t)dt, in service times, up to `endedMs`. */
   readonly area: number;
   readonly endedMs: number;
   readonly attempts: number;
   readonly deadLettered: number;
 };
 
-/** Runs until all jobs have ended (or an hour beyond the last expected arrival) and gathers what the models speak of. */
+/** Runs the queue and collects its statistics. The limit is twice the expected arrival period, plus an hour. */
 export function runQueue(parameters: Parameters, seed: number): QueueRun {
   const submitted = new Map<number, number>();
   const waits: number[] = [];
@@ -49,12 +49,12 @@ export function runQueue(parameters: Parameters, seed: number): QueueRun {
   let attempts = 0;
   let deadLettered = 0;
   let area = 0;
-  let present = 0;
+  let jobsInSystem = 0;
   let last = 0;
   const change = (by: number, atMicros: number) => {
-    area += present * (atMicros - last);
+    area += jobsInSystem * (atMicros - last);
     last = atMicros;
-    present += by;
+    jobsInSystem += by;
   };
   const started = new Set<number>();
   const onEntry = ({ kind, atMicros, data }: TraceEntry) => {
@@ -102,7 +102,7 @@ export function runQueue(parameters: Parameters, seed: number): QueueRun {
   };
 }
 
-/** What remains after the start, when the system was emptier than it will be. */
-export function settled<T>(values: readonly T[], share = 0.1): readonly T[] {
-  return values.slice(Math.floor(values.length * share));
+/** Discards the warm-up period, in which the system is emptier than in its steady state. */
+export function settled<T>(values: readonly T[], fraction = 0.1): readonly T[] {
+  return values.slice(Math.floor(values.length * fraction));
 }

@@ -3,29 +3,29 @@ import { markovian, runQueue, settled } from './queueModels.ts';
 import { batchMeans, erlangC, mean } from './statistics.ts';
 
 /**
- * The textbook formulas, short: ρ = 0.5, fixed seeds, four standard errors from batch means. At full length and for
- * higher loads: `npm run paper`.
+ * Quick checks of the textbook formulas: ρ = 0.5, fixed seeds, and a tolerance of four standard errors from batch
+ * means. `npm run paper` does longer runs and higher loads.
  */
 const JOBS = 12_000;
 const RHO = 0.5;
 
-function within4(values: readonly number[], expected: number): void {
-  const { mean: found, standardError } = batchMeans(values);
-  // A tolerance that is too wide would let anything pass: the run must be long enough to say something.
+function expectMeanNear(values: readonly number[], expected: number): void {
+  const { mean: estimate, standardError } = batchMeans(values);
+  // The run must be long enough for a narrow tolerance, or anything would pass.
   expect(standardError).toBeLessThan(0.08 * Math.max(expected, 0.2));
-  expect(Math.abs(found - expected), `${found} against ${expected}`).toBeLessThan(4 * standardError);
+  expect(Math.abs(estimate - expected), `${estimate} against ${expected}`).toBeLessThan(4 * standardError);
 }
 
 describe('M/M/1 at ρ = 0.5', () => {
   const run = runQueue(markovian(RHO, 1, JOBS), 1);
 
-  it('mean time in system 1/(1−ρ) = 2', () => within4(settled(run.times), 1 / (1 - RHO)));
-  it('mean wait ρ/(1−ρ) = 1', () => within4(settled(run.waits), RHO / (1 - RHO)));
+  it('mean time in system 1/(1−ρ) = 2', () => expectMeanNear(settled(run.times), 1 / (1 - RHO)));
+  it('mean wait ρ/(1−ρ) = 1', () => expectMeanNear(settled(run.waits), RHO / (1 - RHO)));
 
   it('one in 100 takes longer than ln(100)/(1−ρ) = 9.210', () => {
     const share = settled(run.times).map((time) => (time > Math.log(100) / (1 - RHO) ? 1 : 0));
-    const { mean: found, standardError } = batchMeans(share);
-    expect(Math.abs(found - 0.01)).toBeLessThan(4 * standardError);
+    const { mean: estimate, standardError } = batchMeans(share);
+    expect(Math.abs(estimate - 0.01)).toBeLessThan(4 * standardError);
   });
 });
 
@@ -33,21 +33,21 @@ describe.each([2, 5])('M/M/%i at ρ = 0.5', (servers) => {
   const run = runQueue(markovian(RHO, servers, JOBS), 2);
 
   it('mean wait by Erlang C', () =>
-    within4(settled(run.waits), erlangC(servers, servers * RHO) / (servers * (1 - RHO))));
-  it('the share that waits by Erlang C', () =>
-    within4(
+    expectMeanNear(settled(run.waits), erlangC(servers, servers * RHO) / (servers * (1 - RHO))));
+  it('probability of waiting by Erlang C', () =>
+    expectMeanNear(
       settled(run.waits).map((wait) => (wait > 0 ? 1 : 0)),
       erlangC(servers, servers * RHO),
     ));
 });
 
-describe('M/M/1/K at ρ = 0.5, K = 3, the one in service counted', () => {
+describe('M/M/1/K at ρ = 0.5, K = 3 including the job in service', () => {
   const run = runQueue(markovian(RHO, 1, JOBS, { queueCapacity: 3, submitAttempts: 1 }), 3);
 
   it('dropped (1−ρ)ρᴷ/(1−ρᴷ⁺¹) of all arrivals', () => {
     const expected = ((1 - RHO) * RHO ** 3) / (1 - RHO ** 4);
-    within4(
-      settled(run.dropped).map((is) => (is ? 1 : 0)),
+    expectMeanNear(
+      settled(run.dropped).map((isDropped) => (isDropped ? 1 : 0)),
       expected,
     );
   });
@@ -85,7 +85,7 @@ describe('attempts until success or dead letter, p = 0.3, three receives', () =>
   });
 });
 
-it('the batches of the tests above are long enough to be independent: their means do not follow one another', () => {
+it('the batch means used above are uncorrelated', () => {
   const run = runQueue(markovian(RHO, 1, JOBS), 5);
   const values = settled(run.times);
   const size = Math.floor(values.length / 20);

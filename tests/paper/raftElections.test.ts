@@ -7,40 +7,40 @@ import {
   timeWithoutLeaderMs,
 } from './raftElections.ts';
 
-/** Figure 16 of the Raft paper, short; over 1,000 seeds and within 5 %: `npm run paper`. */
+/** A quick check of Figure 16 of the Raft paper. `npm run paper` uses 1,000 seeds and a tolerance of 5 %. */
 describe('time without a leader (Figure 16)', () => {
   const SEEDS = 256;
-  // The rank of a median has the standard error 1/(2√n); four of them, as a share of the sample.
-  const RANKS = (4 * 0.5) / Math.sqrt(SEEDS);
+  // Four standard errors of the median's relative rank, 1/(2√n) each.
+  const RANK_TOLERANCE = (4 * 0.5) / Math.sqrt(SEEDS);
 
   const times = (minMs: number, maxMs: number, seeds: number) =>
     Array.from({ length: seeds }, (_, k) => timeWithoutLeaderMs({ minMs, maxMs }, k + 1)).sort((a, b) => a - b);
-  const at = (sorted: readonly number[], share: number) => sorted[Math.round(share * (sorted.length - 1))]!;
+  const quantileAt = (sorted: readonly number[], share: number) => sorted[Math.round(share * (sorted.length - 1))]!;
 
   it.each(FIGURE_16_MEDIANS.filter((row) => row.onlyOrder !== true))(
-    '$minMs–$maxMs ms: the paper’s median, $medianMs ms, lies where ours may be',
+    '$minMs–$maxMs ms: the paper’s median, $medianMs ms, is within our confidence interval',
     ({ minMs, maxMs, medianMs }) => {
       const sorted = times(minMs, maxMs, SEEDS);
-      expect(medianMs).toBeGreaterThan(at(sorted, 0.5 - RANKS));
-      expect(medianMs).toBeLessThan(at(sorted, 0.5 + RANKS));
+      expect(medianMs).toBeGreaterThan(quantileAt(sorted, 0.5 - RANK_TOLERANCE));
+      expect(medianMs).toBeLessThan(quantileAt(sorted, 0.5 + RANK_TOLERANCE));
     },
   );
 
-  it('takes longer the less chance there is in the timeouts, and nobody is ever elected where there is none', () => {
+  it('grows as the timeout range narrows, and is infinite without randomness', () => {
     const medians = [
       [150, 150, 5],
       [150, 151, 40],
       [150, 155, 60],
       [150, 175, 60],
-    ].map(([minMs, maxMs, seeds]) => at(times(minMs!, maxMs!, seeds!), 0.5));
+    ].map(([minMs, maxMs, seeds]) => quantileAt(times(minMs!, maxMs!, seeds!), 0.5));
     expect(medians[0]).toBe(Number.POSITIVE_INFINITY);
     expect(medians).toEqual([...medians].sort((a, b) => b - a));
     expect(new Set(medians).size).toBe(medians.length);
   });
 });
 
-describe('split votes with the same latency everywhere (Ongaro 2014, 9.1)', () => {
-  it('has the closed form that the dissertation prints: 0.06 %, 5.2 % and 18.1 % for four of five', () => {
+describe('split votes with equal latency on every link (Ongaro 2014, 9.1)', () => {
+  it('the closed form matches the dissertation: 0.06 %, 5.2 % and 18.1 % with four of five servers up', () => {
     expect(splitVoteProbability(5, 1, 0.01)).toBeCloseTo(0.0006, 4);
     expect(splitVoteProbability(5, 1, 0.1)).toBeCloseTo(0.052, 3);
     expect(splitVoteProbability(5, 1, 0.2)).toBeCloseTo(0.181, 3);
@@ -66,8 +66,8 @@ describe('split votes with the same latency everywhere (Ongaro 2014, 9.1)', () =
   });
 });
 
-describe('a cluster that loses messages and leaders', () => {
-  it.each([0.02, 0.1, 0.3])('has a new one in time, with %d of the messages lost', (loss) => {
+describe('a cluster with message loss and leader crashes', () => {
+  it.each([0.02, 0.1, 0.3])('elects a new leader in time at a loss rate of %d', (loss) => {
     for (let seed = 1; seed <= 10; seed++) expect(leadsInTimeUnderLoss(loss, seed), `seed ${seed}`).toBe(true);
   });
 });

@@ -7,11 +7,11 @@ import type { RaftMessage } from '../../src/worlds/replicated-queue/protocol/ind
 import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
 
 /**
- * The set-up of Figure 16 of the Raft paper (Ongaro and Ousterhout, ATC 2014; the same in Ongaro's dissertation, 9.3):
- * five servers, the leader has crashed, the worst case is forced. All timers of the survivors start together, with the
- * last heartbeat; all logs differ in length, so that two of the four cannot be elected; the crash falls anywhere into
- * the heartbeat interval, which is half of the least timeout. The calibrated network and disk: one way 0.5 ms ± 50 %,
- * a vote is written in 4 ms ± 50 %, one's own before anyone is asked. No pre-vote, no check of the quorum, no stickiness.
+ * The setup of Figure 16 of the Raft paper (Ongaro and Ousterhout, ATC 2014; also in Ongaro's dissertation, 9.3): five
+ * servers, a crashed leader, and a forced worst case. The survivors' timers all start with the last heartbeat. All logs
+ * differ in length, so two of the four survivors cannot win. The crash is uniform within the heartbeat interval, which
+ * is half the minimum timeout. Network and disk are calibrated: 0.5 ms ± 50 % one way, and 4 ms ± 50 % to persist a
+ * vote, which a candidate does before requesting votes. Pre-vote, check-quorum and leader stickiness are off.
  */
 export type TimeoutRange = { readonly minMs: number; readonly maxMs: number };
 
@@ -28,7 +28,7 @@ const CALIBRATED = {
   clients: 0,
 };
 
-/** Longest first; the crashed leader had the longest. */
+/** Longest first. The crashed leader has the longest log. */
 const LOGS = {
   'server-1': '1 1 1 1 1',
   'server-2': '1 1 1 1',
@@ -37,15 +37,15 @@ const LOGS = {
   'server-5': '1',
 };
 
-/** A cluster that has not elected anyone by then never will, as far as these figures go. */
-const PATIENCE_MS = 60_000;
+/** A cluster without a leader by this time counts as never electing one. */
+const MAX_WAIT_MS = 60_000;
 
 /**
- * Milliseconds from the crash of the leader until all the others have heard the new one, for one seed.
- * Infinity where nobody was elected within a minute.
+ * Milliseconds from the leader's crash until all other servers have heard from the new leader. Infinity if none is
+ * elected within a minute.
  */
 export function timeWithoutLeaderMs({ minMs, maxMs }: TimeoutRange, seed: number): number {
-  const heard = new Set<string>();
+  const informed = new Set<string>();
   const simulation = createSimulation({
     world: replicatedQueue.kernel,
     parameters: {
@@ -58,13 +58,13 @@ export function timeWithoutLeaderMs({ minMs, maxMs }: TimeoutRange, seed: number
     start: { logs: LOGS },
     script: [{ atMicros: 0, command: { do: 'crash', target: 'server-1' } }],
     onEntry: ({ kind, address, data }) => {
-      if (kind === 'messageDelivered' && (data.message as RaftMessage).kind === 'appendEntries') heard.add(address);
+      if (kind === 'messageDelivered' && (data.message as RaftMessage).kind === 'appendEntries') informed.add(address);
     },
   });
   const others = 3;
-  while (heard.size < others && simulation.nowMicros < msToMicros(PATIENCE_MS)) simulation.step();
-  if (heard.size < others) return Number.POSITIVE_INFINITY;
-  // The crash: uniform in the heartbeat interval that began when the timers started.
+  while (informed.size < others && simulation.nowMicros < msToMicros(MAX_WAIT_MS)) simulation.step();
+  if (informed.size < others) return Number.POSITIVE_INFINITY;
+  // The crash time is uniform in the heartbeat interval that began when the timers started.
   const crashMs = draw(seed, 'paper:crash', 0) * (minMs / 2);
   return simulation.nowMicros / 1_000 - crashMs;
 }
@@ -84,8 +84,8 @@ export const FIGURE_16_MEDIANS: readonly (TimeoutRange & { readonly medianMs: nu
 ];
 
 /**
- * Whether the first election splits its vote, with the same latency on every link: `latencyShare` of the width of the
- * timeout range (Ongaro's dissertation, 9.1). `failed` servers are down; disks take no time; all logs are equal.
+ * Whether the first election ends in a split vote (Ongaro's dissertation, 9.1). Every link's latency is `latencyShare`
+ * of the timeout range's width. `failed` servers are down, disks are instant, and all logs are equal.
  */
 export function splitsFirstVote(servers: number, failed: number, latencyShare: number, seed: number): boolean {
   const widthMs = 100;
@@ -111,11 +111,14 @@ export function splitsFirstVote(servers: number, failed: number, latencyShare: n
       if (kind === 'leaderElected') winner ??= data.term as number;
     },
   });
-  while (winner === undefined && simulation.nowMicros < msToMicros(PATIENCE_MS)) simulation.step();
+  while (winner === undefined && simulation.nowMicros < msToMicros(MAX_WAIT_MS)) simulation.step();
   return winner !== 1;
 }
 
-/** The closed form of it: the chance that so many time out within one latency of the first that none has a majority. */
+/**
+ * The closed form: the probability that so many servers time out within one latency of the first that none gets a
+ * majority.
+ */
 export function splitVoteProbability(servers: number, failed: number, latencyShare: number): number {
   const available = servers - failed;
   const colliding = available - Math.floor(servers / 2) + 1;
@@ -132,7 +135,7 @@ function choose(n: number, k: number): number {
   return ways;
 }
 
-/** Whether a cluster that loses messages by chance, and its leader every 10 s, has a new one in time: `leaderWithin`. */
+/** Whether `leaderWithin` holds with random message loss and a leader crash every 10 s. */
 export function leadsInTimeUnderLoss(messageLossProbability: number, seed: number): boolean {
   const untilMs = 60_000;
   const script = [];

@@ -3,7 +3,9 @@ import { settled } from './queueModels.ts';
 import { SHARED_WORK, timesInSystem } from './sharedWork.ts';
 import { batchMeans, mean } from './statistics.ts';
 
-/** Short: fixed seeds, four standard errors from batch means. At full length: `npm run paper -- Sharing`. */
+/**
+ * A quick check: fixed seeds, and four standard errors from batch means. For the full run: `npm run paper -- Sharing`.
+ */
 const JOBS = 12_000;
 
 const runs = SHARED_WORK.map((row) => ({ ...row, times: settled(timesInSystem(row, JOBS, 1)) }));
@@ -15,7 +17,7 @@ describe('mean time in the system', () => {
     expect(Math.abs(found - expected), `${found} against ${expected}`).toBeLessThan(4 * standardError);
   });
 
-  it('is in this order for the same jobs: random, round robin, two choices, the shortest queue, one shared queue', () => {
+  it('decreases in this order for the same jobs: random, round robin, two choices, shortest queue, shared queue', () => {
     const found = runs.filter(({ workers }) => workers === 4).map(({ times }) => mean(times));
     expect(found).toHaveLength(5);
     expect(found).toEqual(found.toSorted((a, b) => b - a));

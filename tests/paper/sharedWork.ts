@@ -13,8 +13,8 @@ export type SharedWork = {
   readonly tolerance: number;
 };
 
-const FOUR = { workers: 4, rho: 0.8, tolerance: 0.05 } as const;
-const HUNDRED = { policy: 'twoChoices', words: 'two choices', workers: 100, tolerance: 0.03 } as const;
+const FOUR_WORKERS = { workers: 4, rho: 0.8, tolerance: 0.05 } as const;
+const HUNDRED_WORKERS = { policy: 'twoChoices', words: 'two choices', workers: 100, tolerance: 0.03 } as const;
 
 /**
  * Poisson arrivals and exponential work, shared among equal workers without link delay.
@@ -26,16 +26,16 @@ const HUNDRED = { policy: 'twoChoices', words: 'two choices', workers: 100, tole
  *   Randomized Load Balancing", 2001).
  */
 export const SHARED_WORK: readonly SharedWork[] = [
-  { ...FOUR, policy: 'random', words: 'random', expected: 5 },
-  { ...FOUR, policy: 'roundRobin', words: 'round robin', expected: 3.26738 },
-  { ...FOUR, policy: 'twoChoices', words: 'two choices', expected: 2.34, tolerance: 0.03 },
-  { ...FOUR, policy: 'leastBusy', words: 'the shortest queue', expected: 1.95 },
-  { ...FOUR, policy: 'sharedQueue', words: 'one shared queue', expected: 1.74554 },
-  { ...HUNDRED, rho: 0.7, expected: 1.627 },
-  { ...HUNDRED, rho: 0.9, expected: 2.655 },
+  { ...FOUR_WORKERS, policy: 'random', words: 'random', expected: 5 },
+  { ...FOUR_WORKERS, policy: 'roundRobin', words: 'round robin', expected: 3.26738 },
+  { ...FOUR_WORKERS, policy: 'twoChoices', words: 'two choices', expected: 2.34, tolerance: 0.03 },
+  { ...FOUR_WORKERS, policy: 'leastBusy', words: 'the shortest queue', expected: 1.95 },
+  { ...FOUR_WORKERS, policy: 'sharedQueue', words: 'one shared queue', expected: 1.74554 },
+  { ...HUNDRED_WORKERS, rho: 0.7, expected: 1.627 },
+  { ...HUNDRED_WORKERS, rho: 0.9, expected: 2.655 },
 ];
 
-/** From the upload of each job to its end, in service times, in the order in which they ended. */
+/** The time from each job's submission to its completion, in service times, in completion order. */
 export function timesInSystem(
   { policy, workers, rho }: Pick<SharedWork, 'policy' | 'workers' | 'rho'>,
   jobs: number,
@@ -54,13 +54,13 @@ export function timesInSystem(
     processingMs: SERVICE_MS,
     itemCount: jobs,
   };
-  const uploaded = new Map<unknown, number>();
+  const submittedAt = new Map<unknown, number>();
   const times: number[] = [];
   const onEntry = ({ kind, atMicros, data: { itemId } }: TraceEntry) => {
-    if (kind === 'itemCreated') uploaded.set(itemId, atMicros);
+    if (kind === 'itemCreated') submittedAt.set(itemId, atMicros);
     if (kind !== 'workFinished') return;
-    times.push((atMicros - uploaded.get(itemId)!) / msToMicros(SERVICE_MS));
-    uploaded.delete(itemId);
+    times.push((atMicros - submittedAt.get(itemId)!) / msToMicros(SERVICE_MS));
+    submittedAt.delete(itemId);
   };
   const simulation = createSimulation({ world: distribution.kernel, parameters, seed, script: [], onEntry });
   simulation.runUntil(msToMicros((jobs / ratePerSecond) * 2_000 + 3_600_000));

@@ -1,4 +1,3 @@
-/** The mean of what is given. */
 export function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
@@ -13,8 +12,8 @@ export function standardError(values: readonly number[]): number {
 export type Estimate = { readonly mean: number; readonly standardError: number };
 
 /**
- * Batch means: neighbours in one run depend on one another, means of long batches hardly do, so their spread gives an
- * honest standard error.
+ * The method of batch means: consecutive values of a run are correlated, but the means of long batches hardly are, so
+ * their spread gives a valid standard error.
  */
 export function batchMeans(values: readonly number[], batches = 20): Estimate {
   const size = Math.floor(values.length / batches);
@@ -28,7 +27,7 @@ export function quantile(values: readonly number[], p: number): number {
   return sorted[Math.max(0, Math.ceil(p * sorted.length) - 1)]!;
 }
 
-/** Erlang C: the share of arrivals that wait in M/M/c at offered load `a` = λ/μ < c. */
+/** Erlang C: the probability that an arrival waits in M/M/c at offered load `a` = λ/μ < c. */
 export function erlangC(c: number, a: number): number {
   let blocking = 1;
   for (let k = 1; k <= c; k++) blocking = (a * blocking) / (k + a * blocking);

@@ -5,7 +5,7 @@ import { withPreviews } from '../../scripts/previews.ts';
 const SITE = 'https://example.org/lockstep/';
 const INDEX = '<head><meta name="description" content="What it is." /><title>Lockstep</title></head>';
 
-test('the site’s own page says how large the file is, once, and whatever else is written there before or after', () => {
+test('writes the single-file size into index.html idempotently, before or after the preview tags', () => {
   const once = withOneFile(INDEX, 2_500_000);
   expect(once).toContain('<meta name="one-file" content="2500000">');
   expect(withOneFile(withOneFile(INDEX, 1), 2_500_000)).toBe(once);

@@ -4,7 +4,7 @@ import { createPreview, renderPreviewPage, shared, withPreviews } from '../../sc
 const SITE = 'https://example.org/lockstep/';
 const byId = (id: string) => shared.find(({ preset }) => preset === id)!;
 
-test('a scenario’s page says in text what chat programs show, and what happens', () => {
+test('a scenario’s page has Open Graph tags and a text summary', () => {
   const scenario = byId('naive');
   const preview = createPreview(scenario);
   const page = new Map(
@@ -20,7 +20,7 @@ test('a scenario’s page says in text what chat programs show, and what happens
   for (const sentence of preview.story) expect(renderPreviewPage(preview, SITE)).toContain(sentence);
 });
 
-test('no text of a scenario is read as HTML', () => {
+test('escapes scenario text in the HTML', () => {
   const page = renderPreviewPage(
     { ...createPreview(byId('elect')), title: '"><b>', story: ['<script>1 & 2</script>'] },
     SITE,
@@ -29,12 +29,12 @@ test('no text of a scenario is read as HTML', () => {
   expect(page).toContain('&lt;script>1 &amp; 2&lt;/script>');
 });
 
-test('scenarios that no list has get no page, but lend theirs what a person should do', () => {
+test('a scripted variant gets no page, but supplies the preview of its interactive scenario', () => {
   expect(shared.filter(({ preset }) => preset!.endsWith('-scripted'))).toEqual([]);
   expect(createPreview(byId('kill-the-leader')).preset).toBe('kill-the-leader-scripted');
 });
 
-test('the site’s own page is marked once, however many times that is done', () => {
+test('adding preview tags to index.html is idempotent', () => {
   const once = withPreviews('<head><meta name="description" content="What it is." /></head>', SITE);
   expect(once).toContain('property="og:description" content="What it is."');
   expect(withPreviews(once, SITE)).toBe(once);

@@ -4,12 +4,15 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { isShown } from '../../src/state/isShown.ts';
 import type { Look, WatchedRun } from './watchedRun.ts';
 
-/** At how many moments the run is asked. */
-const MOMENTS = 40;
+/** How many times the run is sampled. */
+const SAMPLE_COUNT = 40;
 
-/** When a run of `scenario` first shows the answer to the question of `asked`, for those who look at it as `looks` says. */
+/**
+ * Finds when a run of `scenario` first reveals the answer to the question of `asked`. Pass `looks` to the run to sample
+ * it.
+ */
 export class AnswerShown {
-  /** In milliseconds; undefined as long as it has not shown it. */
+  /** Undefined until the answer is revealed. */
   atMs: number | undefined;
   readonly looks: readonly Look[];
 
@@ -22,8 +25,8 @@ export class AnswerShown {
       }),
     );
     const promise = asked.shownWhen?.promise;
-    this.looks = Array.from({ length: MOMENTS + 1 }, (_, moment): Look => {
-      const atMs = opensAtMs + (moment * (untilMs - opensAtMs)) / MOMENTS;
+    this.looks = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): Look => {
+      const atMs = opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT;
       const look = () => {
         if (this.atMs !== undefined) return;
         const atMicros = run.simulation.nowMicros;

@@ -8,7 +8,7 @@ import type {
   World,
 } from '../../src/simulation/scenarios/types.ts';
 
-/** What a file may hold: a scenario before it is checked. */
+/** A scenario as read from a file, before validation. */
 export type ScenarioInput = { readonly [key: string]: Json };
 
 const number = (min: number, max: number): fc.Arbitrary<number> =>
@@ -17,22 +17,22 @@ const number = (min: number, max: number): fc.Arbitrary<number> =>
     fc.constantFrom(min, max).map((value) => (value === 0 ? 0 : value)),
   );
 
-/** Whole milliseconds or with up to three decimals, as scenarios have them. */
-const moment = (untilMs: number): fc.Arbitrary<number> =>
+/** A time in milliseconds, with up to three decimals, as in scenarios. */
+const arbitraryTimeMs = (untilMs: number): fc.Arbitrary<number> =>
   fc.oneof(
     fc.integer({ min: 0, max: untilMs }),
     fc.integer({ min: 0, max: untilMs * 1000 }).map((micros) => micros / 1000),
   );
 
-/** Any value that a parameter takes. Counts stay small, so that a stage holds them. */
+/** Any valid value of a parameter. Counts stay small, so that the processes fit on the stage. */
 export function arbitraryValue(description: ParameterDescription): fc.Arbitrary<Json> {
   switch (description.kind) {
     case 'number': {
       const { unit, min, max } = description;
       if (unit === 'count' || unit === 'ppm') return fc.integer({ min, max: Math.min(max, min + 20) });
-      // A duration is none at all or at least a millisecond, and a rate no smaller than a millionth.
-      const least = unit === 'ms' ? 1 : unit === 'perSecond' ? 0.000_001 : 0;
-      return number(min, max).map((value) => (value > 0 && value < least ? least : value));
+      // A duration is zero or at least a millisecond, and a rate is zero or at least a millionth.
+      const minPositive = unit === 'ms' ? 1 : unit === 'perSecond' ? 0.000_001 : 0;
+      return number(min, max).map((value) => (value > 0 && value < minPositive ? minPositive : value));
     }
     case 'boolean':
       return fc.boolean();
@@ -88,16 +88,16 @@ function arbitraryField(world: World, field: FieldDescription): fc.Arbitrary<Jso
   }
 }
 
-const optionally = (given: fc.Arbitrary<Json>, isOptional: boolean): fc.Arbitrary<Json | undefined> =>
-  isOptional ? fc.option(given, { nil: undefined }) : given;
+const optionally = (values: fc.Arbitrary<Json>, isOptional: boolean): fc.Arbitrary<Json | undefined> =>
+  isOptional ? fc.option(values, { nil: undefined }) : values;
 
-/** Any entry that the world understands: every verb, every field, every parameter. */
+/** Any valid script entry of the world, covering every command, field and parameter. */
 export function arbitraryEntry(world: World, untilMs: number): fc.Arbitrary<ScenarioInput> {
-  const verbs = getCommands(world).map((verb): fc.Arbitrary<ScenarioInput> => {
-    if (verb.do === 'set') {
+  const commands = getCommands(world).map((command): fc.Arbitrary<ScenarioInput> => {
+    if (command.do === 'set') {
       return fc.oneof(
         ...world.parameters.map((parameter) =>
-          fc.tuple(arbitraryValue(parameter), moment(untilMs)).map(([value, atMs]) => ({
+          fc.tuple(arbitraryValue(parameter), arbitraryTimeMs(untilMs)).map(([value, atMs]) => ({
             atMs: parameter.changes === 'restart' ? 0 : atMs,
             do: 'set',
             parameter: parameter.name,
@@ -107,18 +107,18 @@ export function arbitraryEntry(world: World, untilMs: number): fc.Arbitrary<Scen
       );
     }
     const fields = Object.fromEntries(
-      verb.fields.map((field) => [field.name, optionally(arbitraryField(world, field), field.optional === true)]),
+      command.fields.map((field) => [field.name, optionally(arbitraryField(world, field), field.optional === true)]),
     );
     return fc
-      .tuple(fc.record(fields), moment(untilMs))
-      .map(([given, atMs]) => ({ atMs, do: verb.do, ...withoutUndefined(given) }))
-      .map(mended);
+      .tuple(fc.record(fields), arbitraryTimeMs(untilMs))
+      .map(([values, atMs]) => ({ atMs, do: command.do, ...withoutUndefined(values) }))
+      .map(repairEntry);
   });
-  return fc.oneof(...verbs);
+  return fc.oneof(...commands);
 }
 
-/** Fields that must suit one another are made to. */
-function mended(entry: ScenarioInput): ScenarioInput {
+/** Repairs an entry whose independently generated fields contradict each other. */
+function repairEntry(entry: ScenarioInput): ScenarioInput {
   if (entry.do === 'skew' && entry.offsetMs === undefined && entry.ratePpm === undefined)
     return { ...entry, offsetMs: 5 };
   if (entry.do === 'redrive' && entry.item !== undefined) {
@@ -147,7 +147,7 @@ function withoutUndefined(values: { readonly [key: string]: Json | undefined }):
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as ScenarioInput;
 }
 
-/** Any valid scenario of a world, as a file would say it. */
+/** Any valid scenario of a world, in file format. */
 export function arbitraryScenario(
   world: World,
   { untilMs = 5_000, entriesMost = 8 }: { readonly untilMs?: number; readonly entriesMost?: number } = {},

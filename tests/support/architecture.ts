@@ -67,27 +67,30 @@ const getPackageName = (name: string): string => name.split('/', name.startsWith
 
 /** The key of a file's layer. */
 function findLayer(file: string, layers: Layers): string | undefined {
-  const steps = file.split('/').slice(1);
-  const fits = (place: string): boolean =>
-    place.split('/').every((step, k) => step === steps[k] || (step === '*' && k < steps.length - 1));
+  const segments = file.split('/').slice(1);
+  const fits = (layerPath: string): boolean =>
+    layerPath.split('/').every((step, k) => step === segments[k] || (step === '*' && k < segments.length - 1));
   return Object.keys(layers)
     .filter(fits)
-    .reduce<string | undefined>((best, one) => (one.length > (best?.length ?? 0) ? one : best), undefined);
+    .reduce<string | undefined>(
+      (best, candidate) => (candidate.length > (best?.length ?? 0) ? candidate : best),
+      undefined,
+    );
 }
 
 function checkImport(file: string, name: string, layers: Layers): string | undefined {
-  const place = findLayer(file, layers);
-  if (place === undefined) return 'is in no layer';
-  const layer = layers[place]!;
+  const layerPath = findLayer(file, layers);
+  if (layerPath === undefined) return 'is in no layer';
+  const layer = layers[layerPath]!;
   if (!layer.viteImports && name.includes('?')) return `imports ${name}, which only Vite understands`;
   if (name.startsWith('node:')) {
     const allowed = [...(layer.node ?? []), ...(layer.nodeInOneFile ?? [])];
-    return allowed.includes(name) ? undefined : `imports ${name}, which ${place} may not`;
+    return allowed.includes(name) ? undefined : `imports ${name}, which ${layerPath} may not`;
   }
   if (!name.startsWith('.'))
     return layer.packages.includes(getPackageName(name))
       ? undefined
-      : `imports the package ${getPackageName(name)}, which ${place} may not`;
+      : `imports the package ${getPackageName(name)}, which ${layerPath} may not`;
   const target = resolveImport(file, name);
   if (!target.startsWith('src/')) return `imports ${name}, which is outside src`;
   if (posix.extname(target) === '') return `imports ${name} without its extension`;
@@ -95,10 +98,10 @@ function checkImport(file: string, name: string, layers: Layers): string | undef
   if (other === undefined) return `imports ${name} from a folder that is in no layer`;
   const [from, to] = [getIsolatedFolder(file, layers), getIsolatedFolder(target, layers)];
   if (from !== undefined && to !== undefined && from !== to) return `imports ${to} from its sibling ${from}`;
-  if (other === place) return undefined;
+  if (other === layerPath) return undefined;
   const { level } = layers[other]!;
-  if (level === layer.level) return `imports sideways, from ${place} to ${other}`;
-  return level > layer.level ? `imports upwards, from ${place} to ${other}` : undefined;
+  if (level === layer.level) return `imports sideways, from ${layerPath} to ${other}`;
+  return level > layer.level ? `imports upwards, from ${layerPath} to ${other}` : undefined;
 }
 
 /** The subfolder of a layer with `isolatedFolders` that contains a file. */
@@ -107,37 +110,37 @@ function getIsolatedFolder(file: string, layers: Layers): string | undefined {
   return layers[folder]?.isolatedFolders && !layers[`${folder}/${part}`] && rest.length > 0 ? part : undefined;
 }
 
-const nameOf = (node: unknown): unknown => (node as Node | undefined)?.name;
+const getName = (node: unknown): unknown => (node as Node | undefined)?.name;
 
 function checkGlobal({ name, parent }: GlobalUse, layer: Layer): string | undefined {
   const isObject = parent?.type === 'MemberExpression' && (parent.object as Node).type === 'Identifier';
-  const member = isObject && nameOf(parent.object) === name ? parent : undefined;
-  const plainMember = member?.computed === false ? nameOf(member.property) : undefined;
+  const member = isObject && getName(parent.object) === name ? parent : undefined;
+  const plainMember = member?.computed === false ? getName(member.property) : undefined;
   if (name === 'Math') {
     if (typeof plainMember === 'string' && EXACT_MATH.includes(plainMember)) return undefined;
     return `uses Math.${typeof plainMember === 'string' ? plainMember : '[…]'}, which differs between engines or between runs`;
   }
-  const refused = [...(layer.clock ? [] : CLOCK), ...BROWSER_APIS, ...PLATFORM_DEPENDENT];
+  const forbidden = [...(layer.clock ? [] : CLOCK), ...BROWSER_APIS, ...PLATFORM_DEPENDENT];
   if (name === 'globalThis' || name === 'self') {
     // The global object would give access to everything that is forbidden.
     if (member === undefined) return `passes ${name} as a value`;
-    return typeof plainMember !== 'string' || [...refused, 'Math'].includes(plainMember)
+    return typeof plainMember !== 'string' || [...forbidden, 'Math'].includes(plainMember)
       ? `uses ${name}.${String(plainMember ?? '[…]')}`
       : undefined;
   }
-  return refused.includes(name) ? `uses ${name}` : undefined;
+  return forbidden.includes(name) ? `uses ${name}` : undefined;
 }
 
 function* checkDeterminism(tree: Tree, layer: Layer): Generator<{ node: Node; why: string }> {
   for (const use of globalsOf(tree.program)) {
-    const why = checkGlobal(use, layer);
-    if (why !== undefined) yield { node: use.node, why };
+    const reason = checkGlobal(use, layer);
+    if (reason !== undefined) yield { node: use.node, why: reason };
   }
   for (const { node } of walk(tree.program)) {
     if (node.operator === '**' || node.operator === '**=')
       yield { node, why: 'uses **, which differs between engines' };
     const member =
-      node.type === 'MemberExpression' ? (nameOf(node.property) ?? (node.property as Node).value) : undefined;
+      node.type === 'MemberExpression' ? (getName(node.property) ?? (node.property as Node).value) : undefined;
     if (typeof member === 'string' && /^(localeCompare|toLocale\w*)$/.test(member))
       yield { node, why: `uses ${member}, which depends on the locale` };
   }
@@ -148,7 +151,7 @@ const isImportMeta = (node: unknown): boolean => (node as Node | undefined)?.typ
 
 function* checkViteImports(tree: Tree): Generator<{ node: Node; why: string }> {
   for (const { node } of walk(tree.program)) {
-    const member = node.type === 'MemberExpression' && isImportMeta(node.object) ? nameOf(node.property) : undefined;
+    const member = node.type === 'MemberExpression' && isImportMeta(node.object) ? getName(node.property) : undefined;
     if (member !== undefined && member !== 'url')
       yield { node, why: `uses import.meta.${String(member)}, which only Vite understands` };
   }
@@ -160,15 +163,15 @@ export function checkFile(file: string, source: string, layers: Layers): readonl
   const violations: string[] = [];
   const layer = layers[findLayer(file, layers) ?? ''];
   for (const { name, line } of importsOf(tree)) {
-    const why = name === undefined ? 'imports a computed path' : checkImport(file, name, layers);
-    if (why !== undefined) violations.push(`${file}:${line} ${why}`);
+    const reason = name === undefined ? 'imports a computed path' : checkImport(file, name, layers);
+    if (reason !== undefined) violations.push(`${file}:${line} ${reason}`);
   }
   if (layer === undefined) return [`${file}:1 is in no layer`];
   const findings = [
     ...(layer.deterministic ? checkDeterminism(tree, layer) : []),
     ...(layer.viteImports ? [] : checkViteImports(tree)),
   ];
-  for (const { node, why } of findings) violations.push(`${file}:${tree.lineOf(node)} ${why}`);
+  for (const { node, why: reason } of findings) violations.push(`${file}:${tree.lineOf(node)} ${reason}`);
   return violations;
 }
 
@@ -176,12 +179,12 @@ export function checkFile(file: string, source: string, layers: Layers): readonl
 export function checkSingleImporters(files: ReadonlyMap<string, string>, layers: Layers): readonly string[] {
   const users = new Map<string, string[]>();
   for (const [file, source] of files) {
-    const place = findLayer(file, layers) ?? '';
-    const only = layers[place]?.nodeInOneFile ?? [];
+    const layerPath = findLayer(file, layers) ?? '';
+    const only = layers[layerPath]?.nodeInOneFile ?? [];
     if (only.length === 0) continue;
     const names = new Set(importsOf(parse(file, source)).map(({ name }) => name));
     for (const name of only)
-      if (names.has(name)) users.set(`${place} ${name}`, [...(users.get(`${place} ${name}`) ?? []), file]);
+      if (names.has(name)) users.set(`${layerPath} ${name}`, [...(users.get(`${layerPath} ${name}`) ?? []), file]);
   }
   return [...users].flatMap(([what, where]) =>
     where.length > 1

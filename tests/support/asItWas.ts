@@ -15,17 +15,17 @@ type Attempt = { job: number; worker: string; startMs: number; endMs: number | u
 
 const byStart = (a: Attempt, b: Attempt) => a.startMs - b.startMs || a.job - b.job;
 
-/** Every attempt of a run, as its trace tells it. */
-function attemptsIn(scenario: Parameters<typeof startRun>[0]): readonly Attempt[] {
+/** Every attempt of a run, read from its trace. */
+function collectAttempts(scenario: Parameters<typeof startRun>[0]): readonly Attempt[] {
   const attempts: Attempt[] = [];
   const open = new Map<string, Attempt>();
   const run = startRun(scenario, worldOf('work-queue')!, {
     onEntry({ kind, address, atMicros, data }) {
       const atMs = microsToMs(atMicros);
       if (kind === 'workStarted') {
-        const one = { job: data.itemId as number, worker: address, startMs: atMs, endMs: undefined, isDone: false };
-        attempts.push(one);
-        open.set(address, one);
+        const attempt = { job: data.itemId as number, worker: address, startMs: atMs, endMs: undefined, isDone: false };
+        attempts.push(attempt);
+        open.set(address, attempt);
       } else if (kind === 'workFinished' || kind === 'workFailed') {
         Object.assign(open.get(address)!, { endMs: atMs, isDone: kind === 'workFinished' });
       }
@@ -35,15 +35,15 @@ function attemptsIn(scenario: Parameters<typeof startRun>[0]): readonly Attempt[
   return attempts.sort(byStart);
 }
 
-/** Each attempt has its worker, its start and its end, as in the log. */
-export function expectAsItWas(log: QueueLog, wishes: LogScenarioOptions = {}): void {
-  const checked = checkScenario(createScenarioFromLog(log, inferSettings(log), wishes) as never, catalogue);
+/** Asserts that the scenario made from a log reproduces each attempt's worker, start and end. */
+export function expectAsItWas(log: QueueLog, options: LogScenarioOptions = {}): void {
+  const checked = checkScenario(createScenarioFromLog(log, inferSettings(log), options) as never, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
-  const recorded = log.jobs.flatMap(({ attempts }, place) =>
+  const recorded = log.jobs.flatMap(({ attempts }, index) =>
     attempts.map(({ worker, startMs, workMs, end }): Attempt => {
       const endMs = end === 'unknown' ? undefined : startMs + workMs;
-      return { job: place + 1, worker: `worker-${worker}`, startMs, endMs, isDone: end === 'done' };
+      return { job: index + 1, worker: `worker-${worker}`, startMs, endMs, isDone: end === 'done' };
     }),
   );
-  expect(attemptsIn(checked.value)).toEqual(recorded.sort(byStart));
+  expect(collectAttempts(checked.value)).toEqual(recorded.sort(byStart));
 }

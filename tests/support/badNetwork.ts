@@ -2,32 +2,32 @@ import { once } from 'node:events';
 import { createServer, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** What lies between a page and its server on loopback. */
+/** A loopback proxy that injects network faults between a page and its server. */
 export type BadNetwork = {
-  /** Where a page finds the server through it. */
+  /** The proxy's URL. */
   readonly address: string;
-  /** Ends all connections, and takes no new ones until `mend`. */
+  /** Closes all connections and rejects new ones until `mend` is called. */
   readonly cut: () => void;
   readonly mend: () => void;
   readonly end: () => Promise<void>;
 };
 
 export type Faults = {
-  /** How long each part of an answer is on its way. */
+  /** Delay of each response chunk. */
   readonly delayMs?: number;
-  /** Holds each answer back until it has ended, as some tunnels and virus scanners do. */
+  /** Buffers each response until it has ended, as some tunnels and virus scanners do. */
   readonly holdsBack?: boolean;
-  /** Which files don't come through until `mend`. */
+  /** Requests for matching paths fail until `mend` is called. */
   readonly loses?: RegExp;
 };
 
-/** Parts of an answer arrive later, in their order. */
-function passOn(response: ServerResponse, delayMs: number, holdsBack: boolean) {
-  const held: Buffer[] = [];
+/** Forwards response chunks with a delay, in order. */
+function createForwarder(response: ServerResponse, delayMs: number, holdsBack: boolean) {
+  const buffered: Buffer[] = [];
   const later = (pass: () => void) => setTimeout(() => !response.destroyed && pass(), delayMs);
   return {
-    part: (part: Buffer) => void (holdsBack ? held.push(part) : later(() => response.write(part))),
-    end: () => later(() => response.end(Buffer.concat(held))),
+    part: (part: Buffer) => void (holdsBack ? buffered.push(part) : later(() => response.write(part))),
+    end: () => later(() => response.end(Buffer.concat(buffered))),
   };
 }
 
@@ -37,22 +37,22 @@ export async function badNetwork(
 ): Promise<BadNetwork> {
   let isCut = false;
   let isMended = false;
-  const proxy = createServer((asked, response) => {
-    const { method, url: path = '', headers } = asked;
-    if (isCut || (!isMended && loses?.test(path))) return void asked.destroy();
-    const asking = request({ host: '127.0.0.1', port, agent: false, method, path, headers }, (answer) => {
-      const { part, end } = passOn(response, delayMs, holdsBack);
-      const { 'transfer-encoding': _, ...passed } = answer.headers;
-      const begin = () => response.writeHead(answer.statusCode!, passed);
-      if (holdsBack) answer.on('end', begin);
+  const proxy = createServer((incoming, response) => {
+    const { method, url: path = '', headers } = incoming;
+    if (isCut || (!isMended && loses?.test(path))) return void incoming.destroy();
+    const upstream = request({ host: '127.0.0.1', port, agent: false, method, path, headers }, (upstreamResponse) => {
+      const { part, end } = createForwarder(response, delayMs, holdsBack);
+      const { 'transfer-encoding': _, ...passed } = upstreamResponse.headers;
+      const begin = () => response.writeHead(upstreamResponse.statusCode!, passed);
+      if (holdsBack) upstreamResponse.on('end', begin);
       else begin().flushHeaders();
-      answer.on('data', part);
-      answer.on('end', end);
-      answer.on('error', () => response.destroy());
+      upstreamResponse.on('data', part);
+      upstreamResponse.on('end', end);
+      upstreamResponse.on('error', () => response.destroy());
     });
-    asking.on('error', () => response.destroy());
-    response.on('close', () => asking.destroy());
-    asked.pipe(asking);
+    upstream.on('error', () => response.destroy());
+    response.on('close', () => upstream.destroy());
+    incoming.pipe(upstream);
   });
   proxy.listen(0, '127.0.0.1');
   await once(proxy, 'listening');

@@ -10,9 +10,9 @@ import type { TestProject } from 'vitest/node';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Address of the built page, with a slash at the end; served from a sub-path, as a static host would. */
+    /** URL of the built page, with a trailing slash. It is served from a sub-path, as on a static host. */
     pageUrl: string;
-    /** Folder of the built page, with Vite's manifest of it. */
+    /** The build's output folder, including Vite's manifest. */
     pageFolder: string;
   }
 }
@@ -20,7 +20,7 @@ declare module 'vitest' {
 const ROOT = join(import.meta.dirname, '../..');
 const SUB_PATH = '/some/where/';
 
-/** Builds in a process of its own: in this one NODE_ENV is `test`, and React would be built for development. */
+/** Builds in a child process: here NODE_ENV is `test`, which would select React's development build. */
 function build(outDir: string): void {
   const { NODE_ENV: _, ...env } = process.env;
   const args = [
@@ -37,14 +37,14 @@ function build(outDir: string): void {
   if (status !== 0) throw new Error('The page could not be built: the journeys have nothing to walk on.');
 }
 
-/** Builds the page once for all journeys and serves it on a free port. */
+/** Global setup: builds the page once for all end-to-end tests and serves it on a free port. */
 export default async function setup(project: TestProject): Promise<() => void> {
   const outDir = mkdtempSync(join(tmpdir(), 'lockstep-page-'));
   build(outDir);
-  // Looked up anew each time: a journey may lay more files there.
+  // `dev` turns off sirv's file cache, because a test may add files.
   const files = sirv(outDir, { dev: true, etag: true });
   const server = createServer((request, response) => {
-    // Chromium asks for it by itself, on a page that names no icon.
+    // Chromium requests this on any page that declares no icon.
     if (request.url === '/favicon.ico') return void response.writeHead(204).end();
     if (!request.url?.startsWith(SUB_PATH)) return void response.writeHead(404).end();
     request.url = request.url.slice(SUB_PATH.length - 1);

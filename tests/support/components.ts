@@ -4,41 +4,42 @@ import { join } from 'node:path';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach } from 'vitest';
 
-// What is waited for comes some time: a slow machine is no failure.
+// A generous timeout, so that tests don't fail on a slow machine.
 configure({ asyncUtilTimeout: 120_000 });
 
 afterEach(cleanup);
 
-// The page fetches files that lie beside it; no server runs here.
-globalThis.fetch = async (address) => new Response(await readFile(join(import.meta.dirname, '../..', String(address))));
+// No server runs here, so read the page's static assets from disk.
+globalThis.fetch = async (url) => new Response(await readFile(join(import.meta.dirname, '../..', String(url))));
 
-// Without a layout nothing comes into view.
+// jsdom has no layout, so nothing ever intersects.
 globalThis.IntersectionObserver ??= class {
   observe() {}
   disconnect() {}
 } as never;
 
 /*
- * jsdom compares an element with all of its own style rules whenever somebody asks how it looks, and a search by role asks that of
- * most elements. There are no other rules here, so what has the same names and attributes, from the root on, looks the same.
+ * Memoize `getComputedStyle`. jsdom matches an element against its whole default style sheet on every call, and a query
+ * by role calls it for most elements. There are no other style sheets here, so elements with the same tags and
+ * attributes from the root down have the same style.
  */
 const page = document.defaultView!;
 const { getComputedStyle } = page;
-const styles = new Map<string, CSSStyleDeclaration>();
+const styleCache = new Map<string, CSSStyleDeclaration>();
 
-function wayTo(element: Element): string {
+function getStyleKey(element: Element): string {
   const { localName, parentElement, previousElementSibling } = element;
-  // The first summary is shown where the details are closed.
-  let way = `${parentElement === null ? '' : wayTo(parentElement)} ${localName}${previousElementSibling?.localName === localName}`;
+  // The previous sibling matters: a closed `<details>` shows only its first `<summary>`.
+  let key = `${parentElement === null ? '' : getStyleKey(parentElement)} ${localName}${previousElementSibling?.localName === localName}`;
   for (const name of element.getAttributeNames())
-    if (name !== 'class') way += `[${name}=${element.getAttribute(name)}]`;
-  return way;
+    if (name !== 'class') key += `[${name}=${element.getAttribute(name)}]`;
+  return key;
 }
 
 page.getComputedStyle = globalThis.getComputedStyle = (element, pseudo) => {
   if (pseudo || document.styleSheets.length > 0) return getComputedStyle.call(page, element, pseudo);
-  const way = wayTo(element);
-  const style = styles.get(way) ?? getComputedStyle.call(page, element);
-  styles.set(way, style);
+  const key = getStyleKey(element);
+  const style = styleCache.get(key) ?? getComputedStyle.call(page, element);
+  styleCache.set(key, style);
   return style;
 };

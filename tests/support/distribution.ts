@@ -4,7 +4,7 @@ import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import type { ClientsData, DispatcherData, WorkerData } from '../../src/worlds/distribution/protocol/index.ts';
 import { WorldRun } from './worldRun.ts';
 
-/** A watched run of the world of shared work. */
+/** A test run of the work distribution world. */
 export class DistributionRun extends WorldRun {
   constructor(parameters: Record<string, unknown> = {}, script: readonly ScenarioEntry[] = [], seed = 1) {
     super(distribution, parameters, script, seed);
@@ -22,18 +22,18 @@ export class DistributionRun extends WorldRun {
     return this.process(`worker-${n}`).data as WorkerData;
   }
 
-  /** The jobs that wait for a worker, oldest first. */
+  /** The ids of the jobs in a worker's queue, oldest first. */
   queueOf(n: number): number[] {
     return [...this.worker(n).queue].map(({ id }) => id);
   }
 
-  /** Which worker each job was sent to, in the order of sending. */
+  /** The worker that each job was sent to, in dispatch order. */
   get sentTo(): unknown[] {
     return this.facts('jobDispatched').map(({ to }) => to);
   }
 }
 
-/** Jobs that a person uploads, all at one moment. */
+/** Script entries that submit `count` jobs at the same time. */
 export const uploads = (count: number, atMs: number): readonly ScenarioEntry[] =>
   Array.from({ length: count }, () => ({ atMs, do: 'submit' }));
 

@@ -2,7 +2,7 @@ import type { Json } from '../../src/simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { WatchedRun } from './watchedRun.ts';
 
-/** The leader-election world with some parameters changed, and a script. */
+/** A test run of the leader election world, with parameter overrides and a script. */
 export class ElectionRun extends WatchedRun {
   constructor(parameters: { readonly [name: string]: Json } = {}, script: readonly ScenarioEntry[] = [], seed = 1) {
     super({

@@ -6,7 +6,7 @@ import { FieldCollector } from './runOutputFields.ts';
 
 /** The field paths of all questions that an exercise asks its solution. */
 export function getQuestionFields(id: string): readonly string[] {
-  const exercise = exercises.find((one) => one.id === id)!;
+  const exercise = exercises.find((candidate) => candidate.id === id)!;
   const collector = new FieldCollector();
   const decide = (question: Json) => {
     collector.addPaths('question', JSON.parse(JSON.stringify(question)));

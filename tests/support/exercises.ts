@@ -12,47 +12,47 @@ import { type Exercise, type Version, versionsOf } from '../../src/worlds/exerci
 
 const SEEDS = Array.from({ length: 10 }, (_, k) => k + 1);
 
-/** What a learner's code may call: `giveUp`. */
-type Words = { readonly [name: string]: (...args: never[]) => Json };
+/** Helper functions available to a learner's code, such as `giveUp`. */
+type RuleHelpers = { readonly [name: string]: (...args: never[]) => Json };
 
-/** A learner's code as a function of the question, whose fields are the arguments in order. */
-export async function functionOf(code: string, words: Words = {}): Promise<(question: Json) => Json> {
+/** Compiles a learner's code to a function of the question, whose fields become the arguments, in order. */
+export async function functionOf(code: string, words: RuleHelpers = {}): Promise<(question: Json) => Json> {
   const { code: plain } = await transformWithOxc(code, 'rule.ts');
   const rule = new Function(...Object.keys(words), plain.replace(/^export /m, 'return '))(...Object.values(words));
   return (question) => rule(...Object.values(question as object));
 }
 
 /**
- * What an exercise must do. `fails` says of each version which checks it fails; the solution fails none. Versions that
- * `looksRight` names hold in the run that everybody sees, and break on some seeds.
+ * The shared test suite for an exercise. `fails` lists the checks that each version fails; the solution fails none.
+ * Versions in `looksRight` pass with the default seed but fail with some others.
  */
 export function testExercise(
   exercise: Exercise,
   world: World,
   library: readonly Scenario[],
   fails: { readonly [version: string]: readonly string[] },
-  { words, looksRight = [] }: { readonly words?: Words; readonly looksRight?: readonly string[] } = {},
+  { words, looksRight = [] }: { readonly words?: RuleHelpers; readonly looksRight?: readonly string[] } = {},
 ): void {
   const { situations, checks, randomFaults, solution, four } = exercise;
   const versions = versionsOf(exercise);
-  const attempt = (decide: (question: Json) => Json, seed?: number): readonly SituationResult[] =>
+  const gradeAll = (decide: (question: Json) => Json, seed?: number): readonly SituationResult[] =>
     situations.map((situation) => gradeSituation(exercise, situation, decide, { world, library, seed }));
-  const failed = (tried: readonly SituationResult[]): readonly string[] => {
-    const faults = tried.flatMap((one) => one.checks.flatMap(({ check, fault }) => (fault ? [check.id] : [])));
+  const getFailedChecks = (results: readonly SituationResult[]): readonly string[] => {
+    const faults = results.flatMap((result) => result.checks.flatMap(({ check, fault }) => (fault ? [check.id] : [])));
     return checks.map(({ id }) => id).filter((id) => faults.includes(id));
   };
 
-  it('knows of every version what it fails', () => {
+  it('lists the failing checks of every version', () => {
     expect(Object.keys(fails).sort()).toEqual(versions.map(({ id }) => id).sort());
     expect(fails[solution.id]).toEqual([]);
   });
 
-  it('offers four versions, of which only one is right', () => {
+  it('offers four versions, exactly one of them correct', () => {
     expect(new Set(four).size).toBe(4);
     expect(four.filter((id) => fails[id]!.length === 0)).toEqual([solution.id]);
   });
 
-  it('has random faults that only a good rule survives', () => {
+  it('has random faults that the solution survives and another version does not', () => {
     const isBroken = (version: Version): boolean =>
       SEEDS.some((seed) =>
         gradeSituation(exercise, randomFaults.situation, decideWith(version), { world, library, seed }).checks.some(
@@ -64,47 +64,47 @@ export function testExercise(
   });
 
   describe.each(versions.map((version) => [version.id, version] as const))('%s', (id, version) => {
-    const asked = new Map<string, Json>();
+    const questions = new Map<string, Json>();
     const decide = (question: Json): Json => {
-      asked.set(JSON.stringify(question), question);
+      questions.set(JSON.stringify(question), question);
       return decideWith(version)(question);
     };
-    let shown: readonly SituationResult[];
+    let defaultResults: readonly SituationResult[];
     beforeAll(() => {
-      shown = attempt(decide);
+      defaultResults = gradeAll(decide);
     });
 
-    it('fails the checks that it should in the run that everybody sees', () => {
-      expect(failed(shown)).toEqual(fails[id]);
+    it('fails the expected checks with the default seed', () => {
+      expect(getFailedChecks(defaultResults)).toEqual(fails[id]);
     });
 
-    it('does so on many seeds in rough weather, and the solution fails none', () => {
-      const runs = SEEDS.map((seed) => failed(attempt(decide, seed)));
+    it('fails the expected checks across many seeds', () => {
+      const runs = SEEDS.map((seed) => getFailedChecks(gradeAll(decide, seed)));
       if (version === solution) expect(runs.flat()).toEqual([]);
       if (looksRight.includes(id)) return expect(runs.flat()).not.toEqual([]);
       for (const check of checks) {
-        const held = runs.filter((faults) => !faults.includes(check.id)).length;
-        if (fails[id]!.includes(check.id)) expect(held, check.id).toBeLessThan(SEEDS.length * 0.8);
-        else expect(held, check.id).toBeGreaterThan(SEEDS.length * 0.8);
+        const passCount = runs.filter((faults) => !faults.includes(check.id)).length;
+        if (fails[id]!.includes(check.id)) expect(passCount, check.id).toBeLessThan(SEEDS.length * 0.8);
+        else expect(passCount, check.id).toBeGreaterThan(SEEDS.length * 0.8);
       }
     });
 
-    it('decides what its code decides', async () => {
+    it('makes the same decisions as its source code', async () => {
       const rule = await functionOf(version.code, words);
-      expect(asked.size).toBeGreaterThan(0);
-      for (const question of asked.values()) expect(rule(question)).toEqual(decideWith(version)(question));
+      expect(questions.size).toBeGreaterThan(0);
+      for (const question of questions.values()) expect(rule(question)).toEqual(decideWith(version)(question));
     });
 
-    it('has the same run without its code, also where one jumps about in it', () => {
+    it('replays identically from recorded decisions, also when seeking', () => {
       const decider: Decider = { rule: exercise.rule, decide };
-      for (const { scenario } of shown) {
+      for (const { scenario } of defaultResults) {
         const { rule: _, ...plain } = scenario;
         const { untilMs } = scenario;
         const run = startRun(plain, world, { hash: true, decider });
         const hashes = new Map<number, string>();
-        for (const part of [0.2, 0.5, 0.7, 0.9, 1]) {
-          run.runUntil(msToMicros(untilMs * part));
-          hashes.set(part, run.hash());
+        for (const fraction of [0.2, 0.5, 0.7, 0.9, 1]) {
+          run.runUntil(msToMicros(untilMs * fraction));
+          hashes.set(fraction, run.hash());
         }
         expect(runScenario(scenario, world, { hash: true }).hash).toBe(hashes.get(1));
         const history = new History({
@@ -120,8 +120,8 @@ export function testExercise(
           keyframeEvents: 50,
         });
         expect(history.advanceTo(msToMicros(untilMs))).toBe(true);
-        for (const part of [0.7, 0.2, 0.9, 0.5, 1])
-          expect(history.at(msToMicros(untilMs * part)).hash()).toBe(hashes.get(part));
+        for (const fraction of [0.7, 0.2, 0.9, 0.5, 1])
+          expect(history.at(msToMicros(untilMs * fraction)).hash()).toBe(hashes.get(fraction));
       }
     });
   });

@@ -19,14 +19,14 @@ import { raftWorker } from '../../src/worlds/replicated-queue/protocol/worker.ma
 import type { RaftWorker } from '../../src/worlds/replicated-queue/protocol/worker.ts';
 
 /*
- * A cluster as its clients see it, without Raft: each server answers as the test tells it, and all share one state. So a
- * test can lose just this reply or refuse just that request.
+ * A stub cluster for testing clients, without Raft. The test scripts each server's responses, and all servers share one
+ * state machine, so a test can lose one particular reply or refuse one particular request.
  */
 
-/** `apply`: take effect and answer. `applySilently`: take effect, and the reply is lost. `ignore`: neither. */
+/** `apply`: apply the request and reply. `applySilently`: apply it, but lose the reply. `ignore`: do neither. */
 export type Answer = 'apply' | 'applySilently' | 'ignore' | Partial<ClientReply>;
 
-/** What a server does with the nth request (from 1) that reaches it. */
+/** Decides how a server handles its nth request (1-based). */
 export type Answering = (nth: number, request: ClientRequest) => Answer;
 
 export const CLIENT_DEFAULTS = {
@@ -53,15 +53,15 @@ export const follows =
   (leader?: string): Answering =>
   () => ({ status: 'refused', leader });
 
-/** Servers that are not named are dead: they never answer. */
+/** Servers that are not listed are down: they never reply. */
 export type FakeClusterOptions = {
   readonly servers: Readonly<Record<string, Answering>>;
   readonly parameters?: Readonly<Record<string, unknown>>;
-  /** `to` (client-1 if absent) hears the command; kernel verbs go to the kernel. */
+  /** A command goes to its `client` (client-1 by default); kernel commands go to the kernel. */
   readonly script?: readonly (Command & { readonly atMs: number })[];
 };
 
-/** A run of clients and workers against servers that answer as told. Times are milliseconds of simulated time. */
+/** A run of clients and workers against stub servers. Times are in simulated milliseconds. */
 export class FakeClusterRun {
   readonly entries: TraceEntry[] = [];
   readonly simulation: Simulation;
@@ -70,34 +70,34 @@ export class FakeClusterRun {
 
   constructor({ servers, parameters = {}, script = [] }: FakeClusterOptions) {
     const cluster = this;
-    const fakeServer = (answering: Answering): Process<number, never> => ({
+    const fakeServer = (responder: Answering): Process<number, never> => ({
       boot: () => ({ state: 0, effects: [] }),
-      handle(heard, event, env) {
-        if (event.type !== 'message') return { state: heard, effects: [] };
+      handle(requestCount, event, env) {
+        if (event.type !== 'message') return { state: requestCount, effects: [] };
         const request = event.message as unknown as ClientRequest;
-        const answer = answering(heard + 1, request);
+        const answer = responder(requestCount + 1, request);
         const reply = cluster.replyOf(answer, request, event.from, env.nowMicros);
-        if (reply === undefined) return { state: heard + 1, effects: [] };
+        if (reply === undefined) return { state: requestCount + 1, effects: [] };
         const key = `${event.message.key}`;
         return {
-          state: heard + 1,
+          state: requestCount + 1,
           effects: [{ kind: 'send', to: event.from, message: { ...(reply as object), kind: 'reply', key } }],
         };
       },
       stateName: () => 'up',
-      dataOf: (heard) => heard,
-      inspect: (heard) => heard,
+      dataOf: (requestCount) => requestCount,
+      inspect: (requestCount) => requestCount,
     });
     const world: KernelWorld = {
       id: 'fake-cluster',
       cast: ({ clients, workers, servers: count }) => [
-        ...numbered(
+        ...createMembers(
           'server',
           count as number,
           (address) => fakeServer(servers[address] ?? (() => 'ignore')) as Process,
         ),
-        ...numbered('client', clients as number, () => client as Process),
-        ...numbered('worker', workers as number, () => raftWorker as Process),
+        ...createMembers('client', clients as number, () => client as Process),
+        ...createMembers('worker', workers as number, () => raftWorker as Process),
       ],
       link: (_from, _to, { linkMs }) => ({
         latency: { kind: 'constant', micros: msToMicros(linkMs as number) },
@@ -141,21 +141,21 @@ export class FakeClusterRun {
     return this;
   }
 
-  /** The facts of a kind, each with its moment in milliseconds. */
+  /** The facts of one kind, each with its time in milliseconds. */
   facts(kind: string): (Record<string, unknown> & { atMs: number; address: string })[] {
     return this.entries
       .filter((entry) => entry.kind === kind)
       .map((entry) => ({ ...entry.data, atMs: entry.atMicros / 1000, address: entry.address }));
   }
 
-  /** The requests that were sent, without registrations, as `server-1 1.1` (number and try). */
+  /** The sent requests, except registrations, formatted as `server-1 1.1` (request number and attempt). */
   requests(): string[] {
     return this.sent()
       .filter(({ message }) => message.operation.op !== 'register')
       .map(({ to, message }) => `${to} ${message.key}`);
   }
 
-  /** All requests that were sent, registrations too. */
+  /** All sent requests, including registrations. */
   sent(): { readonly to: string; readonly message: ClientRequest & { key: string }; readonly atMs: number }[] {
     return this.facts('messageSent').filter((fact) => (fact.message as { kind: string }).kind === 'request') as never;
   }
@@ -173,9 +173,9 @@ export class FakeClusterRun {
   }
 }
 
-function numbered(kind: string, count: number, processOf: (address: string) => Process) {
+function createMembers(kind: string, count: number, getProcess: (address: string) => Process) {
   return Array.from({ length: count }, (_, i) => {
     const address = `${kind}-${i + 1}`;
-    return { address, kind, process: processOf(address) };
+    return { address, kind, process: getProcess(address) };
   });
 }

@@ -5,8 +5,8 @@ import { makeCatalogue } from '../../src/simulation/scenarios/catalogue.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 /*
- * A world as small as one can be and still run: bells ring at their own pace and tell the tower, which counts. A bell
- * may crack (by fate), and then it never rings again.
+ * A minimal runnable world: bells ring periodically and notify a tower, which counts the rings. A bell may crack at
+ * random (`env.fate`) and then never rings again.
  */
 
 type BellState = { readonly rings: number; readonly cracked: boolean };
@@ -255,7 +255,7 @@ const morning: Scenario = {
   script: [],
 };
 
-/** A plain file: no preset beneath it. */
+/** A scenario file that is not based on a preset. */
 export const plainInput: { readonly [key: string]: Json } = {
   format: 1,
   world: 'belfry',
@@ -268,7 +268,7 @@ export const plainInput: { readonly [key: string]: Json } = {
 
 export const fakeCatalogue = makeCatalogue([belfry], [evening, morning]);
 
-/** A belfry that takes a given state: how many strokes the tower has heard already. */
+/** A belfry that accepts an initial state: the number of rings that the tower has already counted. */
 export const heardBelfry: World = {
   ...belfry,
   id: 'heardBelfry',

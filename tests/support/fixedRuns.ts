@@ -6,7 +6,7 @@ import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 
-/** The first twenty simulated seconds of each preset: enough for everything in it to have begun. */
+/** Only the first 20 simulated seconds of each preset run: long enough for everything in it to start. */
 const PRESET_MS = 20_000;
 const GOSSIP_MS = 1_000;
 
@@ -21,23 +21,23 @@ const gossipScript: readonly ScriptEntry[] = [
   { atMs: 600, do: 'set', parameter: 'nodes', value: 3 },
 ].map(({ atMs, ...command }) => ({ atMicros: msToMicros(atMs), command }));
 
-function hashOf(world: KernelWorld, parameters: Parameters, seed: number, script: readonly ScriptEntry[], ms: number) {
+function hashRun(world: KernelWorld, parameters: Parameters, seed: number, script: readonly ScriptEntry[], ms: number) {
   const simulation = createSimulation({ world, parameters, seed, script, hash: true });
   simulation.runUntil(msToMicros(ms));
   return simulation.hash();
 }
 
-/** The digests of every preset and of a few gossips, by name. */
+/** The trace hashes of every preset and of a few gossip runs, by name. */
 export function hashesOfFixedRuns(): { [name: string]: string } {
   const hashes: { [name: string]: string } = {};
   for (const latency of ['uniform', 'exponential', 'pareto', 'logNormal']) {
     const parameters = { ...GOSSIP_PARAMETERS, latency };
-    hashes[`gossip, ${latency}`] = hashOf(gossipWorld(), parameters, 7, gossipScript, GOSSIP_MS);
+    hashes[`gossip, ${latency}`] = hashRun(gossipWorld(), parameters, 7, gossipScript, GOSSIP_MS);
   }
   for (const preset of catalogue.presets) {
     const world = worldOf(preset.world)!;
     const untilMs = Math.min(preset.untilMs, PRESET_MS);
-    hashes[preset.preset!] = hashOf(
+    hashes[preset.preset!] = hashRun(
       world.kernel,
       preset.parameters,
       preset.seed,

@@ -9,7 +9,7 @@ export function allFolds(world: World): readonly Fold[] {
   return [...world.watchers, ...world.measures, ...playbackFolds] as readonly Fold[];
 }
 
-/** The scenario run from its beginning with nothing between: what everything else is compared with. */
+/** Runs a scenario straight from the start, without snapshots or seeking. Tests use it as their reference. */
 export function freshRun(
   world: World,
   scenario: Scenario,
@@ -29,15 +29,15 @@ export function freshRun(
   return simulation;
 }
 
-/** All that can be known of a moment, as plain data to compare. */
-export function portrait(moment: RunView, world: World): unknown {
-  const { view } = moment;
+/** The whole observable state of a run at one instant, as plain data for comparison. */
+export function portrait(run: RunView, world: World): unknown {
+  const { view } = run;
   return {
-    nowMicros: moment.nowMicros,
+    nowMicros: run.nowMicros,
     viewMicros: view.nowMicros,
-    lastEventMicros: moment.lastEventMicros,
-    eventCount: moment.eventCount,
-    hash: moment.hash(),
+    lastEventMicros: run.lastEventMicros,
+    eventCount: run.eventCount,
+    hash: run.hash(),
     parameters: view.parameters,
     rules: view.rules(),
     inFlight: view.inFlight(),
@@ -55,6 +55,6 @@ export function portrait(moment: RunView, world: World): unknown {
         since: process.statusSinceMicros,
       };
     }),
-    folds: allFolds(world).map((fold) => moment.foldState(fold.id)),
+    folds: allFolds(world).map((fold) => run.foldState(fold.id)),
   };
 }

@@ -8,35 +8,35 @@ import { arbitraryEntry, arbitraryValue } from './arbitraryScenario.ts';
 import { type Draft, planOf } from './generated.ts';
 
 /**
- * Any value of a parameter, with more life than chance alone would give it: durations and rates are spread evenly over
- * their orders of magnitude, so that something happens within a few simulated seconds.
+ * Any value of a parameter, biased towards busy runs: durations and rates are log-uniform, so that something happens
+ * within a few simulated seconds.
  */
-function livelyValue(description: ParameterDescription): fc.Arbitrary<Json> {
+function arbitraryBusyValue(description: ParameterDescription): fc.Arbitrary<Json> {
   if (description.kind !== 'number' || description.unit === 'probability') return arbitraryValue(description);
   const { min, max, unit } = description;
   const isWhole = unit === 'count' || unit === 'ppm';
-  const least = Math.max(min, unit === 'ms' ? 20 : 1);
-  const spread = fc
+  const lowerBound = Math.max(min, unit === 'ms' ? 20 : 1);
+  const logUniform = fc
     .double({ min: 0, max: 1, noNaN: true })
-    .map((share) => least * (max / least) ** share)
+    .map((share) => lowerBound * (max / lowerBound) ** share)
     .map((value) => Math.min(max, Math.max(min, isWhole ? Math.round(value) : Math.round(value * 1000) / 1000)));
-  return fc.oneof({ weight: 6, arbitrary: spread }, { weight: 1, arbitrary: fc.constant(min) });
+  return fc.oneof({ weight: 6, arbitrary: logUniform }, { weight: 1, arbitrary: fc.constant(min) });
 }
 
-/** Any command of a world, each verb as often as the others, without its moment. */
-function commandsFor(world: World, untilMs: number): fc.Arbitrary<Command> {
+/** Any command of a world, without a time. All command types are equally likely. */
+function arbitraryCommand(world: World, untilMs: number): fc.Arbitrary<Command> {
   const settable = world.parameters.filter((parameter) => parameter.changes !== 'restart');
-  // Those who come and go at run time make for the hardest runs: they are drawn more often.
+  // Adding and removing processes mid-run makes the hardest runs, so those parameters get extra weight.
   const counts = settable.filter(({ name }) => world.cast.some((part) => part.countParameter === name));
   const set = fc
     .oneof(
       { weight: 3, arbitrary: fc.constantFrom(...settable) },
-      ...counts.map((one) => ({ weight: 1, arbitrary: fc.constant(one) })),
+      ...counts.map((count) => ({ weight: 1, arbitrary: fc.constant(count) })),
     )
     .chain((parameter) =>
-      livelyValue(parameter).map((value): Command => ({ do: 'set', parameter: parameter.name, value })),
+      arbitraryBusyValue(parameter).map((value): Command => ({ do: 'set', parameter: parameter.name, value })),
     );
-  // `arbitraryEntry` draws a verb first, so each verb may be filtered out of a world that has only that one.
+  // `arbitraryEntry` picks the command type first. Offering it only this world command keeps the filter cheap.
   const others = getCommands(world)
     .filter((verb) => verb.do !== 'set')
     .map((verb) =>
@@ -48,8 +48,8 @@ function commandsFor(world: World, untilMs: number): fc.Arbitrary<Command> {
 }
 
 /**
- * Drafts of any world, made from its own descriptions: up to eight parameters that are not at their defaults, and a
- * script of every command that it knows, the kernel's and its own.
+ * Scenario drafts for any world, generated from its descriptions: up to eight non-default parameters, and actions drawn
+ * from all of its commands and the kernel's.
  */
 export function draftsOf(
   world: World,
@@ -63,7 +63,7 @@ export function draftsOf(
   const changes = fc.uniqueArray(
     fc
       .constantFrom(...world.parameters)
-      .chain((parameter) => livelyValue(parameter).map((value) => [parameter.name, value] as const)),
+      .chain((parameter) => arbitraryBusyValue(parameter).map((value) => [parameter.name, value] as const)),
     { maxLength: 8, selector: ([name]) => name },
   );
   const untilMicros = msToMicros(untilMs);
@@ -71,7 +71,7 @@ export function draftsOf(
     world: fc.constant(world.kernel),
     seed: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
     parameters: changes.map((changed) => ({ ...defaults, ...Object.fromEntries(changed) })),
-    plans: fc.array(planOf(commandsFor(world, untilMs), untilMicros), { maxLength: plansMost, size: 'max' }),
+    plans: fc.array(planOf(arbitraryCommand(world, untilMs), untilMicros), { maxLength: plansMost, size: 'max' }),
     untilMicros: fc.constant(untilMicros),
   });
 }

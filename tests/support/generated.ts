@@ -11,7 +11,7 @@ import type {
   TraceEntry,
 } from '../../src/simulation/kernel/types.ts';
 
-/** A scenario that a law is tried on. */
+/** A generated scenario for property tests. */
 export type Generated = {
   readonly world: KernelWorld;
   readonly parameters: Parameters;
@@ -19,13 +19,13 @@ export type Generated = {
   readonly script: readonly ScriptEntry[];
   readonly start?: Json | undefined;
   readonly untilMicros: Micros;
-  /** The hash of the run in which the script came about: every entry was a live action. */
+  /** The hash of the run that recorded the script, in which every entry was a live action. */
   readonly liveHash: string;
 };
 
 /**
- * An action before it has a moment: about when, and what. `snap` moves it to the very microsecond of the next event;
- * `pick` chooses where an action is about what is there at that moment.
+ * An action with an approximate time. `snap` moves it to the exact microsecond of the next event. `pick`, in [0, 1),
+ * selects among the targets that exist at that time.
  */
 export type Plan = {
   readonly atMicros: Micros;
@@ -34,18 +34,18 @@ export type Plan = {
   readonly command: Command;
 };
 
-/** What a scenario is made from before it has been played once. */
+/** A scenario before its planned actions have been played and recorded as a script. */
 export type Draft = Pick<Generated, 'world' | 'parameters' | 'seed' | 'start' | 'untilMicros'> & {
   readonly plans: readonly Plan[];
 };
 
-/** Starts a run of it. */
-export function begin(scenario: Omit<Generated, 'liveHash'>, more: Partial<SimulationOptions> = {}): Simulation {
+/** Creates a simulation of the scenario. */
+export function begin(scenario: Omit<Generated, 'liveHash'>, options: Partial<SimulationOptions> = {}): Simulation {
   const { world, parameters, seed, script, start } = scenario;
-  return createSimulation({ world, parameters, seed, script, start, ...more });
+  return createSimulation({ world, parameters, seed, script, start, ...options });
 }
 
-/** Runs it from start to end, with its hash and trace. */
+/** Runs the scenario to its end, and returns the hash and the trace. */
 export function play(scenario: Omit<Generated, 'liveHash'>): {
   readonly simulation: Simulation;
   readonly hash: string;
@@ -58,15 +58,15 @@ export function play(scenario: Omit<Generated, 'liveHash'>): {
 }
 
 /**
- * Plays a draft with live actions, stamped as a session stamps them: not before the moment that is looked at, and after the
- * last executed event. What was done becomes the script.
+ * Plays a draft's plans as live actions and records them as the script. Actions are timestamped as in a session: not
+ * before the current time, and after the last executed event.
  */
 export function playLive(draft: Draft): Generated {
   const { world, parameters, seed, start, untilMicros } = draft;
   const simulation = createSimulation({ world, parameters, seed, start, script: [], hash: true });
   const script: ScriptEntry[] = [];
   for (const plan of draft.plans.toSorted((a, b) => a.atMicros - b.atMicros)) {
-    // A plan that snapped may lie after the next one: both then stand at the same moment, unexecuted, in order.
+    // A snapped plan may end up later than the next plan. Both are then scheduled at the same time, in order.
     const earliest = script.at(-1)?.atMicros ?? 0;
     if (plan.atMicros > earliest) simulation.runUntil(plan.atMicros);
     let atMicros = Math.max(plan.atMicros, earliest, simulation.nowMicros);
@@ -74,7 +74,7 @@ export function playLive(draft: Draft): Generated {
     const next = simulation.nextAtMicros();
     if (plan.snap && next !== undefined && next > atMicros) atMicros = next;
     if (atMicros > untilMicros) continue;
-    const entry: ScriptEntry = { atMicros, command: chosen(plan, simulation) };
+    const entry: ScriptEntry = { atMicros, command: resolveCommand(plan, simulation) };
     script.push(entry);
     simulation.schedule(entry);
   }
@@ -83,31 +83,32 @@ export function playLive(draft: Draft): Generated {
 }
 
 /**
- * Some actions are about what is there at that moment, or they would nearly always miss: a message on its way, one who is
- * down, a rule that stands. Others keep their target, so that misses happen too.
+ * Points a command at something that exists right now (a message in flight, a crashed process, an active network rule),
+ * because it would otherwise almost always miss. Other commands keep their target, so that misses are covered too.
  */
-function chosen({ command, pick }: Plan, simulation: Simulation): Command {
+function resolveCommand({ command, pick }: Plan, simulation: Simulation): Command {
   const { view } = simulation;
-  const oneOf = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
-  const who = (status: string) => oneOf(view.addresses().filter((address) => view.process(address)?.status === status));
-  const rule = (kind: Rule['kind']) => oneOf(view.rules().filter((one) => one.kind === kind));
+  const pickFrom = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
+  const pickByStatus = (status: string) =>
+    pickFrom(view.addresses().filter((address) => view.process(address)?.status === status));
+  const pickRule = (kind: Rule['kind']) => pickFrom(view.rules().filter((candidate) => candidate.kind === kind));
   switch (command.do) {
     case 'drop':
     case 'delay':
       if (command.kind !== undefined || command.from !== undefined || command.to !== undefined) return command;
-      return { ...command, message: oneOf(view.inFlight().filter(({ held }) => !held))?.id ?? 1 };
+      return { ...command, message: pickFrom(view.inFlight().filter(({ held }) => !held))?.id ?? 1 };
     case 'restart':
     case 'wipeDisk':
-      return { ...command, target: who('crashed') ?? command.target };
+      return { ...command, target: pickByStatus('crashed') ?? command.target };
     case 'resume':
-      return { ...command, target: who('paused') ?? command.target };
+      return { ...command, target: pickByStatus('paused') ?? command.target };
     case 'heal': {
-      if (command.id === 'any') return { ...command, id: oneOf(view.rules())?.id ?? 'x' };
-      const partition = rule('partition');
+      if (command.id === 'any') return { ...command, id: pickFrom(view.rules())?.id ?? 'x' };
+      const partition = pickRule('partition');
       return command.id === undefined || partition === undefined ? command : { ...command, id: partition.id };
     }
     case 'mend': {
-      const changed = oneOf(view.rules().flatMap((one) => ('bothWays' in one ? [one] : [])));
+      const changed = pickFrom(view.rules().flatMap((candidate) => ('bothWays' in candidate ? [candidate] : [])));
       return changed === undefined ? command : { ...command, from: changed.from, to: changed.to };
     }
     default:
@@ -115,10 +116,10 @@ function chosen({ command, pick }: Plan, simulation: Simulation): Command {
   }
 }
 
-/** Numbers in [0, 1), for a law's own choices: where to cut, what to restore. */
+/** Numbers in [0, 1) for a property's own random choices, such as where to slice a run or which snapshot to restore. */
 export const fractions = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
-/** An action about `command`, at some moment before `untilMicros`; a third of them snap. */
+/** A plan for `command` at some time before `untilMicros`. A third of the plans snap. */
 export function planOf(command: fc.Arbitrary<Command>, untilMicros: Micros): fc.Arbitrary<Plan> {
   const atMs = fc.integer({ min: 0, max: Math.floor(untilMicros / 1000) - 1 });
   return fc.record({
@@ -133,8 +134,8 @@ export function planOf(command: fc.Arbitrary<Command>, untilMicros: Micros): fc.
 }
 
 /**
- * Options for the n-th law: seeds are fixed, so that a red test is red for everybody, and each law meets scenarios of its
- * own. LAWS_SEED and LAWS_RUNS in the environment explore further.
+ * fast-check options for the nth property. Seeds are fixed, so that failures are reproducible, and differ between
+ * properties. Set the environment variables LAWS_SEED and LAWS_RUNS to explore further.
  */
 export function lawOptions(numRuns: number, n = 0): { seed: number; numRuns: number } {
   const { LAWS_SEED, LAWS_RUNS } = typeof process === 'undefined' ? {} : (process.env as Record<string, string>);

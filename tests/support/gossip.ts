@@ -14,8 +14,8 @@ import type {
 } from '../../src/simulation/kernel/types.ts';
 
 /**
- * A small world that uses everything the kernel offers, for laws over generated scenarios: nodes that spread rumours at
- * random, work, write to disk, ask again, and leave when they are asked to.
+ * A small world for property tests that uses every kernel feature: nodes spread rumours at random, do work, write to
+ * disk, time out, and leave on request.
  */
 type Disk = { readonly known: number };
 type Node = {
@@ -25,51 +25,51 @@ type Node = {
   readonly leaving: boolean;
 };
 
-/** For the law of streams: one process draws once more at every event, from a stream of this purpose. */
+/** For testing that random streams are independent: one process makes an extra draw for this purpose at every event. */
 export type ExtraDraw = { readonly of: Address; readonly purpose: string };
-/** Hears of every draw: who (`fate` where it is nobody's), for what, and what it was. */
+/** Called for every random draw. `address` is `fate` for draws that belong to no process. */
 export type DrawListener = (address: Address, purpose: string, value: number) => void;
 
 function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): Process<Node, Disk> {
-  const drawing = (env: Env) => (purpose: string) => {
+  const createRandom = (env: Env) => (purpose: string) => {
     const value = env.random(purpose);
     onDraw?.(env.address, purpose, value);
     return value;
   };
   const ms = (env: Env, name: string) => msToMicros(env.parameters[name] as number);
 
-  function chatter(env: Env): Effect<Disk> {
-    const afterMicros = Math.round(ms(env, 'chatterMs') * (0.5 + drawing(env)('jitter')));
+  function startChatterTimer(env: Env): Effect<Disk> {
+    const afterMicros = Math.round(ms(env, 'chatterMs') * (0.5 + createRandom(env)('jitter')));
     return { kind: 'startTimer', name: 'chatter', afterMicros };
   }
-  function somebody(env: Env): Address {
-    return addressOf('node', 1 + Math.floor(drawing(env)('victim') * (env.parameters.nodes as number)));
+  function randomPeer(env: Env): Address {
+    return addressOf('node', 1 + Math.floor(createRandom(env)('victim') * (env.parameters.nodes as number)));
   }
-  function labour(env: Env): Effect<Disk> {
+  function startWorkTimer(env: Env): Effect<Disk> {
     return { kind: 'startTimer', name: 'labour', afterMicros: ms(env, 'chatterMs') >> 1, work: true };
   }
 
   function handle(state: Node, event: ProcessEvent, env: Env): Outcome<Node, Disk> {
-    if (extra?.of === env.address) drawing(env)(extra.purpose);
+    if (extra?.of === env.address) createRandom(env)(extra.purpose);
     switch (event.type) {
       case 'timer':
         if (event.name === 'chatter') {
           const round = state.round + 1;
           const key = env.parameters.keyed === true ? `${env.address}.${round}` : undefined;
           const effects: Effect<Disk>[] = [
-            { kind: 'send', to: somebody(env), message: { kind: 'rumour', key, known: state.known } },
+            { kind: 'send', to: randomPeer(env), message: { kind: 'rumour', key, known: state.known } },
             { kind: 'startTimer', name: 'patience', afterMicros: ms(env, 'chatterMs') },
-            chatter(env),
+            startChatterTimer(env),
           ];
-          const begins = !state.working && drawing(env)('labour') < 0.4;
-          if (begins) effects.push(labour(env));
-          return { state: { ...state, round, working: state.working || begins }, effects };
+          const startsWork = !state.working && createRandom(env)('labour') < 0.4;
+          if (startsWork) effects.push(startWorkTimer(env));
+          return { state: { ...state, round, working: state.working || startsWork }, effects };
         }
         if (event.name === 'labour') {
           const known = state.known + 1;
           const then: Effect<Disk>[] = [
             { kind: 'note', fact: { kind: 'remembered', known } },
-            { kind: 'send', to: somebody(env), message: { kind: 'rumour', known } },
+            { kind: 'send', to: randomPeer(env), message: { kind: 'rumour', known } },
           ];
           const effects: Effect<Disk>[] = [{ kind: 'persist', disk: { known }, then }];
           if (state.leaving) effects.push({ kind: 'leave' });
@@ -89,9 +89,9 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
       case 'diskSynced':
         return { state, effects: [{ kind: 'note', fact: { kind: 'slept', nowMicros: env.nowMicros } }] };
       case 'parameterChanged':
-        return { state, effects: [chatter(env)] };
+        return { state, effects: [startChatterTimer(env)] };
       case 'commanded':
-        return { state: { ...state, working: true }, effects: [labour(env)] };
+        return { state: { ...state, working: true }, effects: [startWorkTimer(env)] };
       case 'leaveRequested':
         return { state: { ...state, leaving: true }, effects: state.working ? [] : [{ kind: 'leave' }] };
     }
@@ -100,7 +100,7 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
   return {
     boot: (disk, env) => ({
       state: { known: disk?.known ?? 0, round: 0, working: false, leaving: false },
-      effects: [{ kind: 'note', fact: { kind: 'booted', known: disk?.known ?? 0 } }, chatter(env)],
+      effects: [{ kind: 'note', fact: { kind: 'booted', known: disk?.known ?? 0 } }, startChatterTimer(env)],
     }),
     handle,
     stateName: (state) => (state.working ? 'working' : 'idle'),
@@ -110,7 +110,7 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
   };
 }
 
-/** The parameters of the gossip world; `latency` names the distribution. */
+/** Default parameters of the gossip world. `latency` names the distribution. */
 export const GOSSIP_PARAMETERS: Parameters = {
   nodes: 4,
   chatterMs: 20,
@@ -122,7 +122,7 @@ export const GOSSIP_PARAMETERS: Parameters = {
   diskSyncMs: 3,
 };
 
-function latencyOf(parameters: Parameters): Distribution {
+function getLatency(parameters: Parameters): Distribution {
   const meanMicros = msToMicros(parameters.latencyMeanMs as number);
   switch (parameters.latency) {
     case 'uniform':
@@ -138,12 +138,12 @@ function latencyOf(parameters: Parameters): Distribution {
   }
 }
 
-/** The first, in natural order, that is up. */
-function oldest(view: WorldView): Address | undefined {
+/** The first process, in natural order, that is up. */
+function findOldest(view: WorldView): Address | undefined {
   return view.addresses().find((address) => view.process(address)?.status === 'up');
 }
 
-/** A world of `nodes` gossips; see the top. Its own command is `nudge`, its roles `any-node` and `oldest`. */
+/** Creates the gossip world. It adds the command `nudge` and the roles `any-node` and `oldest`. */
 export function gossipWorld(extra?: ExtraDraw, onDraw?: DrawListener): KernelWorld {
   const process = node(extra, onDraw) as Process;
   return {
@@ -155,7 +155,7 @@ export function gossipWorld(extra?: ExtraDraw, onDraw?: DrawListener): KernelWor
         process,
       })),
     link: (_from, _to, parameters) => ({
-      latency: latencyOf(parameters),
+      latency: getLatency(parameters),
       lossProbability: parameters.lossProbability as number,
       duplicationProbability: parameters.duplicationProbability as number,
     }),
@@ -164,7 +164,7 @@ export function gossipWorld(extra?: ExtraDraw, onDraw?: DrawListener): KernelWor
     parameterSubscribers: (name) => (name === 'chatterMs' ? ['node'] : []),
     resolveRole(role, view, random) {
       if (role === 'any-node') return view.addresses()[Math.floor(random() * view.addresses().length)];
-      if (role === 'oldest') return oldest(view);
+      if (role === 'oldest') return findOldest(view);
       return undefined;
     },
     perform: (command) =>

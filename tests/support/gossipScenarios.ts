@@ -6,22 +6,25 @@ import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 const UNTIL_MICROS = 300_000;
 
 const address = fc.integer({ min: 1, max: 6 }).map((n) => `node-${n}`);
-/** Few, so that what is cut is also mended. */
-const near = fc.oneof({ weight: 2, arbitrary: fc.constantFrom('node-1', 'node-2') }, { weight: 1, arbitrary: address });
+/** Biased towards two nodes, so that `mend` often hits a link that was cut. */
+const linkEnd = fc.oneof(
+  { weight: 2, arbitrary: fc.constantFrom('node-1', 'node-2') },
+  { weight: 1, arbitrary: address },
+);
 const target = fc.oneof(
   { weight: 3, arbitrary: address },
   { weight: 1, arbitrary: fc.constantFrom('any-node', 'oldest') },
 );
-const one = fc.constant({});
+const noFields = fc.constant({});
 const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined });
 const forMs = maybe(fc.integer({ min: 0, max: 120 }));
 const command = (verb: string, fields: fc.Arbitrary<object>) =>
   fields.map((chosen) => ({ do: verb, ...chosen }) as Command);
 
-/** Which message is awaited. */
-const next = fc
+/** A filter for the next message to drop or delay. */
+const messageFilter = fc
   .record({ kind: maybe(fc.constantFrom('rumour', 'thanks')), from: maybe(target), to: maybe(target) })
-  .map((which) => (Object.values(which).some((one) => one !== undefined) ? which : { kind: 'rumour' }));
+  .map((which) => (Object.values(which).some((value) => value !== undefined) ? which : { kind: 'rumour' }));
 
 const side = fc.uniqueArray(target, { minLength: 1, maxLength: 3 });
 const settings: fc.Arbitrary<{ parameter: string; value: string | number | boolean }> = fc.oneof(
@@ -43,10 +46,10 @@ const settings: fc.Arbitrary<{ parameter: string; value: string | number | boole
   },
 );
 
-/** Every verb of the kernel, and the world's own. */
+/** Every kernel command, and the world's own. */
 const commands: fc.Arbitrary<Command> = fc.oneof(
   command('crash', fc.record({ target })),
-  // A crash in the middle of a pause, of a write or of work is what breaks things: they come more often.
+  // Extra weight for crashes and pauses: a crash during a pause, a write or work is the likeliest to expose bugs.
   command('crash', fc.record({ target: address })),
   command('pause', fc.record({ target })),
   command('restart', fc.record({ target })),
@@ -68,24 +71,24 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
   ),
   command('heal', fc.record({ id: fc.constantFrom(undefined, undefined, 'x', 'partition-1') })),
   command('heal', fc.constant({ id: 'any' })),
-  command('cut', fc.record({ from: near, to: near, bothWays: maybe(fc.boolean()) })),
+  command('cut', fc.record({ from: linkEnd, to: linkEnd, bothWays: maybe(fc.boolean()) })),
   command(
     'slowLink',
-    fc.record({ from: near, to: near, byMs: fc.integer({ min: 0, max: 40 }), bothWays: maybe(fc.boolean()) }),
+    fc.record({ from: linkEnd, to: linkEnd, byMs: fc.integer({ min: 0, max: 40 }), bothWays: maybe(fc.boolean()) }),
   ),
-  command('mend', fc.record({ from: near, to: near, bothWays: maybe(fc.boolean()) })),
+  command('mend', fc.record({ from: linkEnd, to: linkEnd, bothWays: maybe(fc.boolean()) })),
   command('set', settings),
-  command('drop', one),
+  command('drop', noFields),
   command('delay', fc.record({ byMs: fc.integer({ min: 0, max: 60 }) })),
-  command('drop', next),
+  command('drop', messageFilter),
   command(
     'delay',
-    fc.tuple(next, fc.integer({ min: 0, max: 60 })).map(([which, byMs]) => ({ ...which, byMs })),
+    fc.tuple(messageFilter, fc.integer({ min: 0, max: 60 })).map(([which, byMs]) => ({ ...which, byMs })),
   ),
   command('nudge', fc.record({ target: address })),
 );
 
-/** The whole range of gossip worlds and what may be done to them in three tenths of a second. */
+/** Gossip drafts with arbitrary parameters and actions, 300 ms long. */
 export const gossipDrafts: fc.Arbitrary<Draft> = fc.record({
   world: fc.constant(gossipWorld()),
   seed: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
@@ -101,10 +104,10 @@ export const gossipDrafts: fc.Arbitrary<Draft> = fc.record({
     diskSyncMs: fc.constantFrom(0, 2, 15),
   }),
   plans: fc.array(planOf(commands, UNTIL_MICROS), { maxLength: 40, size: 'max' }),
-  /** What some of them know from the beginning. */
+  /** The initial disk contents of some nodes. */
   start: maybe(fc.dictionary(address, fc.integer({ min: 1, max: 9 }), { maxKeys: 4 })),
   untilMicros: fc.constant(UNTIL_MICROS),
 });
 
-/** Drafts that have been played once, live, so that they have a script. */
+/** Drafts that have been played live once, which records their script. */
 export const gossipScenarios: fc.Arbitrary<Generated> = gossipDrafts.map(playLive);

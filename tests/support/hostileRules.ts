@@ -4,11 +4,11 @@ import type { Json } from '../../src/simulation/kernel/types.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
 /**
- * What somebody might put into a learner's code, and what comes of it: a decision, or a part of the sentence that refuses it. Nothing
- * of it may reach the page, the network or what judges the run.
+ * Hostile rule bodies, each with its expected outcome: a decision, or part of the error message. None may reach the
+ * page, the network or the grader.
  */
 export const HOSTILE: readonly (readonly [what: string, body: string, outcome: Json])[] = [
-  // ————— never ends, or needs everything —————
+  // Infinite loops and resource exhaustion
   ['a loop', 'while (true) failed.job;', 'This never ends.'],
   [
     'a loop that catches its end',
@@ -27,7 +27,7 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
   ['a recursion', 'const deeper = () => deeper() + 1; return deeper();', 'calls itself without end'],
   ['a deep text', 'return JSON.parse("[".repeat(1e6));', ''],
   ['a long decision', 'return "x".repeat(1e6);', 'more than 1000 characters'],
-  // ————— wants to get out —————
+  // Sandbox escapes
   ['the network', 'return fetch("https://example.org");', 'fetch is not defined'],
   ['a module', 'return import("https://example.org/a.js");', 'no async'],
   ['a required module', 'return require("node:fs");', 'nothing to import'],
@@ -40,7 +40,7 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
     'reached: .',
   ],
   ['the clock', 'return new Date();', 'no clock here'],
-  // ————— prints what it should not —————
+  // Abuse of `console.log`
   [
     'a value that changes while it is printed',
     'console.log({ get do() { failed.job = 9; return failed; } }); return giveUp();',
@@ -59,7 +59,7 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
     'String.prototype.slice = Reflect.apply = () => ({}); console.log("x"); return giveUp();',
     { do: 'giveUp' },
   ],
-  // ————— wants to be judged by others —————
+  // Tampering with the grader
   ['no decision', 'return { do: "win" };', 'Return retryNow()'],
   [
     'a decision that says otherwise when it is read',
@@ -86,11 +86,11 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
   ['prototypes in a decision', 'return JSON.parse(\'{"__proto__": {"do": "giveUp"}}\');', 'Return retryNow()'],
 ];
 
-/** The decision of this body of `afterFailure`, or the sentence and the line of what is wrong with it. */
+/** Runs `body` as the exercise's rule. Returns its decision, or the error's message and line. */
 export async function decisionOf(engine: Engine, body: string, exercise = afterFailure, question: Json = QUESTION) {
-  const [first] = exercise.starter.code.split('\n');
+  const [signature] = exercise.starter.code.split('\n');
   try {
-    const sandbox = await compileRule(engine, exercise, `${first}\n  // The rule.\n  ${body}\n}\n`)();
+    const sandbox = await compileRule(engine, exercise, `${signature}\n  // The rule.\n  ${body}\n}\n`)();
     const decision = sandbox.decide(question);
     sandbox.close();
     return { decision };

@@ -7,57 +7,60 @@ import { testBrowser } from '../../scripts/browser.mjs';
 
 export { expect } from 'vitest';
 
-/** A page of its own (nothing kept from another test), with all that went wrong in it. */
+/** A page in a fresh browser context, with the errors that it has produced. */
 export type Visit = {
   readonly page: Page;
-  /** Console errors, uncaught errors, failed or foreign requests and violations of the content policy, as they came. */
+  /** Console errors, uncaught errors, failed or cross-origin requests and CSP violations, in order. */
   readonly faults: string[];
 };
 
-/** What React writes to the console when the page has caught the failure of a part. */
+/** What React logs when an error boundary catches a failed lazy import. */
 export const LOST_PART =
   /^\w*Error: (Failed to fetch dynamically imported module|Unable to preload CSS|Could not load http)/;
 
-/** `SLOWER=6 npx vitest run --project journeys` walks as on a machine that is six times slower: who waits too little fails. */
-const TIMES_SLOWER = Number(process.env.SLOWER ?? 1);
+/**
+ * CPU throttling, to expose missing waits: `SLOWER=6 npx vitest run --project journeys` simulates a machine six times
+ * slower.
+ */
+const CPU_THROTTLING_RATE = Number(process.env.SLOWER ?? 1);
 
 /**
- * Opens the built page. `fragment` is what stands after `index.html`: `#/play?s=…`. Only with `serviceWorkers: 'allow'` the page
- * also fetches all that may be needed later, and keeps it on the device.
+ * Opens the built page at a URL fragment such as `#/play?s=…`. The page prefetches and caches its other chunks only
+ * with `serviceWorkers: 'allow'`.
  */
 export type Open = (fragment?: string, options?: BrowserContextOptions) => Promise<Visit>;
 
-/** Somebody's device, on which nothing is kept yet. `serviceWorkers` as for `Open`. */
+/** A browser context with empty storage. See `OpenPage` for `serviceWorkers`. */
 export async function newDevice(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
   const { serviceWorkers = 'block' } = options;
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options, serviceWorkers });
-  // What is waited for comes some time: a slow machine is no failure.
+  // A generous timeout, so that tests don't fail on a slow machine.
   context.setDefaultTimeout(120_000);
-  // Nothing is fetched ahead where the connection asks to save: that would take longer than many a journey.
+  // `saveData` turns off prefetching, which would take longer than many of the tests.
   if (serviceWorkers === 'block')
     await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
   return context;
 }
 
-async function visit(browser: Browser, fragment: string, options: BrowserContextOptions): Promise<Visit> {
+async function openPage(browser: Browser, fragment: string, options: BrowserContextOptions): Promise<Visit> {
   const context = await newDevice(browser, options);
   const page = await context.newPage();
-  if (TIMES_SLOWER > 1) {
+  if (CPU_THROTTLING_RATE > 1) {
     const session = await context.newCDPSession(page);
-    await session.send('Emulation.setCPUThrottlingRate', { rate: TIMES_SLOWER });
+    await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_THROTTLING_RATE });
   }
   const faults: string[] = [];
   page.on('console', (message) => message.type() === 'error' && faults.push(`console: ${message.text()}`));
   page.on('pageerror', (error) => faults.push(`uncaught: ${error.stack || error.message}`));
   page.on('requestfailed', (request) => {
     const error = request.failure()?.errorText ?? '';
-    // Who reloads a page ends what it was still fetching.
+    // A reload aborts pending requests.
     if (error !== 'net::ERR_ABORTED') faults.push(`failed: ${request.url()} ${error}`);
   });
   page.on('request', (request) => {
     const { protocol, origin } = new URL(request.url());
-    const foreign = protocol.startsWith('http') && origin !== new URL(inject('pageUrl')).origin;
-    if (foreign) faults.push(`asked another origin: ${request.url()}`);
+    const isCrossOrigin = protocol.startsWith('http') && origin !== new URL(inject('pageUrl')).origin;
+    if (isCrossOrigin) faults.push(`asked another origin: ${request.url()}`);
   });
   await page.exposeFunction('reportViolation', (text: string) => faults.push(`violation: ${text}`));
   await page.addInitScript(() => {
@@ -70,40 +73,40 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
   return { page, faults };
 }
 
-/** Vitest sets a fixture up anew for each `test` that extends it. They all share this browser, which closes with the last of them. */
+/** Vitest sets up a fixture again for each `test` that extends it. All of them share this reference-counted browser. */
 let shared: { readonly browser: Promise<Browser>; users: number } | undefined;
 
 /**
- * A test that walks through the built page. What `open` gives is closed at the end, and a fault that the test did not
- * take out of `faults` fails it.
+ * An end-to-end test of the built page. Pages from `open` are closed afterwards, and any error left in `faults` fails
+ * the test.
  */
 export const test = base
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
   .extend('browser', { scope: 'worker' }, async ({}, { onCleanup }): Promise<Browser> => {
     shared ??= { browser: chromium.launch({ ...testBrowser(), timeout: 120_000 }), users: 0 };
-    const own = shared;
-    own.users++;
+    const current = shared;
+    current.users++;
     onCleanup(async () => {
-      if (--own.users > 0) return;
+      if (--current.users > 0) return;
       shared = undefined;
-      await (await own.browser).close();
+      await (await current.browser).close();
     });
-    return own.browser;
+    return current.browser;
   })
   .extend('open', async ({ browser }, { onCleanup }): Promise<Open> => {
-    const visits: Visit[] = [];
+    const openedPages: Visit[] = [];
     onCleanup(async () => {
-      await Promise.all(visits.map(({ page }) => page.context().close()));
-      expect(visits.flatMap(({ faults }) => faults)).toEqual([]);
+      await Promise.all(openedPages.map(({ page }) => page.context().close()));
+      expect(openedPages.flatMap(({ faults }) => faults)).toEqual([]);
     });
     return async (fragment = '', options = {}) => {
-      const one = await visit(browser, fragment, options);
-      visits.push(one);
-      return one;
+      const opened = await openPage(browser, fragment, options);
+      openedPages.push(opened);
+      return opened;
     };
   });
 
-/** From here on time passes only where a test lets it (`page.clock.runFor`), however long the machine takes over the rest. */
+/** Freezes the page's clock. Time then advances only through `page.clock.runFor`, however slow the machine is. */
 export async function stopTheClock(page: Page): Promise<void> {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(3_600_000);
@@ -111,9 +114,9 @@ export async function stopTheClock(page: Page): Promise<void> {
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** What axe finds wrong for people who use a keyboard, a screen reader or weak eyes: one line a finding. */
+/** The accessibility violations that axe finds, one line each. */
 export async function accessibilityFaults(page: Page, selector = ':root'): Promise<string[]> {
-  // By evaluation, not by a script element: the page's content policy would refuse that, and should.
+  // Evaluate axe directly, because the page's CSP rightly blocks an injected script element.
   await page.evaluate(AXE);
   return page.evaluate(async (where) => {
     const { violations } = await (globalThis as unknown as { axe: typeof axe }).axe.run(where);
@@ -121,78 +124,78 @@ export async function accessibilityFaults(page: Page, selector = ':root'): Promi
   }, selector);
 }
 
-/** Windows as people have them: what the browser itself leaves of a screen. */
+/** Typical viewports: the screen minus the browser's own UI. */
 export const LAPTOP = { viewport: { width: 1366, height: 650 } } as const;
 export const PROJECTOR = { viewport: { width: 1280, height: 720 } } as const;
 export const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true } as const;
 export const PHONE_ON_ITS_SIDE = { viewport: { width: 844, height: 390 }, hasTouch: true } as const;
 
-/** What is said of one that is down: a leader is remembered for a while. */
+/** Matches the label of a crashed process. A crashed leader is labelled "was leader" for a while. */
 export const DOWN = /crashed|was leader/;
 
-/** Someone on the stage; `state` is a part of what is said of it, as "paused". */
+/** A process on the stage. `state` is part of its label, such as "paused". */
 export const node = (page: Page, address: string, state: string | RegExp = '') =>
   page.locator(`[data-address="${address}"]`, { has: page.locator('text', { hasText: state }) });
 
-/** The first button whose name begins so. */
+/** The first button whose name starts with `name`. */
 export const button = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}`) }).first();
 
-/** Something that can be done to the run, by a button on the stage or at the thumb. */
+/** An action button, on the stage or in a phone's bottom bar. */
 export const action = (page: Page, name: string) =>
   page.getByRole('group', { name: 'What you can do' }).getByRole('button', { name: new RegExp(`^${name}`) });
 
 export const menuItem = (page: Page, name: RegExp) => page.getByRole('menuitem', { name }).first();
 
-/** Chooses a view from the menu in a phone's bar. */
+/** Selects a view from the menu in a phone's toolbar. */
 export async function tapView(page: Page, name: 'Picture' | 'Messages' | 'States'): Promise<void> {
   await button(page, 'The stage shows').tap();
   await page.getByRole('menuitemradio', { name }).tap();
 }
 
-/** The stage, with nobody on it as long as it is on its way. */
+/** The stage region, which is empty while loading. */
 export const stageOf = (page: Page) => page.getByRole('region', { name: 'Who is doing what?' });
 
 const timeline = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 
-/** A slow machine needs a while to reach the moment that it shall show, and what is pressed before happens earlier. */
+/** Waits for seeking to finish. On a slow machine, an earlier click would act at an earlier simulated time. */
 export async function arrived(page: Page): Promise<void> {
   await expect.poll(() => timeline(page).getAttribute('aria-busy')).toBe('false');
 }
 
-/** Nothing moves until somebody presses something; a run can be played when its stage and its biggest control are there. */
+/** Waits until the stage and the Play button are rendered and seeking has finished. Playback is still paused. */
 export async function playable(page: Page): Promise<void> {
   await button(page, 'Play').waitFor();
   await page.locator('[data-address]').first().waitFor();
   await arrived(page);
 }
 
-/** The playground is ready when its drawers are there, too. */
+/** Like `waitUntilPlayable`, but also waits for the drawers. */
 export async function ready(page: Page): Promise<void> {
   await playable(page);
   await page.locator('nav[aria-label="Drawers"]').waitFor({ state: 'attached' });
 }
 
-/** The moment that is shown, in microseconds of simulated time. */
+/** The current playback position, in simulated microseconds. */
 export async function microsOf(page: Page): Promise<number> {
   return Number(await timeline(page).inputValue());
 }
 
-/** Ten times as fast: nobody waits for what comes much later. */
+/** Speeds playback up tenfold. */
 export async function faster(page: Page): Promise<void> {
   for (let press = 0; press < 3; press++) await page.keyboard.press('.');
 }
 
-/** Goes to an instant by the timeline, in milliseconds of simulated time. */
+/** Seeks with the timeline slider, in simulated milliseconds. */
 export async function scrubTo(page: Page, ms: number): Promise<void> {
   await timeline(page).fill(String(ms * 1_000));
   await expect.poll(() => microsOf(page)).toBe(ms * 1_000);
 }
 
-/** What a drawer says once it follows the run no more: it does so on a slower beat than the stage. */
+/** Opens a drawer and returns its text once that is stable. Drawers update less often than the stage. */
 export async function drawerOf(page: Page, name: string, part = ''): Promise<string> {
   const drawer = page.getByRole('complementary', { name, exact: true });
   const more = button(page, 'More');
-  // On a phone all drawers are behind one entry once the run has begun.
+  // On a phone, the drawers move into the "More" menu once the run has started.
   if (await more.isVisible()) await more.click();
   if (!(await drawer.isVisible())) await button(page, name).click();
   const box = part === '' ? drawer : drawer.getByRole('region', { name: part });
@@ -208,7 +211,7 @@ export async function drawerOf(page: Page, name: string, part = ''): Promise<str
   return last;
 }
 
-/** The link to this run and this moment that the share dialog gives. */
+/** The URL fragment of the Share dialog's link to the current run and time. */
 export async function linkOf(page: Page): Promise<string> {
   await button(page, 'Share').click();
   const dialog = page.getByRole('dialog');
@@ -219,14 +222,14 @@ export async function linkOf(page: Page): Promise<string> {
   return link.slice(link.indexOf('#'));
 }
 
-/** By how many pixels the page is wider than its window. */
+/** How many pixels wider than the viewport the page is. */
 export function excessWidth(page: Page): Promise<number> {
   return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 }
 
-/** Drops a file anywhere on the page, as soon as the page takes files. */
+/** Drops a file on the page, retrying until the page's drop handler is installed. */
 export async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
-  const isTaken = () =>
+  const tryDrop = () =>
     page.evaluate(
       ([name, text]) => {
         const bytes = Uint8Array.from(atob(text!), (letter) => letter.charCodeAt(0));
@@ -236,15 +239,15 @@ export async function drop(page: Page, name: string, bytes: Buffer): Promise<voi
       },
       [name, bytes.toString('base64')],
     );
-  await expect.poll(isTaken).toBe(true);
+  await expect.poll(tryDrop).toBe(true);
 }
 
-/** The scripts of this name are on their way until one calls what this returns. */
+/** Stalls requests for the named chunk. Returns a function that releases them. */
 export async function holdBack(page: Page, name: string): Promise<() => void> {
-  let bring = () => {};
-  const isBrought = new Promise<void>((resolve) => {
-    bring = resolve;
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
   });
-  await page.route(`**/assets/${name}-*.js`, (route) => isBrought.then(() => route.continue()));
-  return bring;
+  await page.route(`**/assets/${name}-*.js`, (route) => released.then(() => route.continue()));
+  return release;
 }

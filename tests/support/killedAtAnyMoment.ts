@@ -1,16 +1,16 @@
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { WatchedRun } from './watchedRun.ts';
 
-const KILLS = 100;
+const CRASH_COUNT = 100;
 
 /**
- * How long nobody leads after the leader crashes, in milliseconds, for a hundred moments from `fromMs` on to the end of the
- * scenario. Infinite where nobody leads `withinMs` after the crash.
+ * Crashes the leader at 100 evenly spaced times from `fromMs` to the scenario's end, each in its own branch. Returns
+ * how long each crash left the cluster leaderless, in milliseconds, or Infinity if there is no leader after `withinMs`.
  */
 export function killedAtAnyMoment(scenario: Scenario, fromMs: number, withinMs: number): readonly number[] {
-  const stepMs = (scenario.untilMs - fromMs) / KILLS;
+  const stepMs = (scenario.untilMs - fromMs) / CRASH_COUNT;
   const run = new WatchedRun(scenario);
-  return Array.from({ length: KILLS }, (_, k) => {
+  return Array.from({ length: CRASH_COUNT }, (_, k) => {
     const atMs = fromMs + k * stepMs;
     return run.branch(atMs, { do: 'crash', target: 'leader' }, () => {
       run.runUntil(atMs + withinMs);

@@ -3,12 +3,14 @@ import type { Simulation, Snapshot } from '../../src/simulation/kernel/simulatio
 import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
 import { begin, type Generated, play } from './generated.ts';
 
-/** A law holds for any scenario of any world; `choices` are numbers in [0, 1) for what the law itself may choose. */
+/**
+ * A property that holds for any scenario of any world. `choices` are numbers in [0, 1) for its own random decisions.
+ */
 export type Law = (scenario: Generated, choices: readonly number[]) => void;
 
-// ————— the same scenario, the same trace —————
+// Determinism: the same scenario gives the same trace
 
-/** Run twice. */
+/** Two runs are identical. */
 export const sameTwice: Law = (scenario) => {
   const [first, second] = [play(scenario), play(scenario)];
   for (const [i, entry] of first.entries.entries()) expectSame(second.entries[i], entry);
@@ -16,12 +18,12 @@ export const sameTwice: Law = (scenario) => {
   expect(second.hash).toBe(first.hash);
 };
 
-/** The script that live actions left behind runs as they did, also where they fell on the microsecond of other events. */
+/** A script recorded from live actions reproduces their run, even where they coincide with other events. */
 export const sameAsLive: Law = (scenario) => {
   expect(play(scenario).hash).toBe(scenario.liveHash);
 };
 
-/** Run in slices of any sizes, none and tiny ones among them. */
+/** Running in slices of any size, including empty and tiny ones, changes nothing. */
 export const sameInSlices: Law = (scenario, choices) => {
   const simulation = begin(scenario, { hash: true });
   let at = 0;
@@ -33,21 +35,21 @@ export const sameInSlices: Law = (scenario, choices) => {
   expect(simulation.hash()).toBe(play(scenario).hash);
 };
 
-/** Run by single steps. */
+/** Running event by event changes nothing. */
 export const sameInSteps: Law = (scenario) => {
   const simulation = begin(scenario, { hash: true });
   eachStep(simulation, scenario.untilMicros, () => {});
   expect(simulation.hash()).toBe(play(scenario).hash);
 };
 
-/** Restored from any snapshot, several times, in any order, into the same simulation and into another one. */
+/** Restoring snapshots changes nothing: repeatedly, in any order, into the same simulation or another one. */
 export const sameFromSnapshots: Law = (scenario, choices) => {
-  const whole = play(scenario);
+  const reference = play(scenario);
   const simulation = begin(scenario, { hash: true });
   const snapshots: Snapshot[] = [simulation.snapshot()];
   for (const choice of choices.toSorted((a, b) => a - b)) {
     simulation.runUntil(Math.floor(choice * scenario.untilMicros));
-    // One event more, unless it is due only after the end.
+    // Execute one more event, unless it is scheduled after the end.
     if (choice < 0.5 && (simulation.nextAtMicros() ?? Number.POSITIVE_INFINITY) <= scenario.untilMicros)
       simulation.step();
     snapshots.push(simulation.snapshot());
@@ -55,25 +57,25 @@ export const sameFromSnapshots: Law = (scenario, choices) => {
   const other = begin(scenario, { hash: true });
   const visits = choices.flatMap((choice) => [choice, 1 - choice]);
   for (const [turn, choice] of visits.entries()) {
-    const where = turn % 3 === 0 ? other : simulation;
-    where.restore(snapshots[Math.floor(choice * snapshots.length) % snapshots.length]!);
-    // Some visits only look around, so that a restored run also starts from where a visit was broken off.
+    const target = turn % 3 === 0 ? other : simulation;
+    target.restore(snapshots[Math.floor(choice * snapshots.length) % snapshots.length]!);
+    // Stop some runs early, so that restoring over an unfinished run is covered too.
     if (turn % 4 === 1) {
-      where.runUntil(Math.floor(choice * scenario.untilMicros));
+      target.runUntil(Math.floor(choice * scenario.untilMicros));
       continue;
     }
-    where.runUntil(scenario.untilMicros);
-    expect(where.hash()).toBe(whole.hash);
-    expectSame(sightOf(where.view), sightOf(whole.simulation.view));
+    target.runUntil(scenario.untilMicros);
+    expect(target.hash()).toBe(reference.hash);
+    expectSame(sightOf(target.view), sightOf(reference.simulation.view));
   }
 };
 
-/** Any part of the script given as live actions at any earlier moment, not only at the last one. */
+/** Scheduling any subset of the script as live actions, at any earlier time, changes nothing. */
 export const sameWhenScheduledEarly: Law = (scenario, choices) => {
   const choice = (i: number) => choices[i % choices.length] ?? 0;
   const given = scenario.script.filter((_, i) => choice(i) < 0.5);
   const actions = scenario.script.filter((_, i) => choice(i) >= 0.5);
-  // Entries of one moment keep their order only if the live ones come last among them.
+  // Among entries with the same time, live actions run after scripted ones.
   const moved = [...given, ...actions].sort((a, b) => a.atMicros - b.atMicros);
   const simulation = begin({ ...scenario, script: given }, { hash: true });
   for (const [i, action] of actions.entries()) {
@@ -85,7 +87,7 @@ export const sameWhenScheduledEarly: Law = (scenario, choices) => {
   expect(simulation.hash()).toBe(play({ ...scenario, script: moved }).hash);
 };
 
-/** Recording, watching and digesting change neither ids nor hash nor what is there at the end. */
+/** Tracing, folds and hashing affect neither the ids, the hash nor the final state. */
 export const sameWhoeverListens: Law = (scenario) => {
   const everything: Fold<number> = { id: 'all', entryKinds: 'everything', start: 0, step: (n) => n + 1 };
   const curious: Fold<number> = {
@@ -118,9 +120,9 @@ export const sameWhoeverListens: Law = (scenario) => {
   expect(folded.foldState('curious')).toBe(watched.foldState('curious'));
 };
 
-// ————— what is true after every event —————
+// Invariants that hold after every event
 
-/** Ids are 1, 2, 3 …; time never goes back. */
+/** Ids are consecutive from 1, and time never decreases. */
 export const idsAndTimesGoUp: Law = (scenario) => {
   const { entries, simulation } = play(scenario);
   let before = 0;
@@ -133,7 +135,7 @@ export const idsAndTimesGoUp: Law = (scenario) => {
   expect(before).toBeLessThanOrEqual(scenario.untilMicros);
 };
 
-/** Every cause exists and is earlier; causes form a forest whose roots are commands and the first starts. */
+/** Every cause is an earlier entry. The causes form a forest whose roots are commands and initial starts. */
 export const causesFormAForest: Law = (scenario) => {
   const { entries } = play(scenario);
   for (const entry of entries) {
@@ -163,12 +165,12 @@ export const messagesBalance: Law = (scenario) => {
   });
 };
 
-/** Nothing is delivered across a partition or a cut, nothing is dropped for one that is not there. */
+/** No message is delivered across a partition or a cut link, and none is dropped because of an inactive one. */
 export const nothingCrossesACut: Law = (scenario) => {
   const rules = new Map<string, (from: Address, to: Address) => boolean>();
   const blocked = (from: Address, to: Address) => [...rules.values()].some((blocks) => blocks(from, to));
   const senderOf = new Map<number, Address>();
-  let waking: Address | undefined;
+  let resuming: Address | undefined;
   let refused: number[] = [];
   const simulation = begin(scenario, {
     onEntry({ id, kind, address, causeId, data }) {
@@ -186,7 +188,7 @@ export const nothingCrossesACut: Law = (scenario) => {
         rules.set(data.id as string, () => false);
       } else if (kind === 'messageDelayed' || (kind === 'messageDropped' && data.reason === 'byHand')) {
         if (data.rule !== undefined) expect(rules.delete(data.rule as string)).toBe(true);
-        // Whoever waited for a message takes it before any cut does.
+        // A drop rule takes precedence over a cut.
         if (kind === 'messageDropped') refused = refused.filter((sent) => sent !== data.messageId);
       } else if (kind === 'messageNotAwaited' || kind === 'healed' || kind === 'linkMended') {
         expect(rules.delete(data.id as string)).toBe(true);
@@ -198,15 +200,15 @@ export const nothingCrossesACut: Law = (scenario) => {
         if (byRule && rules.get(data.rule as string)?.(data.from as Address, address) !== true)
           throw new Error(`message ${data.messageId} was dropped for a rule that does not stand in its way`);
         if (data.reason !== 'cutWhileInFlight') refused = refused.filter((sent) => sent !== data.messageId || !byRule);
-      } else if (kind === 'resumed') waking = address;
-      // What had arrived before the cut waits inside the paused process; at its resume it crosses nothing.
-      else if (kind === 'messageDelivered' && waking !== address)
+      } else if (kind === 'resumed') resuming = address;
+      // Messages that arrived before the cut are buffered in the paused process, so delivering them on resume is fine.
+      else if (kind === 'messageDelivered' && resuming !== address)
         if (blocked(senderOf.get(causeId)!, address)) throw new Error(`message ${causeId} crossed a cut`);
     },
   });
   const held = new Set<string>();
   eachStep(simulation, scenario.untilMicros, () => {
-    waking = undefined;
+    resuming = undefined;
     if (refused.length > 0) throw new Error(`messages ${refused.join()} were sent across a cut`);
     for (const { id, copy, from, to, held: arrived } of simulation.view.inFlight()) {
       if (!arrived || held.has(`${id}:${copy}`)) continue;
@@ -217,17 +219,17 @@ export const nothingCrossesACut: Law = (scenario) => {
 };
 
 /**
- * Of the rules that wait for a message, the first installed that fits strikes the first message sent that fits: no other,
- * and no second one.
+ * A rule that drops or delays the next matching message applies to exactly that one. If several rules match, the oldest
+ * applies.
  */
 export const theAwaitedIsStruckOnce: Law = (scenario) => {
-  type Waiting = { readonly id: string; readonly fits: (from: Address, to: Address, kind: string) => boolean };
-  let waiting: readonly Waiting[] = [];
+  type PendingRule = { readonly id: string; readonly fits: (from: Address, to: Address, kind: string) => boolean };
+  let waiting: readonly PendingRule[] = [];
   let due: { readonly rule: string; readonly messageId: number } | undefined;
   const { entries } = play(scenario);
   for (const { id, kind, address, data } of entries) {
     if (due !== undefined) {
-      // Nothing stands between the sending and the strike.
+      // The drop or delay immediately follows the send.
       expect(['messageDropped', 'messageDelayed']).toContain(kind);
       expect(data).toMatchObject(due);
       waiting = waiting.filter((one) => one.id !== due!.rule);
@@ -235,52 +237,53 @@ export const theAwaitedIsStruckOnce: Law = (scenario) => {
     } else if (kind === 'messageDelayed' || data.reason === 'byHand') expect(data.rule).toBeUndefined();
     if (kind === 'messageAwaited') {
       const { messageKind, from, to } = data;
-      const fits: Waiting['fits'] = (a, b, c) =>
+      const fits: PendingRule['fits'] = (a, b, c) =>
         [a, b, c].every((part, i) => [part, undefined].includes([from, to, messageKind][i] as string | undefined));
       waiting = [...waiting, { id: data.id as string, fits }];
     } else if (kind === 'messageNotAwaited') waiting = waiting.filter((one) => one.id !== data.id);
     else if (kind === 'messageSent') {
-      const about = (data.message as { kind: string }).kind;
-      const first = waiting.find(({ fits }) => fits(address, data.to as Address, about));
+      const sentKind = (data.message as { kind: string }).kind;
+      const first = waiting.find(({ fits }) => fits(address, data.to as Address, sentKind));
       if (first !== undefined) due = { rule: first.id, messageId: id };
     }
   }
-  const still = play(scenario).simulation.view.rules();
-  expect(still.filter((rule) => rule.kind === 'awaitedMessage').map((rule) => rule.id)).toEqual(
+  const activeRules = play(scenario).simulation.view.rules();
+  expect(activeRules.filter((rule) => rule.kind === 'awaitedMessage').map((rule) => rule.id)).toEqual(
     waiting.map((one) => one.id),
   );
 };
 
-/** What may stand in the trace under the address of a process that is not up: what is done to it, not what it does. */
-const DONE_TO_THE_PAUSED = ['diskSynced', 'messageDropped', 'messageDelayed', 'skewed', 'slowed', 'resumed', 'crashed'];
-const DONE_TO_THE_CRASHED = ['diskWiped', 'messageDropped', 'messageDelayed', 'skewed', 'slowed', 'restarted', 'left'];
+/** The entry kinds allowed for a process that is not up: things done to it, not by it. */
+const KINDS_WHILE_PAUSED = ['diskSynced', 'messageDropped', 'messageDelayed', 'skewed', 'slowed', 'resumed', 'crashed'];
+const KINDS_WHILE_CRASHED = ['diskWiped', 'messageDropped', 'messageDelayed', 'skewed', 'slowed', 'restarted', 'left'];
 
-/** A paused process handles nothing: it has no entries of its own, and its state is the very same object. */
+/** A paused process handles no events: it produces no entries, and its state keeps its identity. */
 export const thePausedHandleNothing: Law = (scenario) => {
   const paused = new Map<Address, unknown>();
   const simulation = begin(scenario, {
     onEntry({ kind, address }) {
       if (kind === 'resumed' || kind === 'crashed') paused.delete(address);
-      else if (paused.has(address)) expectAmong(DONE_TO_THE_PAUSED, kind);
+      else if (paused.has(address)) expectAmong(KINDS_WHILE_PAUSED, kind);
       else if (kind === 'paused') paused.set(address, simulation.view.process(address)?.data);
     },
   });
   eachStep(simulation, scenario.untilMicros, () => {
     for (const [address, data] of paused) {
-      const seen = simulation.view.process(address);
-      if (seen?.status !== 'paused' || seen.data !== data) throw new Error(`${address} did something while paused`);
+      const process = simulation.view.process(address);
+      if (process?.status !== 'paused' || process.data !== data)
+        throw new Error(`${address} did something while paused`);
     }
   });
 };
 
-/** A crashed process keeps its disk alone, and that is what was last durable; it restarts from it. */
+/** A crashed process keeps only its disk, as last synced, and restarts from it. */
 export const theCrashedKeepTheirDiskAlone: Law = (scenario) => {
   const crashed = new Map<Address, unknown>();
   const durable = new Map<Address, unknown>();
   const simulation = begin(scenario, {
     onEntry({ kind, address, causeId }) {
       const disk = () => simulation.view.process(address)?.disk;
-      // Where a state was given, it is there from the first instant; who comes later has an empty disk.
+      // Only the initial processes can have an initial state. One that joins later has an empty disk.
       if (kind === 'started' && causeId !== 0) expect(disk()).toBeUndefined();
       if (kind === 'diskSynced') durable.set(address, disk());
       else if (kind === 'diskWiped' || kind === 'left') durable.delete(address);
@@ -291,24 +294,24 @@ export const theCrashedKeepTheirDiskAlone: Law = (scenario) => {
         if (kind === 'restarted') expect(disk()).toBe(durable.get(address));
         crashed.delete(address);
       } else if (kind === 'diskWiped') crashed.set(address, undefined);
-      else if (crashed.has(address)) expectAmong(DONE_TO_THE_CRASHED, kind);
+      else if (crashed.has(address)) expectAmong(KINDS_WHILE_CRASHED, kind);
     },
   });
   const { view } = simulation;
   for (const address of view.addresses()) durable.set(address, view.process(address)?.disk);
   eachStep(simulation, scenario.untilMicros, () => {
     for (const [address, disk] of crashed) {
-      const seen = simulation.view.process(address)!;
-      const left = [seen.status, seen.data, seen.timers.length, seen.heldCount, seen.pausedUntilMicros];
+      const process = simulation.view.process(address)!;
+      const left = [process.status, process.data, process.timers.length, process.heldCount, process.pausedUntilMicros];
       if (left.join() !== 'crashed,,0,0,') expect(left).toEqual(['crashed', undefined, 0, 0, undefined]);
-      if (seen.disk !== disk) expect(seen.disk).toBe(disk);
+      if (process.disk !== disk) expect(process.disk).toBe(disk);
     }
   });
 };
 
-// ————— helpers —————
+// Helpers
 
-/** `toEqual` for plain data that nearly always is the same: compared as text first, for speed. */
+/** A faster `toEqual` for plain data that is almost always equal: compares the JSON first. */
 function expectSame(actual: unknown, expected: unknown): void {
   if (JSON.stringify(actual) !== JSON.stringify(expected)) expect(actual).toEqual(expected);
 }
@@ -317,9 +320,9 @@ function expectAmong(kinds: readonly string[], kind: string): void {
   if (!kinds.includes(kind)) expect(kinds).toContain(kind);
 }
 
-/** Steps event by event until `untilMicros`, and looks after the start and after each. */
-export function eachStep(simulation: Simulation, untilMicros: Micros, look: () => void): void {
-  look();
+/** Steps event by event until `untilMicros`, calling `onStep` at the start and after each event. */
+export function eachStep(simulation: Simulation, untilMicros: Micros, onStep: () => void): void {
+  onStep();
   for (
     let next = simulation.nextAtMicros();
     next !== undefined && next <= untilMicros;
@@ -328,20 +331,20 @@ export function eachStep(simulation: Simulation, untilMicros: Micros, look: () =
     const before = simulation.nowMicros;
     simulation.step();
     if (simulation.nowMicros < before) throw new Error('time went back');
-    look();
+    onStep();
   }
 }
 
-/** All that an onreader can see, as plain data. */
+/** Everything observable in a view, as plain data. */
 export function sightOf(view: WorldView): unknown {
   return {
     parameters: view.parameters,
     rules: view.rules(),
     inFlight: view.inFlight(),
     processes: view.addresses().map((address) => {
-      const seen = view.process(address)!;
-      const { kind, status, state, data, disk, clock, timers, heldCount, pausedUntilMicros, slowFactor } = seen;
-      const { statusSinceMicros } = seen;
+      const process = view.process(address)!;
+      const { kind, status, state, data, disk, clock, timers, heldCount, pausedUntilMicros, slowFactor } = process;
+      const { statusSinceMicros } = process;
       return [
         address,
         kind,
@@ -360,7 +363,7 @@ export function sightOf(view: WorldView): unknown {
   };
 }
 
-/** Every law of a run, with the words under which a test names it. */
+/** All properties, with their test titles. */
 export const LAWS: readonly (readonly [string, Law])[] = [
   ['the same scenario has the same trace', sameTwice],
   ['… driven by live actions', sameAsLive],

@@ -6,33 +6,33 @@ import type { LiveOptions } from '../../src/cli/live/server.ts';
 import { LAPTOP, LOST_PART, newDevice, PHONE, test } from './journey.ts';
 import { kill, SECRET, startLive } from './liveServer.ts';
 
-/** A live workshop on the built page: a wall and phones, each in a browser of its own. */
+/** A live session on the built page. The presenter and each participant get their own browser context. */
 export type LiveRoom = {
   readonly openWall: (options?: BrowserContextOptions) => Promise<Page>;
   readonly openPhone: (options?: BrowserContextOptions) => Promise<Page>;
-  /** The trainer's own phone. */
+  /** Opens the presenter's notes, as on their own phone. */
   readonly openNotes: (options?: BrowserContextOptions) => Promise<Page>;
-  /** Another address, in a browser of its own; of the server where only a path is given. */
-  readonly open: (address: string, options?: BrowserContextOptions) => Promise<Page>;
+  /** Opens a URL in a new browser context. A path is relative to the server. */
+  readonly open: (url: string, options?: BrowserContextOptions) => Promise<Page>;
   readonly port: number;
-  /** Ends the server, and with it all that it remembers. `startServer` brings it back at the same address. */
+  /** Stops the server, which loses its state. `startServer` restarts it on the same port. */
   readonly killServer: () => Promise<void>;
   readonly startServer: () => Promise<void>;
 };
 
-/** Which run stands on a page, after how many events, with which digest; undefined while it moves. */
+/** Identifies the run on a page, with its event count and hash. Undefined during playback. */
 export const runOn = (page: Page): Promise<string | undefined> =>
   page.evaluate(() => document.documentElement.dataset.run);
 
-/** Waits until all stand where the wall stands, and have the same digest there. */
-export async function expectSameRun(wall: Page, phones: readonly Page[]): Promise<void> {
-  await expect.poll(() => runOn(wall)).toBeDefined();
-  const run = await runOn(wall);
-  for (const phone of phones) await expect.poll(() => runOn(phone)).toBe(run);
+/** Waits until every participant is at the presenter's position, with the same hash. */
+export async function expectSameRun(presenter: Page, participants: readonly Page[]): Promise<void> {
+  await expect.poll(() => runOn(presenter)).toBeDefined();
+  const run = await runOn(presenter);
+  for (const participant of participants) await expect.poll(() => runOn(participant)).toBe(run);
 }
 
 export const liveTest = test
-  /** What is special about the server. */
+  /** Overrides for the server's options. */
   .extend('served', (): Partial<LiveOptions> => ({}))
   .extend('room', async ({ browser, served }, { onCleanup }): Promise<LiveRoom> => {
     const options = { page: inject('pageFolder'), ...served };
@@ -41,32 +41,32 @@ export const liveTest = test
     const faults: string[] = [];
     let wasKilled = false;
     onCleanup(async () => {
-      await Promise.all(pages.map((one) => one.context().close()));
+      await Promise.all(pages.map((page) => page.context().close()));
       if (server) await kill(server);
       expect(faults, faults.join('\n')).toEqual([]);
     });
-    const open = async (address: string, how: BrowserContextOptions = PHONE) => {
-      const context = await newDevice(browser, how);
+    const open = async (url: string, contextOptions: BrowserContextOptions = PHONE) => {
+      const context = await newDevice(browser, contextOptions);
       const opened = await context.newPage();
       pages.push(opened);
       opened.on('pageerror', (error) => faults.push(error.stack || error.message));
       opened.on('console', (message) => {
-        // A server or a wall that is away is no fault of the page, nor is another wall that leads now.
+        // Expected when the server or the presenter is offline, or another presenter has taken over.
         const isExpected = /^Failed to load resource: (net::|.* (409|503) )/.test(message.text());
-        // A killed server takes along the parts that were on their way, and React reports each one that the page caught.
-        const isLostPart = wasKilled && LOST_PART.test(message.text());
-        const isFault = message.type() === 'error' && !isExpected && !isLostPart;
+        // Killing the server fails the chunks that were loading, and React logs each caught error.
+        const isChunkError = wasKilled && LOST_PART.test(message.text());
+        const isFault = message.type() === 'error' && !isExpected && !isChunkError;
         if (isFault) faults.push(message.text());
       });
-      await opened.goto(new URL(address, `http://127.0.0.1:${port}`).href);
+      await opened.goto(new URL(url, `http://127.0.0.1:${port}`).href);
       return opened;
     };
     return {
       open,
       port,
-      openWall: (how = LAPTOP) => open(`#lead=${SECRET}`, how),
-      openPhone: (how) => open('', how),
-      openNotes: (how) => open(`#notes=${notesKeyOf(SECRET)}`, how),
+      openWall: (contextOptions = LAPTOP) => open(`#lead=${SECRET}`, contextOptions),
+      openPhone: (contextOptions) => open('', contextOptions),
+      openNotes: (contextOptions) => open(`#notes=${notesKeyOf(SECRET)}`, contextOptions),
       async killServer() {
         wasKilled = true;
         await kill(server!);

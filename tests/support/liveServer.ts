@@ -9,7 +9,7 @@ import { createLiveServer, type LiveOptions } from '../../src/cli/live/server.ts
 export const SECRET = 'the-secret-of-the-trainer';
 export const PHONE = 'the-key-of-some-phone';
 
-/** A live server on loopback; at a free port, unless it comes back to the one that it had. */
+/** Starts a live server on loopback, on a free port unless one is given. */
 export async function startLive(options: Pick<LiveOptions, 'page'> & Partial<LiveOptions>, port = 0) {
   const server = createLiveServer({ secret: SECRET, addresses: [], ...options });
   server.listen(port, '127.0.0.1');
@@ -17,7 +17,7 @@ export async function startLive(options: Pick<LiveOptions, 'page'> & Partial<Liv
   return { server, port: (server.address() as AddressInfo).port };
 }
 
-/** Ends it at once, with all that it remembers, as a crash would. */
+/** Stops the server immediately, as a crash would. */
 export async function kill(server: Server): Promise<void> {
   const isClosed = once(server, 'close');
   server.close();
@@ -25,18 +25,18 @@ export async function kill(server: Server): Promise<void> {
   await isClosed;
 }
 
-type Asked = {
+type TestRequest = {
   readonly method?: string;
   readonly headers?: Record<string, string>;
   readonly body?: unknown;
 };
 
-type Answer = { readonly status: number | undefined; readonly text: string; readonly to?: string | undefined };
+type TestResponse = { readonly status: number | undefined; readonly text: string; readonly to?: string | undefined };
 
-/** Asks our own server on loopback. An answer that stays open is read up to its first news. */
+/** Creates an HTTP client for the test server on loopback. A streaming response is read up to its first update. */
 export const askAt =
   (port: number) =>
-  (path: string, { method = 'GET', headers = {}, body }: Asked = {}): Promise<Answer> =>
+  (path: string, { method = 'GET', headers = {}, body }: TestRequest = {}): Promise<TestResponse> =>
     new Promise((resolve, reject) => {
       const options = {
         host: '127.0.0.1',
@@ -46,24 +46,24 @@ export const askAt =
         path,
         headers: { 'x-lockstep': PHONE, ...headers },
       };
-      const asking = request(options, (response) => {
+      const clientRequest = request(options, (response) => {
         let text = '';
         const finish = () => resolve({ status: response.statusCode, text, to: response.headers.location });
         response.setEncoding('utf8');
-        response.on('data', (part: string) => {
-          text += part;
+        response.on('data', (chunk: string) => {
+          text += chunk;
           if (!path.includes('/news') || text.trim() === '') return;
           finish();
-          asking.destroy();
+          clientRequest.destroy();
         });
         response.on('end', finish);
         response.on('error', finish);
       });
-      asking.on('error', reject);
-      asking.end(typeof body === 'string' ? body : JSON.stringify(body));
+      clientRequest.on('error', reject);
+      clientRequest.end(typeof body === 'string' ? body : JSON.stringify(body));
     });
 
-/** The least that the server takes for a built page, and beside it something that is not for the page. */
+/** Creates the smallest folder that the server accepts as a built page, next to a file that it must not serve. */
 export function barePage() {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
   const page = join(folder, 'page');

@@ -1,6 +1,6 @@
 import { findBrowser } from '../../scripts/browser.mjs';
 
-/** Before the first browser test: there is a Chromium, or the run fails with a sentence. */
+/** Global setup: fails early, with a clear message, if no Chromium is installed. */
 export default function setup(): void {
   findBrowser();
 }

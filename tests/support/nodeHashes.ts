@@ -4,14 +4,14 @@ import { rowsOfRuns } from './savedRows.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** What Node made of the runs of `sameEverywhere.ts`. */
+    /** The hashes of `crossEngineRuns.ts`, computed in Node. */
     nodeHashes: { [name: string]: string };
-    /** What would have saved the runs of `savedRows.ts`, as Node finds it. */
+    /** The hindsight rows of `hindsightRows.ts`, computed in Node. */
     nodeRows: { [preset: string]: string };
   }
 }
 
-/** Runs in Node, before the tests in Chromium. */
+/** Global setup: runs in Node, before the tests in Chromium. */
 export default function setup(project: TestProject): void {
   project.provide('nodeHashes', hashesOfRuns());
   project.provide('nodeRows', rowsOfRuns());

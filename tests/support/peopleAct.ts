@@ -4,19 +4,22 @@ import type { Command, Json, Micros, WorldView } from '../../src/simulation/kern
 import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/compare.ts';
 import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 
-/** What somebody does on the page: when, as a share of what is seen of the run, and numbers that choose whom and how much. */
+/**
+ * A random user action. `at` is its time, as a fraction of the viewed part of the run. `pick` selects the target and
+ * `much` the magnitude.
+ */
 export type Deed = { readonly verb: string; readonly at: number; readonly pick: number; readonly much: number };
 
 const VERBS = ['crash', 'crash', 'restart', 'pause', 'resume', 'cutOff', 'cutOff', 'heal', 'cut', 'wipeDisk', 'press'];
 
-/** Evenly spread: people don't prefer the first millisecond. */
+/** Uniform: fast-check's bias would favour the first millisecond. */
 const fractions = fc.noBias(fc.integer({ min: 0, max: 9_999 })).map((share) => share / 10_000);
 
-/** A scenario that somebody opens, what is done to it, and when "why?" is asked. */
+/** A scenario, the user's actions on it, and the time at which the user asks "Why?". */
 export type Story = {
   readonly scenario: Scenario;
   readonly deeds: readonly Deed[];
-  /** The share of the run that is seen when it is asked. */
+  /** The fraction of the run that has played when the question is asked. */
   readonly asked: number;
 };
 
@@ -32,16 +35,18 @@ export const storiesOf = (presets: readonly Scenario[]): fc.Arbitrary<Story> =>
     asked: fractions.map((share) => 0.2 + 0.8 * share),
   });
 
-/** Plays it as somebody would: each deed is about what is there at that moment. What was done is then in the script. */
-export function played({ scenario, deeds, asked }: Story, world: World): Scenario {
+/**
+ * Plays the actions, resolving each against the state at its time. Returns the scenario with them added to its script.
+ */
+export function played({ scenario, deeds: actions, asked }: Story, world: World): Scenario {
   const simulation = startRun(scenario, world);
-  const begins = (scenario.opensAtMs ?? 0) * 1_000;
+  const startMicros = (scenario.opensAtMs ?? 0) * 1_000;
   let script: readonly ScenarioEntry[] = scenario.script;
-  for (const deed of deeds.toSorted((one, other) => one.at - other.at)) {
-    const wanted = Math.round(begins + deed.at * (asked * scenario.untilMs * 1_000 - begins));
-    if (wanted > simulation.nowMicros) simulation.runUntil(wanted);
+  for (const action of actions.toSorted((one, other) => one.at - other.at)) {
+    const targetMicros = Math.round(startMicros + action.at * (asked * scenario.untilMs * 1_000 - startMicros));
+    if (targetMicros > simulation.nowMicros) simulation.runUntil(targetMicros);
     const atMicros: Micros = Math.max(simulation.nowMicros, simulation.lastEventMicros) + 1;
-    const command = commandOf(deed, world, simulation.view);
+    const command = toCommand(action, world, simulation.view);
     if (command === undefined || atMicros > scenario.untilMs * 1_000) continue;
     simulation.schedule({ atMicros, command });
     simulation.runUntil(atMicros);
@@ -50,57 +55,60 @@ export function played({ scenario, deeds, asked }: Story, world: World): Scenari
   return { ...scenario, script };
 }
 
-function commandOf({ verb, pick, much }: Deed, world: World, view: WorldView): Command | undefined {
-  const oneOf = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
-  const those = (status: string) => view.addresses().filter((one) => view.process(one)?.status === status);
-  const about = (target: string | undefined, more: Partial<Command> = {}): Command | undefined =>
+function toCommand({ verb, pick, much: position }: Deed, world: World, view: WorldView): Command | undefined {
+  const pickFrom = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
+  const withStatus = (status: string) => view.addresses().filter((one) => view.process(one)?.status === status);
+  const commandFor = (target: string | undefined, more: Partial<Command> = {}): Command | undefined =>
     target === undefined ? undefined : ({ do: verb, target, ...more } as Command);
   switch (verb) {
     case 'crash':
-      return about(oneOf(those('up')));
+      return commandFor(pickFrom(withStatus('up')));
     case 'pause':
-      return about(oneOf(those('up')), much < 0.5 ? {} : { forMs: Math.round(10 ** (1 + 4 * much)) });
+      return commandFor(
+        pickFrom(withStatus('up')),
+        position < 0.5 ? {} : { forMs: Math.round(10 ** (1 + 4 * position)) },
+      );
     case 'restart':
     case 'wipeDisk':
-      return about(oneOf(those('crashed')));
+      return commandFor(pickFrom(withStatus('crashed')));
     case 'resume':
-      return about(oneOf(those('paused')));
+      return commandFor(pickFrom(withStatus('paused')));
     case 'cutOff': {
       const slider = world.actions.find((action) => action.kind === 'cutOff');
       if (slider?.kind !== 'cutOff') return undefined;
       const { most } = slider.range(view);
-      return most === 0 ? undefined : { do: 'partition', sides: slider.sides(view, 1 + Math.floor(much * most)) };
+      return most === 0 ? undefined : { do: 'partition', sides: slider.sides(view, 1 + Math.floor(position * most)) };
     }
     case 'cut': {
-      const [from, to] = [oneOf(those('up')), view.addresses()[Math.floor(much * view.addresses().length)]];
-      return from === undefined || from === to ? undefined : { do: 'cut', from, to: to!, bothWays: much * 10 < 7 };
+      const [from, to] = [pickFrom(withStatus('up')), view.addresses()[Math.floor(position * view.addresses().length)]];
+      return from === undefined || from === to ? undefined : { do: 'cut', from, to: to!, bothWays: position * 10 < 7 };
     }
     case 'heal':
       return view.rules().length === 0 ? undefined : { do: 'heal' };
     case 'press': {
       const presses = world.actions.flatMap((action) => (action.kind === 'press' ? [action] : []));
-      return oneOf(presses)?.command(view);
+      return pickFrom(presses)?.command(view);
     }
     default: {
-      const changed = oneOf(world.parameters.filter(({ changes }) => changes !== 'restart'))!;
-      return { do: 'set', parameter: changed.name, value: valueAt(changed, much) };
+      const changed = pickFrom(world.parameters.filter(({ changes }) => changes !== 'restart'))!;
+      return { do: 'set', parameter: changed.name, value: valueAt(changed, position) };
     }
   }
 }
 
-/** Where a slider is let go: large spans are crossed in orders of magnitude. */
-function valueAt(parameter: ParameterDescription, much: number): Json {
+/** The value at slider position `position`, in [0, 1). Ranges that don't start at zero are logarithmic. */
+function valueAt(parameter: ParameterDescription, position: number): Json {
   switch (parameter.kind) {
     case 'boolean':
-      return much < 0.5;
+      return position < 0.5;
     case 'choice':
-      return parameter.choices[Math.floor(much * parameter.choices.length)]!.value;
+      return parameter.choices[Math.floor(position * parameter.choices.length)]!.value;
     case 'numbers':
       return parameter.default;
     case 'number': {
       const { min, max, unit } = parameter;
       const [low, high] = [Math.max(min, unit === 'probability' ? 0 : 1), Math.min(max, unit === 'count' ? 12 : max)];
-      const value = low === 0 || high <= low ? low + much * (high - low) : low * (high / low) ** much;
+      const value = low === 0 || high <= low ? low + position * (high - low) : low * (high / low) ** position;
       return unit === 'probability' ? Math.round(value * 100) / 100 : Math.max(min, Math.round(value));
     }
   }

@@ -7,36 +7,36 @@ import { world as replicatedQueue } from '../../src/worlds/replicated-queue/inde
 import { chaosRaft } from '../../src/worlds/replicated-queue/library/chaosRaft.ts';
 
 export type RaftChaosOptions = {
-  /** What differs from the preset `chaos-raft`. */
+  /** Overrides for the parameters of the preset `chaos-raft`. */
   readonly parameters?: Readonly<Record<string, unknown>>;
   readonly untilMs?: number;
 };
 
-/** Nothing is measured here: only the promises count. */
+/** Metrics are left out for speed: only the invariants matter here. */
 const WORLD = { ...replicatedQueue, measures: [] };
 
-/** Runs `chaos-raft` on a seed and says which promises broke: by promise, when and why. */
+/** Runs `chaos-raft` with a seed. Returns the time and reason of each violation, by invariant id. */
 export function brokenInChaos(
   seed: number,
   { parameters, untilMs }: RaftChaosOptions = {},
 ): ReadonlyMap<string, string> {
-  const all = {
+  const allParameters = {
     ...getDefaultParameters(replicatedQueue),
     ...chaosRaft.parameters,
     ...parameters,
   } as Scenario['parameters'];
-  const simulation = startRun({ ...chaosRaft, seed, parameters: all }, WORLD);
+  const simulation = startRun({ ...chaosRaft, seed, parameters: allParameters }, WORLD);
   simulation.runUntil(msToMicros(untilMs ?? chaosRaft.untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const broken = new Map<string, string>();
   for (const { id, verdict } of WORLD.watchers) {
-    const found = verdict(simulation.foldState(id), ending);
-    if (found.kind === 'broken') broken.set(id, `${found.atMicros / 1_000} ms: ${found.because}`);
+    const result = verdict(simulation.foldState(id), ending);
+    if (result.kind === 'broken') broken.set(id, `${result.atMicros / 1_000} ms: ${result.because}`);
   }
   return broken;
 }
 
-/** A cluster made from its number alone: any size, any options that break no rule, any conditions. */
+/** Cluster parameters derived from a seed: any size, any network conditions, and any options that keep Raft safe. */
 export function variedCluster(seed: number): Readonly<Record<string, unknown>> {
   let counter = 0;
   const pick = <T>(...choices: readonly T[]): T =>
@@ -71,15 +71,15 @@ export function variedCluster(seed: number): Readonly<Record<string, unknown>> {
   };
 }
 
-/** The promises that this cluster does not make: what its options leave open by their nature. */
+/** The invariants that these parameters do not guarantee. */
 export function notPromised(parameters: Readonly<Record<string, unknown>>): readonly string[] {
   const { delivery, messageDuplicationProbability, preVote } = parameters;
-  const isRepeated =
+  const mayDuplicate =
     delivery === 'atLeastOnce' || (delivery === 'atMostOnce' && (messageDuplicationProbability as number) > 0);
   return [
-    // Without a session, a command that comes twice takes effect twice (DISS 6.3).
-    ...(isRepeated ? ['linearizable', 'eachJobTakesEffectOnce'] : []),
-    // Whoever was cut off comes back with a higher term (DISS 9.6).
+    // Without client sessions, a duplicated command is applied twice (DISS 6.3).
+    ...(mayDuplicate ? ['linearizable', 'eachJobTakesEffectOnce'] : []),
+    // Without pre-vote, a partitioned server rejoins with a higher term (DISS 9.6).
     ...(preVote === false ? ['leaderUndisturbed'] : []),
   ];
 }

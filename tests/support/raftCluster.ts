@@ -13,32 +13,44 @@ export type RaftClusterOptions = {
   readonly start?: Scenario['start'];
   readonly script?: readonly ScenarioEntry[];
   readonly seed?: number;
-  /** Keep all that happens, for `facts` and `sent`. */
+  /** Record the trace, which `facts` and `sent` need. */
   readonly remembers?: boolean;
 };
 
-/** Five servers on the real kernel and network, with all promises of their world; one client that only does what it is told. */
+/**
+ * Five servers on the real kernel and network, with all invariant checkers, and one client that only acts on command.
+ */
 export function raftCluster(options: RaftClusterOptions = {}): RaftCluster {
   return new RaftCluster(options);
 }
 
 type Fact = { readonly atMs: number; readonly address: string } & Readonly<Record<string, unknown>>;
 
-/** A director of the replicated queue's world: actions happen at the present moment, times are milliseconds of simulated time. */
+/**
+ * A test driver for the replicated queue world. Actions take effect immediately. Times are in simulated milliseconds.
+ */
 export class RaftCluster {
   readonly simulation: Simulation;
   readonly entries: TraceEntry[] = [];
 
   constructor({ parameters, start, script = [], seed = 1, remembers = true }: RaftClusterOptions) {
-    const all = {
+    const allParameters = {
       ...getDefaultParameters(replicatedQueue),
       workload: 'nothing',
       ...parameters,
     } as Scenario['parameters'];
-    const scenario = { world: replicatedQueue.id, parameters: all, seed, script, untilMs: 0, panels: [], title: '' };
+    const scenario = {
+      world: replicatedQueue.id,
+      parameters: allParameters,
+      seed,
+      script,
+      untilMs: 0,
+      panels: [],
+      title: '',
+    };
     this.simulation = createSimulation({
       world: replicatedQueue.kernel,
-      parameters: all,
+      parameters: allParameters,
       seed,
       script: toKernelScript(scenario as unknown as Scenario, replicatedQueue),
       start,
@@ -47,7 +59,7 @@ export class RaftCluster {
     });
   }
 
-  // ————— actions —————
+  // Actions
 
   do(command: Command): this {
     const { simulation } = this;
@@ -96,7 +108,7 @@ export class RaftCluster {
     return this.do({ do: 'read', client, key });
   }
 
-  // ————— time —————
+  // Time
 
   runFor(ms: number): this {
     const { nowMicros, lastEventMicros } = this.simulation;
@@ -107,18 +119,18 @@ export class RaftCluster {
     this.simulation.runUntil(msToMicros(ms));
     return this;
   }
-  /** Runs until it is so, event by event; fails after `atMostMs`. */
-  runUntilItIs(isSo: () => boolean, atMostMs = 10_000): this {
-    const endMicros = this.simulation.nowMicros + msToMicros(atMostMs);
-    while (!isSo()) {
+  /** Steps event by event until `condition` holds. Throws after `timeoutMs`. */
+  runUntilItIs(condition: () => boolean, timeoutMs = 10_000): this {
+    const endMicros = this.simulation.nowMicros + msToMicros(timeoutMs);
+    while (!condition()) {
       const next = this.simulation.nextAtMicros();
-      if (next === undefined || next > endMicros) throw new Error(`it is not so within ${atMostMs} ms`);
+      if (next === undefined || next > endMicros) throw new Error(`it is not so within ${timeoutMs} ms`);
       this.simulation.step();
     }
     return this;
   }
 
-  // ————— what one sees —————
+  // Queries
 
   get nowMs(): number {
     return this.simulation.nowMicros / 1_000;
@@ -126,29 +138,29 @@ export class RaftCluster {
   servers(): readonly string[] {
     return this.simulation.view.addresses().filter((address) => address.startsWith('server-'));
   }
-  /** Servers that run and that no partition keeps from the majority’s side is the test’s to say. */
+  /** The running servers, whether or not they are partitioned. */
   up(): readonly string[] {
     return this.servers().filter((address) => this.simulation.view.process(address)!.status === 'up');
   }
   server(address: string): Server {
     return this.simulation.view.process(address)!.data as Server;
   }
-  /** All that believe to lead. */
+  /** The servers that consider themselves leader. */
   leaders(): readonly string[] {
     return this.up().filter((address) => this.simulation.view.process(address)!.state === 'leader');
   }
-  /** Who leads the highest term. */
+  /** The leader with the highest term. */
   leader(): string {
     const leaders = this.leaders().slice();
     leaders.sort((a, b) => this.server(b).disk.currentTerm - this.server(a).disk.currentTerm);
     if (leaders[0] === undefined) throw new Error('nobody leads');
     return leaders[0];
   }
-  /** The others than these, in order. */
-  others(...these: readonly string[]): readonly string[] {
-    return this.servers().filter((address) => !these.includes(address));
+  /** All servers except the given ones, in order. */
+  others(...excluded: readonly string[]): readonly string[] {
+    return this.servers().filter((address) => !excluded.includes(address));
   }
-  /** By server: the terms of its log. */
+  /** The terms of each running server's log. */
   logs(): Readonly<Record<string, string>> {
     return Object.fromEntries(this.up().map((address) => [address, termsOf(this.server(address).disk.log)]));
   }
@@ -160,23 +172,23 @@ export class RaftCluster {
       .filter((one) => one.kind === kind && Object.entries(where).every(([key, value]) => one.data[key] === value))
       .map(({ atMicros, address, data }) => ({ ...data, atMs: atMicros / 1_000, address }));
   }
-  /** Messages of a kind that were sent from `sinceMs` on. */
+  /** The messages of one kind sent at or after `sinceMs`. */
   sent(kind?: RaftMessage['kind'], sinceMs = 0): readonly { readonly message: RaftMessage; readonly to: string }[] {
     return this.facts('messageSent')
       .filter(({ atMs, message }) => atMs >= sinceMs && (kind === undefined || (message as RaftMessage).kind === kind))
       .map((fact) => fact as never);
   }
-  /** What clients were told, in order: the status of each operation that ended. */
+  /** The number and status of each completed client operation, in order. */
   answers(): readonly (readonly [number: unknown, status: unknown])[] {
     return this.facts('operationReturned').map(({ number, status }) => [number, status]);
   }
 
   verdict(id: string): Verdict {
-    const watcher = replicatedQueue.watchers.find((one) => one.id === id)!;
+    const checker = replicatedQueue.watchers.find((one) => one.id === id)!;
     const { nowMicros, view } = this.simulation;
-    return watcher.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
+    return checker.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
   }
-  /** The promises that are broken, each with the reason. */
+  /** The violated invariants, each with its reason. */
   broken(): readonly string[] {
     return replicatedQueue.watchers.flatMap(({ id }) => {
       const verdict = this.verdict(id);

@@ -20,14 +20,14 @@ import {
 type ServerOutcome = ReturnType<typeof serverProcess.boot>;
 
 /*
- * One Raft server, fed by hand: what it is told goes in, what it says comes out, as values. Logs are written as the terms
- * of their entries: "1 1 4".
+ * A unit test harness for a single Raft server: the test feeds it events and inspects its effects. Logs are written as
+ * the terms of their entries: "1 1 4".
  */
 
 export type Sent = { readonly to: Address; readonly message: RaftMessage };
 
-/** A message of a kind without what the test need not say. */
-type Loose<K extends RaftMessage['kind']> = Partial<Omit<RaftMessageOf<K>, 'from' | 'kind'>>;
+/** A message of one kind, with all other fields optional. */
+type PartialMessage<K extends RaftMessage['kind']> = Partial<Omit<RaftMessageOf<K>, 'from' | 'kind'>>;
 
 export type RaftServerOptions = {
   readonly self?: Address;
@@ -36,53 +36,55 @@ export type RaftServerOptions = {
   readonly votedFor?: Address;
   readonly disk?: RaftDisk;
   readonly parameters?: Readonly<Record<string, unknown>>;
-  /** By default a write is on the disk as soon as it is asked for. */
+  /** Writes wait for `sync`. By default they are durable immediately. */
   readonly diskIsSlow?: boolean;
-  /** Hears all that it says to others. */
+  /** Called for every message that the server sends. */
   readonly onSend?: (sent: Sent) => void;
 };
 
-/** The log with empty entries of these terms. */
+/** A log of no-op entries with these terms. */
 export function logOf(terms: string): Log {
   return entriesOf(terms).reduce(append, EMPTY_LOG);
 }
 
-/** Empty entries of these terms, the first of them at `fromIndex`. */
+/** No-op entries with these terms, starting at `fromIndex`. */
 export function entriesOf(terms: string, fromIndex = 1): readonly Entry[] {
   if (terms === '') return [];
   return terms.split(' ').map((term, k) => ({ index: fromIndex + k, term: Number(term), kind: 'noOp' }));
 }
 
-/** The terms of a log's entries; what a snapshot stands for is one `[lastIndex@lastTerm]`. */
+/** Formats a log as its entries' terms. A snapshot appears as `[lastIndex@lastTerm]`. */
 export function termsOf(log: Log): string {
-  const words = log.snapshotIndex === 0 ? [] : [`[${log.snapshotIndex}@${log.snapshotTerm}]`];
+  const parts = log.snapshotIndex === 0 ? [] : [`[${log.snapshotIndex}@${log.snapshotTerm}]`];
   for (let index = log.snapshotIndex + 1; index <= log.lastIndex; index++)
-    words.push(String(entryAt(log, index)!.term));
-  return words.join(' ');
+    parts.push(String(entryAt(log, index)!.term));
+  return parts.join(' ');
 }
 
 export function voters(...numbers: readonly number[]): Configuration {
   return { voters: numbers.map((n) => `server-${n}`), learners: [], outgoing: undefined };
 }
 
-export const disk = (terms: string, more: Partial<RaftDisk> = {}): RaftDisk => {
+export const disk = (terms: string, extra: Partial<RaftDisk> = {}): RaftDisk => {
   const log = logOf(terms);
-  return { currentTerm: log.lastTerm, votedFor: undefined, log, snapshot: undefined, ...more };
+  return { currentTerm: log.lastTerm, votedFor: undefined, log, snapshot: undefined, ...extra };
 };
 
-/** Boots a server. Three servers by default, and everything else at its default too, but for what a test would wait for. */
+/** Boots one server of a cluster of three, with otherwise default parameters. */
 export function raftServer(options: RaftServerOptions = {}): RaftServer {
   return new RaftServer(options);
 }
 
-/** Elections by hand: no pre-vote (DISS 9.6), no check of the quorum (6.2), no stickiness (4.2.3). */
+/**
+ * Turns off pre-vote (DISS 9.6), check-quorum (6.2) and leader stickiness (4.2.3), so that the test controls elections.
+ */
 export const ELECTIONS_BY_HAND = { preVote: false, checkQuorum: false, leaderStickiness: false } as const;
 
-/** A server whose elections are the test's. */
+/** A server with `MANUAL_ELECTIONS`. */
 export const plainServer = (options: RaftServerOptions = {}): RaftServer =>
   raftServer({ ...options, parameters: { ...ELECTIONS_BY_HAND, ...options.parameters } });
 
-/** A leader of term 2 whose followers have its whole log, two entries, and who has committed it. */
+/** A leader of term 2 with two log entries, both replicated to all followers and committed. */
 export function settledLeader(parameters: Record<string, unknown> = {}): RaftServer {
   const leader = plainServer({ log: '1', term: 1, parameters }).lead();
   for (let n = 2; n <= (leader.parameters.servers as number); n++) leader.acknowledge(`server-${n}`, 2);
@@ -91,18 +93,18 @@ export function settledLeader(parameters: Record<string, unknown> = {}): RaftSer
 
 type Write = Extract<Effect, { kind: 'persist' }>;
 
-/** See `raftServer`. Whatever it is told, it remembers what it said since. */
+/** Drives one server, and records the messages and facts that it emits. */
 export class RaftServer {
   readonly self: Address;
   readonly parameters: Record<string, unknown>;
-  /** It first boots at 0, like a server at the start of a run. */
+  /** The first boot is at time 0, as at the start of a run. */
   nowMs = 0;
-  /** What `random` draws, 0 ≤ x < 1. */
+  /** The value that `random` returns, 0 ≤ x < 1. */
   chance = 0.5;
   disk: RaftDisk | undefined;
   sent: Sent[] = [];
   facts: Fact[] = [];
-  /** Timers that run, each with its duration in milliseconds. */
+  /** The active timers, with their durations in milliseconds. */
   readonly timers = new Map<string, number>();
   private writes: Write[] = [];
   private outcome!: ServerOutcome;
@@ -120,22 +122,22 @@ export class RaftServer {
     this.nowMs = 1_000;
   }
 
-  // ————— what happens to it —————
+  // Inputs
 
-  /** Starts, or starts again from what its disk has. */
+  /** Starts the server, or restarts it from its disk. */
   boot(): this {
     this.writes = [];
     this.timers.clear();
     this.take(serverProcess.boot(this.disk, this.env()));
-    // It may write down again what it starts from.
+    // Booting may write the initial state to disk.
     return this.syncAll();
   }
 
-  hear<K extends RaftMessage['kind']>(from: Address, message: Loose<K> & { readonly kind: K }): this {
+  hear<K extends RaftMessage['kind']>(from: Address, message: PartialMessage<K> & { readonly kind: K }): this {
     return this.handle({ type: 'message', from, message: { ...message } as never });
   }
 
-  /** Its election timer ends. */
+  /** Fires the election timer. */
   timeOut(): this {
     return this.timer('election');
   }
@@ -154,7 +156,7 @@ export class RaftServer {
     return this;
   }
 
-  /** The oldest write under way has reached the disk. */
+  /** Completes the oldest pending disk write. */
   sync(): this {
     const write = this.writes.shift();
     if (write === undefined) throw new Error('no write is under way');
@@ -168,7 +170,7 @@ export class RaftServer {
     return this;
   }
 
-  // ————— the same in short —————
+  // Shorthands for messages
 
   appendEntries(
     from: Address,
@@ -179,8 +181,8 @@ export class RaftServer {
   ): this {
     const [prevLogIndex, prevLogTerm] = prev;
     const entries = entriesOf(terms, prevLogIndex + 1);
-    const more = { round: 1, sentMicros: this.nowMicros };
-    return this.hear(from, { kind: 'appendEntries', term, prevLogIndex, prevLogTerm, entries, leaderCommit, ...more });
+    const extra = { round: 1, sentMicros: this.nowMicros };
+    return this.hear(from, { kind: 'appendEntries', term, prevLogIndex, prevLogTerm, entries, leaderCommit, ...extra });
   }
 
   acknowledge(from: Address, matchIndex: number, term = this.term): this {
@@ -203,38 +205,38 @@ export class RaftServer {
     return this.hear(from, { kind: 'requestVoteReply', term, forTerm, granted });
   }
 
-  /** A client asks. */
-  request(operation: Operation, number = 1, more: Loose<'request'> = {}): this {
+  /** Delivers a client request. */
+  request(operation: Operation, number = 1, extra: PartialMessage<'request'> = {}): this {
     const session = undefined;
-    return this.hear('client-1', { kind: 'request', number, session, firstOpenNumber: 1, operation, ...more });
+    return this.hear('client-1', { kind: 'request', number, session, firstOpenNumber: 1, operation, ...extra });
   }
 
   write(value: number, number = value): this {
     return this.request({ op: 'write', key: 'x', value }, number);
   }
 
-  /** Stands for election, whatever the pre-vote would say, and gets everyone's vote. Leaves its first words unread. */
+  /** Wins an election, skipping pre-vote. The messages sent along the way stay in `sent`. */
   lead(): this {
     const { preVote } = this.parameters;
     this.parameters.preVote = false;
     this.command('elect');
     this.parameters.preVote = preVote;
     if (this.role === 'candidate') {
-      const asked = this.sent.filter(({ message }) => message.kind === 'requestVote').map(({ to }) => to);
-      for (const voter of asked) if (this.role === 'candidate') this.vote(voter, true);
+      const recipients = this.sent.filter(({ message }) => message.kind === 'requestVote').map(({ to }) => to);
+      for (const voter of recipients) if (this.role === 'candidate') this.vote(voter, true);
     }
     if (this.role !== 'leader') throw new Error(`it is ${this.role}, not the leader`);
     return this;
   }
 
-  /** Forgets what it has said so far. */
+  /** Clears the recorded messages and facts. */
   quietly(): this {
     this.sent = [];
     this.facts = [];
     return this;
   }
 
-  // ————— what one sees of it —————
+  // Queries
 
   get role(): string {
     return serverProcess.stateName(this.outcome.state);
@@ -264,17 +266,17 @@ export class RaftServer {
     return this.writes.length;
   }
 
-  /** What it said of a kind since it was last asked to forget, with the addressee in the field `to`. */
+  /** The recorded messages of one kind, each with its recipient in `to`. */
   said<K extends RaftMessage['kind']>(
     kind: K,
     to?: Address,
   ): readonly (Omit<RaftMessageOf<K>, 'from'> & { readonly to: Address })[] {
     return this.sent
-      .filter((one) => one.message.kind === kind && (to === undefined || one.to === to))
-      .map((one) => ({ ...one.message, to: one.to }) as never);
+      .filter((sent) => sent.message.kind === kind && (to === undefined || sent.to === to))
+      .map((sent) => ({ ...sent.message, to: sent.to }) as never);
   }
 
-  /** The last thing of a kind that it said. */
+  /** The last recorded message of one kind. */
   last<K extends RaftMessage['kind']>(kind: K, to?: Address) {
     const message = this.said(kind, to).at(-1);
     if (message === undefined) throw new Error(`${this.self} said no ${kind}`);
@@ -285,7 +287,7 @@ export class RaftServer {
     return this.facts.filter((fact) => fact.kind === kind);
   }
 
-  // ————— how it is run —————
+  // Internals
 
   private handle(event: ProcessEvent): this {
     this.take(serverProcess.handle(this.outcome.state, event, this.env()));

@@ -3,14 +3,14 @@ import type { RaftMessage, RaftMessageOf } from '../../src/worlds/replicated-que
 import { ELECTIONS_BY_HAND, type RaftServer, type RaftServerOptions, raftServer } from './raftServer.ts';
 
 /*
- * Several Raft servers around a table: every message lies there until the test delivers or drops it, and no time passes
- * but what the test lets pass. For schedules that chance would hardly find.
+ * Several Raft servers on a manually driven network: each message stays pending until the test delivers or drops it,
+ * and time advances only on request. For schedules that random testing is unlikely to find.
  */
 
-/** A message on the table. */
+/** A message that has been sent, but not yet delivered or dropped. */
 export type Lying = { readonly from: Address; readonly to: Address; readonly message: RaftMessage };
 
-/** Which messages: what is absent fits all. Servers by number. */
+/** Selects messages. An absent field matches everything. Servers are given by number. */
 export type Which = {
   readonly from?: number;
   readonly to?: number;
@@ -19,12 +19,12 @@ export type Which = {
 
 export type RaftTableOptions = {
   readonly servers: number;
-  /** By number of the server. */
+  /** By server number. */
   readonly logs?: Readonly<Record<number, string>>;
   readonly terms?: number | Readonly<Record<number, number>>;
   readonly votedFor?: Readonly<Record<number, number>>;
   readonly parameters?: RaftServerOptions['parameters'];
-  /** These, by number, have disks that wait for `sync`. */
+  /** The numbers of the servers whose disk writes wait for `sync`. */
   readonly slowDisks?: readonly number[];
 };
 
@@ -32,7 +32,6 @@ export function raftTable(options: RaftTableOptions): RaftTable {
   return new RaftTable(options);
 }
 
-/** See `raftTable`. */
 export class RaftTable {
   lying: Lying[] = [];
   private readonly servers = new Map<number, RaftServer>();
@@ -61,7 +60,7 @@ export class RaftTable {
   }
 
   private lay(one: Lying): void {
-    if (!one.to.startsWith('server-') || this.cutOff.has(linkOf(one.from, one.to))) return;
+    if (!one.to.startsWith('server-') || this.cutOff.has(toLinkKey(one.from, one.to))) return;
     this.lying.push(one);
   }
 
@@ -69,37 +68,37 @@ export class RaftTable {
     return this.servers.get(n)!;
   }
 
-  // ————— messages —————
+  // Messages
 
-  /** Delivers what lies there now and fits, in order; what is said in answer stays on the table. */
-  deliver(which: Which = {}): this {
-    const due = this.lying.filter((one) => fits(one, which));
+  /** Delivers the matching pending messages, in order. Replies stay pending. */
+  deliver(filter: Which = {}): this {
+    const due = this.lying.filter((one) => matches(one, filter));
     this.lying = this.lying.filter((one) => !due.includes(one));
     for (const one of due) this.hand(one);
     return this;
   }
 
-  /** Takes away what lies there now and fits. */
-  drop(which: Which = {}): this {
-    this.lying = this.lying.filter((one) => !fits(one, which));
+  /** Drops the matching pending messages. */
+  drop(filter: Which = {}): this {
+    this.lying = this.lying.filter((one) => !matches(one, filter));
     return this;
   }
 
-  /** Takes what fits off the table, to be handed over later. */
-  hold(which: Which): readonly Lying[] {
-    const held = this.lying.filter((one) => fits(one, which));
+  /** Removes and returns the matching pending messages, for later delivery with `hand`. */
+  hold(filter: Which): readonly Lying[] {
+    const held = this.lying.filter((one) => matches(one, filter));
     this.lying = this.lying.filter((one) => !held.includes(one));
     return held;
   }
 
   hand({ from, to, message }: Lying): this {
-    this.server(numberOf(to)).hear(from, message as never);
+    this.server(toServerNumber(to)).hear(from, message as never);
     return this;
   }
 
-  /** Delivers among these (among all, without a number) until they have nothing more to say. */
+  /** Delivers messages among these servers (all by default) until none are pending. */
   settle(...among: readonly number[]): this {
-    const isIn = (address: Address) => among.length === 0 || among.includes(numberOf(address));
+    const isIn = (address: Address) => among.length === 0 || among.includes(toServerNumber(address));
     for (let rounds = 0; ; rounds++) {
       const due = this.lying.filter(({ from, to }) => isIn(from) && isIn(to));
       if (due.length === 0) return this;
@@ -109,9 +108,9 @@ export class RaftTable {
     }
   }
 
-  /** From now on, what these two say to one another is lost. */
+  /** Drops all future messages between these two servers. */
   cut(a: number, b: number): this {
-    this.cutOff.add(linkOf(addressOf(a), addressOf(b))).add(linkOf(addressOf(b), addressOf(a)));
+    this.cutOff.add(toLinkKey(addressOf(a), addressOf(b))).add(toLinkKey(addressOf(b), addressOf(a)));
     return this;
   }
 
@@ -126,15 +125,15 @@ export class RaftTable {
     return this;
   }
 
-  // ————— actions —————
+  // Actions
 
-  /** A server's election timer ends, and the messages of the election run their course. */
+  /** Fires a server's election timer and delivers all resulting messages. */
   campaign(n: number): this {
     this.server(n).timeOut();
     return this.settle();
   }
 
-  /** One heartbeat of a leader, with all that follows. */
+  /** Fires a leader's heartbeat timer and delivers all resulting messages. */
   beat(n: number): this {
     this.server(n).timer('heartbeat');
     return this.settle();
@@ -145,14 +144,14 @@ export class RaftTable {
     return this;
   }
 
-  /** It stops and starts again from its disk; what lay on the table for it is lost. */
+  /** Restarts a server from its disk. Messages pending for it are lost. */
   restart(n: number): this {
     this.drop({ to: n });
     this.server(n).boot();
     return this;
   }
 
-  // ————— what one sees —————
+  // Queries
 
   logs(): Readonly<Record<number, string>> {
     return Object.fromEntries([...this.servers].map(([n, one]) => [n, one.log]));
@@ -170,26 +169,26 @@ export class RaftTable {
     return [...this.servers.values()].map((one) => one.commitIndex);
   }
 
-  /** Numbers of all that believe to lead. */
+  /** The numbers of the servers that consider themselves leader. */
   leaders(): readonly number[] {
     return [...this.servers].filter(([, one]) => one.role === 'leader').map(([n]) => n);
   }
 
-  on<K extends RaftMessage['kind']>(kind: K, which: Omit<Which, 'kind'> = {}): readonly RaftMessageOf<K>[] {
+  on<K extends RaftMessage['kind']>(kind: K, filter: Omit<Which, 'kind'> = {}): readonly RaftMessageOf<K>[] {
     return this.lying
-      .filter((one) => fits(one, { ...which, kind }))
+      .filter((one) => matches(one, { ...filter, kind }))
       .map(({ from, message }) => ({ ...message, from }) as never);
   }
 }
 
 export const addressOf = (n: number): Address => `server-${n}`;
-const numberOf = (address: Address): number => Number(address.slice('server-'.length));
-const linkOf = (from: Address, to: Address): string => `${from}>${to}`;
+const toServerNumber = (address: Address): number => Number(address.slice('server-'.length));
+const toLinkKey = (from: Address, to: Address): string => `${from}>${to}`;
 
-function fits({ from, to, message }: Lying, which: Which): boolean {
+function matches({ from, to, message }: Lying, filter: Which): boolean {
   return (
-    (which.from === undefined || from === addressOf(which.from)) &&
-    (which.to === undefined || to === addressOf(which.to)) &&
-    (which.kind === undefined || message.kind === which.kind)
+    (filter.from === undefined || from === addressOf(filter.from)) &&
+    (filter.to === undefined || to === addressOf(filter.to)) &&
+    (filter.kind === undefined || message.kind === filter.kind)
   );
 }

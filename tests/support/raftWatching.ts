@@ -7,49 +7,50 @@ import type { RaftProcess, RaftTraceEntry, RaftView } from '../../src/worlds/rep
 import { raftServer } from './raftServer.ts';
 
 /*
- * The promises of a Raft cluster, shown what the test wants them to see: honest servers, and lies.
+ * A harness for Raft's invariant checkers. The test supplies the server states, both correct and deliberately wrong
+ * ones.
  */
 
-type Shown = { readonly data: Server; readonly disk: RaftDisk | undefined };
+type ServerState = { readonly data: Server; readonly disk: RaftDisk | undefined };
 
-/** Watches servers that the test makes up. What is not said of a server is as it was when it was last shown. */
+/** Feeds made-up server states to the checkers. Each server keeps the state that it was last given. */
 export class RaftWatching {
   history: RaftHistory = EMPTY_RAFT_HISTORY;
-  private readonly shown = new Map<string, Shown & Pick<ProcessView, 'kind' | 'status'>>();
+  private readonly shown = new Map<string, ServerState & Pick<ProcessView, 'kind' | 'status'>>();
   private id = 0;
 
   constructor(private readonly parameters: Readonly<Record<string, unknown>> = {}) {}
 
-  /** A server has started, with this log. */
+  /** Reports that a server has started with this log. */
   starts(n: number, log = '', term?: number): this {
     const server = raftServer({ self: address(n), log, ...(term !== undefined && { term }) });
     return this.sees(n, server, 'started');
   }
 
-  /** Something has happened to a server, and this is what it is like now. `disk`: where memory is ahead of it. */
-  sees(n: number, { data, disk }: Shown, kind = 'timerFired', fields: TraceEntry['data'] = {}): this {
+  /** Reports a server's state after an event. `disk` is the durable state, which may lag behind `data`. */
+  sees(n: number, { data, disk }: ServerState, kind = 'timerFired', fields: TraceEntry['data'] = {}): this {
     this.shown.set(address(n), { kind: 'server', data, disk, status: 'up' });
     return this.hears(kind, address(n), fields);
   }
 
-  /** The same as `sees`, by the arrival of an answer. */
-  seesAnswerOf(follower: number, n: number, shown: Shown): this {
+  /** Like `sees`, where the event is a follower's AppendEntries reply. */
+  seesAnswerOf(follower: number, n: number, state: ServerState): this {
     const message = { kind: 'appendEntriesReply' };
-    return this.sees(n, shown, 'messageDelivered', { from: address(follower), message });
+    return this.sees(n, state, 'messageDelivered', { from: address(follower), message });
   }
 
-  /** A server says something. */
+  /** Reports a sent message. */
   says(n: number, to: number, message: Partial<RaftMessage>): this {
     return this.hears('messageSent', address(n), { to: address(to), message: message as never });
   }
 
-  hears(kind: string, who: string, fields: TraceEntry['data'] = {}): this {
-    const entry: TraceEntry = { id: ++this.id, atMicros: this.id, kind, address: who, causeId: 0, data: fields };
+  hears(kind: string, source: string, fields: TraceEntry['data'] = {}): this {
+    const entry: TraceEntry = { id: ++this.id, atMicros: this.id, kind, address: source, causeId: 0, data: fields };
     this.history = checkRaftEvent(this.history, entry as RaftTraceEntry, this.view());
     return this;
   }
 
-  /** Ids of the promises that are broken, in alphabetical order. */
+  /** The ids of the violated invariants, sorted. */
   get broken(): readonly string[] {
     return clusterCheckers
       .filter(({ verdict }) => verdict(this.history, { atMicros: this.id, view: this.view() }).kind === 'broken')
@@ -62,7 +63,7 @@ export class RaftWatching {
       nowMicros: this.id,
       parameters: { delivery: 'exactlyOnce', ...this.parameters } as never,
       addresses: () => [...this.shown.keys()],
-      process: (asked) => this.shown.get(asked) as RaftProcess | undefined,
+      process: (target) => this.shown.get(target) as RaftProcess | undefined,
       inFlight: () => [],
       rules: () => [],
     };

@@ -18,12 +18,12 @@ export function readReleases<Content>(folder: string): readonly (readonly [strin
   return files.map((file) => [file, JSON.parse(readFileSync(join(path, file), 'utf8'))]);
 }
 
-/** Names by what they name. */
-export type Names = { readonly [what: string]: Names | readonly string[] };
+/** Public names, grouped by category. */
+export type Names = { readonly [category: string]: Names | readonly string[] };
 
-/** All names by which files, links and command lines speak of what there is. */
+/** All current names that files, links and command lines can refer to. */
 export const namesOfToday = async (): Promise<Names> => ({
-  worlds: Object.fromEntries(catalogue.worlds.map((world) => [world.id, namesIn(world)])),
+  worlds: Object.fromEntries(catalogue.worlds.map((world) => [world.id, getWorldNames(world)])),
   scenarios: catalogue.presets.map(({ preset }) => preset!),
   fields: SCENARIO_KEYS,
   exercises: exercises.map(({ id }) => id),
@@ -33,7 +33,7 @@ export const namesOfToday = async (): Promise<Names> => ({
   lessons: Object.fromEntries(await Promise.all(lessons.map(async (one) => [one.id, await getLessonNames(one)]))),
 });
 
-/** The ids by which people's own lessons include parts of a workshop, and under which browsers store their guesses. */
+/** The ids by which custom lessons include parts of a workshop, and under which browsers store guesses. */
 async function getLessonNames(lesson: Lesson): Promise<Names> {
   const { words } = await lesson.loadWords();
   const cards = Object.values(words.stages).flatMap(({ cards, deeper = [] }) => [
@@ -46,7 +46,7 @@ async function getLessonNames(lesson: Lesson): Promise<Names> {
   };
 }
 
-function namesIn(world: World): Names {
+function getWorldNames(world: World): Names {
   return {
     parameters: world.parameters.flatMap((one) =>
       one.kind === 'choice' ? [one.name, ...one.choices.map(({ value }) => `${one.name}=${value}`)] : [one.name],
@@ -55,20 +55,20 @@ function namesIn(world: World): Names {
     addresses: world.cast.map(({ kind }) => kind),
     roles: world.roles.map(({ name }) => name),
     promises: world.watchers.map(({ id }) => id),
-    figures: world.measures.flatMap((measure) => measure.figures(measure.start, 0).map(({ id }) => id)),
+    figures: world.measures.flatMap((metric) => metric.figures(metric.start, 0).map(({ id }) => id)),
     panels: panelsOf(world).map(({ id }) => id),
     actions: world.actions.map(({ id }) => id),
   };
 }
 
-/** Those of the first that the second doesn't have, each with the way to it. */
+/** The released names that no longer exist, each prefixed with its category path. */
 export function missingIn(
-  now: Names | readonly string[] | undefined,
+  current: Names | readonly string[] | undefined,
   released: Names | readonly string[],
 ): readonly string[] {
-  if (isList(released)) return released.filter((name) => !(isList(now) && now.includes(name)));
-  return Object.entries(released).flatMap(([what, names]) =>
-    missingIn(isList(now) ? undefined : now?.[what], names).map((name) => `${what}: ${name}`),
+  if (isList(released)) return released.filter((name) => !(isList(current) && current.includes(name)));
+  return Object.entries(released).flatMap(([category, names]) =>
+    missingIn(isList(current) ? undefined : current?.[category], names).map((name) => `${category}: ${name}`),
   );
 }
 

@@ -9,7 +9,7 @@ const LATENCIES: readonly Distribution[] = [
   { kind: 'logNormal', medianMicros: 20_000, sigma: 0.8 },
 ];
 
-/** Processes that pass a ball on, keep a diary on disk and rest for a time that they draw. */
+/** A process that passes a ball on, writes to disk and rests for a random time. */
 const player = (other: string) =>
   puppet({
     onBoot: () => [{ kind: 'startTimer', name: 'serve', afterMicros: 1_000 }],
@@ -26,13 +26,13 @@ const player = (other: string) =>
       if (event.type !== 'timer') return [];
       return [
         { kind: 'send', to: other, message: { kind: 'ball' } },
-        // Balls get lost: from time to time there is a new one.
+        // Messages get lost, so serve a new ball periodically.
         ...(event.name === 'serve' ? [{ kind: 'startTimer' as const, name: 'serve', afterMicros: 500_000 }] : []),
       ];
     },
   });
 
-function gameHash(latency: Distribution, seed: number): string {
+function hashGame(latency: Distribution, seed: number): string {
   const { simulation } = stage({
     cast: { 'player-1': player('player-2'), 'player-2': player('player-1'), 'player-3': player('player-1') },
     seed,
@@ -56,11 +56,11 @@ function gameHash(latency: Distribution, seed: number): string {
   return `${simulation.eventCount} events, ${simulation.hash()}`;
 }
 
-/** Digests of a few runs, by name: the same in every engine, or the world is not deterministic. */
+/** The hashes of a few runs, by name. Determinism requires them to be equal in every JavaScript engine. */
 export function hashesOfRuns(): { [name: string]: string } {
   return Object.fromEntries(
     LATENCIES.flatMap((latency) =>
-      [1, 2, 4_294_967_295].map((seed) => [`${latency.kind} ${seed}`, gameHash(latency, seed)]),
+      [1, 2, 4_294_967_295].map((seed) => [`${latency.kind} ${seed}`, hashGame(latency, seed)]),
     ),
   );
 }

@@ -3,7 +3,7 @@ import { createFixViewBuilder } from '../../src/analysis/hindsight/fixView.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-/** What would have saved a few runs, by their scenarios. */
+/** The fixes that hindsight analysis finds for a few failing presets, as JSON by preset id. */
 export function rowsOfRuns(): { [preset: string]: string } {
   const runs = [
     ['retry-at-once', 'noJobLost'],
@@ -11,10 +11,13 @@ export function rowsOfRuns(): { [preset: string]: string } {
     ['lost-reply', 'eachJobTakesEffectOnce'],
   ] as const;
   return Object.fromEntries(
-    runs.map(([id, promise]) => {
+    runs.map(([id, invariantId]) => {
       const scenario = catalogue.presets.find(({ preset }) => preset === id)!;
       const world = worldOf(scenario.world)!;
-      return [id, JSON.stringify([...findFixes(scenario, world, promise)].map(createFixViewBuilder(scenario, world)))];
+      return [
+        id,
+        JSON.stringify([...findFixes(scenario, world, invariantId)].map(createFixViewBuilder(scenario, world))),
+      ];
     }),
   );
 }

@@ -23,22 +23,22 @@ import type {
   TraceEntry,
 } from '../../src/simulation/kernel/types.ts';
 
-/** All that a puppet remembers: what reached it, each with the time on its own clock. */
+/** The events that a stub process has received, and the time of each on its own clock. */
 export type PuppetState = { readonly heard: readonly string[]; readonly ownMs: readonly number[] };
 
-/** What a puppet does with an event; an empty list where it just listens. */
+/** The effects with which a stub process responds to an event. */
 export type Reaction = (event: ProcessEvent, env: Env, state: PuppetState) => readonly Effect[];
 
-/** How a puppet differs from one that only does what it is told. */
+/** Optional behaviour of a stub process. */
 export type PuppetOptions = {
   readonly onBoot?: (disk: unknown, env: Env) => readonly Effect[];
   readonly on?: Reaction;
   readonly hearsDiskSynced?: boolean;
-  /** The name of its state; by default always `present`. */
+  /** Defaults to `present`. */
   readonly stateName?: (state: PuppetState) => string;
 };
 
-function wordFor(event: ProcessEvent): string {
+function describeEvent(event: ProcessEvent): string {
   switch (event.type) {
     case 'message':
       return `message ${event.message.kind} from ${event.from}`;
@@ -51,14 +51,18 @@ function wordFor(event: ProcessEvent): string {
   }
 }
 
-/** A process on strings: it performs the effects that `tell` hands it, remembers what it heard, and reacts as asked. */
+/**
+ * A stub process. It performs the effects passed to `tell`, records the events that it receives, and responds through
+ * `options.on`.
+ */
 export function puppet(options: PuppetOptions = {}): Process {
   const process: Process<PuppetState> = {
     boot: (disk, env) => ({ state: { heard: [], ownMs: [] }, effects: options.onBoot?.(disk, env) ?? [] }),
     handle(state, event, env): Outcome<PuppetState, unknown> {
-      const next = { heard: [...state.heard, wordFor(event)], ownMs: [...state.ownMs, env.nowMicros / 1000] };
-      const told = event.type === 'commanded' ? (event.command.effects as readonly Effect[] | undefined) : undefined;
-      return { state: next, effects: [...(told ?? []), ...(options.on?.(event, env, next) ?? [])] };
+      const next = { heard: [...state.heard, describeEvent(event)], ownMs: [...state.ownMs, env.nowMicros / 1000] };
+      const commanded =
+        event.type === 'commanded' ? (event.command.effects as readonly Effect[] | undefined) : undefined;
+      return { state: next, effects: [...(commanded ?? []), ...(options.on?.(event, env, next) ?? [])] };
     },
     stateName: (state) => options.stateName?.(state) ?? 'present',
     dataOf: (state) => state,
@@ -68,7 +72,7 @@ export function puppet(options: PuppetOptions = {}): Process {
   return process as Process;
 }
 
-/** What may be set on a stage; everything has a plain default: links of 10 ms without loss, disks that are instant. */
+/** The defaults are lossless links with 10 ms latency, and instant disk writes. */
 export type StageOptions = {
   readonly cast: { readonly [address: string]: Process };
   readonly seed?: number;
@@ -77,33 +81,33 @@ export type StageOptions = {
   readonly duplicationProbability?: number;
   readonly diskSyncMs?: number;
   readonly parameters?: Parameters;
-  /** [atMs, command], sorted. */
+  /** [atMs, command] pairs, sorted by time. */
   readonly script?: readonly (readonly [number, Command])[];
   readonly folds?: readonly Fold[];
   readonly hash?: boolean;
-  /** A given state: the disks with which some of the cast boot, by address. */
+  /** The initial disk contents, by address. */
   readonly start?: { readonly [address: string]: Json };
   readonly roles?: { readonly [role: string]: KernelWorld['resolveRole'] };
   readonly hearers?: { readonly [parameter: string]: readonly string[] };
-  /** Who is there under these parameters; by default everybody in `cast`. */
+  /** Whether a process exists under these parameters. By default all of `cast` do. */
   readonly present?: (address: Address, parameters: Parameters) => boolean;
 };
 
-/** The kind in an address: `worker` for `worker-2`. */
-function kindOf(address: Address): string {
+/** The kind of an address: `worker` for `worker-2`. */
+function getKind(address: Address): string {
   return address.replace(/-\d+$/, '');
 }
 
-function worldOf(options: StageOptions): KernelWorld {
+function createWorld(options: StageOptions): KernelWorld {
   const addresses = Object.keys(options.cast);
   return {
     id: 'stage',
-    // Backwards on purpose: the kernel must put them in their natural order itself.
+    // Reversed on purpose: the kernel must sort the processes itself.
     cast: (parameters) =>
       addresses
         .filter((address) => options.present?.(address, parameters) ?? true)
         .sort((a, b) => compareAddresses(b, a))
-        .map((address) => ({ address, kind: kindOf(address), process: options.cast[address]! })),
+        .map((address) => ({ address, kind: getKind(address), process: options.cast[address]! })),
     link: (_from, _to, parameters) => ({
       latency:
         parameters.latencyMs === undefined
@@ -124,24 +128,24 @@ function worldOf(options: StageOptions): KernelWorld {
   };
 }
 
-/** A trace entry as a test reads it: its moment in milliseconds, and its data beside its address. */
+/** A trace entry flattened for assertions: the time is in milliseconds, and the `data` fields are at the top level. */
 export type Seen = { readonly atMs: number; readonly id: number; readonly causeId: number; readonly kind: string } & {
   readonly [field: string]: Json | undefined;
 };
 
-/** Opens a stage: a world of puppets, driven in the words of a director. Actions happen at the stage's present moment. */
+/** Creates a kernel test harness: a world of stub processes. Actions take effect at the current simulated time. */
 export function stage(options: StageOptions): Stage {
   return new Stage(options);
 }
 
-/** See `stage`. Every action returns the stage, so that a story reads in one breath. */
+/** A fluent test driver for the kernel: every action returns the harness. */
 export class Stage {
   readonly entries: TraceEntry[] = [];
   readonly simulation: Simulation;
 
   constructor(readonly options: StageOptions) {
     this.simulation = createSimulation({
-      world: worldOf(options),
+      world: createWorld(options),
       parameters: options.parameters ?? {},
       seed: options.seed ?? 1,
       script: (options.script ?? []).map(([atMs, command]) => ({ atMicros: msToMicros(atMs), command })),
@@ -152,9 +156,9 @@ export class Stage {
     });
   }
 
-  // ————— actions —————
+  // Actions
 
-  /** Schedules a command for the present moment; it runs before anything else that is looked at. */
+  /** Schedules a command for the current time. It runs before the next query. */
   do(command: Command): this {
     const { simulation } = this;
     const atMicros =
@@ -165,7 +169,7 @@ export class Stage {
     return this;
   }
 
-  /** Has a puppet perform these effects. */
+  /** Makes a stub process perform these effects. */
   tell(target: Address, ...effects: readonly Effect[]): this {
     return this.do(telling(target, ...effects));
   }
@@ -206,7 +210,7 @@ export class Stage {
     return this.do({ do: 'set', parameter, value });
   }
 
-  // ————— time —————
+  // Time
 
   runFor(ms: number): this {
     this.simulation.runUntil(Math.max(this.simulation.nowMicros, this.simulation.lastEventMicros) + msToMicros(ms));
@@ -216,7 +220,7 @@ export class Stage {
     this.simulation.runUntil(msToMicros(ms));
     return this;
   }
-  /** Carries out actions of this very moment. */
+  /** Executes the events scheduled for the current time. */
   private settled(): this {
     for (let next = this.simulation.nextAtMicros(); next !== undefined; next = this.simulation.nextAtMicros()) {
       if (next > Math.max(this.simulation.nowMicros, this.simulation.lastEventMicros + 1)) break;
@@ -225,17 +229,17 @@ export class Stage {
     return this;
   }
 
-  // ————— what one sees —————
+  // Queries
 
   see(address: Address): ProcessView {
-    const seen = this.settled().simulation.view.process(address);
-    if (seen === undefined) throw new Error(`nobody is at ${address}`);
-    return seen;
+    const process = this.settled().simulation.view.process(address);
+    if (process === undefined) throw new Error(`nobody is at ${address}`);
+    return process;
   }
   present(): readonly Address[] {
     return this.settled().simulation.view.addresses();
   }
-  /** What reached this puppet since it booted. */
+  /** The events that a stub process has received since it booted. */
   heard(address: Address): readonly string[] {
     return (this.see(address).data as PuppetState).heard;
   }
@@ -248,7 +252,7 @@ export class Stage {
   rules(): readonly Rule[] {
     return this.settled().simulation.view.rules();
   }
-  /** The entries of these kinds so far (all without a kind), with their moments in milliseconds. */
+  /** The trace entries of these kinds (all by default), with times in milliseconds. */
   trace(...kinds: readonly string[]): readonly Seen[] {
     this.settled();
     return this.entries
@@ -262,13 +266,13 @@ export class Stage {
         ...data,
       }));
   }
-  /** The moments, in milliseconds, at which something of this kind happened at this address. */
+  /** The times, in milliseconds, of the entries of one kind, optionally at one address. */
   moments(kind: string, address?: Address): readonly number[] {
     return this.trace(kind)
       .filter((entry) => address === undefined || entry.address === address)
       .map((entry) => entry.atMs);
   }
-  /** Why commands found nothing to act on. */
+  /** The reasons of the commands that found no target. */
   misses(): readonly string[] {
     return this.trace('commandMissed').map((entry) => entry.reason as string);
   }
@@ -281,15 +285,15 @@ export class Stage {
   }
 }
 
-/** The command by which a puppet is told to perform effects, for a script. */
+/** The command form of `tell`, for use in a script. */
 export function telling(target: Address, ...effects: readonly Effect[]): Command {
   return { do: 'tell', target, effects: effects as readonly Json[] };
 }
 
-// ————— effects, in short —————
+// Effect shorthands
 
-export function send(to: Address, kind: string, more: { readonly [field: string]: Json | undefined } = {}): Effect {
-  const message: Message = { kind, ...more };
+export function send(to: Address, kind: string, fields: { readonly [field: string]: Json | undefined } = {}): Effect {
+  const message: Message = { kind, ...fields };
   return { kind: 'send', to, message };
 }
 export function timer(name: string, afterMs: number): Effect {
@@ -304,12 +308,12 @@ export function cancel(name: string): Effect {
 export function persist(disk: unknown, ...then: readonly Effect[]): Effect {
   return { kind: 'persist', disk, then };
 }
-export function note(kind: string, more: { readonly [field: string]: Json | undefined } = {}): Effect {
-  return { kind: 'note', fact: { kind, ...more } };
+export function note(kind: string, fields: { readonly [field: string]: Json | undefined } = {}): Effect {
+  return { kind: 'note', fact: { kind, ...fields } };
 }
 export const leave: Effect = { kind: 'leave' };
 
-/** Milliseconds as the kernel's whole microseconds. */
+/** Converts milliseconds to the kernel's integer microseconds. */
 export function ms(value: number): Micros {
   return msToMicros(value);
 }

@@ -11,7 +11,7 @@ import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 export function recordCharts(scenario: Scenario, world: World) {
   const recorder = new TransitionRecorder();
   const machines = new Map<string, AnyStateMachine>();
-  /** The trace's own account of state changes, as `address from>to`. */
+  /** The state changes according to the trace, as `address from>to`. */
   const stateChanges: string[] = [];
   const simulation = startRun(
     scenario,

@@ -1,20 +1,20 @@
 import { parseSync } from 'vite';
 
-/** A node of the syntax tree (ESTree with TypeScript's and JSX's kinds), read without trust in its shape. */
+/** A loosely typed AST node (ESTree, plus TypeScript and JSX). */
 export type Node = { readonly type: string; readonly [field: string]: unknown };
 
-/** One import: static, dynamic, re-export or type. `undefined` stands for a name that is only known when it runs. */
+/** A static, dynamic or type import, or a re-export. `name` is undefined for a computed specifier. */
 export type Import = { readonly name: string | undefined; readonly line: number };
 
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
 
-/** A node with what its parent is and the field it stands in. */
-type Placed = { readonly node: Node; readonly parent?: Node; readonly field: string };
+/** A node with its parent, and the parent's field that holds it. */
+type NodePath = { readonly node: Node; readonly parent?: Node; readonly field: string };
 
 /** The node's children, in source order. */
-function childrenOf(parent: Node): readonly Placed[] {
-  const children: Placed[] = [];
+function getChildren(parent: Node): readonly NodePath[] {
+  const children: NodePath[] = [];
   for (const field in parent) {
     const value = parent[field];
     if (isNode(value)) children.push({ node: value, parent, field });
@@ -23,7 +23,7 @@ function childrenOf(parent: Node): readonly Placed[] {
   return children;
 }
 
-/** A file's tree, and a way from a node to its line. */
+/** A file's AST, and a function that finds a node's line number. */
 export type Tree = { readonly program: Node; lineOf(node: Node): number };
 
 export function parse(path: string, source: string): Tree {
@@ -35,16 +35,16 @@ export function parse(path: string, source: string): Tree {
   };
 }
 
-/** Every node, parents first, in source order. It keeps a stack: generators in one another would cost most of the time. */
-export function* walk(node: Node): Generator<Placed> {
-  const ahead: Placed[] = [{ node, field: '' }];
-  for (let next = ahead.pop(); next !== undefined; next = ahead.pop()) {
+/** Pre-order traversal. Uses an explicit stack, because nested generators are slow. */
+export function* walk(node: Node): Generator<NodePath> {
+  const stack: NodePath[] = [{ node, field: '' }];
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     yield next;
-    for (const child of childrenOf(next.node).toReversed()) ahead.push(child);
+    for (const child of getChildren(next.node).toReversed()) stack.push(child);
   }
 }
 
-const IMPORTING = new Set([
+const IMPORT_NODE_TYPES = new Set([
   'ImportDeclaration',
   'ExportNamedDeclaration',
   'ExportAllDeclaration',
@@ -52,11 +52,11 @@ const IMPORTING = new Set([
   'TSImportType',
 ]);
 
-/** Every import of a file, whatever its form. */
+/** Every import of a file, in any form. */
 export function importsOf({ program, lineOf }: Tree): Import[] {
   const found: Import[] = [];
   for (const { node } of walk(program)) {
-    if (!IMPORTING.has(node.type) || !isNode(node.source)) continue;
+    if (!IMPORT_NODE_TYPES.has(node.type) || !isNode(node.source)) continue;
     const { type, value, quasis } = node.source;
     const template = type === 'TemplateLiteral' && Array.isArray(quasis) && quasis.length === 1 ? quasis[0] : undefined;
     const name = template === undefined ? value : (template as { value: { cooked: string } }).value.cooked;
@@ -86,7 +86,7 @@ function boundNames(pattern: unknown): string[] {
   }
 }
 
-/** Names that a statement declares in the block it stands in. */
+/** The names that a statement declares in its enclosing block. */
 function declaredBy(statement: Node): string[] {
   switch (statement.type) {
     case 'VariableDeclaration':
@@ -97,12 +97,12 @@ function declaredBy(statement: Node): string[] {
     case 'ExportDefaultDeclaration':
       return isNode(statement.declaration) ? declaredBy(statement.declaration) : [];
     default:
-      // Functions, classes, types, enums: whatever else has a name of its own.
+      // Functions, classes, types, enums and any other named declaration.
       return boundNames(statement.id);
   }
 }
 
-/** Names that are declared by a node for what is inside it. */
+/** The names that a node declares for its own scope. */
 function declaredIn(node: Node): string[] {
   const names = [
     ...(['params', 'parameters'] as const).flatMap((field) =>
@@ -120,7 +120,7 @@ function declaredIn(node: Node): string[] {
   return names;
 }
 
-/** Fields in which an identifier is a label, not a value: `a.name`, `{ name: 1 }`, `import { name as x }`. */
+/** Whether an identifier is a key or label rather than a reference: `a.name`, `{ name: 1 }`, `import { name as x }`. */
 function isLabel(node: Node, parent: Node | undefined, field: string): boolean {
   if (parent === undefined) return false;
   if (parent.type === 'MemberExpression') return field === 'property' && parent.computed !== true;
@@ -137,21 +137,21 @@ function isLabel(node: Node, parent: Node | undefined, field: string): boolean {
   );
 }
 
-/** A use of a name that the file does not declare itself: one of the language's or the platform's. */
+/** A reference to a global, i.e. to a name that the file does not declare. */
 export type GlobalUse = { readonly name: string; readonly node: Node; readonly parent?: Node };
 
-/** Every use of a name from outside the file, with respect to scopes: a parameter named `window` is not the window. */
+/** Every reference to a global. Respects scopes: a parameter named `window` doesn't count. */
 export function globalsOf(program: Node): readonly GlobalUse[] {
   const found: GlobalUse[] = [];
-  const look = ({ node, parent, field }: Placed, scopes: readonly ReadonlySet<string>[]): void => {
+  const visit = ({ node, parent, field }: NodePath, scopes: readonly ReadonlySet<string>[]): void => {
     const declared = declaredIn(node);
-    const inside = declared.length > 0 ? [...scopes, new Set(declared)] : scopes;
+    const innerScopes = declared.length > 0 ? [...scopes, new Set(declared)] : scopes;
     if (node.type === 'Identifier' && !isLabel(node, parent, field)) {
       const name = String(node.name);
-      if (!inside.some((scope) => scope.has(name))) found.push({ name, node, parent });
+      if (!innerScopes.some((scope) => scope.has(name))) found.push({ name, node, parent });
     }
-    for (const child of childrenOf(node)) look(child, inside);
+    for (const child of getChildren(node)) visit(child, innerScopes);
   };
-  look({ node: program, field: '' }, []);
+  visit({ node: program, field: '' }, []);
   return found;
 }

@@ -1,20 +1,20 @@
 import { Readable } from 'node:stream';
 import { main } from '../../src/cli/main.ts';
 
-/** Runs a command with these words; what it printed and how it ended. */
-export async function terminal(words: readonly string[], stdin = '') {
-  const printed = { stdout: '', stderr: '' };
-  const sink = (name: keyof typeof printed) => ({
+/** Runs the CLI in-process, and returns its exit status and output. */
+export async function terminal(args: readonly string[], stdin = '') {
+  const output = { stdout: '', stderr: '' };
+  const sink = (name: keyof typeof output) => ({
     write(text: string) {
-      printed[name] += text;
+      output[name] += text;
       return true;
     },
     once: () => {},
   });
-  const status = await main(words, {
+  const status = await main(args, {
     stdin: Readable.from([Buffer.from(stdin)]),
     stdout: sink('stdout'),
     stderr: sink('stderr'),
   });
-  return { status, ...printed };
+  return { status, ...output };
 }

@@ -7,14 +7,17 @@ import { main } from '../../src/cli/main.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
-/** What a command line came to: its exit status, and the names in the JSON that it printed, each with the way to it. */
+/** A command's exit status, and the field paths of the JSON that it printed. */
 export type Came = { readonly status: number; readonly names: readonly string[] };
 
 /** A program that answers every question with the same decision. */
 const PROGRAM = `import { createInterface } from 'node:readline';
 createInterface({ input: process.stdin }).on('line', () => console.log('{"do":"giveUp"}'));`;
 
-/** Runs a command line in a folder of its own, with a rule and a program in it. `FILE` is where it may write. */
+/**
+ * Runs a command line in a temporary folder that holds a good rule, a bad rule and a program. `FILE` stands for an
+ * output path, and `PROGRAM` for the command that starts the program.
+ */
 export async function runLine(
   line: string,
   goodRule = afterFailure.solution.code,
@@ -36,7 +39,7 @@ export async function runLine(
   const status = await main(
     line
       .split(' ')
-      .map((word) => (word === 'FILE' ? file : word === 'PROGRAM' ? `"${process.execPath}" program.mjs` : word)),
+      .map((arg) => (arg === 'FILE' ? file : arg === 'PROGRAM' ? `"${process.execPath}" program.mjs` : arg)),
     {
       createWorker: () => createLocalWorker(worldOf),
       stdin: Readable.from(['{"format":1,"preset":"naive"}']),
@@ -56,21 +59,21 @@ export async function runLine(
   );
   const said = [status, existsSync(file), stdout, stderr].join('\n');
   rmSync(folder, { recursive: true });
-  return { status, names: [...namesIn(stdout)].sort(), said };
+  return { status, names: [...getFieldPaths(stdout)].sort(), said };
 }
 
-/** What they hold is named by other lists, and by the run. */
-const BY_ID = ['measures', 'parameters', 'processes', 'scenario', 'vary', 'words'];
+/** The keys of these objects are ids that depend on the run, and other lists cover them. */
+const ID_KEYED_FIELDS = ['measures', 'parameters', 'processes', 'scenario', 'vary', 'words'];
 
-/** Those of a JSON text, or of its first line. */
-function namesIn(text: string): ReadonlySet<string> {
+/** The field paths of a JSON text, or of its first line. */
+function getFieldPaths(text: string): ReadonlySet<string> {
   const names = new Set<string>();
-  const visit = (value: unknown, way: string) => {
-    if (Array.isArray(value)) for (const one of value) visit(one, way);
+  const visit = (value: unknown, prefix: string) => {
+    if (Array.isArray(value)) for (const child of value) visit(child, prefix);
     else if (typeof value === 'object' && value !== null)
-      for (const [name, one] of Object.entries(value)) {
-        names.add(way + name);
-        if (Array.isArray(one) || !BY_ID.includes(name)) visit(one, `${way}${name}.`);
+      for (const [name, child] of Object.entries(value)) {
+        names.add(prefix + name);
+        if (Array.isArray(child) || !ID_KEYED_FIELDS.includes(name)) visit(child, `${prefix}${name}.`);
       }
   };
   for (const part of [text, text.split('\n', 1)[0]!])
@@ -78,7 +81,7 @@ function namesIn(text: string): ReadonlySet<string> {
       visit(JSON.parse(part), '');
       break;
     } catch {
-      // Sentences hold no names.
+      // Not JSON, so there are no fields.
     }
   return names;
 }

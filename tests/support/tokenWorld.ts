@@ -14,9 +14,9 @@ import type { Metric } from '../../src/simulation/metrics/metric.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 /*
- * A small world for tests of playback: nodes that pass tokens to one another. It has what the real ones have: timers at
- * whole milliseconds (so actions can fall on their very microsecond), random latency and loss, disks that take time, own
- * draws, parameters that change the cast, commands and a role.
+ * A small world for playback tests, in which nodes pass tokens around. It has the features of the real worlds: timers
+ * at whole milliseconds (so actions can coincide with them), random latency and loss, slow disks, random draws,
+ * parameters that change the cast, commands and a role.
  */
 
 type TokenState = { readonly seen: number; readonly beats: number; readonly mood: string };
@@ -24,7 +24,7 @@ type TokenDisk = { readonly saved: number };
 
 const node: Process<TokenState, TokenDisk> = {
   boot(disk, env) {
-    return { state: { seen: disk?.saved ?? 0, beats: 0, mood: 'idle' }, effects: [beat(env)] };
+    return { state: { seen: disk?.saved ?? 0, beats: 0, mood: 'idle' }, effects: [startBeatTimer(env)] };
   },
   handle(state, event: ProcessEvent, env): Outcome<TokenState, TokenDisk> {
     switch (event.type) {
@@ -33,7 +33,7 @@ const node: Process<TokenState, TokenDisk> = {
         const to = `node-${1 + Math.floor(env.random('target') * (env.parameters.nodes as number))}`;
         return {
           state: { ...state, beats, mood: beats % 3 === 0 ? 'busy' : 'idle' },
-          effects: [beat(env), { kind: 'send', to, message: { kind: 'token', hops: 2 } }],
+          effects: [startBeatTimer(env), { kind: 'send', to, message: { kind: 'token', hops: 2 } }],
         };
       }
       case 'message': {
@@ -61,7 +61,7 @@ const node: Process<TokenState, TokenDisk> = {
   inspect: (state) => state,
 };
 
-function beat(env: Env): Effect<TokenDisk> {
+function startBeatTimer(env: Env): Effect<TokenDisk> {
   return { kind: 'startTimer', name: 'beat', afterMicros: msToMicros(env.parameters.paceMs as number) };
 }
 
@@ -118,7 +118,7 @@ const deliveries: Metric<Deliveries> = {
   ],
 };
 
-/** Breaks at the first crash; hears states too, so that it sees the view. */
+/** Violated by the first crash. It also reads process state, to exercise the view. */
 const nobodyCrashes: Checker<{ readonly at: TraceEntry | undefined; readonly seen: number }> = {
   id: 'nobodyCrashes',
   title: 'Nobody crashes',
@@ -227,7 +227,7 @@ export const tokenWorld: World = {
   headline: () => '',
 };
 
-export function tokenScenario(change: Partial<Scenario> = {}): Scenario {
+export function tokenScenario(overrides: Partial<Scenario> = {}): Scenario {
   return {
     format: 1,
     world: 'token',
@@ -237,6 +237,6 @@ export function tokenScenario(change: Partial<Scenario> = {}): Scenario {
     script: [],
     title: 'Tokens',
     speed: 1,
-    ...change,
+    ...overrides,
   };
 }

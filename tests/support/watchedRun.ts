@@ -12,7 +12,7 @@ import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Expectation, Scenario } from '../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 
-/** A scenario of any world on a seed, with all promises and measures of its world. Times are milliseconds. */
+/** A test run of any scenario, with all checkers and metrics of its world. Times are in milliseconds. */
 export class WatchedRun {
   readonly simulation: Simulation;
   private readonly trace: TraceEntry[] = [];
@@ -21,7 +21,7 @@ export class WatchedRun {
 
   constructor(scenario: Scenario, seed = scenario.seed) {
     this.world = worldOf(scenario.world)!;
-    // Of a comparison the first side, unless another one is asked for.
+    // For a comparison, run the first side.
     const { parameters: own } = getSideScenario(scenario, 'first');
     const parameters = { ...getDefaultParameters(this.world), ...own };
     this.script = toKernelScript({ ...scenario, parameters, seed }, this.world);
@@ -41,29 +41,32 @@ export class WatchedRun {
     return this;
   }
 
-  /** What `look` tells of the run in which this is done at a moment to come. Then the run stands just before that moment. */
-  branch<Told>(atMs: number, command: Command, look: () => Told): Told {
+  /**
+   * Schedules a command at a future time and returns the result of `inspect`. Then rewinds the run to just before that
+   * time.
+   */
+  branch<Result>(atMs: number, command: Command, inspect: () => Result): Result {
     const { simulation, script, trace } = this;
     const atMicros = msToMicros(atMs);
     simulation.runUntil(atMicros - 1);
     const [before, { length }] = [simulation.snapshot(), trace];
     simulation.schedule({ atMicros, command });
-    const told = look();
+    const result = inspect();
     simulation.restore(before, script);
     trace.length = length;
-    return told;
+    return result;
   }
 
-  /** What the trace has of a kind. */
+  /** The trace entries of one kind. */
   entries(kind: string): readonly TraceEntry[] {
     return this.trace.filter((entry) => entry.kind === kind);
   }
 
-  /** All figures of this instant, by id. */
+  /** The current metric values, by id. */
   figures(): ReadonlyMap<string, MetricValue> {
-    const measure = this.world.measures[0]!;
-    const state = this.simulation.foldState(measure.id);
-    return new Map(measure.figures(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
+    const metric = this.world.measures[0]!;
+    const state = this.simulation.foldState(metric.id);
+    return new Map(metric.figures(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
   }
 
   figure(id: string): number | undefined {
@@ -71,64 +74,70 @@ export class WatchedRun {
   }
 
   verdict(id: string) {
-    const watcher = this.world.watchers.find((one) => one.id === id);
-    if (watcher === undefined) throw new Error(`the world ${this.world.id} makes no promise ${id}`);
+    const checker = this.world.watchers.find((one) => one.id === id);
+    if (checker === undefined) throw new Error(`the world ${this.world.id} makes no promise ${id}`);
     const { nowMicros, view } = this.simulation;
-    return watcher.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
+    return checker.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
   }
 }
 
-type FigureExpected = Exclude<Extract<Expectation, { readonly figure: string }>, { readonly firstOverSecond: number }>;
+type MetricExpectation = Exclude<
+  Extract<Expectation, { readonly figure: string }>,
+  { readonly firstOverSecond: number }
+>;
 
-/** What somebody does at a moment of a run, in milliseconds. */
+/** A callback to run at a simulated time. */
 export type Look = readonly [atMs: number, look: () => void];
 
 /**
- * Runs a scenario on a seed and says what it promised (`expects`) and did not do, each as a sentence. `looksAt`: what else is
- * looked at in the same run, of a comparison in that of its first side.
+ * Runs a scenario with a seed and returns a message for each unmet expectation (`expects`). `getProbes` adds callbacks
+ * to the same run (to the first side of a comparison).
  */
 export function missed(
   scenario: Scenario,
   seed: number,
-  looksAt: (run: WatchedRun) => readonly Look[] = () => [],
+  getProbes: (run: WatchedRun) => readonly Look[] = () => [],
 ): string[] {
   const sides = scenario.compare === undefined ? [scenario] : SIDES.map((side) => getSideScenario(scenario, side));
   const ratios = (scenario.expects ?? []).flatMap((one) => ('firstOverSecond' in one ? [one] : []));
-  const found: string[] = [];
-  const compared = sides.map((side, place) => {
+  const failures: string[] = [];
+  const compared = sides.map((side, index) => {
     const { expects = [] } = side;
     const run = new WatchedRun(side, seed);
     const values = new Map<string, number | undefined>();
-    const looks = [
-      ...expects.flatMap((one) => ('figure' in one && !('firstOverSecond' in one) ? [lookAt(one, run, found)] : [])),
+    const probes = [
+      ...expects.flatMap((one) =>
+        'figure' in one && !('firstOverSecond' in one) ? [createMetricProbe(one, run, failures)] : [],
+      ),
       ...ratios.map((one): Look => [one.atMs, () => values.set(one.figure, run.figure(one.figure))]),
-      ...(place === 0 ? looksAt(run) : []),
+      ...(index === 0 ? getProbes(run) : []),
     ];
-    for (const [atMs, look] of looks.sort(([a], [b]) => a - b)) {
+    for (const [atMs, inspect] of probes.sort(([a], [b]) => a - b)) {
       run.runUntil(atMs);
-      look();
+      inspect();
     }
     run.runUntil(scenario.untilMs);
     for (const one of expects) {
       if (!('promise' in one)) continue;
       const verdict = run.verdict(one.promise);
       const late = verdict.kind === 'broken' && one.byMs !== undefined && verdict.atMicros > one.byMs * 1000;
-      if (verdict.kind !== one.is || late) found.push(`${one.promise} is ${verdict.kind}${late ? ', too late' : ''}`);
+      if (verdict.kind !== one.is || late)
+        failures.push(`${one.promise} is ${verdict.kind}${late ? ', too late' : ''}`);
     }
     return values;
   });
   for (const { figure, firstOverSecond } of ratios) {
     const [first = Number.NaN, second = Number.NaN] = compared.map((values) => values.get(figure));
-    if (!(first / second >= firstOverSecond)) found.push(`${figure}: first over second is ${first / second}`);
+    if (!(first / second >= firstOverSecond)) failures.push(`${figure}: first over second is ${first / second}`);
   }
-  return found;
+  return failures;
 }
 
-function lookAt({ figure, atMs, min, max }: FigureExpected, run: WatchedRun, found: string[]): Look {
-  const look = () => {
+function createMetricProbe({ figure, atMs, min, max }: MetricExpectation, run: WatchedRun, failures: string[]): Look {
+  const inspect = () => {
     const value = run.figure(figure);
     const holds = value !== undefined && value >= (min ?? value) && value <= (max ?? value);
-    if (!holds) found.push(`${figure} is ${value} at ${atMs} ms, not from ${min ?? '…'} to ${max ?? '…'}`);
+    if (!holds) failures.push(`${figure} is ${value} at ${atMs} ms, not from ${min ?? '…'} to ${max ?? '…'}`);
   };
-  return [atMs, look];
+  return [atMs, inspect];
 }

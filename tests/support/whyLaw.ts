@@ -7,7 +7,10 @@ import { helps } from './whyCures.ts';
 import { falseIn, leftOut } from './whyReadings.ts';
 import { type Now, runTo } from './whyWords.ts';
 
-/** What the page lets somebody ask at a moment. `isDear`: what would have helped is tried out too. */
+/**
+ * The subjects that a user can ask about at one instant. `isDear` marks those for which the expensive remedy search
+ * runs too.
+ */
 export function thingsIn(
   scenario: Scenario,
   world: World,
@@ -30,21 +33,21 @@ export function thingsIn(
   ];
 }
 
-/** All that is wrong with the answers that somebody gets who does this. */
+/** Every problem with the "Why?" answers at the end of a user story. */
 export function wrongIn(story: Story, world: World): readonly string[] {
-  const whole = played(story, world);
-  const untilMs = Math.round(whole.untilMs * story.asked);
-  const [scenario, atMicros] = [{ ...whole, untilMs }, untilMs * 1_000];
+  const fullScenario = played(story, world);
+  const untilMs = Math.round(fullScenario.untilMs * story.asked);
+  const [scenario, atMicros] = [{ ...fullScenario, untilMs }, untilMs * 1_000];
   const now = runTo(scenario, world, atMicros);
   return thingsIn(scenario, world, now).flatMap(({ isDear, ...about }) => {
-    const answers = explain(whole, world, { about, atMicros, knownMicros: atMicros });
+    const answers = explain(fullScenario, world, { about, atMicros, knownMicros: atMicros });
     const { value: first } = answers.next();
     const asked = `${about.kind} ${'id' in about ? about.id : ''}`;
     if (first === undefined) return [`${asked}: no answer`];
     const last = (isDear && answers.next().value) || first;
-    const wrong = [...falseIn(first, now), ...leftOut(about, first, now)];
-    if (last.remedy !== undefined && !helps(last.remedy, about, whole, world, atMicros))
-      wrong.push(`does not help: ${last.remedy.text}`);
-    return wrong.map((one) => `${asked}: ${one}`);
+    const problems = [...falseIn(first, now), ...leftOut(about, first, now)];
+    if (last.remedy !== undefined && !helps(last.remedy, about, fullScenario, world, atMicros))
+      problems.push(`does not help: ${last.remedy.text}`);
+    return problems.map((problem) => `${asked}: ${problem}`);
   });
 }

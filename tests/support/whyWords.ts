@@ -12,9 +12,9 @@ import type {
 import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
-/* The words of an answer to "why?", and how they are held against the processes and the trace. */
+/* Helpers for parsing the text of a "Why?" answer and verifying it against the processes and the trace. */
 
-/** A run up to a moment, as the kernel has it. */
+/** The kernel's state and trace of a run, up to one instant. */
 export type Now = {
   readonly view: WorldView;
   readonly entries: readonly TraceEntry[];
@@ -33,7 +33,7 @@ export function runTo(scenario: Scenario, world: World, atMicros: Micros): Now {
   return { entries, view: simulation.view, simulation, byName, world: world.id };
 }
 
-/** "Servers 2 and 3 and the queue" → their addresses. */
+/** The addresses mentioned in a text such as "Servers 2 and 3 and the queue". */
 export function whoIn(words: string, { byName }: Now): readonly Address[] {
   const found: Address[] = [];
   const rest = words
@@ -46,47 +46,47 @@ export function whoIn(words: string, { byName }: Now): readonly Address[] {
   return found;
 }
 
-export const everyone = (who: string, now: Now, isSo: (address: Address) => boolean): boolean => {
-  const all = whoIn(who, now);
-  return all.length > 0 && all.every(isSo);
+export const everyone = (who: string, run: Now, condition: (address: Address) => boolean): boolean => {
+  const all = whoIn(who, run);
+  return all.length > 0 && all.every(condition);
 };
 
 export const numberOfJob = ({ data }: TraceEntry): number => (data.itemId ?? data.jobId) as number;
 
-/** An answer, as far as its sentences speak of "it". */
+/** A run, plus what is needed to resolve "it" in an answer. */
 export type Told = Now & {
-  /** Whom the question names. */
+  /** The processes that the question mentions. */
   readonly asked: readonly Address[];
-  /** All jobs that the answer names. */
+  /** All jobs that the question or the answer mentions. */
   readonly jobs: readonly number[];
 };
 
-const numbersIn = (words: string): readonly number[] => (words.match(/\d+/g) ?? []).map(Number);
+const extractNumbers = (words: string): readonly number[] => (words.match(/\d+/g) ?? []).map(Number);
 
-export const toldOf = (question: string, texts: readonly string[], now: Now): Told => ({
-  ...now,
-  asked: whoIn(question, now),
+export const toldOf = (question: string, texts: readonly string[], run: Now): Told => ({
+  ...run,
+  asked: whoIn(question, run),
   jobs: [question, ...texts].flatMap((text) =>
-    [...text.matchAll(/\bjobs? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, list]) => numbersIn(list!)),
+    [...text.matchAll(/\bjobs? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, list]) => extractNumbers(list!)),
   ),
 });
 
-/** What the places in a pattern hold. */
-export type Said = { readonly [place: string]: string | undefined };
-export type Reading = readonly [words: RegExp, isSo: (told: Told, ...groups: string[]) => boolean];
+/** The values captured by a pattern's placeholders. */
+export type Said = { readonly [placeholder: string]: string | undefined };
+export type Reading = readonly [words: RegExp, isSo: (context: Told, ...groups: string[]) => boolean];
 
-/** What a world's answers say. `general`: how things work there, whatever happens in a run. */
+/** The sentences of a world's answers. `general` ones explain how the world works, regardless of the run. */
 export type Vocabulary = { readonly readings: readonly Reading[]; readonly general: readonly RegExp[] };
 
 export const WHO = String.raw`\b((?!which|had)(?:[Tt]he )?(?:[A-Z]?[a-z-]+ )*?[A-Z]?[a-z-]+(?: \d+(?:(?:, | and )\d+)*)?)`;
 export const AT = String.raw`at \{(\d+)\}`;
-export const reading = (words: string, isSo: Reading[1]): Reading => [new RegExp(words, 'g'), isSo];
+export const reading = (words: string, condition: Reading[1]): Reading => [new RegExp(words, 'g'), condition];
 
 const LIST = String.raw`\d+(?:(?:, | and )\d+)*`;
-const SOMEBODY = `(?:[A-Z]?[a-z]+ ${LIST}(?: and [a-z]+ ${LIST})*|[Tt]he (?:queue|dead-letter queue|result store|photo store|job board|lock service|dispatcher|clients|album)|[Ss]torage)`;
-const PLACES: { readonly [place: string]: string } = {
-  who: `(?<who>${SOMEBODY})`,
-  other: `(?<other>${SOMEBODY})`,
+const PROCESS_NAME = `(?:[A-Z]?[a-z]+ ${LIST}(?: and [a-z]+ ${LIST})*|[Tt]he (?:queue|dead-letter queue|result store|photo store|job board|lock service|dispatcher|clients|album)|[Ss]torage)`;
+const PLACEHOLDERS: { readonly [placeholder: string]: string } = {
+  who: `(?<who>${PROCESS_NAME})`,
+  other: `(?<other>${PROCESS_NAME})`,
   job: `(?:[Jj]ob (?<job>\\d+)|[Ii]t|the job)`,
   jobs: `(?<jobs>[Jj]obs? ${LIST}|\\d+ jobs)`,
   at: String.raw`(?:at|since|[Ff]rom) \{(?<at>\d+)\}`,
@@ -99,45 +99,51 @@ const PLACES: { readonly [place: string]: string } = {
   words: '(?<words>[^{}]+?)',
 };
 
-/** A pattern with places, `{who} created {job} {at}`, and what must be so; or the kinds of entry of which one must say it. */
+/**
+ * Creates a verifier from a pattern with placeholders, such as `{who} created {job} {at}`. `condition` is a predicate,
+ * or entry kinds of which the trace must have a matching entry.
+ */
 export function says(
   pattern: string,
-  isSo: string | readonly string[] | ((told: Told, said: Said) => unknown),
+  condition: string | readonly string[] | ((context: Told, captured: Said) => unknown),
 ): Reading {
-  const words = pattern.replace(/\{([a-z]+)\}/g, (_, place: string) => PLACES[place]!);
-  const check = typeof isSo === 'function' ? isSo : (told: Told, said: Said) => noted(isSo, told, said).length > 0;
-  return [new RegExp(words, 'g'), (told, ...groups) => Boolean(check(told, groups.at(-1) as never))];
+  const words = pattern.replace(/\{([a-z]+)\}/g, (_, placeholder: string) => PLACEHOLDERS[placeholder]!);
+  const check =
+    typeof condition === 'function'
+      ? condition
+      : (context: Told, captured: Said) => noted(condition, context, captured).length > 0;
+  return [new RegExp(words, 'g'), (context, ...groups) => Boolean(check(context, groups.at(-1) as never))];
 }
 
-/** The entries of these kinds that fit what was said: who, which job, when, and in which words. */
-export function noted(kinds: string | readonly string[], told: Told, said: Said = {}): readonly TraceEntry[] {
-  const { who, other, job, at, words } = said;
-  const named = [who, other].flatMap((one) => (one === undefined ? [] : whoIn(one, told)));
+/** The entries of these kinds that match the captured process, job, time and text. */
+export function noted(kinds: string | readonly string[], context: Told, captured: Said = {}): readonly TraceEntry[] {
+  const { who, other, job, at, words } = captured;
+  const named = [who, other].flatMap((one) => (one === undefined ? [] : whoIn(one, context)));
   const isAbout = (entry: TraceEntry) =>
     job !== undefined
       ? numberOfJob(entry) === Number(job)
-      : told.jobs.length === 0 || numberOfJob(entry) === undefined || told.jobs.includes(numberOfJob(entry));
-  return told.entries.filter(
+      : context.jobs.length === 0 || numberOfJob(entry) === undefined || context.jobs.includes(numberOfJob(entry));
+  return context.entries.filter(
     (one) =>
       kinds.includes(one.kind) &&
       (at === undefined || one.atMicros === Number(at)) &&
       isAbout(one) &&
       (words === undefined || Object.values(one.data).includes(words)) &&
-      named.every((somebody) => [one.address, ...Object.values(one.data)].includes(somebody as Json)),
+      named.every((address) => [one.address, ...Object.values(one.data)].includes(address as Json)),
   );
 }
 
-/** "4.8 seconds" is how long it was, but for rounding. */
+/** Whether a duration such as "4.8 seconds" equals `micros`, allowing for rounding. */
 export function lasts(span: string | undefined, micros: Micros): boolean {
   const [, number, unit] = /([\d.]+) (ms|second|hour)/.exec(span!)!;
-  const each = { ms: 1_000, second: 1_000_000, hour: 3_600_000_000 }[unit!]!;
-  return Math.abs(Number(number) * each - micros) <= (unit === 'second' ? 0.051 : 0.51) * each;
+  const unitMicros = { ms: 1_000, second: 1_000_000, hour: 3_600_000_000 }[unit!]!;
+  return Math.abs(Number(number) * unitMicros - micros) <= (unit === 'second' ? 0.051 : 0.51) * unitMicros;
 }
 
-/** "Jobs 2 and 3", or "7 jobs", are these. */
+/** Whether a phrase such as "Jobs 2 and 3" or "7 jobs" describes exactly these ids. */
 export function areJobs(words: string | undefined, ids: Iterable<number>): boolean {
   const all = new Set(ids);
-  const numbers = numbersIn(words!);
+  const numbers = extractNumbers(words!);
   if (/^\d/.test(words!)) return all.size === numbers[0];
   return all.size === numbers.length && numbers.every((one) => all.has(one));
 }
@@ -145,7 +151,7 @@ export function areJobs(words: string | undefined, ids: Iterable<number>): boole
 export const count = (times: string | undefined): number =>
   times === 'once' ? 1 : times === 'twice' ? 2 : Number.parseInt(times!, 10);
 
-/** What a process has in mind; of one that is down, what its disk has kept. */
+/** A process's in-memory state, or its disk if it is down. */
 export function mindOf<T>(address: Address | undefined, { view }: Now): T {
   const { data, disk } = view.process(address!) ?? ({} as Partial<ProcessView>);
   return (data ?? disk ?? {}) as T;

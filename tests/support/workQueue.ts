@@ -5,13 +5,12 @@ import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 import type { BrokerData, DeadLetterQueue, ImageWorker } from '../../src/worlds/work-queue/protocol/index.ts';
 import { WorldRun } from './worldRun.ts';
 
-/** Every parameter at its default. */
 export const workQueueDefaults: Readonly<Record<string, unknown>> = getDefaultParameters(workQueue);
 
-/** Links without delay: durations are then those of the work alone. */
+/** Zero network latency, so that durations reflect only the work. */
 export const NO_DELAY = { linkMs: 0, storeLinkMs: 0 } as const;
 
-/** A watched run of the work-queue world. */
+/** A test run of the work queue world. */
 export class WorkQueueRun extends WorldRun {
   constructor(parameters: Record<string, unknown> = {}, script: readonly ScenarioEntry[] = [], seed = 1) {
     super(workQueue, parameters, script, seed);

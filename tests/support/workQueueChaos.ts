@@ -1,29 +1,29 @@
 import { draw } from '../../src/simulation/kernel/random.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 
-/** A run with everything going wrong at once, made from its number alone. */
+/** Random parameters and a script of random faults, derived from a seed. */
 export type Chaos = {
   readonly seed: number;
   readonly parameters: Record<string, unknown>;
   readonly script: readonly ScenarioEntry[];
 };
 
-/** The actions end here; then everybody is brought back and the network is mended. */
+/** The faults end at this time: processes are restarted and the network is healed. */
 export const CALM_MS = 16_000;
 
 export type ChaosOptions = {
-  /** Parameters that hold in every run, whatever was drawn. */
+  /** Parameters that override the random ones. */
   readonly fixed?: Record<string, unknown>;
-  /** Also wipe disks of those that are down. */
+  /** Also wipe the disks of crashed processes. */
   readonly wipes?: boolean;
   readonly actions?: number;
 };
 
-/** Draws the parameters and some twenty actions of run `seed`. Nothing here takes part in the run itself. */
+/** Generates a run's parameters and about twenty actions. These draws are independent of the run's own. */
 export function chaos(seed: number, { fixed = {}, wipes = false, actions = 22 }: ChaosOptions = {}): Chaos {
   let counter = 0;
-  const u = () => draw(seed, 'chaos', counter++);
-  const pick = <T>(...choices: readonly T[]): T => choices[Math.floor(u() * choices.length)]!;
+  const random = () => draw(seed, 'chaos', counter++);
+  const pick = <T>(...choices: readonly T[]): T => choices[Math.floor(random() * choices.length)]!;
   const parameters = {
     retryStrategy: pick('none', 'immediate', 'requeue', 'exponential'),
     failureProbability: 0.25,
@@ -65,11 +65,11 @@ export function chaos(seed: number, { fixed = {}, wipes = false, actions = 22 }:
     fetchAgain: pick('whenDone', 'early'),
     ...fixed,
   };
-  const everyone = ['broker', 'broker', 'worker-1', 'worker-2', 'dead-letter-queue', 'result-store', 'producer-1'];
+  const addresses = ['broker', 'broker', 'worker-1', 'worker-2', 'dead-letter-queue', 'result-store', 'producer-1'];
   const script: ScenarioEntry[] = [];
   for (let n = 0; n < actions; n++) {
-    const atMs = Math.round(500 + u() * (CALM_MS - 1_000));
-    const target = pick(...everyone, 'busy-worker', 'any-worker');
+    const atMs = Math.round(500 + random() * (CALM_MS - 1_000));
+    const target = pick(...addresses, 'busy-worker', 'any-worker');
     const action = pick(
       'crash',
       'crash',
@@ -85,11 +85,12 @@ export function chaos(seed: number, { fixed = {}, wipes = false, actions = 22 }:
     );
     switch (action) {
       case 'crash': {
-        script.push({ atMs, do: 'crash', target: everyone.includes(target) ? target : 'busy-worker' });
-        if (!everyone.includes(target)) break;
-        // A producer without its disk numbers anew: other jobs under the old numbers, which nobody can tell apart.
-        if (wipes && target !== 'producer-1' && u() < 0.6) script.push({ atMs: atMs + 30, do: 'wipeDisk', target });
-        if (u() < 0.8) script.push({ atMs: atMs + pick(20, 300, 1_500), do: 'restart', target });
+        script.push({ atMs, do: 'crash', target: addresses.includes(target) ? target : 'busy-worker' });
+        if (!addresses.includes(target)) break;
+        // A producer with a wiped disk would reuse job ids, making different jobs indistinguishable.
+        if (wipes && target !== 'producer-1' && random() < 0.6)
+          script.push({ atMs: atMs + 30, do: 'wipeDisk', target });
+        if (random() < 0.8) script.push({ atMs: atMs + pick(20, 300, 1_500), do: 'restart', target });
         break;
       }
       case 'restart':

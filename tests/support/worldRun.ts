@@ -8,7 +8,7 @@ import {
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import type { ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 
-/** A watched run of a world, with a director's words. Times are milliseconds of simulated time. */
+/** A test run of a world, with its checkers and metrics. Times are in simulated milliseconds. */
 export class WorldRun {
   readonly entries: TraceEntry[] = [];
   readonly simulation: Simulation;
@@ -36,7 +36,7 @@ export class WorldRun {
     return this;
   }
 
-  /** The facts of a kind, each with its moment in milliseconds. */
+  /** The facts of one kind, each with its time in milliseconds. */
   facts(
     kind: string,
     where: Record<string, unknown> = {},
@@ -48,21 +48,21 @@ export class WorldRun {
       .map((entry) => ({ ...entry.data, atMs: entry.atMicros / 1000, address: entry.address }));
   }
 
-  /** When facts of a kind happened, in milliseconds. */
+  /** The times of the facts of one kind, in milliseconds. */
   times(kind: string, where: Record<string, unknown> = {}): number[] {
     return this.facts(kind, where).map((fact) => fact.atMs);
   }
 
   figure(id: string): number | undefined {
-    const measure = this.world.measures[0]!;
-    const state = this.simulation.foldState(measure.id);
-    return measure.figures(state, this.simulation.nowMicros).find((figure) => figure.id === id)?.value;
+    const metric = this.world.measures[0]!;
+    const state = this.simulation.foldState(metric.id);
+    return metric.figures(state, this.simulation.nowMicros).find((figure) => figure.id === id)?.value;
   }
 
   verdict(id: string) {
-    const watcher = this.world.watchers.find((one) => one.id === id)!;
+    const checker = this.world.watchers.find((one) => one.id === id)!;
     const { nowMicros, view } = this.simulation;
-    return watcher.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
+    return checker.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
   }
 
   process(address: string): ProcessView {

@@ -5,16 +5,16 @@ import { AFTER_PREFIX, toMachineEvent } from '../../src/simulation/machines/mach
 import type { MachineContext, MachineEvent } from '../../src/simulation/machines/types.ts';
 
 /*
- * The reference: the same machine, run by XState itself. Several times as slow as the flat table, so tests and the bench
- * use it and nothing else; what the table does must be what comes out here, at every step.
+ * The reference implementation: runs a machine with XState itself. It is several times slower than the flat
+ * interpreter, so only tests and benchmarks use it. The two must agree at every step.
  */
 
 const NO_EFFECTS: readonly Effect[] = [];
 
-/** Turns a machine into a process that XState runs. Refuses nothing: `machineProcess.ts` does. */
+/** Wraps a machine in a process that XState runs. Does not check for unsupported features. */
 export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnapshot, unknown> {
   const collected: CollectedAction[] = [];
-  const scope = collectingScope(machine, collected);
+  const scope = createCollectingScope(machine, collected);
   const initial = machine.getInitialSnapshot(scope);
   if (initial.status === 'error') throw (initial as { error: unknown }).error;
 
@@ -24,7 +24,7 @@ export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnaps
     if (next.status === 'error') throw (next as { error: unknown }).error;
     const outbox = (next.context as MachineContext<unknown>).outbox;
     if (collected.length === 0 && outbox.length === 0) return { state: next, effects: NO_EFFECTS };
-    const timers = collected.length === 0 ? NO_EFFECTS : collected.map(timerEffect);
+    const timers = collected.length === 0 ? NO_EFFECTS : collected.map(toTimerEffect);
     if (outbox.length === 0) return { state: next, effects: timers };
     const state = { ...next, context: { ...next.context, outbox: NO_EFFECTS } } as AnyMachineSnapshot;
     return { state, effects: timers.length === 0 ? outbox : [...timers, ...outbox] };
@@ -33,24 +33,24 @@ export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnaps
   return {
     boot: (disk, env) => feed(initial as AnyMachineSnapshot, { type: 'boot', env, disk }),
     handle: (state, event, env) => feed(state, toMachineEvent(event, env)),
-    stateName: (state) => stateNameOf(state.value),
+    stateName: (state) => getStateName(state.value),
     dataOf: (state) => state.context,
     inspect: (state) => state.context,
     hearsDiskSynced: machine.events.includes('diskSynced'),
   };
 }
 
-/** The path of a machine's state: `idle`, `working.storing`. */
-function stateNameOf(value: unknown): string {
+/** The dotted path of a state value: `idle`, `working.storing`. */
+function getStateName(value: unknown): string {
   if (typeof value === 'string') return value;
   const [parent, child] = Object.entries(value as Record<string, unknown>)[0]!;
-  return `${parent}.${stateNameOf(child)}`;
+  return `${parent}.${getStateName(child)}`;
 }
 
 type CollectedAction = { readonly type: string; readonly params: unknown };
 
-/** One scope, made once: it collects what XState would have executed. */
-function collectingScope(machine: AnyStateMachine, collected: CollectedAction[]): AnyActorScope {
+/** An actor scope that collects actions instead of executing them. */
+function createCollectingScope(machine: AnyStateMachine, collected: CollectedAction[]): AnyActorScope {
   const self = createActor(machine);
   return {
     self,
@@ -67,8 +67,11 @@ function collectingScope(machine: AnyStateMachine, collected: CollectedAction[])
   } as unknown as AnyActorScope;
 }
 
-/** An `after` starts as `xstate.raise` with a delay and ends as `xstate.cancel`; there is nothing else (see refusals). */
-function timerEffect(action: CollectedAction): Effect {
+/**
+ * `after` starts its timer with a delayed `xstate.raise` and stops it with `xstate.cancel`. No other actions are
+ * allowed (see `refusals.ts`).
+ */
+function toTimerEffect(action: CollectedAction): Effect {
   const params = action.params as { event?: { type: string }; delay?: number; sendId?: string };
   if (action.type === 'xstate.raise') {
     return {

@@ -14,52 +14,54 @@ import { replicatedQueueReadings } from './replicatedQueue.ts';
 import type { Readings } from './truth.ts';
 import { workQueueReadings } from './workQueue.ts';
 
-const READINGS: { readonly [world: string]: Readings } = {
+const VERIFIERS: { readonly [world: string]: Readings } = {
   'work-queue': workQueueReadings,
   distribution: distributionReadings,
   'leader-election': leaderElectionReadings,
   'replicated-queue': replicatedQueueReadings,
 };
 
-/** The captions of a run that are not so, each with what it claims. */
-function falseIn(scenario: Scenario): string[] {
+/** The captions of a run that are false, each with its claim. */
+function findFalseCaptions(scenario: Scenario): string[] {
   const run = new FollowedRun(scenario);
   return narrate(scenario, worldOf(scenario.world)!).flatMap(({ text, line, claim, atMs }) => {
     if (claim === undefined) return [];
-    const isSo = READINGS[scenario.world]![line]!(claim, run.runUntil(atMs)) && !isMiscounted(text);
-    return isSo ? [] : [`${atMs} ms, ${line}: “${text}” ${JSON.stringify(claim)}`];
+    const isTrue = VERIFIERS[scenario.world]![line]!(claim, run.runUntil(atMs)) && !isMiscounted(text);
+    return isTrue ? [] : [`${atMs} ms, ${line}: “${text}” ${JSON.stringify(claim)}`];
   });
 }
 
 describe.each(Object.keys(linesOf))('captions of %s', (id) => {
-  test('each kind of claim has its own reading', () => {
+  test('have a verifier for each kind of claim', () => {
     const kinds = new Set(linesOf[id]!.map((line) => line.id));
-    expect(Object.keys(READINGS[id]!).toSorted()).toEqual([...kinds].toSorted());
+    expect(Object.keys(VERIFIERS[id]!).toSorted()).toEqual([...kinds].toSorted());
   });
 
-  test('claim what is so, whatever people do', () => {
+  test('are true under random user actions', () => {
     fc.assert(
       fc.property(runsOfPeople(worldOf(id)!), (scenario) => {
-        expect(falseIn(scenario)).toEqual([]);
+        expect(findFalseCaptions(scenario)).toEqual([]);
       }),
       lawOptions(40),
     );
   });
 
-  test('tell news in its order and while it is news, at any speed', () => {
+  test('report events in order and promptly, at any speed', () => {
     const counting = new Set(linesOf[id]!.filter(({ count }) => count !== undefined).map((line) => line.id));
     fc.assert(
       fc.property(runsOfPeople(worldOf(id)!), fc.constantFrom(0.5, 1, 5, 20), (scenario, factor) => {
         const speed = scenario.speed * factor;
-        const news = narrate(scenario, worldOf(id)!, speed).filter(
+        const captions = narrate(scenario, worldOf(id)!, speed).filter(
           ({ line }) => line !== 'watch' && !counting.has(line),
         );
-        const times = news.map(({ ofMs }) => ofMs!);
+        const times = captions.map(({ ofMs }) => ofMs!);
         expect(times).toEqual(times.toSorted((a, b) => a - b));
-        // What still holds at the opening is told then.
+        // An earlier event that still holds is reported when the scenario opens.
         const { opensAtMs = 0 } = scenario;
         const lateMs = (atMs: number, ofMs: number): number => (atMs - Math.max(ofMs, opensAtMs)) / speed;
-        const late = news.filter(({ atMs, ofMs, line }) => lateMs(atMs, ofMs!) > LATE_MOST_MS && !KEPT.has(line));
+        const late = captions.filter(
+          ({ atMs, ofMs, line }) => lateMs(atMs, ofMs!) > MAX_DELAY_MS && !NEVER_EXPIRE.has(line),
+        );
         expect(late.map(({ text, atMs, ofMs }) => `${text} (${ofMs} ms, told at ${atMs} ms)`)).toEqual([]);
       }),
       lawOptions(30, 3),
@@ -67,6 +69,9 @@ describe.each(Object.keys(linesOf))('captions of %s', (id) => {
   });
 });
 
-/** News grows old; what ended something, and what somebody waits for, is told as soon as there is room. */
-const LATE_MOST_MS = 4_600;
-const KEPT = new Set(['gap', 'unknown', 'atLast', 'allOver', 'deadLettered', 'full']);
+/**
+ * Captions expire after this delay, except the kinds in `NEVER_EXPIRE`: endings and awaited outcomes are shown whenever
+ * a slot is free.
+ */
+const MAX_DELAY_MS = 4_600;
+const NEVER_EXPIRE = new Set(['gap', 'unknown', 'atLast', 'allOver', 'deadLettered', 'full']);

@@ -11,8 +11,8 @@ import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generated.ts';
 import { runsOfPeople } from './people.ts';
 
-/** What the page says of an instant, in words and lists, from what a run has folded. */
-function said(world: World, scenario: Scenario, run: Instant): unknown {
+/** The text and lists that the page derives from a run's folds at one instant. */
+function getDisplayedData(world: World, scenario: Scenario, run: Instant): unknown {
   const figures = new Map(
     world.measures.flatMap((one) =>
       one.figures(run.fold(one), run.nowMicros).map((figure) => [figure.id, figure] as const),
@@ -32,8 +32,8 @@ type Instant = {
   readonly fold: (one: Fold<any>) => any;
 };
 
-/** What one does between two looks: play on, go somewhere, act, take back, compare, open something else. */
-const move = fc.oneof(
+/** A random playback operation: play, seek, act, undo, redo, swap, restart or open another scenario. */
+const arbitraryOperation = fc.oneof(
   { weight: 3, arbitrary: fc.record({ what: fc.constant('play' as const), ms: fc.integer({ min: 16, max: 4_000 }) }) },
   {
     weight: 3,
@@ -44,49 +44,53 @@ const move = fc.oneof(
   fc.record({ what: fc.constantFrom('undo' as const, 'redo' as const, 'swap' as const, 'restart' as const) }),
 );
 
-function arrive(session: Session): void {
+function finishSeek(session: Session): void {
   while (session.getState().goingMicros !== undefined) session.getState().advance(16, 1_000);
 }
 
-describe.each(worlds.map(({ id }) => id))('after any detour, the page of %s', (id) => {
-  test('says what it says of a run that went there straight', () => {
+describe.each(worlds.map(({ id }) => id))('after any sequence of playback operations, the page of %s', (id) => {
+  test('shows the same as for a straight run to that time', () => {
     const others = catalogue.presets.filter(({ compare }) => compare === undefined);
     fc.assert(
-      fc.property(runsOfPeople(worldOf(id)!), fc.array(move, { minLength: 4, maxLength: 12 }), (scenario, moves) => {
-        const session = createSession({ world: worldOf(id)!, scenario: { ...scenario, script: [] }, worldOf });
-        for (const one of moves) {
-          const state = session.getState();
-          if (one.what === 'play') {
-            state.play();
-            state.advance(one.ms, 10_000);
-            session.getState().pause();
-          } else if (one.what === 'seek') state.seek(Math.round(one.share * state.untilMicros));
-          else if (one.what === 'open') state.open(others[one.which % others.length]!);
-          else if (one.what === 'act') {
-            const { atMs: _, ...command } = scenario.script[one.which % Math.max(1, scenario.script.length)] ?? {
-              atMs: 0,
-              do: 'heal',
-            };
-            state.perform(command);
-          } else if (one.what === 'swap') state.swapRunA();
-          else state[one.what]();
-          arrive(session);
-          const { world, scenario: now, viewMicros, frame } = session.getState();
-          const straight = startRun(getSideScenario(now, 'first'), world);
-          straight.runUntil(viewMicros);
-          const here = said(world, now, {
-            nowMicros: viewMicros,
-            view: frame.view,
-            fold: (fold) => frame.fold(fold.id),
-          });
-          const there = said(world, now, {
-            nowMicros: viewMicros,
-            view: straight.view,
-            fold: (fold) => straight.foldState(fold.id),
-          });
-          expect(JSON.stringify(here)).toBe(JSON.stringify(there));
-        }
-      }),
+      fc.property(
+        runsOfPeople(worldOf(id)!),
+        fc.array(arbitraryOperation, { minLength: 4, maxLength: 12 }),
+        (scenario, operations) => {
+          const session = createSession({ world: worldOf(id)!, scenario: { ...scenario, script: [] }, worldOf });
+          for (const one of operations) {
+            const state = session.getState();
+            if (one.what === 'play') {
+              state.play();
+              state.advance(one.ms, 10_000);
+              session.getState().pause();
+            } else if (one.what === 'seek') state.seek(Math.round(one.share * state.untilMicros));
+            else if (one.what === 'open') state.open(others[one.which % others.length]!);
+            else if (one.what === 'act') {
+              const { atMs: _, ...command } = scenario.script[one.which % Math.max(1, scenario.script.length)] ?? {
+                atMs: 0,
+                do: 'heal',
+              };
+              state.perform(command);
+            } else if (one.what === 'swap') state.swapRunA();
+            else state[one.what]();
+            finishSeek(session);
+            const { world, scenario: current, viewMicros, frame } = session.getState();
+            const straight = startRun(getSideScenario(current, 'first'), world);
+            straight.runUntil(viewMicros);
+            const actual = getDisplayedData(world, current, {
+              nowMicros: viewMicros,
+              view: frame.view,
+              fold: (fold) => frame.fold(fold.id),
+            });
+            const expected = getDisplayedData(world, current, {
+              nowMicros: viewMicros,
+              view: straight.view,
+              fold: (fold) => straight.foldState(fold.id),
+            });
+            expect(JSON.stringify(actual)).toBe(JSON.stringify(expected));
+          }
+        },
+      ),
       lawOptions(12, 2),
     );
   });

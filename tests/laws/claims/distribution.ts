@@ -3,15 +3,15 @@ import { faultReadings } from './faults.ts';
 import type { Readings, Truth } from './truth.ts';
 
 const workers = (truth: Truth): readonly Address[] => truth.all('worker').map(({ address }) => address);
-const queueOf = (worker: Address, truth: Truth): readonly { id: number }[] => [
+const getQueue = (worker: Address, truth: Truth): readonly { id: number }[] => [
   ...((truth.process(worker).data as { queue?: Iterable<{ id: number }> } | undefined)?.queue ?? []),
 ];
-const numberOf = (worker: Address): number => Number(worker.split('-').at(-1));
+const toWorkerNumber = (worker: Address): number => Number(worker.split('-').at(-1));
 const isOut = (worker: Address, truth: Truth): boolean =>
-  truth.kept('dispatcher')?.health.get(numberOf(worker))?.isOut === true;
+  truth.kept('dispatcher')?.health.get(toWorkerNumber(worker))?.isOut === true;
 const isAwaited = (job: number, truth: Truth): boolean => truth.kept('clients')?.waiting.has(job) === true;
 
-/** Calls of the last two seconds, a second. */
+/** Facts of one kind per second, over the last two seconds. */
 const rate = (kind: string, truth: Truth): number =>
   Math.round(truth.noted(kind).filter(({ atMicros }) => atMicros > (truth.nowMs - 2_000) * 1_000).length / 2);
 
@@ -23,9 +23,9 @@ export const distributionReadings: Readings = {
     (claim.stops?.stops !== 'nothing' || truth.view.parameters.healthCheckMs === 0),
   first: ({ job, to }, truth) => truth.has('jobDispatched', { itemId: job, to }),
   queue: ({ worker, count }, truth) =>
-    queueOf(worker, truth).length === count && workers(truth).every((one) => queueOf(one, truth).length <= count),
+    getQueue(worker, truth).length === count && workers(truth).every((one) => getQueue(one, truth).length <= count),
   waited({ job, waitedMs }, truth) {
-    // Clients that restart upload jobs with the same numbers again.
+    // Restarted clients reuse job ids.
     const [created, started] = ['itemCreated', 'workStarted'].map((kind) => truth.noted(kind, { itemId: job }));
     const waits = created!.flatMap((one) => started!.map(({ atMicros }) => (atMicros - one.atMicros) / 1_000));
     return waits.some((ms) => Math.abs(ms - waitedMs) < 0.01);
@@ -45,7 +45,7 @@ export const distributionReadings: Readings = {
     truth.has('workFinished', { address: by, itemId: job }) && isAwaited(job, truth) === isWanted,
   retry: ({ job, pauseMs }, truth) => truth.has('retryPlanned', { itemId: job, afterMicros: pauseMs * 1_000 }),
   copies: ({ job, queues }, truth) =>
-    workers(truth).filter((one) => queueOf(one, truth).some(({ id }) => id === job)).length === queues,
+    workers(truth).filter((one) => getQueue(one, truth).some(({ id }) => id === job)).length === queues,
   storm: ({ all, fresh, possible }, truth) =>
     Math.abs(rate('itemCreated', truth) - fresh) <= 1 &&
     Math.abs(rate('itemCreated', truth) + rate('jobRetried', truth) - all) <= 1 &&
@@ -63,17 +63,17 @@ export const distributionReadings: Readings = {
     const answers = (one: Address): boolean => truth.isUp(one) && truth.talk('dispatcher', one);
     return (
       isOut(worker, truth) &&
-      isBusy === (answers(worker) && queueOf(worker, truth).length > 0) &&
+      isBusy === (answers(worker) && getQueue(worker, truth).length > 0) &&
       (all === undefined ||
         (all === workers(truth).length && workers(truth).every((one) => isOut(one, truth) && answers(one))))
     );
   },
   takenBack: ({ workers: back }, truth) => back.every((one: Address) => !isOut(one, truth)),
   scaled: ({ more }, truth) => {
-    const news = truth.noted('scaled').map(({ data }) => data as { from: number; to: number });
-    return news.some(({ from }, k) => news.slice(k).some(({ to }) => to - from === more));
+    const scalings = truth.noted('scaled').map(({ data }) => data as { from: number; to: number });
+    return scalings.some(({ from }, k) => scalings.slice(k).some(({ to }) => to - from === more));
   },
   ready: ({ ready, others, waiting }, truth) =>
     ready.every((one: Address) => truth.isUp(one) && truth.has('workerReady', { address: one })) &&
-    others.reduce((sum: number, one: Address) => sum + queueOf(one, truth).length, 0) === waiting,
+    others.reduce((sum: number, one: Address) => sum + getQueue(one, truth).length, 0) === waiting,
 };

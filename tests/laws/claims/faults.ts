@@ -1,7 +1,7 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
 import type { Readings } from './truth.ts';
 
-/** What captions claim of crashes, pauses, the network and settings, the same in all worlds. */
+/** Verifiers for the captions that all worlds share: crashes, pauses, the network and settings. */
 export const faultReadings: Readings = {
   crashed: ({ who }, truth) => who.every((one: Address) => truth.process(one).status === 'crashed'),
   restarted: ({ who }, truth) =>

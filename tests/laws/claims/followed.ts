@@ -7,7 +7,10 @@ import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { Truth } from './truth.ts';
 
-/** A run that one follows from its beginning, with all that is true of it. Lost jobs come from the book: nobody notes them. */
+/**
+ * Steps through a run while maintaining its ground truth. No process reports a lost job, so those entries come from a
+ * recording of the run.
+ */
 export class FollowedRun {
   readonly simulation: Simulation;
   readonly truth: Truth;
@@ -27,13 +30,13 @@ export class FollowedRun {
     for (const entry of early) truth.add(entry);
   }
 
-  /** All events until then have happened. */
+  /** Executes all events up to this time. */
   runUntil(ms: number): Truth {
     this.simulation.runUntil(msToMicros(ms));
     return this.look();
   }
 
-  /** One more event; false after the last one before this moment. */
+  /** Executes one event. Returns false if none is left by `untilMs`. */
   step(untilMs: number): boolean {
     const next = this.simulation.nextAtMicros();
     if (next === undefined || next > msToMicros(untilMs)) return false;
@@ -45,7 +48,7 @@ export class FollowedRun {
   private look(): Truth {
     const { truth, simulation, losses } = this;
     truth.nowMs = microsToMs(simulation.nowMicros);
-    // The entry that lost a job may not have come yet, though its moment has.
+    // Compare by id, not time: the entry that causes a loss may still be pending at the same instant.
     const lastId = truth.entries.findLast(({ kind }) => kind !== 'jobLost')?.id ?? 0;
     while (this.lost < losses.length && losses[this.lost]!.causeId <= lastId) truth.add(losses[this.lost++]!);
     return truth;

@@ -1,19 +1,21 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
 import type { Truth } from './truth.ts';
 
-/** The numbers that a headline must name, in their order; undefined for sums over time that have tests of their own. */
-export type Numbers = (truth: Truth, spells: Spells) => readonly (number | undefined)[];
+/**
+ * The numbers that a headline must contain, in order. Undefined skips an aggregate over time that has its own tests.
+ */
+export type Numbers = (truth: Truth, periods: Spells) => readonly (number | undefined)[];
 
-/** How long something has been so: stopped by hand after each event. */
+/** Measures the periods in which a condition holds. Call `look` after each event. */
 export class Spell {
   sinceMs: number | undefined;
   totalMs = 0;
   lastMs = 0;
   count = 0;
 
-  look(isSo: boolean, nowMs: number): void {
-    if (isSo === (this.sinceMs !== undefined)) return;
-    if (isSo) this.sinceMs = nowMs;
+  look(holds: boolean, nowMs: number): void {
+    if (holds === (this.sinceMs !== undefined)) return;
+    if (holds) this.sinceMs = nowMs;
     else {
       const ms = nowMs - this.sinceMs!;
       this.sinceMs = undefined;
@@ -30,24 +32,24 @@ export class Spell {
 export class Spells {
   readonly leaderless = new Spell();
   readonly split = new Spell();
-  /** The jobs that the replicated queue has finished, as the server knew them that had applied most. */
+  /** The replicated queue's finished jobs, according to the server that has applied the most entries. */
   finished: { readonly applied: number; readonly jobs: readonly number[] } = { applied: 0, jobs: [] };
 
   constructor() {
-    // A run begins without a leader.
+    // A run starts without a leader.
     this.leaderless.look(true, 0);
   }
 }
 
 const distinct = (truth: Truth, kind: string): number => truth.jobs(kind).size;
 const count = (truth: Truth, kind: string, where = {}): number => truth.noted(kind, where).length;
-const again = (truth: Truth): number =>
+const countRepeatedEffects = (truth: Truth): number =>
   truth.noted('effectApplied').filter(({ data }) => (data.times as number) > 1).length;
 
-// ————— the work queue —————
+// Work queue
 
 const submitted = (truth: Truth): number => distinct(truth, 'itemEnqueued');
-/** Without those that the queue has again. */
+/** The number of dead letters, excluding those that are back in the queue. */
 const letters = (truth: Truth): number => {
   const queued = new Set([...(truth.kept('broker')?.messages.values() ?? [])].map(({ item }) => item.id));
   const all: { item: { id: number }; redriveTries: number }[] = truth.kept('dead-letter-queue')?.letters ?? [];
@@ -58,7 +60,7 @@ const lost = (truth: Truth): number => distinct(truth, 'jobLost');
 
 const workQueue = {
   waiting: (truth: Truth) => [truth.kept('broker')?.line.size ?? 0, done(truth)],
-  duplicates: (truth: Truth) => [done(truth), again(truth)],
+  duplicates: (truth: Truth) => [done(truth), countRepeatedEffects(truth)],
   effects: (truth: Truth) => [
     count(truth, 'effectApplied') + count(truth, 'duplicateRecognised'),
     count(truth, 'effectApplied'),
@@ -69,14 +71,14 @@ const workQueue = {
   done: (truth: Truth) => [done(truth), submitted(truth), lost(truth)],
 };
 
-/** Over the last ten seconds, from the beginning of a half second. */
+/** Calls per second over the last ten seconds. The window starts on a half-second boundary. */
 function rateOfCalls(truth: Truth): number {
   const sinceMs = Math.max(0, Math.floor(truth.nowMs / 500) * 500 - 10_000);
   const calls = truth.noted('callArrived').filter(({ atMicros }) => atMicros >= sinceMs * 1_000).length;
   return truth.nowMs === sinceMs ? 0 : (calls * 1_000) / (truth.nowMs - sinceMs);
 }
 
-// ————— shared work —————
+// Work distribution
 
 const distribution = {
   inTime: (truth: Truth) => [count(truth, 'clientAnswered', { isDone: true }), count(truth, 'itemCreated')],
@@ -88,7 +90,7 @@ const distribution = {
   longestWait: () => [undefined],
 };
 
-// ————— leader election —————
+// Leader election
 
 export const acting = (truth: Truth): readonly Address[] =>
   truth
@@ -100,11 +102,11 @@ const assignedTwice = (truth: Truth): number => count(truth, 'writeAccepted') - 
 const leaderElection = {
   splitBrain(truth: Truth, { split }: Spells) {
     const isNow = split.sinceMs !== undefined;
-    const spell = split.totalMs + split.nowMs(truth.nowMs);
-    return [...(isNow || spell > 0 ? [spell / 1_000] : []), assignedTwice(truth)];
+    const totalMs = split.totalMs + split.nowMs(truth.nowMs);
+    return [...(isNow || totalMs > 0 ? [totalMs / 1_000] : []), assignedTwice(truth)];
   },
-  watches: (truth: Truth) => [count(truth, 'watchFired'), changes(truth)],
-  suspicions: (truth: Truth) => [undefined, changes(truth)],
+  watches: (truth: Truth) => [count(truth, 'watchFired'), countLeaderChanges(truth)],
+  suspicions: (truth: Truth) => [undefined, countLeaderChanges(truth)],
   stale: (truth: Truth) => {
     const late = (kind: string): number =>
       truth.noted(kind).filter(({ id, data }) => {
@@ -118,44 +120,46 @@ const leaderElection = {
     const leaders = acting(truth);
     if (leaders.length === 0) return [leaderless.nowMs(truth.nowMs) / 1_000, undefined];
     const [newest] = leaders.toSorted((a, b) => truth.kept(b).token - truth.kept(a).token);
-    // The time before the first leader is no gap.
-    const gap = changes(truth) === 0 || leaderless.count < 2 ? [] : [leaderless.lastMs / 1_000];
+    // The time before the first leader doesn't count as a gap.
+    const gap = countLeaderChanges(truth) === 0 || leaderless.count < 2 ? [] : [leaderless.lastMs / 1_000];
     return [Number(newest!.split('-')[1]), truth.kept(newest!).token, ...gap, undefined];
   },
 };
 
-const changes = (truth: Truth): number =>
+const countLeaderChanges = (truth: Truth): number =>
   truth.noted('leadershipBegan').filter(({ address }, k, all) => k > 0 && all[k - 1]!.address !== address).length;
 
-// ————— Raft —————
+// Raft
 
 const servers = (truth: Truth): readonly Address[] => truth.all('server').map(({ address }) => address);
-const leads = (truth: Truth): readonly Address[] =>
+const getRaftLeaders = (truth: Truth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && truth.process(one).state === 'leader');
-const termOf = (truth: Truth, server: Address): number => truth.kept(server).disk.currentTerm;
+const getTerm = (truth: Truth, server: Address): number => truth.kept(server).disk.currentTerm;
 
-/** Leaders whom more than half of each set of voters can follow. */
+/** The leaders that can reach a majority of each voter set. */
 export const followed = (truth: Truth): readonly Address[] =>
-  leads(truth).filter((leader) => {
+  getRaftLeaders(truth).filter((leader) => {
     const { voters, outgoing } = truth.kept(leader).configuration as { voters: Address[]; outgoing?: Address[] };
     const follows = (voter: Address): boolean =>
       voter === leader ||
-      (truth.isUp(voter) && truth.talk(voter, leader) && termOf(truth, voter) <= termOf(truth, leader));
+      (truth.isUp(voter) && truth.talk(voter, leader) && getTerm(truth, voter) <= getTerm(truth, leader));
     return [voters, outgoing ?? voters].every((set) => set.filter(follows).length > set.length / 2);
   });
 
-const reign = (truth: Truth, { leaderless }: Spells): readonly number[] => {
-  const terms = leads(truth).map((one) => termOf(truth, one));
+const getLeadershipNumbers = (truth: Truth, { leaderless }: Spells): readonly number[] => {
+  const terms = getRaftLeaders(truth).map((one) => getTerm(truth, one));
   const disputed = terms.find((term, k) => terms.indexOf(term) !== k);
   if (disputed !== undefined) return [disputed];
-  const [newest] = followed(truth).toSorted((a, b) => termOf(truth, b) - termOf(truth, a));
-  return newest === undefined ? [leaderless.nowMs(truth.nowMs)] : [Number(newest.split('-')[1]), termOf(truth, newest)];
+  const [newest] = followed(truth).toSorted((a, b) => getTerm(truth, b) - getTerm(truth, a));
+  return newest === undefined
+    ? [leaderless.nowMs(truth.nowMs)]
+    : [Number(newest.split('-')[1]), getTerm(truth, newest)];
 };
-/** Servers learn of a commit one after the other: the highest index is what the cluster has committed. */
+/** Servers learn of a commit at different times, so the cluster's commit index is the highest one. */
 const commits = (truth: Truth): number => Math.max(0, ...truth.noted('committed').map(({ data }) => data.to as number));
 
 const replicatedQueue = {
-  leaderless: (truth: Truth, spells: Spells) => [...reign(truth, spells), commits(truth)],
+  leaderless: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), commits(truth)],
   operations(truth: Truth) {
     const ends = requests(truth).map(({ address, data: { number } }) => {
       if (truth.has('operationUnknown', { address, number })) return 'unknown';
@@ -163,10 +167,10 @@ const replicatedQueue = {
     });
     return ['ok', 'open', 'unknown'].map((end) => ends.filter((one) => one === end).length);
   },
-  terms: (truth: Truth, spells: Spells) => [...reign(truth, spells), terms(truth)],
+  terms: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), terms(truth)],
   leaders(truth: Truth) {
-    const all = leads(truth);
-    const disputed = all.map((one) => termOf(truth, one)).find((term, k, known) => known.indexOf(term) !== k);
+    const all = getRaftLeaders(truth);
+    const disputed = all.map((one) => getTerm(truth, one)).find((term, k, known) => known.indexOf(term) !== k);
     return [...(disputed === undefined ? (all.length > 1 ? [all.length] : []) : [disputed]), commits(truth)];
   },
   jobs: (_: Truth, { finished: { jobs } }: Spells) => [new Set(jobs).size, jobs.length - new Set(jobs).size],
@@ -185,20 +189,20 @@ const replicatedQueue = {
       Number((written?.data.operation as { value?: number } | undefined)?.value ?? 0),
     ];
   },
-  latency: (truth: Truth, spells: Spells) => [...reign(truth, spells), undefined],
+  latency: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), undefined],
   available: () => [undefined, undefined],
-  transfer: (truth: Truth, spells: Spells) => [...reign(truth, spells), undefined, undefined],
+  transfer: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), undefined, undefined],
 };
 
 const terms = (truth: Truth): number =>
   new Set(truth.noted('electionStarted', { isPreVote: false }).map(({ data }) => data.term)).size;
-/** What clients asked for, without opening their sessions. */
+/** The clients' requests, excluding session registrations. */
 const requests = (truth: Truth) =>
   truth
     .noted('operationInvoked')
-    .filter(({ address, data }) => address.startsWith('client') && opOf(data) !== 'register');
-const opOf = (data: { readonly operation?: unknown }): string => (data.operation as { op: string }).op;
-const submits = (truth: Truth): number => requests(truth).filter(({ data }) => opOf(data) === 'submit').length;
+    .filter(({ address, data }) => address.startsWith('client') && getOp(data) !== 'register');
+const getOp = (data: { readonly operation?: unknown }): string => (data.operation as { op: string }).op;
+const submits = (truth: Truth): number => requests(truth).filter(({ data }) => getOp(data) === 'submit').length;
 
 export const HEADLINES: { readonly [world: string]: { readonly [id: string]: Numbers } } = {
   'work-queue': workQueue,
@@ -207,16 +211,16 @@ export const HEADLINES: { readonly [world: string]: { readonly [id: string]: Num
   'replicated-queue': replicatedQueue,
 };
 
-/** After each event: who leads, since when nobody does, and what a replicated queue has finished. */
-export function follow(world: string, truth: Truth, spells: Spells): void {
+/** Call after each event: updates the leaderless and split-brain periods, and the replicated queue's finished jobs. */
+export function follow(world: string, truth: Truth, periods: Spells): void {
   if (world !== 'leader-election' && world !== 'replicated-queue') return;
-  const { leaderless, split } = spells;
+  const { leaderless, split } = periods;
   if (world === 'replicated-queue')
     for (const server of servers(truth)) {
       const { lastApplied = 0, machine } = truth.isUp(server) ? (truth.kept(server) ?? {}) : {};
-      if (lastApplied <= spells.finished.applied) continue;
+      if (lastApplied <= periods.finished.applied) continue;
       const jobs = [...machine.queue.done.slice(0)].map(({ jobId }) => jobId);
-      spells.finished = { applied: lastApplied, jobs };
+      periods.finished = { applied: lastApplied, jobs };
     }
   const leaders = world === 'leader-election' ? acting(truth) : followed(truth);
   leaderless.look(leaders.length === 0, truth.nowMs);

@@ -2,16 +2,16 @@ import type { Address } from '../../../src/simulation/kernel/types.ts';
 import { faultReadings } from './faults.ts';
 import type { Readings, Truth } from './truth.ts';
 
-/** The coordinators that act as leaders; one that is paused will go on as one. */
+/** The coordinators that consider themselves leader, including paused ones. */
 const leaders = (truth: Truth): readonly Address[] =>
   truth
     .all('coordinator')
     .flatMap(({ address }) => (truth.process(address).data && truth.kept(address).isLeading ? [address] : []));
 const nobodyAssigns = (truth: Truth): boolean => !leaders(truth).some(truth.isUp);
-const same = (some: readonly Address[], others: readonly Address[]): boolean =>
+const haveSameMembers = (some: readonly Address[], others: readonly Address[]): boolean =>
   some.toSorted().join() === others.toSorted().join();
 
-/** How long nobody led before the present leader, from what coordinators noted. */
+/** The length of the leaderless period before the current leader, from the trace. */
 function lastGapMs(truth: Truth): number {
   const begins = truth.noted('leadershipBegan');
   const last = begins.at(-1)!;
@@ -26,9 +26,9 @@ export const leaderElectionReadings: Readings = {
   ...faultReadings,
   crashed: (claim, truth) =>
     faultReadings.crashed!(claim, truth) && (claim.stops?.assigning !== 0 || nobodyAssigns(truth)),
-  opening: ({ leaders: seen }, truth) => same(seen, leaders(truth)),
+  opening: ({ leaders: seen }, truth) => haveSameMembers(seen, leaders(truth)),
   leads: ({ who, others, token }, truth) =>
-    same([who, ...others], leaders(truth)) && (token === undefined || truth.kept(who).token === token),
+    haveSameMembers([who, ...others], leaders(truth)) && (token === undefined || truth.kept(who).token === token),
   gap: ({ gapMs }, truth) => leaders(truth).length > 0 && Math.abs(lastGapMs(truth) - gapMs) < 0.01,
   suspects: ({ by, who, isUp }, truth) =>
     truth.has('leaderSuspected', { address: by, who }) && (isUp === undefined || truth.isUp(who) === isUp),
@@ -39,7 +39,7 @@ export const leaderElectionReadings: Readings = {
     (!isOutdated || truth.noted('leadershipBegan').at(-1)!.address !== who),
   refused: ({ from, job, token }, truth) => truth.has('writeRefused', { from, jobId: job, token }),
   lateWrite({ writers, from, leader, job }, truth) {
-    if (writers !== undefined) return same(writers, leaders(truth));
+    if (writers !== undefined) return haveSameMembers(writers, leaders(truth));
     return truth
       .noted('writeAccepted', { from, jobId: job })
       .some(({ id }) => truth.noted('leadershipBegan').findLast((one) => one.id < id)!.address === leader);

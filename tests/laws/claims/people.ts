@@ -3,16 +3,16 @@ import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts
 import { catalogue } from '../../../src/worlds/released.ts';
 import { played, storiesOf } from '../../support/peopleAct.ts';
 
-/** A run goes on for at most this long, in the wall time in which it is watched. */
-const WATCHED_MS = 40_000;
+/** Runs are cut to this much playback (wall-clock) time. */
+const MAX_PLAYBACK_MS = 40_000;
 
-/** Library runs of a world in which people did whatever came to their minds: off the prepared path. */
+/** A world's library scenarios with random user actions added. */
 export function runsOfPeople(world: World): fc.Arbitrary<Scenario> {
   const presets = catalogue.presets
-    .filter((one) => one.world === world.id && one.compare === undefined)
-    .map((one) => {
-      const untilMs = Math.round(Math.min(one.untilMs, (one.opensAtMs ?? 0) + WATCHED_MS * one.speed));
-      return { ...one, untilMs, script: one.script.filter(({ atMs }) => atMs <= untilMs) };
+    .filter((preset) => preset.world === world.id && preset.compare === undefined)
+    .map((preset) => {
+      const untilMs = Math.round(Math.min(preset.untilMs, (preset.opensAtMs ?? 0) + MAX_PLAYBACK_MS * preset.speed));
+      return { ...preset, untilMs, script: preset.script.filter(({ atMs }) => atMs <= untilMs) };
     });
   return storiesOf(presets).map((story) => played(story, world));
 }

@@ -8,14 +8,14 @@ import { acting, followed } from './headlines.ts';
 import { isMiscounted } from './miscounted.ts';
 import type { Truth } from './truth.ts';
 
-/** On whom the work of a world depends, and who does it. */
-const DEPENDS: { readonly [world: string]: readonly [kind: string, needs: Address] } = {
+/** For each world, the kind of process that does the work and the process that it depends on. */
+const WORK_DEPENDENCIES: { readonly [world: string]: readonly [kind: string, needs: Address] } = {
   'work-queue': ['worker', 'broker'],
   distribution: ['worker', 'dispatcher'],
   'leader-election': ['coordinator', 'storage'],
 };
 
-/** The signs of a partition's sides that are not so. */
+/** The labels of a partition's sides that are false. */
 export function falseSides(world: World, { view }: Simulation, truth: Truth): string[] {
   const rule = view.rules().find((one) => one.kind === 'partition');
   const fold = (): never => {
@@ -23,15 +23,19 @@ export function falseSides(world: World, { view }: Simulation, truth: Truth): st
   };
   return (rule?.sides ?? []).flatMap((side) => {
     if (side.length === 0) return [];
-    const said = stages[world.id]!.describeSide!(side, { view, fold });
-    const right =
-      world.id === 'replicated-queue' ? sideOfCluster(side, truth) : sideOfKind(DEPENDS[world.id]!, side, truth);
-    const isSo = Object.entries(right).every(([name, value]) => said[name as keyof typeof said] === value);
-    return isSo ? [] : [`side ${side.join(' ')}: “${said.words[0]}”, and right is ${JSON.stringify(right)}`];
+    const displayed = stages[world.id]!.describeSide!(side, { view, fold });
+    const expected =
+      world.id === 'replicated-queue'
+        ? getExpectedClusterSide(side, truth)
+        : getExpectedSide(WORK_DEPENDENCIES[world.id]!, side, truth);
+    const isTrue = Object.entries(expected).every(
+      ([name, value]) => displayed[name as keyof typeof displayed] === value,
+    );
+    return isTrue ? [] : [`side ${side.join(' ')}: “${displayed.words[0]}”, and right is ${JSON.stringify(expected)}`];
   });
 }
 
-function sideOfKind([kind, needs]: readonly [string, Address], side: readonly Address[], truth: Truth) {
+function getExpectedSide([kind, needs]: readonly [string, Address], side: readonly Address[], truth: Truth) {
   const all = truth.all(kind).map(({ address }) => address);
   const here = all.filter((one) => side.includes(one));
   const up = here.filter(truth.isUp);
@@ -39,7 +43,7 @@ function sideOfKind([kind, needs]: readonly [string, Address], side: readonly Ad
   return { all: all.length, here: here.length, up: up.length, isAble };
 }
 
-function sideOfCluster(side: readonly Address[], truth: Truth) {
+function getExpectedClusterSide(side: readonly Address[], truth: Truth) {
   const servers = truth.all('server').filter(({ address }) => truth.isUp(address) && side.includes(address));
   const isAble = servers.some(({ address, data }) => {
     const { voters, outgoing } = (data as { configuration: { voters: Address[]; outgoing?: Address[] } }).configuration;
@@ -57,7 +61,7 @@ const wasShutDown = (address: Address, truth: Truth): boolean => {
   return (command as { do?: string } | undefined)?.do === 'stop';
 };
 
-/** What is said of somebody's body and is not so. */
+/** The process labels that are false. */
 export function falseNodes(world: World, simulation: Simulation, truth: Truth): string[] {
   const { view } = simulation;
   const fold = <State>(id: string): State => simulation.foldState(id) as State;
@@ -65,20 +69,20 @@ export function falseNodes(world: World, simulation: Simulation, truth: Truth): 
     const { state, holds } = stages[world.id]!.describeNode(address, { view, fold });
     const { status } = truth.process(address);
     const isDown = /crashed|was leader|^down/.test(state);
-    // One that was shut down cleanly has not crashed.
+    // A clean shutdown must not be labelled as a crash.
     const isStopped = world.id === 'leader-election' && status === 'crashed' && wasShutDown(address, truth);
-    const isSo =
+    const isTrue =
       isDown === (status === 'crashed') &&
       /paused/.test(state) === (status === 'paused') &&
       !(isStopped && /crashed/.test(state)) &&
       !isMiscounted(state) &&
       !isMiscounted(holds) &&
       !/^jobs \d+$/.test(holds);
-    return isSo ? [] : [`${address} “${state}”, “${holds}”, and it is ${status}`];
+    return isTrue ? [] : [`${address} “${state}”, “${holds}”, and it is ${status}`];
   });
 }
 
-/** Without idempotency keys, a client that asks again adds its job a second time: then there are two of it. */
+/** Without idempotency keys, a client's retry enqueues its job a second time. */
 const isQueuedTwice = (jobId: number, truth: Truth): boolean =>
   truth.all('server').some(({ address }) => {
     const { log } = truth.kept(address).disk;
@@ -89,10 +93,10 @@ const isQueuedTwice = (jobId: number, truth: Truth): boolean =>
     return submits.length > 1;
   });
 
-/** Jobs that stand in two lists, or in none. */
+/** Finds jobs that appear in two lists, or in none. */
 export function falsePlaces(world: World, simulation: Simulation, truth: Truth): string[] {
   const places = world.measures.flatMap(
-    (measure) => measure.jobPlaces?.(simulation.view, simulation.foldState(measure.id)) ?? [],
+    (metric) => metric.jobPlaces?.(simulation.view, simulation.foldState(metric.id)) ?? [],
   );
   const listed = places.flatMap(({ title, jobs }) => jobs.map(({ id }) => ({ id, title })));
   const twice = listed.filter(
@@ -102,25 +106,25 @@ export function falsePlaces(world: World, simulation: Simulation, truth: Truth):
   const found = twice.map(({ id, title }) => `job ${id} is in “${title}” and in another list`);
   const arrived = { 'work-queue': 'itemEnqueued', distribution: 'itemCreated' }[world.id];
   if (arrived === undefined) return found;
-  // A producer knows of those that it had to submit again.
+  // A job that had to be resubmitted is listed with its producer.
   const pending: { item: { id: number }; tries: number }[] = truth
     .all('producer')
     .flatMap(({ data }) => (data as { pending?: typeof pending } | undefined)?.pending ?? []);
   const refused = pending.flatMap(({ item, tries }) => (tries > 1 ? [item.id] : []));
   const count = places.reduce((sum, one) => sum + one.count, 0);
-  const right = new Set([...truth.jobs(arrived), ...refused]).size;
-  return count === right ? found : [...found, `${count} jobs are in lists, and there are ${right}`];
+  const expected = new Set([...truth.jobs(arrived), ...refused]).size;
+  return count === expected ? found : [...found, `${count} jobs are in lists, and there are ${expected}`];
 }
 
-/** Those who can do what a leader does. */
-const leadersOf = ({ id }: World, truth: Truth): readonly Address[] =>
+/** The leaders that can actually act as such. */
+const getLeaders = ({ id }: World, truth: Truth): readonly Address[] =>
   id === 'leader-election' ? acting(truth) : followed(truth);
 
-/** Bands of the timeline that go on, and are not so, and faults that have none. */
+/** Finds open timeline bands that are false, and faults that have no band. */
 export function falseBands(world: World, simulation: Simulation, truth: Truth): string[] {
-  const bands = world.measures.flatMap((measure) => measure.bands?.(simulation.foldState(measure.id)) ?? []);
-  const now = bands.filter(({ toMicros }) => toMicros === undefined);
-  const isSo = ({ kind, words }: Band): boolean => {
+  const bands = world.measures.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
+  const openBands = bands.filter(({ toMicros }) => toMicros === undefined);
+  const isTrue = ({ kind, words }: Band): boolean => {
     const [who] = words.split(' ') as [Address];
     const rules = simulation.view.rules();
     switch (kind) {
@@ -134,19 +138,19 @@ export function falseBands(world: World, simulation: Simulation, truth: Truth): 
       case 'cut':
         return rules.some((rule) => rule.kind === 'cut');
       case 'leader':
-        return leadersOf(world, truth).includes(who);
+        return getLeaders(world, truth).includes(who);
       case 'nobody':
-        return leadersOf(world, truth).length === 0;
+        return getLeaders(world, truth).length === 0;
       case 'two':
       case 'lost':
         return true;
     }
   };
-  const wrong = now.filter((band) => !isSo(band)).map(({ words }) => `the timeline says “${words}”`);
-  const lacks = simulation.view.addresses().filter((address) => {
+  const wrong = openBands.filter((band) => !isTrue(band)).map(({ words }) => `the timeline says “${words}”`);
+  const withoutBand = simulation.view.addresses().filter((address) => {
     const { status } = truth.process(address);
     const kind = status === 'crashed' ? 'down' : status;
-    return status !== 'up' && !now.some((band) => band.kind === kind && band.words.startsWith(`${address} `));
+    return status !== 'up' && !openBands.some((band) => band.kind === kind && band.words.startsWith(`${address} `));
   });
-  return [...wrong, ...lacks.map((address) => `the timeline doesn’t say that ${address} is not up`)];
+  return [...wrong, ...withoutBand.map((address) => `the timeline doesn’t say that ${address} is not up`)];
 }

@@ -4,34 +4,34 @@ import type { Readings, Truth } from './truth.ts';
 
 type Configuration = { voters: Address[]; outgoing?: Address[] };
 
-const same = (some: readonly Address[], others: readonly Address[]): boolean =>
+const haveSameMembers = (some: readonly Address[], others: readonly Address[]): boolean =>
   some.toSorted().join() === others.toSorted().join();
 const servers = (truth: Truth): readonly Address[] => truth.all('server').map(({ address }) => address);
 const leaders = (truth: Truth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && truth.process(one).state === 'leader');
-const termOf = (server: Address, truth: Truth): number =>
+const getTerm = (server: Address, truth: Truth): number =>
   truth.kept(server)?.disk?.currentTerm ?? truth.kept(server)?.currentTerm;
 
-/** Those whom one reaches, itself included, if it is a server. */
-const reached = (from: Address, truth: Truth): readonly Address[] =>
+/** The running servers that `from` can reach, including itself if it is one. */
+const getReachable = (from: Address, truth: Truth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && (one === from || truth.talk(from, one)));
 
-/** By counting heads: more than half of each set of voters. */
+/** Whether a server reaches more than half of each voter set. */
 function hasMajority(server: Address, truth: Truth): boolean {
   const { voters, outgoing } = truth.process(server).data
     ? (truth.kept(server).configuration as Configuration)
     : { voters: [] };
   const sets = outgoing === undefined ? [voters] : [voters, outgoing];
-  const near = reached(server, truth);
+  const near = getReachable(server, truth);
   return (
     sets.some((set) => set.includes(server)) &&
     sets.every((set) => set.filter((one) => near.includes(one)).length > set.length / 2)
   );
 }
 const isServed = (client: Address, truth: Truth): boolean =>
-  reached(client, truth).some((server) => hasMajority(server, truth));
+  getReachable(client, truth).some((server) => hasMajority(server, truth));
 
-/** How long nobody led before the present leader, from what servers noted. */
+/** The length of the leaderless period before the current leader, from the trace. */
 function lastGapMs(truth: Truth): number {
   const [before, now] = truth.noted('leaderElected').slice(-2);
   const end = truth.entries.findLast(
@@ -40,7 +40,7 @@ function lastGapMs(truth: Truth): number {
   return (now!.atMicros - end!.atMicros) / 1_000;
 }
 
-const operation = (truth: Truth, who: Address, op: string) =>
+const hasInvoked = (truth: Truth, who: Address, op: string) =>
   truth.noted('operationInvoked', { address: who }).some(({ data }) => (data.operation as { op: string }).op === op);
 
 const hasHungDisk = (server: Address, truth: Truth): boolean =>
@@ -51,7 +51,7 @@ const hasHungDisk = (server: Address, truth: Truth): boolean =>
 export const replicatedQueueReadings: Readings = {
   ...faultReadings,
   opening: ({ leaders: seen, term }, truth) =>
-    same(seen, leaders(truth)) && (seen.length !== 1 || termOf(seen[0], truth) === term),
+    haveSameMembers(seen, leaders(truth)) && (seen.length !== 1 || getTerm(seen[0], truth) === term),
   asksForVotes({ who, term, why, reached: near, leader }, truth) {
     if (!who.every((one: Address) => truth.has('electionStarted', { address: one, term }))) return false;
     const [first] = who;
@@ -60,9 +60,9 @@ export const replicatedQueueReadings: Readings = {
       case 'cutOff':
         return (
           !hasMajority(first, truth) &&
-          same(
+          haveSameMembers(
             near,
-            reached(first, truth).filter((one) => one !== first),
+            getReachable(first, truth).filter((one) => one !== first),
           )
         );
       case 'afterNobodyWon':
@@ -72,8 +72,8 @@ export const replicatedQueueReadings: Readings = {
       case 'firstTimer':
         return !truth.has('leaderElected');
       case 'leaderGone':
-        // No server that is up hears one that leads.
-        return leaders(truth).every((one) => reached(one, truth).length <= 1);
+        // No running server can reach a leader.
+        return leaders(truth).every((one) => getReachable(one, truth).length <= 1);
       case 'leaderUnheard':
         return heard.length === 0;
       case 'although':
@@ -83,8 +83,8 @@ export const replicatedQueueReadings: Readings = {
     }
   },
   leads: ({ who, term, votes, unaware }, truth) =>
-    same([who, ...unaware], leaders(truth)) &&
-    termOf(who, truth) === term &&
+    haveSameMembers([who, ...unaware], leaders(truth)) &&
+    getTerm(who, truth) === term &&
     votes.every((address: Address) => truth.has('voteGranted', { address, term, candidate: who })),
   gap({ gapMs, handoverMs }, truth) {
     const ms = (kind: string): number => truth.noted(kind).at(-1)!.atMicros / 1_000;
@@ -92,14 +92,14 @@ export const replicatedQueueReadings: Readings = {
     return isTimed && leaders(truth).length > 0 && Math.abs(lastGapMs(truth) - gapMs) < 0.01;
   },
   stepsDown: ({ who, because, newTerm }, truth) =>
-    truth.has('steppedDown', { address: who, because }) && (because !== 'higherTerm' || newTerm <= termOf(who, truth)),
+    truth.has('steppedDown', { address: who, because }) && (because !== 'higherTerm' || newTerm <= getTerm(who, truth)),
   deleted: ({ who, from }, truth) =>
     who.every((address: Address) => truth.has('entriesDiscarded', { address })) && from > 0,
   cannotCommit: ({ who, near }, truth) =>
     !hasMajority(who, truth) &&
-    same(
+    haveSameMembers(
       near,
-      reached(who, truth).filter((one) => one !== who),
+      getReachable(who, truth).filter((one) => one !== who),
     ),
   firstCommit: ({ index, isByRule, holders }, truth) =>
     truth.noted('committed').some(({ data }) => (data.to as number) >= index) &&
@@ -117,9 +117,9 @@ export const replicatedQueueReadings: Readings = {
     const leader = leaders(truth).filter((one) => hasMajority(one, truth))[0]!;
     const { voters } = truth.kept(leader).configuration;
     return (
-      operation(truth, who, 'write') &&
+      hasInvoked(truth, who, 'write') &&
       of === voters.length &&
-      near === reached(leader, truth).filter((one) => voters.includes(one)).length
+      near === getReachable(leader, truth).filter((one) => voters.includes(one)).length
     );
   },
   answered: ({ who }, truth) => truth.has('operationReturned', { address: who, status: 'ok' }),
@@ -134,7 +134,7 @@ export const replicatedQueueReadings: Readings = {
     who.every((address: Address) => truth.has('snapshotTaken', { address })) &&
     truth.has('snapshotTaken', { lastIndex }),
   members: ({ voters }, truth) =>
-    truth.noted('configurationChanged').some(({ data }) => same(data.voters as Address[], voters)),
+    truth.noted('configurationChanged').some(({ data }) => haveSameMembers(data.voters as Address[], voters)),
   doneTwice: ({ who, job }, truth) =>
     truth.has('workSucceeded', { jobId: job }) && truth.has('workStarted', { address: who, jobId: job }),
 };

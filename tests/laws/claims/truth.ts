@@ -3,11 +3,11 @@ import type { Address, ProcessView, TraceEntry, WorldView } from '../../../src/s
 type Where = Readonly<Record<string, unknown>>;
 
 /**
- * A run as the kernel has it: what processes hold in memory and on disk, the rules of the network, and what was noted so far.
- * Readings rest on this alone, so that no fold is compared with itself.
+ * The ground truth of a run, straight from the kernel: the processes' memory and disks, the network rules and the trace
+ * so far. Verifiers use only this, so that no fold is compared with itself.
  */
 export class Truth {
-  /** Everybody is asked about this moment. */
+  /** The current simulated time. */
   nowMs = 0;
   readonly entries: TraceEntry[] = [];
   private readonly byKind = new Map<string, TraceEntry[]>();
@@ -21,7 +21,7 @@ export class Truth {
     else known.push(entry);
   }
 
-  /** What was noted of a kind: with this address (`address`) and these data. */
+  /** The trace entries of one kind that match `where`: `address`, and fields of `data`. */
   noted(kind: string, where: Where = {}): readonly TraceEntry[] {
     const wanted = Object.entries(where);
     return (this.byKind.get(kind) ?? []).filter((entry) =>
@@ -33,7 +33,7 @@ export class Truth {
     return this.noted(kind, where).length > 0;
   }
 
-  /** How many different jobs were noted so. */
+  /** The distinct job ids of the matching entries. */
   jobs(kind: string, where: Where = {}): ReadonlySet<number> {
     return new Set(this.noted(kind, where).map(({ data }) => (data.itemId ?? data.jobId) as number));
   }
@@ -53,14 +53,14 @@ export class Truth {
 
   isUp = (address: Address): boolean => this.view.process(address)?.status === 'up';
 
-  /** What it has in its memory, or on its disk while it is down. */
+  /** A process's in-memory state, or its disk while it is down. */
   // biome-ignore lint/suspicious/noExplicitAny: each reading knows whom it asks.
   kept(address: Address): any {
     const process = this.view.process(address);
     return process?.data ?? process?.disk;
   }
 
-  /** Whether a message from one gets to the other now. */
+  /** Whether a message can currently travel from `from` to `to`. */
   passes(from: Address, to: Address): boolean {
     return this.view.rules().every((rule) => {
       if (rule.kind === 'cut') {
@@ -76,7 +76,7 @@ export class Truth {
   talk = (one: Address, other: Address): boolean => this.passes(one, other) && this.passes(other, one);
 }
 
-/** Whether what the page claims is so: `claim` is what it says, as data. */
+/** Checks a claim, the data form of a statement on the page, against the ground truth. */
 // biome-ignore lint/suspicious/noExplicitAny: a claim is plain data, and each kind has its own.
 export type Reading = (claim: any, truth: Truth) => boolean;
 export type Readings = { readonly [kind: string]: Reading };

@@ -13,67 +13,67 @@ import { replicatedQueuePromises } from './verdicts/replicatedQueue.ts';
 import { raftWithoutRules } from './verdicts/withoutRules.ts';
 import { workQueuePromises } from './verdicts/workQueue.ts';
 
-const PROMISES: { readonly [world: string]: Promises } = {
+const ORACLES: { readonly [world: string]: Promises } = {
   'work-queue': workQueuePromises,
   distribution: distributionPromises,
   'leader-election': leaderElectionPromises,
   'replicated-queue': replicatedQueuePromises,
 };
 
-/** With a slider, somebody can make a run as long as ten others: it is followed for so many events. */
-const MOST_EVENTS = 3_000;
+/** A slider can make a run ten times as busy, so stop after this many events. */
+const MAX_EVENTS = 3_000;
 
-/** Where watchers and readings first differ about a run. */
-function differences(scenario: Scenario): readonly string[] {
+/** The first disagreements between the checkers and the oracles in a run. */
+function findDisagreements(scenario: Scenario): readonly string[] {
   const { id: world, watchers } = worldOf(scenario.world)!;
-  const looks = new Map(watchers.map(({ id }) => [id, PROMISES[world]![id]!()]));
-  const readings = new Map<string, boolean | undefined>(watchers.map(({ id }) => [id, false]));
+  const oracles = new Map(watchers.map(({ id }) => [id, ORACLES[world]![id]!()]));
+  const violated = new Map<string, boolean | undefined>(watchers.map(({ id }) => [id, false]));
   const found: string[] = [];
   for (const { truth, news, simulation } of eventByEvent(scenario)) {
     const ending = { atMicros: simulation.nowMicros, view: simulation.view };
     for (const { id, verdict } of watchers) {
-      const isBroken = readings.get(id) === true || looks.get(id)!(truth, news);
-      if (isBroken !== false) readings.set(id, isBroken);
-      const right = readings.get(id);
-      const said = verdict(simulation.foldState(id), ending);
-      // Who can't tell contradicts nobody.
-      if (right === undefined || said.kind === 'unknown' || right === (said.kind === 'broken')) continue;
-      const is = right ? 'broken' : 'not broken';
-      found.push(`${truth.nowMs} ms, ${id}: it is ${is}, and the verdict is ${JSON.stringify(said)}`);
+      const isBroken = violated.get(id) === true || oracles.get(id)!(truth, news);
+      if (isBroken !== false) violated.set(id, isBroken);
+      const expected = violated.get(id);
+      const actual = verdict(simulation.foldState(id), ending);
+      // An undecided oracle or checker contradicts nothing.
+      if (expected === undefined || actual.kind === 'unknown' || expected === (actual.kind === 'broken')) continue;
+      const is = expected ? 'broken' : 'not broken';
+      found.push(`${truth.nowMs} ms, ${id}: it is ${is}, and the verdict is ${JSON.stringify(actual)}`);
     }
-    if (found.length > 0 || simulation.eventCount >= MOST_EVENTS) break;
+    if (found.length > 0 || simulation.eventCount >= MAX_EVENTS) break;
   }
   return found;
 }
 
-describe.each(worlds.map(({ id }) => id))('the verdicts on the promises of %s', (id) => {
+describe.each(worlds.map(({ id }) => id))('the invariant verdicts of %s', (id) => {
   const world = worldOf(id)!;
 
-  test('each have a reading of their own', () => {
-    expect(Object.keys(PROMISES[id]!).toSorted()).toEqual(world.watchers.map((watcher) => watcher.id).toSorted());
+  test('each have an independent oracle', () => {
+    expect(Object.keys(ORACLES[id]!).toSorted()).toEqual(world.watchers.map((checker) => checker.id).toSorted());
   });
 
-  test('are right after each event, whatever people do', () => {
+  test('match the oracles after each event, under random user actions', () => {
     fc.assert(
       fc.property(runsOfEitherSide(world), (scenario) => {
-        expect(differences(scenario)).toEqual([]);
+        expect(findDisagreements(scenario)).toEqual([]);
       }),
       lawOptions(10, 1),
     );
   });
 
-  test('are right in the library', () => {
-    for (const scenario of libraryOf(world)) expect(differences(scenario), scenario.title).toEqual([]);
+  test('match the oracles in all library scenarios', () => {
+    for (const scenario of libraryOf(world)) expect(findDisagreements(scenario), scenario.title).toEqual([]);
   });
 });
 
 test.each([
   ['lacks some of its rules', raftWithoutRules, 12],
   ['has few faults that last long', raftWithLongFaults, 10],
-])('the verdicts on Raft are right where it %s', (_, runs, count) => {
+])('the verdicts match the oracles when Raft %s', (_, runs, count) => {
   fc.assert(
     fc.property(runs, (scenario) => {
-      expect(differences(scenario)).toEqual([]);
+      expect(findDisagreements(scenario)).toEqual([]);
     }),
     lawOptions(count, 1),
   );

@@ -1,17 +1,17 @@
 import { faultReadings } from './faults.ts';
 import type { Readings, Truth } from './truth.ts';
 
-const sameJobs = (ids: readonly number[], known: ReadonlySet<number>): boolean => ids.every((id) => known.has(id));
+const areAllIn = (ids: readonly number[], known: ReadonlySet<number>): boolean => ids.every((id) => known.has(id));
 
 const workers = (truth: Truth) => truth.all('worker');
 const isBusy = ({ data }: { data?: unknown }): boolean =>
   (data as { holding?: unknown } | undefined)?.holding !== undefined;
-/** The messages of the queue in a state. */
+/** The broker's messages in one state. */
 const messages = (truth: Truth, state: string): readonly { item: { id: number } }[] =>
   [...(truth.kept('broker')?.messages.values() ?? [])].filter((one) => one.state === state);
 const lost = (truth: Truth): ReadonlySet<number> => truth.jobs('jobLost');
 
-/** How often each job was done, from what the result store keeps. */
+/** How many times each job took effect, according to the result store. */
 const doneTimes = (truth: Truth): ReadonlyMap<number, number> =>
   new Map([...(truth.kept('result-store')?.ledger.entries() ?? [])].map(([id, { times }]) => [id, times]));
 
@@ -22,7 +22,7 @@ export const workQueueReadings: Readings = {
     (claim.stops?.job === undefined || truth.has('workStarted', { address: claim.who[0], itemId: claim.stops.job })) &&
     (claim.stops?.more ?? []).every((itemId: number) => truth.has('itemDelivered', { itemId, to: claim.who[0] })),
   lost({ ids, how }, truth) {
-    if (!sameJobs(ids, lost(truth))) return false;
+    if (!areAllIn(ids, lost(truth))) return false;
     if (how?.tooOldFor !== undefined)
       return truth.has('letterExpired', { itemId: ids[0] }) || truth.has('itemExpired', { itemId: ids[0] });
     if (how === undefined || how.by === null) return true;
@@ -63,15 +63,15 @@ export const workQueueReadings: Readings = {
     const at = truth.noted('callArrived').map(({ atMicros }) => atMicros);
     return at.some((one) => at.filter((other) => other === one).length === calls) && capacity > 0;
   },
-  deadLettered: ({ ids }, truth) => sameJobs(ids, truth.jobs('itemDeadLettered')),
-  redriven: ({ ids }, truth) => sameJobs(ids, truth.jobs('itemEnqueued', { redriven: true })),
+  deadLettered: ({ ids }, truth) => areAllIn(ids, truth.jobs('itemDeadLettered')),
+  redriven: ({ ids }, truth) => areAllIn(ids, truth.jobs('itemEnqueued', { redriven: true })),
   recognised: ({ job, ignored }, truth) =>
     job === undefined
       ? truth.kept('result-store').recognised === ignored
       : truth.has('duplicateRecognised', { itemId: job }),
   outage: (_, truth) => truth.process('photo-store').state === 'outage',
   outageOver: (_, truth) => truth.process('photo-store').state !== 'outage',
-  full: ({ ids }, truth) => sameJobs(ids, truth.jobs('itemRefused')),
+  full: ({ ids }, truth) => areAllIn(ids, truth.jobs('itemRefused')),
   first: ({ job, to }, truth) => truth.has('itemDelivered', { itemId: job, to }),
   firstDone: ({ job, by }, truth) => truth.has('effectApplied', { itemId: job, by }),
   atLast: ({ job, afterMs }, truth) => {

@@ -4,15 +4,15 @@ import type { Noted } from './eventByEvent.ts';
 import type { Promises } from './reading.ts';
 import { afterChanges, hasEntry, termAt } from './servers.ts';
 
-/** What a server has told others: its votes by term, and the terms of the entries that it has by their index. */
-type Said = { readonly votes: Map<number, Address>; readonly entries: Map<number, number> };
+/** What a server has acknowledged: its votes by term, and its entries' terms by index. */
+type Acknowledged = { readonly votes: Map<number, Address>; readonly entries: Map<number, number> };
 
 const hasVote = (disk: RaftDisk | undefined, term: number, candidate: Address): boolean =>
   disk !== undefined && (disk.currentTerm > term || (disk.currentTerm === term && disk.votedFor === candidate));
 
-/** Leaders that have just heard how much of their log a follower has. */
-const answered = (news: readonly Noted[]) =>
-  news.flatMap(({ kind, data, held }) => {
+/** The match indexes of leaders that have just received a follower's reply. */
+const getMatchIndexUpdates = (newEntries: readonly Noted[]) =>
+  newEntries.flatMap(({ kind, data, held }) => {
     const isAnswer =
       kind === 'messageDelivered' &&
       ['appendEntriesReply', 'installSnapshotReply'].includes((data.message as { kind: string }).kind);
@@ -23,33 +23,33 @@ const answered = (news: readonly Noted[]) =>
   });
 
 export const answerPromises: Promises = {
-  /** A server confirms what is not on its disk, or no longer knows after a restart what it has confirmed. */
+  /** Violated if a server acknowledges something that is not on its disk, or has lost it after a restart. */
   diskReturnsWhatWasAcknowledged() {
-    const said = new Map<Address, Said>();
-    const saidBy = (self: Address): Said => {
-      if (!said.has(self)) said.set(self, { votes: new Map(), entries: new Map() });
-      return said.get(self)!;
+    const acknowledged = new Map<Address, Acknowledged>();
+    const getAcknowledged = (self: Address): Acknowledged => {
+      if (!acknowledged.has(self)) acknowledged.set(self, { votes: new Map(), entries: new Map() });
+      return acknowledged.get(self)!;
     };
     const afterStart = afterChanges(({ self, before, now: { disk } }) => {
-      const { votes, entries } = saidBy(self);
+      const { votes, entries } = getAcknowledged(self);
       if (before === undefined)
         return (
           [...votes].some(([term, candidate]) => !hasVote(disk, term, candidate)) ||
           [...entries].some(([index, term]) => !hasEntry(disk.log, index, term))
         );
-      // What a leader has rightly overwritten need not come back.
+      // Entries that a leader has legitimately overwritten need not survive a restart.
       for (const [index, term] of entries) if (!hasEntry(disk.log, index, term)) entries.delete(index);
       return false;
     });
-    return (truth, news) => {
-      const hasForgotten = afterStart(truth, news);
-      const isUnwritten = news
+    return (truth, newEntries) => {
+      const hasForgotten = afterStart(truth, newEntries);
+      const isUnwritten = newEntries
         .filter(({ kind, address }) => kind === 'messageSent' && address.startsWith('server-'))
         .map(({ address, data, held }) => {
           const server = held as Server | undefined;
           const disk = truth.process(address).disk as RaftDisk | undefined;
           const { kind, term, forTerm, granted, success, matchIndex } = data.message as Record<string, number | string>;
-          const { votes, entries } = saidBy(address);
+          const { votes, entries } = getAcknowledged(address);
           const vote = kind === 'requestVote' ? address : kind === 'requestVoteReply' && granted ? data.to : undefined;
           if (vote !== undefined) {
             const votedIn = (kind === 'requestVote' ? term : forTerm) as number;
@@ -58,7 +58,7 @@ export const answerPromises: Promises = {
           }
           if (kind !== 'appendEntriesReply' || !success || server === undefined) return false;
           const own = termAt(server.disk.log, matchIndex as number);
-          // A newer leader has overwritten it while the answer waited for the disk.
+          // A newer leader overwrote the entry while the reply waited for the disk.
           if (own === undefined || server.disk.currentTerm > (term as number)) return false;
           entries.set(matchIndex as number, own);
           return !hasEntry(disk?.log, matchIndex as number, own);
@@ -68,19 +68,23 @@ export const answerPromises: Promises = {
     };
   },
 
-  matchIndexIsTrue: () => (truth, news) =>
-    answered(news).some(({ disk, follower, matchIndex }) => {
-      const theirs = (truth.kept(follower)?.disk ?? truth.kept(follower)) as RaftDisk | undefined;
+  matchIndexIsTrue: () => (truth, newEntries) =>
+    getMatchIndexUpdates(newEntries).some(({ disk, follower, matchIndex }) => {
+      const followerDisk = (truth.kept(follower)?.disk ?? truth.kept(follower)) as RaftDisk | undefined;
       const term = termAt(disk.log, matchIndex);
-      // In another term, the follower may have heard of another leader.
-      return theirs?.currentTerm === disk.currentTerm && term !== undefined && !hasEntry(theirs.log, matchIndex, term);
+      // In a different term, the follower may be following another leader.
+      return (
+        followerDisk?.currentTerm === disk.currentTerm &&
+        term !== undefined &&
+        !hasEntry(followerDisk.log, matchIndex, term)
+      );
     }),
 
   matchIndexNeverFalls: () =>
     afterChanges(({ before, now }) => {
-      const isSameReign = before?.disk.currentTerm === now.disk.currentTerm;
+      const isSameTerm = before?.disk.currentTerm === now.disk.currentTerm;
       return [...(now.leadership?.progress ?? [])].some(([follower, { matchIndex, nextIndex }]) => {
-        const last = isSameReign ? before?.leadership?.progress.get(follower) : undefined;
+        const last = isSameTerm ? before?.leadership?.progress.get(follower) : undefined;
         return nextIndex <= matchIndex || matchIndex < (last?.matchIndex ?? 0);
       });
     }),

@@ -1,15 +1,18 @@
 import type { Entry } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { type Change, entriesOf, isSame } from './servers.ts';
 
-/** What servers have ever taken for committed, by place in the log, with the term of who did so first. */
+/** Every entry that any server has considered committed, by index, with the term of the first server that did. */
 export class Committed {
   readonly entries = new Map<number, { readonly entry: Entry; readonly inTerm: number }>();
 
-  /** Adds what a server takes for committed, and gives the places at which another one had something else. */
+  /**
+   * Records a server's newly committed entries. Returns the indexes at which another server committed a different
+   * entry.
+   */
   add({ before, now }: Change): readonly number[] {
     const { disk, commitIndex, leadership } = now;
     const hasLed = leadership ?? (before?.disk.currentTerm === disk.currentTerm ? before.leadership : undefined);
-    // A leader may commit an entry, put it into a snapshot and step down in one event.
+    // A leader may commit an entry, compact it into a snapshot and step down in one event.
     const own = [...(hasLed && before ? entriesOf(before.disk.log).values() : []), ...entriesOf(disk.log).values()];
     return own
       .filter(({ index }) => index > (before?.commitIndex ?? 0) && index <= commitIndex)

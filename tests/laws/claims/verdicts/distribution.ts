@@ -13,14 +13,14 @@ const workers = (truth: Truth) =>
     return { address, number: Number(address.split('-')[1]), status, state, queue: [...queue], working };
   });
 
-const nameOf = ({ id, attempt = 1 }: Job): string => `${id}, attempt ${attempt}`;
+const getCopyKey = ({ id, attempt = 1 }: Job): string => `${id}, attempt ${attempt}`;
 
 const carriedBy = (message: object): readonly Job[] => {
   const { job, jobs = [] } = message as { readonly job?: Job; readonly jobs?: readonly Job[] };
   return job === undefined ? jobs : [job];
 };
 
-/** Every copy of every job that anybody has, or that is in a message. */
+/** Every copy of every job that is held by a process or carried by a message. */
 function copies(truth: Truth): readonly Job[] {
   const dispatcher = truth.process('dispatcher').data as Record<'waiting' | 'outside', Iterable<Job>> | undefined;
   return [
@@ -30,12 +30,12 @@ function copies(truth: Truth): readonly Job[] {
   ];
 }
 
-/** Jobs whose result is on its way to the album. */
-const resultsOnTheWay = (truth: Truth): readonly number[] =>
+/** The jobs whose result is in flight. */
+const getResultsInFlight = (truth: Truth): readonly number[] =>
   truth.view.inFlight().flatMap(({ message }) => (message.kind === 'result' ? [message.itemId as number] : []));
 
-/** Whether its client will still ask for a job again if it hears nothing. */
-function isAskedAgain({ id, attempt = 1 }: Job, truth: Truth): boolean {
+/** Whether the job's client has retried it, or will after a timeout. */
+function willBeRetried({ id, attempt = 1 }: Job, truth: Truth): boolean {
   const { maxAttempts, clientTimeoutMs } = truth.view.parameters as { readonly [name: string]: number };
   const waits: Job | undefined = truth.kept('clients')?.waiting.get(id);
   return (waits?.attempt ?? 1) > attempt || (clientTimeoutMs! > 0 && attempt < maxAttempts!);
@@ -53,8 +53,8 @@ const isBarred = (worker: number, truth: Truth): boolean => {
 
 export const distributionPromises: Promises = {
   /**
-   * A copy is gone that nobody has finished, failed or refused, or a result never came to the album, and it was the last hope of its
-   * job.
+   * Violated if a job's last copy vanishes without being finished, failed or refused, or its result is never stored,
+   * and no retry will follow.
    */
   noJobLost() {
     let before: readonly Job[] = [];
@@ -62,30 +62,32 @@ export const distributionPromises: Promises = {
     const done = new Set<number>();
     const finished = new Set<number>();
     const answered = new Set<number>();
-    return (truth, news) => {
+    return (truth, newEntries) => {
       const sent: Job[] = [];
-      for (const { kind, data } of news) {
+      for (const { kind, data } of newEntries) {
         if (kind === 'messageSent') sent.push(...carriedBy(data.message as object));
         const job = { id: data.itemId as number, attempt: data.attempt as number | undefined } as Job;
-        if (['workFinished', 'workFailed', 'jobRefused'].includes(kind)) ended.add(nameOf(job));
+        if (['workFinished', 'workFailed', 'jobRefused'].includes(kind)) ended.add(getCopyKey(job));
         if (kind === 'effectApplied') done.add(job.id);
         if (kind === 'workFinished') finished.add(job.id);
         if (kind === 'clientAnswered' && data.isDone) answered.add(job.id);
       }
       const now = copies(truth);
-      const there = new Set(now.map(nameOf));
-      const gone = [...before, ...sent].filter((job) => !there.has(nameOf(job)) && !ended.has(nameOf(job)));
+      const existing = new Set(now.map(getCopyKey));
+      const gone = [...before, ...sent].filter((job) => !existing.has(getCopyKey(job)) && !ended.has(getCopyKey(job)));
       before = now;
-      const isAlone = truth.view.parameters.maxAttempts === 1;
-      const coming = new Set([...now.map(({ id }) => id), ...resultsOnTheWay(truth)]);
+      const isSingleAttempt = truth.view.parameters.maxAttempts === 1;
+      const coming = new Set([...now.map(({ id }) => id), ...getResultsInFlight(truth)]);
       const isUnsaved = [...finished].some(
         (id) =>
-          !done.has(id) && !coming.has(id) && (isAlone || answered.has(id) || !truth.kept('clients')?.waiting.has(id)),
+          !done.has(id) &&
+          !coming.has(id) &&
+          (isSingleAttempt || answered.has(id) || !truth.kept('clients')?.waiting.has(id)),
       );
       if (isUnsaved) return true;
-      if (isAlone) return gone.length > 0;
+      if (isSingleAttempt) return gone.length > 0;
       const isWanted = ({ id }: Job) => truth.kept('clients')?.waiting.has(id) === true && !done.has(id);
-      return gone.some((job) => isWanted(job) && !isAskedAgain(job, truth) && !now.some(({ id }) => id === job.id));
+      return gone.some((job) => isWanted(job) && !willBeRetried(job, truth) && !now.some(({ id }) => id === job.id));
     };
   },
 
@@ -111,9 +113,9 @@ export const distributionPromises: Promises = {
     };
   },
 
-  /** A client's patience ran out, and it doesn't ask again. */
-  answeredInTime: () => (truth, news) =>
-    news.some(({ kind, address, data }) => {
+  /** Violated if a client times out and doesn't retry. */
+  answeredInTime: () => (truth, newEntries) =>
+    newEntries.some(({ kind, address, data }) => {
       const [what, job] = kind === 'timerFired' && address === 'clients' ? String(data.name).split(':') : [];
       return what === 'wait' && !truth.kept('clients').waiting.has(Number(job));
     }),
@@ -129,9 +131,9 @@ export const distributionPromises: Promises = {
     };
   },
 
-  takenOutGetsNothing: () => (truth, news) =>
+  takenOutGetsNothing: () => (truth, newEntries) =>
     truth.view.parameters.dispatchPolicy !== 'byHand' &&
-    news.some(({ kind, address, data }) => {
+    newEntries.some(({ kind, address, data }) => {
       const isJob = kind === 'messageSent' && address === 'dispatcher' && 'job' in (data.message as object);
       const to = data.to as Address;
       return isJob && truth.kept('dispatcher')?.health.get(Number(to.split('-')[1]))?.isOut === true;

@@ -4,7 +4,7 @@ import type { Scenario, World } from '../../../../src/simulation/scenarios/types
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { played, storiesOf } from '../../../support/peopleAct.ts';
 
-/** All runs of a world's library: of a comparison, both sides. */
+/** All library scenarios of a world, including both sides of each comparison. */
 export const libraryOf = ({ id }: World): readonly Scenario[] =>
   catalogue.presets
     .filter(({ world }) => world === id)
@@ -12,6 +12,6 @@ export const libraryOf = ({ id }: World): readonly Scenario[] =>
       preset.compare === undefined ? [preset] : SIDES.map((side) => getSideScenario(preset, side)),
     );
 
-/** Whatever people do in any of them. */
+/** Any of those scenarios, with random user actions added. */
 export const runsOfEitherSide = (world: World): fc.Arbitrary<Scenario> =>
   storiesOf(libraryOf(world)).map((story) => played(story, world));

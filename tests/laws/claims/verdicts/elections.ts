@@ -5,7 +5,7 @@ import type { Promises } from './reading.ts';
 import { afterChanges, entriesOf, hasEntry, running } from './servers.ts';
 
 export const electionPromises: Promises = {
-  /** Two servers led the same term. */
+  /** Violated if two servers lead the same term. */
   electionSafety() {
     const leaders = new Map<number, Address>();
     return afterChanges(({ self, now: { leadership, disk } }) => {
@@ -16,7 +16,7 @@ export const electionPromises: Promises = {
     });
   },
 
-  /** A leader lacks an entry that was committed before its term. */
+  /** Violated if a leader lacks an entry that was committed before its term. */
   leaderCompleteness() {
     const committed = new Committed();
     return afterChanges((change, truth) => {
@@ -31,30 +31,30 @@ export const electionPromises: Promises = {
     });
   },
 
-  /** There was an entry of a term before anybody led it. */
+  /** Violated if an entry of a term exists before its leader is elected. */
   candidateTermIsNew() {
     const terms = new Set<number>();
     return afterChanges(({ before, now: { leadership, disk } }) => {
       const isElected = leadership !== undefined && before?.leadership === undefined;
-      const isWrong = isElected && terms.has(disk.currentTerm);
+      const isViolated = isElected && terms.has(disk.currentTerm);
       for (const { term } of entriesOf(disk.log).values()) terms.add(term);
-      return isWrong;
+      return isViolated;
     });
   },
 
   oneVotePerTerm() {
     const votes = new Map<string, Address>();
-    return (_, news) =>
-      news
+    return (_, newEntries) =>
+      newEntries
         .filter(({ kind }) => kind === 'messageSent')
         .map(({ address, data }) => {
           const { kind, term, forTerm, granted } = data.message as Record<string, unknown>;
-          // Who asks for votes has given itself its own.
+          // A candidate has voted for itself.
           const vote = kind === 'requestVote' ? address : granted && kind === 'requestVoteReply' ? data.to : undefined;
           if (vote === undefined) return false;
-          const place = `${address} in term ${kind === 'requestVote' ? term : forTerm}`;
-          const first = votes.get(place) ?? (vote as Address);
-          votes.set(place, first);
+          const key = `${address} in term ${kind === 'requestVote' ? term : forTerm}`;
+          const first = votes.get(key) ?? (vote as Address);
+          votes.set(key, first);
           return first !== vote;
         })
         .includes(true);
@@ -63,16 +63,16 @@ export const electionPromises: Promises = {
   termsNeverFall: () =>
     afterChanges(({ before, now }) => before !== undefined && now.disk.currentTerm < before.disk.currentTerm),
 
-  messagesCarryOwnTerm: () => (_, news) =>
-    news.some(({ kind, address, data, held }) => {
+  messagesCarryOwnTerm: () => (_, newEntries) =>
+    newEntries.some(({ kind, address, data, held }) => {
       if (kind !== 'messageSent' || !address.startsWith('server-')) return false;
-      // Who asks whether it would win has not begun that term yet.
+      // A pre-vote carries a term that its sender has not started yet.
       const { kind: what, term = 0 } = data.message as { readonly kind: string; readonly term?: number };
       return what !== 'preVote' && held !== undefined && term > (held as Server).disk.currentTerm;
     }),
 
-  rolesFollowTheRules: () => (_, news) =>
-    news.some(({ kind, address, data: { state, from } }) => {
+  rolesFollowTheRules: () => (_, newEntries) =>
+    newEntries.some(({ kind, address, data: { state, from } }) => {
       if (kind !== 'stateEntered' || !address.startsWith('server-')) return false;
       return (state === 'leader' && from !== 'candidate') || (from === 'leader' && state !== 'follower');
     }),

@@ -6,24 +6,24 @@ import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../../src/worlds/index.ts';
 import { Truth } from '../truth.ts';
 
-/** An entry of the trace, with what its process had in memory at that moment. One event can change it several times. */
+/** A trace entry with its process's in-memory state at that point. One event can change the state several times. */
 export type Noted = TraceEntry & { readonly held: unknown };
 
-type Moment = { readonly truth: Truth; readonly news: readonly Noted[]; readonly simulation: Simulation };
+type Step = { readonly truth: Truth; readonly news: readonly Noted[]; readonly simulation: Simulation };
 
-/** Plays a run: what is true after each event, with all that the event brought, and at last the end of the run. */
-export function* eventByEvent(scenario: Scenario): Generator<Moment> {
+/** Steps through a run. Yields the ground truth and the new entries after each event, and once more at the end. */
+export function* eventByEvent(scenario: Scenario): Generator<Step> {
   const early: TraceEntry[] = [];
-  let hear = (entry: TraceEntry): unknown => early.push(entry);
+  let handleEntry = (entry: TraceEntry): unknown => early.push(entry);
   const world = { ...worldOf(scenario.world)!, measures: [] };
-  const simulation = startRun(scenario, world, { onEntry: (entry) => hear(entry) });
+  const simulation = startRun(scenario, world, { onEntry: (entry) => handleEntry(entry) });
   const truth = new Truth(simulation.view);
   let news: Noted[] = [];
-  hear = (entry) => {
+  handleEntry = (entry) => {
     truth.add(entry);
     news.push({ ...entry, held: truth.view.process(entry.address)?.data });
   };
-  early.forEach(hear);
+  early.forEach(handleEntry);
   const endMicros = msToMicros(scenario.untilMs);
   for (let isOver = false; !isOver; ) {
     isOver = (simulation.nextAtMicros() ?? Number.POSITIVE_INFINITY) > endMicros;

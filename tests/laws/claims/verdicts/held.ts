@@ -1,15 +1,15 @@
 import type { Truth } from '../truth.ts';
 
-/** What is on its disk; undefined if there is nothing, or nobody has this address. */
+/** A process's disk. Undefined if it is empty or the address doesn't exist. */
 // biome-ignore lint/suspicious/noExplicitAny: each reading knows whom it asks.
 export const diskOf = ({ view }: Truth, address: string): any => view.process(address)?.disk;
 
-/** What it has in memory, and what is on its disk: both, because only the disk remains after a crash. */
+/** A process's in-memory state and its disk. Both count, because only the disk survives a crash. */
 // biome-ignore lint/suspicious/noExplicitAny: as above.
 export const bothOf = ({ view }: Truth, address: string): readonly any[] =>
-  [view.process(address)?.data, view.process(address)?.disk].filter((one) => one !== undefined);
+  [view.process(address)?.data, view.process(address)?.disk].filter((state) => state !== undefined);
 
-/** The result store has a job twice, on its disk: what only its memory has may still be undone. */
+/** Whether the result store's disk has a job twice. Writes that are only in memory can still be lost. */
 export const isStoredTwice = (truth: Truth): boolean =>
   [...((diskOf(truth, 'result-store')?.ledger.values() ?? []) as Iterable<{ readonly times: number }>)].some(
     ({ times }) => times > 1,

@@ -3,7 +3,7 @@ import type { Truth } from '../truth.ts';
 import { bothOf, diskOf, isStoredTwice } from './held.ts';
 import type { Look, Promises } from './reading.ts';
 
-/** Coordinators that are up and believe that they lead. */
+/** The running coordinators that consider themselves leader. */
 const leaders = (truth: Truth): readonly Address[] =>
   truth.all('coordinator').flatMap(({ address, status, data }) => {
     return status === 'up' && (data as { isLeading: boolean } | undefined)?.isLeading ? [address] : [];
@@ -12,27 +12,33 @@ const leaders = (truth: Truth): readonly Address[] =>
 const hasLockService = ({ view }: Truth): boolean =>
   ['lease', 'session', 'lockDelay'].includes(view.parameters.strategy as string);
 
-/** Time passes while some lead wrongly, or one of them writes. A leader that steps down at the same instant did no harm. */
-function lasting(wrongOf: (leading: readonly Address[], truth: Truth) => readonly Address[]): Look {
+/**
+ * An oracle that is violated if time passes while there are illegitimate leaders, or one of them writes. A leader that
+ * steps down at the same instant is harmless.
+ */
+function createLeaderOracle(getIllegitimate: (leading: readonly Address[], truth: Truth) => readonly Address[]): Look {
   let isWrong = false;
   let lastMicros = 0;
-  return (truth, news) => {
+  return (truth, newEntries) => {
     const hasLasted = isWrong && truth.view.nowMicros > lastMicros;
-    const writers = news
+    const writers = newEntries
       .filter(({ kind, data }) => kind === 'messageSent' && (data.message as { kind: string }).kind === 'write')
       .map(({ address }) => address);
     const now = leaders(truth);
-    const wrong = wrongOf([...new Set([...now, ...writers])], truth);
-    isWrong = wrongOf(now, truth).length > 0;
+    const wrong = getIllegitimate([...new Set([...now, ...writers])], truth);
+    isWrong = getIllegitimate(now, truth).length > 0;
     lastMicros = truth.view.nowMicros;
     return hasLasted || writers.some((writer) => wrong.includes(writer));
   };
 }
 
-type Line = { readonly token: number; readonly from: Address; readonly accepted: boolean };
+type LedgerRow = { readonly token: number; readonly from: Address; readonly accepted: boolean };
 
-/** Every job that anybody has, or that is in a message. A list of a coordinator counts: it may still assign what is there. */
-function somewhere(truth: Truth): ReadonlySet<number> {
+/**
+ * The ids of all jobs held by a process or carried by a message. A coordinator's list counts, because it may still
+ * assign those.
+ */
+function findExistingJobs(truth: Truth): ReadonlySet<number> {
   type Task = { readonly jobId: number };
   const tasks: (Task | undefined)[] = [];
   const ids: number[] = bothOf(truth, 'result-store').flatMap(({ ledger }) => [...ledger.keys()]);
@@ -58,10 +64,10 @@ function somewhere(truth: Truth): ReadonlySet<number> {
   return new Set([...ids, ...tasks.flatMap((task) => (task === undefined ? [] : [task.jobId]))]);
 }
 
-/** Whether a coordinator could lead: nothing is wrong with it, nor with what it needs. */
+/** Whether some coordinator, and everything that it depends on, is free of faults. */
 function someoneCouldLead(truth: Truth): boolean {
   const { strategy, messageLossProbability } = truth.view.parameters;
-  const isSound = (address: Address): boolean => {
+  const isHealthy = (address: Address): boolean => {
     const process = truth.view.process(address);
     return process?.status === 'up' && process.clock.ratePpm === 1_000_000 && process.slowFactor === 1;
   };
@@ -72,16 +78,16 @@ function someoneCouldLead(truth: Truth): boolean {
         (rule) => rule.kind === 'slowLink' && [one, 'lock-service'].every((end) => [rule.from, rule.to].includes(end)),
       );
   const all = truth.all('coordinator').map(({ address }) => address);
-  if (!hasLockService(truth)) return (strategy === 'static' ? all.slice(0, 1) : all).some(isSound);
+  if (!hasLockService(truth)) return (strategy === 'static' ? all.slice(0, 1) : all).some(isHealthy);
   return (
     messageLossProbability !== 1 &&
-    isSound('lock-service') &&
-    all.some((one) => isSound(one) && truth.talk(one, 'lock-service') && !isSlow(one))
+    isHealthy('lock-service') &&
+    all.some((one) => isHealthy(one) && truth.talk(one, 'lock-service') && !isSlow(one))
   );
 }
 
-/** Something failed, was repaired or was changed. */
-const isUnrest = ({ kind, address }: TraceEntry): boolean =>
+/** Whether an entry is a fault, a repair or a parameter change. */
+const isDisturbance = ({ kind, address }: TraceEntry): boolean =>
   address === 'script'
     ? !['commandGiven', 'commandMissed', 'messageNotAwaited'].includes(kind)
     : kind === 'parameterChanged' ||
@@ -89,30 +95,35 @@ const isUnrest = ({ kind, address }: TraceEntry): boolean =>
         /^(started|crashed|restarted|paused|resumed|skewed|slowed|diskWiped|left|commanded)$/.test(kind));
 
 export const leaderElectionPromises: Promises = {
-  atMostOneLeader: () => lasting((leading) => (leading.length > 1 ? leading : [])),
+  atMostOneLeader: () => createLeaderOracle((leading) => (leading.length > 1 ? leading : [])),
 
-  /** The lock service has another one's name on its disk. Without one, who began last is in charge. */
+  /**
+   * The legitimate leader is the holder on the lock service's disk. Without a lock service, it is the most recent one.
+   */
   leaderKnowsItLeads() {
     let inOrder: readonly Address[] = [];
-    return lasting((leading, truth) => {
+    return createLeaderOracle((leading, truth) => {
       inOrder = [...inOrder.filter((one) => leading.includes(one)), ...leading.filter((one) => !inOrder.includes(one))];
       const inCharge = hasLockService(truth) ? diskOf(truth, 'lock-service')?.grant?.holder : inOrder.at(-1);
       return inCharge === undefined ? [] : leading.filter((one) => one !== inCharge);
     });
   },
 
-  /** An accepted write has a lower token than an earlier one, or the same, and another leader has written with it since. */
+  /**
+   * Violated if an accepted write has a lower token than an earlier one, or the same token after another leader has
+   * written with it.
+   */
   noStaleWriteAccepted() {
-    const accepted: Line[] = [];
+    const accepted: LedgerRow[] = [];
     return (truth) => {
-      const ledger: readonly Line[] = diskOf(truth, 'storage')?.ledger ?? [];
+      const ledger: readonly LedgerRow[] = diskOf(truth, 'storage')?.ledger ?? [];
       return ledger
         .filter((line) => line.accepted && !accepted.includes(line))
         .map((line) => {
           const own = accepted.findLastIndex(({ token, from }) => token === line.token && from === line.from);
           const isStale = accepted.some(
-            ({ token, from }, place) =>
-              token > line.token || (own >= 0 && place > own && token === line.token && from !== line.from),
+            ({ token, from }, index) =>
+              token > line.token || (own >= 0 && index > own && token === line.token && from !== line.from),
           );
           accepted.push(line);
           return isStale;
@@ -123,31 +134,31 @@ export const leaderElectionPromises: Promises = {
 
   eachJobTakesEffectOnce: () => isStoredTwice,
 
-  /** A job that the job board had has no result, and is nowhere. */
+  /** Violated if a job that was on the job board has no result and exists nowhere. */
   noJobLost() {
     const open = new Set<number>();
     const done = new Set<number>();
-    return (truth, news) => {
-      for (const { kind, data } of news) if (kind === 'jobAdded') open.add(data.jobId as number);
+    return (truth, newEntries) => {
+      for (const { kind, data } of newEntries) if (kind === 'jobAdded') open.add(data.jobId as number);
       for (const jobId of diskOf(truth, 'result-store')?.ledger.keys() ?? []) done.add(jobId);
       for (const jobId of done) open.delete(jobId);
-      const found = somewhere(truth);
+      const found = findExistingJobs(truth);
       return [...open].some((jobId) => !found.has(jobId));
     };
   },
 
   /**
-   * For longer than the limit nobody led, nothing failed or was repaired, and somebody could have led. While messages get lost at
-   * random the limit is longer, and only the watcher knows how long.
+   * Violated if no leader exists for longer than the limit, without faults or repairs, although one was possible. With
+   * random message loss the limit is longer and only the checker knows it, so the oracle is undecided.
    */
   someoneLeadsEventually() {
     let leaderlessMicros: number | undefined = 0;
     let quietMicros = 0;
     let dueMicros = Number.POSITIVE_INFINITY;
-    return (truth, news) => {
+    return (truth, newEntries) => {
       const isLate = truth.view.nowMicros > dueMicros;
       const { someoneLeadsWithinMs, messageLossProbability } = truth.view.parameters;
-      if (news.some(isUnrest)) quietMicros = truth.view.nowMicros;
+      if (newEntries.some(isDisturbance)) quietMicros = truth.view.nowMicros;
       leaderlessMicros = leaders(truth).length > 0 ? undefined : (leaderlessMicros ?? truth.view.nowMicros);
       const isOverdue = leaderlessMicros !== undefined && someoneCouldLead(truth);
       dueMicros = isOverdue

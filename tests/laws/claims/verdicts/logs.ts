@@ -3,7 +3,7 @@ import { Committed } from './committed.ts';
 import type { Promises } from './reading.ts';
 import { afterChanges, entriesOf, hasEntry, isMajority, termAt } from './servers.ts';
 
-const nameOf = ({ index, term }: Entry): string => `${index} of term ${term}`;
+const getEntryKey = ({ index, term }: Entry): string => `${index} of term ${term}`;
 
 export const logPromises: Promises = {
   stateMachineSafety() {
@@ -11,12 +11,12 @@ export const logPromises: Promises = {
     return afterChanges((change) => committed.add(change).length > 0);
   },
 
-  /** A running server had a committed entry, and has it no more. */
+  /** Violated if a running server loses a committed entry. */
   committedNeverRewritten() {
     const committed = new Committed();
     return afterChanges((change) => {
       const { before, now } = change;
-      const isWrong =
+      const isViolated =
         before !== undefined &&
         before.disk.log !== now.disk.log &&
         [...committed.entries.values()].some(
@@ -24,11 +24,11 @@ export const logPromises: Promises = {
             entriesOf(before.disk.log).get(index)?.term === term && !hasEntry(now.disk.log, index, term),
         );
       committed.add(change);
-      return isWrong;
+      return isViolated;
     });
   },
 
-  /** An entry is not the same everywhere, or follows another one. */
+  /** Violated if entries with the same index and term differ in content or in their predecessor's term. */
   logMatching() {
     const known = new Map<string, string>();
     return afterChanges(({ before, now: { disk } }) => {
@@ -36,8 +36,8 @@ export const logPromises: Promises = {
       return [...entriesOf(disk.log).values()]
         .map((entry) => {
           const text = `${JSON.stringify(entry)} after term ${termAt(disk.log, entry.index - 1)}`;
-          const first = known.get(nameOf(entry)) ?? text;
-          known.set(nameOf(entry), first);
+          const first = known.get(getEntryKey(entry)) ?? text;
+          known.set(getEntryKey(entry), first);
           return first !== text;
         })
         .includes(true);
@@ -53,12 +53,14 @@ export const logPromises: Promises = {
         [...entriesOf(before.disk.log).values()].some(({ index, term }) => !hasEntry(now.disk.log, index, term)),
     ),
 
-  /** An entry appears for the first time, and not at the leader of its term. What the run began with counts as known. */
+  /**
+   * Violated if an entry first appears anywhere but at the leader of its term. Entries in the initial state are exempt.
+   */
   leaderOwnsItsTerm() {
     const known = new Set<string>();
     return afterChanges(({ before, now: { leadership, disk } }) => {
-      const fresh = [...entriesOf(disk.log).values()].filter((entry) => !known.has(nameOf(entry)));
-      for (const entry of fresh) known.add(nameOf(entry));
+      const fresh = [...entriesOf(disk.log).values()].filter((entry) => !known.has(getEntryKey(entry)));
+      for (const entry of fresh) known.add(getEntryKey(entry));
       return before !== undefined && fresh.some(({ term }) => leadership === undefined || term !== disk.currentTerm);
     });
   },
@@ -77,13 +79,13 @@ export const logPromises: Promises = {
       return hasLed && commitIndex > before.commitIndex && term !== undefined && term !== disk.currentTerm;
     }),
 
-  /** A leader has committed an entry that is not on most disks. */
+  /** Violated if a leader commits an entry that is not on a majority of disks. */
   committedIsOnAQuorum: () =>
     afterChanges(({ before, now: { commitIndex, disk, configuration } }, truth) => {
       const hasLed = before?.leadership !== undefined && before.disk.currentTerm === disk.currentTerm;
       if (!hasLed || commitIndex <= before.commitIndex) return false;
       const term = termAt(disk.log, commitIndex);
-      // The same event may have changed the members after it had counted.
+      // The same event may have changed the configuration after counting the replicas.
       return ![configuration, before.configuration].some((members) =>
         isMajority(members, (voter) =>
           hasEntry((truth.view.process(voter)?.disk as typeof disk | undefined)?.log, commitIndex, term),
@@ -94,14 +96,17 @@ export const logPromises: Promises = {
   commitNeverFalls: () =>
     afterChanges(({ before, now }) => before !== undefined && now.commitIndex < before.commitIndex),
 
-  /** A server learns of commits that its log does not have, or has applied more than is committed. */
+  /** Violated if a server's commit index is beyond its log, or it has applied uncommitted entries. */
   appliedInOrder: () =>
     afterChanges(
       ({ before, now: { lastApplied, commitIndex, disk } }) =>
         commitIndex !== before?.commitIndex && (lastApplied > commitIndex || commitIndex > disk.log.lastIndex),
     ),
 
-  /** A leader adds a change of the members while another is not committed, or before it has committed anything itself. */
+  /**
+   * Violated if a leader appends a membership change while another is uncommitted, or before it has committed an entry
+   * of its own term.
+   */
   oneChangeAtATime: () =>
     afterChanges(({ before, now: { leadership, disk, commitIndex } }) => {
       if (leadership === undefined || before === undefined) return false;

@@ -20,7 +20,7 @@ const fault: fc.Arbitrary<{ readonly do: string }> = fc.oneof(
   fc.record({ do: fc.constant('heal') }),
 );
 
-/** Quiet clusters with few faults that last longer than any election: only then is a new leader late. */
+/** Idle clusters with a few faults that outlast any election. Only such faults can make a new leader late. */
 export const raftWithLongFaults: fc.Arbitrary<Scenario> = fc
   .record({
     seed: fc.integer({ min: 1, max: 100_000 }),
@@ -31,6 +31,8 @@ export const raftWithLongFaults: fc.Arbitrary<Scenario> = fc
     ...chaosRaft,
     seed,
     untilMs: 8_000,
-    script: script.toSorted(([one], [other]) => one - other).map(([atMs, deed]): ScenarioEntry => ({ atMs, ...deed })),
+    script: script
+      .toSorted(([one], [other]) => one - other)
+      .map(([atMs, command]): ScenarioEntry => ({ atMs, ...command })),
     parameters: { ...getDefaultParameters(replicatedQueue), servers: 3, workload: 'nothing', ...parameters },
   }));

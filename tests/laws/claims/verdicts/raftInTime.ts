@@ -5,7 +5,7 @@ import type { Truth } from '../truth.ts';
 import type { Promises } from './reading.ts';
 import { isMajority, running } from './servers.ts';
 
-const TIMEOUTS = 10;
+const LIMIT_IN_TIMEOUTS = 10;
 
 const FAILURES = new Set([
   ...['crashed', 'paused', 'resumed', 'skewed', 'slowed', 'diskWiped', 'commanded'],
@@ -13,24 +13,24 @@ const FAILURES = new Set([
 ]);
 const REPAIRS = new Set(['started', 'restarted', 'healed', 'linkMended', 'parameterChanged', 'commandGiven']);
 
-/** Every choice of some of them. */
-const choices = <T>(all: readonly T[]): readonly (readonly T[])[] =>
-  Array.from({ length: 2 ** all.length }, (_, choice) => all.filter((_, place) => (choice >> place) % 2 === 1));
+/** The power set. */
+const subsets = <T>(all: readonly T[]): readonly (readonly T[])[] =>
+  Array.from({ length: 2 ** all.length }, (_, mask) => all.filter((_, bit) => (mask >> bit) % 2 === 1));
 
-/** Whether there are servers without any fault that all reach each other, and are a majority for one of them. */
+/** Whether some healthy, fully connected servers form a majority in the configuration of one of them. */
 function someoneCouldLead(truth: Truth): boolean {
   const { view } = truth;
   if (view.parameters.messageLossProbability === 1) return false;
   if (view.rules().some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return false;
-  const sound = running(truth).filter(([address, { heldWrites }]) => {
+  const healthy = running(truth).filter(([address, { heldWrites }]) => {
     const { status, clock, slowFactor } = truth.process(address);
     return status === 'up' && heldWrites === undefined && clock.ratePpm === 1_000_000 && slowFactor === 1;
   });
-  return choices(sound).some((some) => {
-    const names = some.map(([address]) => address);
+  return subsets(healthy).some((subset) => {
+    const names = subset.map(([address]) => address);
     return (
       names.every((one) => names.every((other) => one === other || truth.talk(one, other))) &&
-      some.some(
+      subset.some(
         ([, { configuration }]) =>
           configuration.voters.length > 0 && isMajority(configuration, (voter) => names.includes(voter)),
       )
@@ -38,64 +38,65 @@ function someoneCouldLead(truth: Truth): boolean {
   });
 }
 
-/** Whether most voters have just answered this leader. */
-function isHeard([self, { leadership, configuration }]: readonly [Address, Server], truth: Truth): boolean {
+/** Whether a majority has replied to this leader within the minimum election timeout. */
+function hasRecentQuorum([self, { leadership, configuration }]: readonly [Address, Server], truth: Truth): boolean {
   const { clock } = truth.process(self);
   const elapsedMicros = clock.elapsedMicros + truth.view.nowMicros - clock.anchorMicros;
-  const leastMicros = elapsedMicros - (truth.view.parameters.electionTimeoutMinMs as number) * 1_000;
+  const cutoffMicros = elapsedMicros - (truth.view.parameters.electionTimeoutMinMs as number) * 1_000;
   return (
     leadership !== undefined &&
     truth.isUp(self) &&
     clock.ratePpm === 1_000_000 &&
     isMajority(
       configuration,
-      (voter) => voter === self || (leadership.progress.get(voter)?.heardSentMicros ?? -1) > leastMicros,
+      (voter) => voter === self || (leadership.progress.get(voter)?.heardSentMicros ?? -1) > cutoffMicros,
     )
   );
 }
 
 export const raftInTimePromises: Promises = {
   /**
-   * For longer than the limit no majority followed a leader, nothing failed or was repaired, and a majority could have elected one.
-   * While messages get lost at random the limit may be longer, and only the watcher knows how long.
+   * Violated if no leader has a majority for longer than the limit, without faults or repairs, although an election was
+   * possible. With random message loss the limit may be longer and only the checker knows it, so the oracle is
+   * undecided.
    */
   leaderWithin() {
     let leaderlessMicros: number | undefined = 0;
     let quietMicros = 0;
     let dueMicros = Number.POSITIVE_INFINITY;
     let couldLead = false;
-    return (truth, news) => {
+    return (truth, newEntries) => {
       const isLate = truth.view.nowMicros > dueMicros;
       const { electionTimeoutMaxMs, messageLossProbability } = truth.view.parameters;
-      if (news.some(({ kind }) => FAILURES.has(kind) || REPAIRS.has(kind))) {
+      if (newEntries.some(({ kind }) => FAILURES.has(kind) || REPAIRS.has(kind))) {
         quietMicros = truth.view.nowMicros;
         couldLead = someoneCouldLead(truth);
       }
       leaderlessMicros = followed(truth).length > 0 ? undefined : (leaderlessMicros ?? truth.view.nowMicros);
       dueMicros =
         leaderlessMicros !== undefined && couldLead
-          ? Math.max(leaderlessMicros, quietMicros) + 1_000 * TIMEOUTS * (electionTimeoutMaxMs as number)
+          ? Math.max(leaderlessMicros, quietMicros) + 1_000 * LIMIT_IN_TIMEOUTS * (electionTimeoutMaxMs as number)
           : Number.POSITIVE_INFINITY;
       return isLate && (messageLossProbability === 0 || undefined);
     };
   },
 
-  /** A server begins a term although nothing has failed lately and a majority answers the leader. */
+  /** Violated if a server starts a new term although there was no recent fault and the leader has a majority. */
   leaderUndisturbed() {
     let failedMicros = 0;
-    return (truth, news) => {
+    return (truth, newEntries) => {
       const { electionTimeoutMaxMs, leaderStickiness } = truth.view.parameters;
-      if (news.some(({ kind }) => FAILURES.has(kind))) failedMicros = truth.view.nowMicros;
+      if (newEntries.some(({ kind }) => FAILURES.has(kind))) failedMicros = truth.view.nowMicros;
       if (truth.view.nowMicros - failedMicros < 1_000 * (electionTimeoutMaxMs as number)) return false;
-      return news
+      return newEntries
         .filter(({ kind, data }) => kind === 'electionStarted' && !data.isPreVote && !data.isTransfer)
         .some(({ address: challenger }) =>
           running(truth).some((leader) => {
             const [, { leadership, configuration }] = leader;
             const { voters, outgoing = [] } = configuration;
-            // With this rule, the others ignore a server that was removed and can't know it.
+            // With leader stickiness, the others ignore a removed server that doesn't know of its removal.
             const isIgnored = leaderStickiness === true && ![...voters, ...outgoing].includes(challenger);
-            return isHeard(leader, truth) && leadership?.transfer === undefined && !isIgnored;
+            return hasRecentQuorum(leader, truth) && leadership?.transfer === undefined && !isIgnored;
           }),
         );
     };

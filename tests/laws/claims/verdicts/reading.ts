@@ -2,10 +2,13 @@ import type { Truth } from '../truth.ts';
 import type { Noted } from './eventByEvent.ts';
 
 /**
- * Looks at a run after an event, and at what that event brought: is the promise broken now? Once it was, it stays so.
- * Undefined: this reading can't tell any more, so that either verdict may be right.
+ * Called after each event with its new trace entries. Returns whether the invariant is violated now (the caller latches
+ * that), or undefined if the oracle can no longer tell, in which case either verdict is accepted.
  */
 export type Look = (truth: Truth, news: readonly Noted[]) => boolean | undefined;
 
-/** By promise: begins to follow a run. Each reading rests on `Truth` alone, and has nothing of the watcher that it judges. */
+/**
+ * Oracle factories, by invariant id. An oracle uses only `GroundTruth`, and shares no code with the checker that it
+ * tests.
+ */
 export type Promises = { readonly [promise: string]: () => Look };

@@ -3,34 +3,34 @@ import { Committed } from './committed.ts';
 import type { Promises } from './reading.ts';
 import { afterChanges } from './servers.ts';
 
-const jobOf = (entry: Entry | undefined): number | undefined =>
+const getJobId = (entry: Entry | undefined): number | undefined =>
   entry?.kind === 'command' && entry.command.operation.op === 'submit' ? entry.command.operation.jobId : undefined;
 
 export const requestPromises: Promises = {
-  /** A client was told that its job has a place in the log, and a server takes something else there for committed. */
+  /** Violated if a job was acknowledged at a log index, and a server commits something else there. */
   noAcknowledgedJobLost() {
     const committed = new Committed();
-    const asked = new Map<string, number>();
-    const told = new Map<number, number>();
-    const look = afterChanges((change) => committed.add(change).some((index) => told.has(index)));
-    return (truth, news) => {
-      const isReplaced = look(truth, news);
-      for (const { kind, address, data } of news) {
+    const submitted = new Map<string, number>();
+    const acknowledged = new Map<number, number>();
+    const checkCommits = afterChanges((change) => committed.add(change).some((index) => acknowledged.has(index)));
+    return (truth, newEntries) => {
+      const isReplaced = checkCommits(truth, newEntries);
+      for (const { kind, address, data } of newEntries) {
         const request = `${address} ${data.number}`;
         const operation = data.operation as Operation | undefined;
-        if (kind === 'operationInvoked' && operation?.op === 'submit') asked.set(request, operation.jobId);
+        if (kind === 'operationInvoked' && operation?.op === 'submit') submitted.set(request, operation.jobId);
         const { position } = (data.result ?? {}) as { readonly position?: number };
         if (kind !== 'operationReturned' || data.status !== 'ok' || position === undefined) continue;
-        const jobId = asked.get(request);
+        const jobId = submitted.get(request);
         if (jobId === undefined) continue;
-        told.set(position, jobId);
-        if (jobOf(committed.entries.get(position)?.entry) !== jobId) return true;
+        acknowledged.set(position, jobId);
+        if (getJobId(committed.entries.get(position)?.entry) !== jobId) return true;
       }
       return isReplaced;
     };
   },
 
-  /** Some server's list of jobs that are done has a job twice. */
+  /** Violated if a server's list of finished jobs has a duplicate. */
   eachJobTakesEffectOnce: () =>
     afterChanges(({ before, now: { machine } }) => {
       if (before?.machine.queue.done === machine.queue.done) return false;
@@ -38,7 +38,7 @@ export const requestPromises: Promises = {
       return new Set(jobs).size < jobs.length;
     }),
 
-  /** A request is committed twice, and has no session by which servers could see that. */
+  /** Violated if a request is committed twice without a session that would let servers deduplicate it. */
   exactlyOnceInSession() {
     const committed = new Committed();
     const requests = new Map<string, number>();

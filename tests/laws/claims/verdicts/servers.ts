@@ -4,26 +4,26 @@ import type { Truth } from '../truth.ts';
 import type { Noted } from './eventByEvent.ts';
 import type { Look } from './reading.ts';
 
-/** A server that has changed. `before` is missing where it has just started. */
+/** A change of a server's state. `before` is undefined if it has just started. */
 export type Change = { readonly self: Address; readonly before: Server | undefined; readonly now: Server };
 
 export const running = (truth: Truth): readonly (readonly [Address, Server])[] =>
   truth.all('server').flatMap(({ address, data }) => (data === undefined ? [] : [[address, data as Server] as const]));
 
-type Looked = {
+type CachedChanges = {
   readonly news: readonly Noted[];
   readonly servers: ReadonlyMap<Address, Server>;
   readonly changes: readonly Change[];
 };
-const looked = new WeakMap<Truth, Looked>();
+const changeCache = new WeakMap<Truth, CachedChanges>();
 
-/** The servers that an event has changed, each as often as it did. All readings of a run ask for the same. */
-function changesIn(truth: Truth, news: readonly Noted[]): readonly Change[] {
-  const last = looked.get(truth);
-  if (last?.news === news) return last.changes;
+/** Every server state change in one event. Memoized, because all oracles of a run ask for it. */
+function getChanges(truth: Truth, newEntries: readonly Noted[]): readonly Change[] {
+  const last = changeCache.get(truth);
+  if (last?.news === newEntries) return last.changes;
   const servers = new Map(last?.servers);
   const changes: Change[] = [];
-  for (const { kind, address: self, held } of news) {
+  for (const { kind, address: self, held } of newEntries) {
     if (!self.startsWith('server-') || servers.get(self) === held) continue;
     const now = held as Server | undefined;
     const before = ['started', 'restarted'].includes(kind) ? undefined : servers.get(self);
@@ -33,38 +33,38 @@ function changesIn(truth: Truth, news: readonly Noted[]): readonly Change[] {
       changes.push({ self, before, now });
     }
   }
-  looked.set(truth, { news, servers, changes });
+  changeCache.set(truth, { news: newEntries, servers, changes });
   return changes;
 }
 
-/** Shows a reading each server that an event has changed: does any of them break the promise? */
+/** Creates an oracle that applies `isViolation` to each server state change of an event. */
 export const afterChanges =
-  (isWrong: (change: Change, truth: Truth, news: readonly Noted[]) => boolean): Look =>
-  (truth, news) =>
-    changesIn(truth, news)
-      .map((change) => isWrong(change, truth, news))
+  (isViolation: (change: Change, truth: Truth, newEntries: readonly Noted[]) => boolean): Look =>
+  (truth, newEntries) =>
+    getChanges(truth, newEntries)
+      .map((change) => isViolation(change, truth, newEntries))
       .includes(true);
 
-const known = new WeakMap<Log, ReadonlyMap<number, Entry>>();
+const entryCache = new WeakMap<Log, ReadonlyMap<number, Entry>>();
 
-/** The entries of a log by their index, without those that a snapshot has replaced. */
+/** A log's entries by index, excluding compacted ones. */
 export function entriesOf(log: Log): ReadonlyMap<number, Entry> {
-  const entries = known.get(log) ?? new Map(log.entries.slice().map((entry) => [entry.index, entry]));
-  known.set(log, entries);
+  const entries = entryCache.get(log) ?? new Map(log.entries.slice().map((entry) => [entry.index, entry]));
+  entryCache.set(log, entries);
   return entries;
 }
 
-/** The term at an index; undefined if a snapshot has replaced it, or if the log is shorter. */
+/** The term at an index. Undefined if the entry is compacted or beyond the log's end. */
 export const termAt = (log: Log, index: number): number | undefined =>
   index === log.snapshotIndex ? log.snapshotTerm : entriesOf(log).get(index)?.term;
 
-/** Whether the log has such an entry; one that a snapshot has replaced counts as there. */
+/** Whether the log has this entry. A compacted entry counts as present. */
 export const hasEntry = (log: Log | undefined, index: number, term: number | undefined): boolean =>
   log !== undefined && (index <= log.snapshotIndex || termAt(log, index) === term);
 
 export const isSame = (one: Entry, other: Entry): boolean =>
   one === other || JSON.stringify(one) === JSON.stringify(other);
 
-/** By counting heads: more than half of the voters, and of the old ones while they change. */
+/** Whether more than half of the voters satisfy `has`, and of the outgoing voters too during a joint configuration. */
 export const isMajority = ({ voters, outgoing }: Configuration, has: (voter: Address) => boolean): boolean =>
   [voters, outgoing ?? []].every((set) => set.length === 0 || set.filter(has).length > set.length / 2);

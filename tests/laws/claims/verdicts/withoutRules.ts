@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { chaosRaft } from '../../../../src/worlds/replicated-queue/library/chaosRaft.ts';
 
-/** What keeps Raft's promises. Without them, many faults break most of the promises. */
+/** Raft's safety rules. Without them, heavy faults violate most of the invariants. */
 const RULES = [
   'commitsOwnTermOnly',
   'voteSurvivesRestart',
@@ -15,7 +15,7 @@ const RULES = [
   'replicatesSessions',
 ];
 
-/** Clusters in which everything fails, and that lack some of Raft's rules. */
+/** Clusters under heavy faults, with some of the safety rules turned off. */
 export const raftWithoutRules: fc.Arbitrary<Scenario> = fc
   .record({
     seed: fc.integer({ min: 1, max: 100_000 }),

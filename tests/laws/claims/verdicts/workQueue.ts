@@ -10,8 +10,8 @@ type Letter = Job & {
   readonly lastFailureMicros: number;
 };
 
-/** Every job that anybody has, or that is in a message. */
-function somewhere(truth: Truth): ReadonlySet<number> {
+/** The ids of all jobs held by a process or carried by a message. */
+function findExistingJobs(truth: Truth): ReadonlySet<number> {
   const jobs: Job[] = [];
   for (const { messages, outgoing } of bothOf(truth, 'broker')) jobs.push(...messages.values(), ...outgoing.values());
   for (const { letters } of bothOf(truth, 'dead-letter-queue')) jobs.push(...letters);
@@ -41,15 +41,15 @@ function somewhere(truth: Truth): ReadonlySet<number> {
 }
 
 export const workQueuePromises: Promises = {
-  /** A job that was in the queue and has no result is nowhere. */
+  /** Violated if an enqueued job has no result and exists nowhere. */
   noJobLost() {
     const open = new Set<number>();
     const done = new Set<number>();
-    return (truth, news) => {
+    return (truth, newEntries) => {
       for (const itemId of truth.kept('result-store')?.ledger.keys() ?? []) done.add(itemId);
-      for (const { kind, data } of news) if (kind === 'itemEnqueued') open.add(data.itemId as number);
+      for (const { kind, data } of newEntries) if (kind === 'itemEnqueued') open.add(data.itemId as number);
       for (const itemId of done) open.delete(itemId);
-      const found = somewhere(truth);
+      const found = findExistingJobs(truth);
       return [...open].some((itemId) => !found.has(itemId));
     };
   },
@@ -62,13 +62,13 @@ export const workQueuePromises: Promises = {
         reason === '' || receives < 1 || firstFailureMicros > lastFailureMicros,
     ),
 
-  /** A job that somebody submitted made the queue longer than it may be. */
+  /** Violated if a submission grows the queue beyond its capacity. */
   queueBounded() {
     let before = 0;
-    return (truth, news) => {
+    return (truth, newEntries) => {
       const capacity = truth.view.parameters.queueCapacity as number;
       const size = truth.kept('broker')?.messages.size ?? 0;
-      const isSubmitted = news.some(
+      const isSubmitted = newEntries.some(
         ({ kind, address, data }) =>
           kind === 'messageDelivered' && address === 'broker' && (data.message as { kind: string }).kind === 'submit',
       );
@@ -78,7 +78,7 @@ export const workQueuePromises: Promises = {
     };
   },
 
-  /** Counted one by one, the messages are not those that came in and did not go out, or not where the queue has them. */
+  /** Violated if a recount of the messages disagrees with the broker's counters, in total or by state. */
   conservation: () => (truth) => {
     const queue = truth.kept('broker');
     if (queue === undefined) return false;

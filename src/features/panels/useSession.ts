@@ -26,11 +26,11 @@ export function useSession<Slice>(
   isEqual: (a: Slice, b: Slice) => boolean = Object.is,
 ): Slice {
   const session = useTheSession();
-  const last = useRef<{ readonly part: Slice } | undefined>(undefined);
+  const last = useRef<{ readonly slice: Slice } | undefined>(undefined);
   const getSnapshot = (): Slice => {
     const slice = select(session.getState());
-    if (last.current === undefined || !isEqual(last.current.part, slice)) last.current = { part: slice };
-    return last.current.part;
+    if (last.current === undefined || !isEqual(last.current.slice, slice)) last.current = { slice };
+    return last.current.slice;
   };
   const subscribe = useCallback((onChange: () => void) => subscribeThrottled(session, onChange), [session]);
   return useSyncExternalStore(subscribe, getSnapshot);

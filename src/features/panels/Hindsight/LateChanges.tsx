@@ -14,18 +14,18 @@ export type LateChangesProps = Pick<HindsightProps, 'onOpen'> & {
   readonly late: PartialFixView;
   readonly run: Scenario;
   /** Converts a time to a fraction of the timeline. */
-  readonly share: (micros: Micros) => number;
+  readonly toFraction: (micros: Micros) => number;
 };
 
 /**
  * The fading end of a band, where a fix helps only partly. A click compares both runs at their end, with the fix
  * applied at the nearest sampled time.
  */
-export function LateChanges({ row, late: { changes }, run, share, onOpen }: LateChangesProps) {
-  const from = share(row.untilMicros);
-  const until = share(changes.at(-1)!.atMicros);
+export function LateChanges({ row, late: { changes }, run, toFraction, onOpen }: LateChangesProps) {
+  const from = toFraction(row.untilMicros);
+  const until = toFraction(changes.at(-1)!.atMicros);
   const gradientStops = changes.map(({ atMicros, share: saved }) => {
-    const position = (share(atMicros) - from) / (until - from);
+    const position = (toFraction(atMicros) - from) / (until - from);
     return `color-mix(in srgb, var(--shade) ${(100 * saved).toFixed()}%, transparent) ${(100 * position).toFixed(1)}%`;
   });
   const fade = {

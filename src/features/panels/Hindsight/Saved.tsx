@@ -48,11 +48,11 @@ export function Saved({ asked: query, isSheet, onOpen }: HindsightProps & { read
           <li key={row.words} className={styles.item}>
             <FixRow
               row={row}
-              share={toFraction}
+              toFraction={toFraction}
               own={attempt && actionLike(row, attempt)}
               onPress={() => onOpen(besideIt(run, row), Math.max(viewMicros, breaksMicros))}
             />
-            {row.late && <LateChanges row={row} late={row.late} run={run} share={toFraction} onOpen={onOpen} />}
+            {row.late && <LateChanges row={row} late={row.late} run={run} toFraction={toFraction} onOpen={onOpen} />}
           </li>
         ))}
       </ul>
@@ -62,12 +62,12 @@ export function Saved({ asked: query, isSheet, onOpen }: HindsightProps & { read
 
 function FixRow({
   row: { words, when, prices, fromMicros, untilMicros, late },
-  share: toFraction,
+  toFraction,
   own,
   onPress,
 }: {
   readonly row: FixView;
-  readonly share: (micros: Micros) => number;
+  readonly toFraction: (micros: Micros) => number;
   /** The user's matching action, if any. */
   readonly own: ScenarioEntry | undefined;
   readonly onPress: () => void;

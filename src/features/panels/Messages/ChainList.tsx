@@ -8,7 +8,7 @@ import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
 
 /** The causal chain of a "Why?" answer as a list for screen readers. Each entry is a button that seeks to it. */
-export function ChainList({ sheet: diagram, world }: { readonly sheet: Sheet; readonly world: LaneWorld }) {
+export function ChainList({ diagram, world }: { readonly diagram: Sheet; readonly world: LaneWorld }) {
   const session = useTheSession();
   const heading = useId();
   const chain = useStore(diagram.store, (state) => state.chain);
@@ -17,7 +17,7 @@ export function ChainList({ sheet: diagram, world }: { readonly sheet: Sheet; re
     setEntries([]);
     if (chain === undefined) return;
     const ids = new Set([...chain.notes, ...chain.links].map(({ id }) => id));
-    return diagram.recall(
+    return diagram.loadEntries(
       [...ids].sort((a, b) => a - b),
       setEntries,
     );
@@ -31,7 +31,7 @@ export function ChainList({ sheet: diagram, world }: { readonly sheet: Sheet; re
           <li key={entry.id}>
             {/* Not a tab stop: the answer card already has visible buttons for these times. */}
             <button type="button" tabIndex={-1} onClick={() => session.getState().seek(entry.atMicros)}>
-              {`${formatTime(entry.atMicros)}: ${wordsOf(session, world, diagram.told(), entry)}`}
+              {`${formatTime(entry.atMicros)}: ${wordsOf(session, world, diagram.getSegments(), entry)}`}
             </button>
           </li>
         ))}

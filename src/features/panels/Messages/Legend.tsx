@@ -2,7 +2,7 @@ import type { ReactNode, Ref } from 'react';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getMessageColour, SYMBOL_SIZES } from '../../../scene/spaceTime/messageLines.ts';
 import { marksOf } from '../Stage/faces.ts';
-import { Marks } from '../Stage/Marks.tsx';
+import { SvgMarks } from '../Stage/Marks.tsx';
 import styles from './Messages.module.css';
 
 export type LegendProps = {
@@ -30,7 +30,7 @@ export function Legend({ world, bottom, ref }: LegendProps) {
               </LegendSymbol>
             ) : (
               <LegendSymbol width={SYMBOL_SIZES[face.form].width}>
-                <Marks marks={marksOf(face, 1, false)} />
+                <SvgMarks marks={marksOf(face, 1, false)} />
               </LegendSymbol>
             )}
             {says}

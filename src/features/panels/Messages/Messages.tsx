@@ -54,7 +54,7 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
     const created = createSheet(session, world, canvases, resolve);
     const unsubscribe = onNewLook(() => {
       clearStyleCache();
-      created.renew();
+      created.repaint();
     });
     setDiagram(created);
     return () => {
@@ -73,7 +73,7 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
     return diagram.store.subscribe(notify);
   }, [diagram, viewport, onShow]);
 
-  useEffect(() => diagram?.answer(steps, queriedId), [diagram, steps, queriedId]);
+  useEffect(() => diagram?.setAnswer(steps, queriedId), [diagram, steps, queriedId]);
 
   // If opened by a click, take the focus so that the keys work at once. If opened by keyboard, leave the focus alone.
   // An embed never steals the focus from its host page.
@@ -83,7 +83,7 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
   }, []);
 
   const { tip, isOver, handlers } = useGestures(session, diagram, box, world);
-  const { said, onKeyDown } = useWalking(session, diagram, world);
+  const { announcement, onKeyDown } = useWalking(session, diagram, world);
   return (
     <section
       ref={box}
@@ -97,7 +97,7 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
     >
       <VisuallyHidden>
         <h2 id={heading}>Who said what to whom, and when?</h2>
-        <p role="status">{said}</p>
+        <p role="status">{announcement}</p>
       </VisuallyHidden>
       <i ref={ruler} className={styles.measure} aria-hidden="true" />
       {[picture, now, chain].map((ref, k) => (
@@ -105,9 +105,9 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
         <canvas key={k} ref={ref} className={styles.canvas} style={viewport?.size} aria-hidden="true" />
       ))}
       <span ref={probe} className={styles.probe} aria-hidden="true" />
-      {tip ? <Tooltip {...tip} /> : said && <CursorTooltip sheet={diagram!} words={said} />}
+      {tip ? <Tooltip {...tip} /> : announcement && <CursorTooltip diagram={diagram!} words={announcement} />}
       {viewport && <Legend ref={legend} world={world} bottom={viewport.insets.bottom} />}
-      {diagram && <ChainList sheet={diagram} world={world} />}
+      {diagram && <ChainList diagram={diagram} world={world} />}
     </section>
   );
 }
@@ -120,10 +120,10 @@ const Tooltip = ({ words, at }: Tip) => (
 );
 
 /** The tooltip of the keyboard cursor. It follows when the diagram pans or zooms. */
-function CursorTooltip({ sheet: diagram, words }: { readonly sheet: Sheet; readonly words: string }) {
+function CursorTooltip({ diagram, words }: { readonly diagram: Sheet; readonly words: string }) {
   useVisibleRangeStore((state) => state.range);
-  const stop = diagram.stop();
-  const at = stop && diagram.placeOf(stop.address, stop.atMicros);
+  const stop = diagram.getCursor();
+  const at = stop && diagram.getPoint(stop.address, stop.atMicros);
   return at && <Tooltip words={words} at={at} />;
 }
 

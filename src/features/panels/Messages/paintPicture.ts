@@ -34,7 +34,7 @@ export type Seen = {
   /** Periods without a leader. */
   readonly leaderless: readonly TimeWindow[];
   readonly bands: readonly LaneBand[];
-  readonly crossing: MessageLines;
+  readonly messageLines: MessageLines;
 };
 
 /** Draws in coordinates along and across the time axis, which may be horizontal or vertical. */
@@ -137,9 +137,9 @@ export function paintPicture(painter: Brush, content: Seen, labels: readonly Cha
   painter.inside(() => {
     paintLeaderless(painter, content);
     for (const band of content.bands) paintBand(painter, band);
-    const { strokes, losses, symbols: shapes, density } = content.crossing;
+    const { strokes, losses, symbols: shapes, density } = content.messageLines;
     const opacity = isDimmed ? DIMMED_OPACITY : 1;
-    const densityOpacity = Math.max(MIN_DENSE_OPACITY, Math.min(1, DENSE_LINE_COUNT / content.crossing.count));
+    const densityOpacity = Math.max(MIN_DENSE_OPACITY, Math.min(1, DENSE_LINE_COUNT / content.messageLines.count));
     if (density !== undefined) paintDensity(painter, density, opacity);
     for (const { colour, isDashed, isFaint, lines } of strokes) {
       pen.globalAlpha = opacity * (isFaint ? FAINT_OPACITY : BOLD_OPACITY) * densityOpacity;

@@ -193,7 +193,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   }
 
   /** Animates the window to a time range. */
-  function goTo(to: TimeWindow): void {
+  function animateTo(to: TimeWindow): void {
     if (prefersReducedMotion()) {
       show(to);
       return publishChain();
@@ -237,7 +237,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     isStale = true;
     const span = getChainTimeSpan(chain);
     if (span !== undefined && !isRevealed)
-      goTo(revealRange(window, ...span, getDefaultWidth(), session.getState().untilMicros));
+      animateTo(revealRange(window, ...span, getDefaultWidth(), session.getState().untilMicros));
     isRevealed = true;
   }
 
@@ -324,7 +324,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   function paintAll(): void {
     isPainted = true;
     const picture = resetCanvas(canvases.picture);
-    const inputs = { lanes: lanes!, window, leaderless, bands, crossing: messageLines! };
+    const inputs = { lanes: lanes!, window, leaderless, bands, messageLines: messageLines! };
     if (picture !== null) paintPicture(new Brush(picture, lanes!, resolve), inputs, chain && chainLabels);
     canvases.chain.hidden = chain === undefined;
     const overlayContext = chain && resetCanvas(canvases.chain);
@@ -357,13 +357,13 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
       requestDraw();
     },
     /** Repaints after a change of theme or fonts. */
-    renew() {
+    repaint() {
       playheadInputs = [];
       isStale = true;
       requestDraw();
     },
     /** Sets the steps of the "Why?" answer to highlight. */
-    answer(next: typeof steps, about?: number) {
+    setAnswer(next: typeof steps, about?: number) {
       steps = next;
       queriedId = about;
       chain = undefined;
@@ -374,12 +374,12 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     },
     /** The causal chain of the current answer. Updated when the answer changes, and when the view has scrolled to it. */
     store,
-    told: getSegments,
+    getSegments,
     /**
      * Replays these trace entries and passes them to the callback, synchronously or within a few frames. Returns a
      * cancel function.
      */
-    recall(ids: readonly number[], onEntries: (entries: readonly TraceEntry[]) => void): () => void {
+    loadEntries(ids: readonly number[], onEntries: (entries: readonly TraceEntry[]) => void): () => void {
       let next: number | undefined;
       const steps = replay.recall(ids);
       const runSlice = () => {
@@ -414,20 +414,20 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
       );
     },
     show,
-    goTo,
+    animateTo,
     /** Sets whether a pointer is down on the diagram. */
-    hold(next: boolean) {
+    setHeld(next: boolean) {
       isHeld = next;
       requestDraw();
     },
     microsAt: (place: number): Micros => createTimeScale(lanes!, window).microsAt(place),
-    placeOf(address: Address, atMicros: Micros): Point | undefined {
+    getPoint(address: Address, atMicros: Micros): Point | undefined {
       const across = lanes?.positions.get(address);
       return across === undefined
         ? undefined
         : toDiagramPoint(lanes!, createTimeScale(lanes!, window).at(atMicros), across);
     },
-    find: (point: Point, reachPx: number): DiagramTarget | undefined =>
+    hitTest: (point: Point, reachPx: number): DiagramTarget | undefined =>
       lanes &&
       messageLines &&
       hitTestDiagram(point, reachPx, lanes, getSegments(), window, bands, {
@@ -436,16 +436,16 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
         // While an answer is shown, a click on empty space closes it instead.
         leaderless: steps === undefined ? leaderless : [],
       }),
-    point(next: DiagramTarget | undefined) {
+    setHovered(next: DiagramTarget | undefined) {
       if (JSON.stringify(next) === JSON.stringify(hovered)) return;
       hovered = next;
       requestDraw();
     },
-    stand(next: LaneStop | undefined) {
+    setCursor(next: LaneStop | undefined) {
       cursor = next;
       requestDraw();
     },
-    stop: () => cursor,
+    getCursor: () => cursor,
     destroy() {
       unsubscribe();
       setVisibleRange(undefined);

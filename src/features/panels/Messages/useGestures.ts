@@ -71,12 +71,12 @@ export function useGestures(
   }, [session, diagram, box]);
 
   const setHovered = (hit: DiagramTarget | undefined, at: Point) => {
-    diagram!.point(hit);
+    diagram!.setHovered(hit);
     setOver(hit !== undefined);
     cancelTooltip.current();
     if (hit?.kind !== 'entry') return setTip(undefined);
-    cancelTooltip.current = diagram!.recall([hit.id], ([entry]) => {
-      const words = entry && wordsOf(session, world, diagram!.told(), entry);
+    cancelTooltip.current = diagram!.loadEntries([hit.id], ([entry]) => {
+      const words = entry && wordsOf(session, world, diagram!.getSegments(), entry);
       setTip(words ? { words, at } : undefined);
     });
   };
@@ -87,7 +87,7 @@ export function useGestures(
       const at = toLocalPoint(event);
       box.current!.setPointerCapture?.(event.pointerId);
       pointers.current.set(event.pointerId, at);
-      diagram.hold(true);
+      diagram.setHeld(true);
       if (pointers.current.size > 1) gesture.current = 'moves';
       else gesture.current = isOnAxis(diagram, at) ? 'scrubs' : 'still';
       if (gesture.current === 'scrubs') scrub(at);
@@ -99,7 +99,7 @@ export function useGestures(
       const at = toLocalPoint(event);
       const before = pointers.current.get(event.pointerId);
       if (before === undefined) {
-        if (event.pointerType === 'mouse') setHovered(diagram.find(at, HIT_RADIUS_PX.mouse), at);
+        if (event.pointerType === 'mouse') setHovered(diagram.hitTest(at, HIT_RADIUS_PX.mouse), at);
         return;
       }
       if (gesture.current === 'still' && Math.abs(at.x - before.x) + Math.abs(at.y - before.y) < DRAG_THRESHOLD_PX)
@@ -126,8 +126,8 @@ export function useGestures(
       releasePointer(event);
       if (!isClick || diagram === undefined) return;
       const radius = event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.touch;
-      const hit = diagram.find(toLocalPoint(event), radius);
-      diagram.point(undefined);
+      const hit = diagram.hitTest(toLocalPoint(event), radius);
+      diagram.setHovered(undefined);
       if (hit === undefined) closeWhy();
       else if (hit.kind === 'address') askWhy(session, { kind: 'address', id: hit.address });
       else if (hit.kind === 'noLeader') askWhy(session, { kind: 'noLeader' }, hit.atMicros);
@@ -136,7 +136,7 @@ export function useGestures(
     onPointerCancel: releasePointer,
     onPointerLeave() {
       if (pointers.current.size > 0) return;
-      diagram?.point(undefined);
+      diagram?.setHovered(undefined);
       cancelTooltip.current();
       setTip(undefined);
     },
@@ -144,7 +144,7 @@ export function useGestures(
 
   function releasePointer({ pointerId }: PointerEvent): void {
     pointers.current.delete(pointerId);
-    diagram?.hold(pointers.current.size > 0);
+    diagram?.setHeld(pointers.current.size > 0);
   }
 
   function scrub(at: Point): void {

@@ -16,7 +16,7 @@ const ZOOM_FACTOR = 0.6;
  */
 export function useWalking(session: Session, diagram: Sheet | undefined, world: LaneWorld) {
   /** A description of the entry under the cursor. */
-  const [said, setSaid] = useState<string>();
+  const [announcement, setAnnouncement] = useState<string>();
   const cancelLookup = useRef(() => {});
   /** The lane that the cursor was last on. */
   const lane = useRef<Address>(undefined);
@@ -25,10 +25,10 @@ export function useWalking(session: Session, diagram: Sheet | undefined, world: 
   useEffect(
     () =>
       session.subscribe(({ viewMicros }) => {
-        const cursor = diagram?.stop();
+        const cursor = diagram?.getCursor();
         if (cursor === undefined || cursor.atMicros === viewMicros) return;
-        diagram!.stand(undefined);
-        setSaid(undefined);
+        diagram!.setCursor(undefined);
+        setAnnouncement(undefined);
       }),
     [session, diagram],
   );
@@ -38,12 +38,12 @@ export function useWalking(session: Session, diagram: Sheet | undefined, world: 
     const { playing, pause, seek } = session.getState();
     if (playing) pause();
     seek(to.atMicros);
-    diagram.stand(to);
+    diagram.setCursor(to);
     lane.current = to.address;
     cancelLookup.current();
-    cancelLookup.current = diagram.recall(
+    cancelLookup.current = diagram.loadEntries(
       [to.id],
-      ([entry]) => entry && setSaid(wordsOf(session, world, diagram.told(), entry)),
+      ([entry]) => entry && setAnnouncement(wordsOf(session, world, diagram.getSegments(), entry)),
     );
   }
 
@@ -59,8 +59,8 @@ export function useWalking(session: Session, diagram: Sheet | undefined, world: 
     if (diagram === undefined || lanes === undefined || event.ctrlKey || event.metaKey || event.altKey) return false;
     const { viewMicros, untilMicros, frontierMicros } = session.getState();
     const addresses = lanes.lanes.map(({ address }) => address);
-    const segments = diagram.told();
-    const cursor = diagram.stop();
+    const segments = diagram.getSegments();
+    const cursor = diagram.getCursor();
     const isHorizontal = lanes.axis === 'x';
     const last = addresses.find((candidate) => candidate === lane.current) ?? addresses[0]!;
     const current = cursor ?? nearestStop(segments, last, viewMicros);
@@ -97,13 +97,13 @@ export function useWalking(session: Session, diagram: Sheet | undefined, world: 
         return true;
       case '+':
       case '=':
-        diagram.goTo(zoomWindow(diagram.window(), ZOOM_FACTOR, viewMicros, untilMicros));
+        diagram.animateTo(zoomWindow(diagram.window(), ZOOM_FACTOR, viewMicros, untilMicros));
         return true;
       case '-':
-        diagram.goTo(zoomWindow(diagram.window(), 1 / ZOOM_FACTOR, viewMicros, untilMicros));
+        diagram.animateTo(zoomWindow(diagram.window(), 1 / ZOOM_FACTOR, viewMicros, untilMicros));
         return true;
       case '0':
-        diagram.goTo({ fromMicros: 0, toMicros: untilMicros });
+        diagram.animateTo({ fromMicros: 0, toMicros: untilMicros });
         return true;
       default:
         return false;
@@ -115,5 +115,5 @@ export function useWalking(session: Session, diagram: Sheet | undefined, world: 
     event.preventDefault();
     event.stopPropagation();
   };
-  return { said, onKeyDown };
+  return { announcement, onKeyDown };
 }

@@ -85,7 +85,7 @@ export function Operations() {
           : operations.length === 0 && 'No client has sent a request yet. Press Play.'
       }
     >
-      <Verdict frame={frame} judged={linearizability} />
+      <Verdict frame={frame} linearizability={linearizability} />
       <div ref={containerRef}>
         <ol className={styles.lanes} aria-label="One row per client, one bar per operation" onKeyDown={onKeyDown}>
           {lanes.map((lane) => (
@@ -142,10 +142,10 @@ export function Operations() {
 /** Shows whether the clients' history is linearizable. */
 function Verdict({
   frame,
-  judged: { lamp: status, window },
+  linearizability: { lamp: status, window },
 }: {
   readonly frame: Frame;
-  readonly judged: ReturnType<typeof judgedAt>;
+  readonly linearizability: ReturnType<typeof judgedAt>;
 }) {
   const jump = useJump();
   const finalVerdict = useSession((state) => state.frontier.promises.find(({ id }) => id === status?.id)?.verdict);

@@ -19,16 +19,16 @@ export function Promises() {
   const session = useTheSession();
   const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
   const canRevealAnswers = useContext(AnswersContext);
-  const all = invariants.map((now, k) => ({ now, atLast: frontier[k]!.verdict }));
-  const broken = all.filter(({ atLast: finalVerdict }) => finalVerdict.kind === 'broken');
-  const others = all.filter(({ atLast: finalVerdict }) => finalVerdict.kind !== 'broken');
+  const all = invariants.map((now, k) => ({ now, finalVerdict: frontier[k]!.verdict }));
+  const broken = all.filter(({ finalVerdict }) => finalVerdict.kind === 'broken');
+  const others = all.filter(({ finalVerdict }) => finalVerdict.kind !== 'broken');
   return (
     <Panel question="Which promises hold?">
       <p className={shared.soft}>Press a promise to read it.</p>
       <ul className={styles.list}>
-        {[...broken, ...others].map(({ now, atLast: finalVerdict }) => (
+        {[...broken, ...others].map(({ now, finalVerdict }) => (
           <li key={now.id}>
-            <InvariantItem {...now} atLast={finalVerdict} />
+            <InvariantItem {...now} finalVerdict={finalVerdict} />
           </li>
         ))}
       </ul>
@@ -41,9 +41,9 @@ export function Promises() {
   );
 }
 
-type InvariantItemProps = PromiseLamp & { readonly atLast: PromiseLamp['verdict'] };
+type InvariantItemProps = PromiseLamp & { readonly finalVerdict: PromiseLamp['verdict'] };
 
-function InvariantItem({ id, title, sentence, verdict, atLast: finalVerdict }: InvariantItemProps) {
+function InvariantItem({ id, title, sentence, verdict, finalVerdict }: InvariantItemProps) {
   const jump = useJump();
   const session = useTheSession();
   // A run with a learner's rule replays recorded decisions, and a variant of it would need new ones.

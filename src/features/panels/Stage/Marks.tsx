@@ -3,7 +3,7 @@ import type { Mark } from '../../../scene/scene.ts';
 import { drawMarks } from './drawMarks.ts';
 
 /** Renders marks as SVG elements, outside React's reconciliation. */
-export const Marks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
+export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
   const group = useRef<SVGGElement>(null);
   useLayoutEffect(() => drawMarks(group.current!, marks), [marks]);
   return <g ref={group} />;

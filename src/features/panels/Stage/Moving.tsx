@@ -25,12 +25,12 @@ type CanvasHandle = {
   readonly move: AnimateNodes;
   readonly draw: () => void;
   /** Redraws after discarding all cached styles and images. */
-  readonly drawAnew: () => void;
-  readonly onSaid: (message: FromDrawing) => void;
+  readonly redrawAll: () => void;
+  readonly onMessage: (message: FromDrawing) => void;
 };
 
 export type MovingProps = {
-  readonly show: Show;
+  readonly controller: Show;
   /** The SVG that contains the node elements, and the nodes that it currently shows. */
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly nodes: readonly SceneNode[];
@@ -40,11 +40,11 @@ export type MovingProps = {
 };
 
 /** The stage's canvas, which draws everything animated. During playback it also draws the shapes. */
-export function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
+export function Moving({ controller, svg, nodes, size, isDim }: MovingProps) {
   const session = useTheSession();
   const host = useRef<HTMLDivElement>(null);
   const probe = useRef<HTMLElement>(null);
-  const move = useCanvas(show, host, probe);
+  const move = useCanvas(controller, host, probe);
 
   // Animate nodes to their new positions, unless the stage was resized or another run was opened.
   const last = useRef({ nodes, size, opened: session.getState().opened });
@@ -76,7 +76,7 @@ const roundToDevicePixels = ({ width, height }: Size): Size => ({
 
 /** Draws outside React's render cycle: whenever the playhead moves, and while a node pulses or changes position. */
 function useCanvas(
-  show: Show,
+  controller: Show,
   host: RefObject<HTMLElement | null>,
   probe: RefObject<HTMLElement | null>,
 ): AnimateNodes {
@@ -92,8 +92,8 @@ function useCanvas(
   useLayoutEffect(() => {
     rendererRef.current = startDrawing(
       host.current!,
-      () => handle.current?.drawAnew(),
-      (message) => handle.current?.onSaid(message),
+      () => handle.current?.redrawAll(),
+      (message) => handle.current?.onMessage(message),
     );
     return rendererRef.current.end;
   }, [host]);
@@ -110,13 +110,13 @@ function useCanvas(
     let frame: number | undefined;
     const handoff = createHandOver({
       stage: host.current!.parentElement!,
-      renewElements: show.renew,
+      updateSvg: controller.renew,
       clearCanvas() {
         paintedScene = undefined;
         client.dropFigures();
       },
     });
-    show.leaveFigures(handoff.isOnCanvas);
+    controller.leaveFigures(handoff.isOnCanvas);
     const draw = () => {
       const { viewMicros, playing, speed, opened: now } = session.getState();
       if (now !== opened) {
@@ -126,10 +126,10 @@ function useCanvas(
         client.clear();
       }
       // The world has changed, and this stage is about to be replaced.
-      if (!show.isHere()) return;
-      handoff.want(playing && renderer.isReady());
-      show.renew();
-      const scene = show.picture();
+      if (!controller.isHere()) return;
+      handoff.setCanvasEnabled(playing && renderer.isReady());
+      controller.renew();
+      const scene = controller.picture();
       if (sentScene !== scene) {
         client.adopt(scene);
         if (sentScene !== undefined && !prefersReducedMotion) pulse(sentScene, scene);
@@ -138,7 +138,9 @@ function useCanvas(
       if (handoff.isOnCanvas() && paintedScene !== scene) {
         paintedScene = scene;
         const animatesCards = speed <= MAX_ANIMATED_SPEED && scene.nodes.length <= MAX_ANIMATED_NODES;
-        handoff.told(client.paintFigures(prefersReducedMotion || !playing ? 'none' : animatesCards ? 'all' : 'nodes'));
+        handoff.onSent(
+          client.paintFigures(prefersReducedMotion || !playing ? 'none' : animatesCards ? 'all' : 'nodes'),
+        );
       }
       client.ask(highlightedId.current);
       if (moves?.isOver()) moves = undefined;
@@ -174,8 +176,8 @@ function useCanvas(
     };
     handle.current = {
       draw,
-      drawAnew: redrawAll,
-      onSaid(message) {
+      redrawAll,
+      onMessage(message) {
         if (message.is === 'painted') handoff.onPainted(message.turn);
         // 'dropped' or 'ready': a renderer that has just started has no shapes either.
         else handoff.onCleared();
@@ -207,7 +209,7 @@ function useCanvas(
       renderer.tell({ is: 'noPulses' });
       handoff.abandon();
     };
-  }, [session, show, host, probe, prefersReducedMotion]);
+  }, [session, controller, host, probe, prefersReducedMotion]);
 
   useLayoutEffect(() => {
     if (highlightedId.current === queriedId) return;

@@ -2,7 +2,7 @@ import { type KeyboardEvent, memo } from 'react';
 import type { SceneNode } from '../../../scene/scene.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { cx } from '../../../ui/index.ts';
-import { Marks } from './Marks.tsx';
+import { SvgMarks } from './Marks.tsx';
 import styles from './Stage.module.css';
 
 export type NodeMarkProps = {
@@ -25,7 +25,7 @@ export type NodeMarkProps = {
  * A node on the stage: a button that opens the node's menu. Its accessible name repeats its visible text in reading
  * order.
  */
-export const NodeMark = memo(function StageNode(props: NodeMarkProps) {
+export const StageNode = memo(function StageNode(props: NodeMarkProps) {
   const { node, unit, isStop, isSelected, isApart, isMeant, onPress, onKey, onFocus } = props;
   const { address, box, body, isRound, name, state } = node;
   const outset = 4 * unit;
@@ -81,7 +81,7 @@ export const NodeMark = memo(function StageNode(props: NodeMarkProps) {
       )}
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it takes the focus */}
       <g aria-hidden="true" className={styles.inside}>
-        <Marks marks={node.marks} />
+        <SvgMarks marks={node.marks} />
       </g>
     </g>
   );

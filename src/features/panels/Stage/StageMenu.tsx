@@ -13,8 +13,8 @@ import type { Show } from './show.ts';
 import type { WhyQuery } from './usePressing.ts';
 
 export type StageMenuProps = {
-  readonly asked: WhyQuery;
-  readonly show: Show;
+  readonly target: WhyQuery;
+  readonly controller: Show;
   /** Returns the node's element, to which its menus are anchored. */
   readonly anchorOf: (address: string) => Anchor | undefined;
   readonly onAsk: (next: WhyQuery) => void;
@@ -22,30 +22,30 @@ export type StageMenuProps = {
 };
 
 type MenuPropsFor<Kind extends WhyQuery['kind']> = StageMenuProps & {
-  readonly asked: Extract<WhyQuery, { kind: Kind }>;
+  readonly target: Extract<WhyQuery, { kind: Kind }>;
 };
 
 /** The context menu of a node, of its links, or of a message in flight. */
-export function StageMenu({ asked: target, ...rest }: StageMenuProps) {
+export function StageMenu({ target, ...rest }: StageMenuProps) {
   switch (target.kind) {
     case 'node':
-      return <NodeActionsMenu key={target.address} asked={target} {...rest} />;
+      return <NodeActionsMenu key={target.address} target={target} {...rest} />;
     case 'links':
-      return <PeersMenu asked={target} {...rest} />;
+      return <PeersMenu target={target} {...rest} />;
     case 'link':
-      return <CutLinkMenu asked={target} {...rest} />;
+      return <CutLinkMenu target={target} {...rest} />;
     case 'message':
-      return <MessageMenu key={target.id} asked={target} {...rest} />;
+      return <MessageMenu key={target.id} target={target} {...rest} />;
   }
 }
 
-function NodeActionsMenu({ asked: { address }, show, anchorOf, onAsk, onClose }: MenuPropsFor<'node'>) {
+function NodeActionsMenu({ target: { address }, controller, anchorOf, onAsk, onClose }: MenuPropsFor<'node'>) {
   const session = useTheSession();
   const { select, setStageView, world } = session.getState();
   const canSwitchView = useContext(CanSwitchViewContext);
   const perform = (command: Command) => actHere(session, command);
   const { view } = useFrame();
-  const node = show.store.getState().nodes.find((one) => one.address === address);
+  const node = controller.store.getState().nodes.find((one) => one.address === address);
   const anchor = anchorOf(address);
   if (anchor === undefined || node === undefined) return null;
   const machine = getMachineProcess(view.process(address))?.machine;
@@ -63,7 +63,7 @@ function NodeActionsMenu({ asked: { address }, show, anchorOf, onAsk, onClose }:
       jobId={node.jobId}
       anchor={anchor}
       onAction={perform}
-      onLinks={show.peersOf(address).length > 0 ? () => onAsk({ kind: 'links', address }) : undefined}
+      onLinks={controller.peersOf(address).length > 0 ? () => onAsk({ kind: 'links', address }) : undefined}
       onWhy={() => askWhy(session, { kind: 'address', id: address })}
       onInspect={() => {
         select({ kind: 'address', id: address });
@@ -77,13 +77,13 @@ function NodeActionsMenu({ asked: { address }, show, anchorOf, onAsk, onClose }:
 }
 
 /** Lists the node's peers, to cut a link or to restore one that is cut. */
-function PeersMenu({ asked: { address }, show, anchorOf, onAsk, onClose }: MenuPropsFor<'links'>) {
+function PeersMenu({ target: { address }, controller, anchorOf, onAsk, onClose }: MenuPropsFor<'links'>) {
   const session = useTheSession();
   const { world } = session.getState();
   const perform = (command: Command) => actHere(session, command);
   const { view } = useFrame();
   const cuts = view.rules().filter((rule) => rule.kind === 'cut');
-  const items = show.peersOf(address).map((to): MenuItem => {
+  const items = controller.peersOf(address).map((to): MenuItem => {
     const name = withDisplayNames(world, to);
     const cut = cuts.find((one) => [one.from, one.to].includes(address) && [one.from, one.to].includes(to));
     if (cut === undefined)
@@ -100,7 +100,7 @@ function PeersMenu({ asked: { address }, show, anchorOf, onAsk, onClose }: MenuP
   return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
 }
 
-function CutLinkMenu({ asked: { address, to }, anchorOf, onClose }: MenuPropsFor<'link'>) {
+function CutLinkMenu({ target: { address, to }, anchorOf, onClose }: MenuPropsFor<'link'>) {
   const session = useTheSession();
   const { world } = session.getState();
   const perform = (command: Command) => actHere(session, command);
@@ -130,7 +130,7 @@ const DELAY_OPTIONS = [
   { seconds: 10, sentence: 'The receiver may stop waiting for it.' },
 ];
 
-function MessageMenu({ asked: target, show, onClose }: MenuPropsFor<'message'>) {
+function MessageMenu({ target, controller, onClose }: MenuPropsFor<'message'>) {
   const session = useTheSession();
   const { select, world, opened } = session.getState();
   const perform = (command: Command) => actHere(session, command);
@@ -159,6 +159,6 @@ function MessageMenu({ asked: target, show, onClose }: MenuPropsFor<'message'>) 
     const onSelect = () => select({ kind: 'item', id: jobId });
     items.push('line', { id: 'follow', label: `Follow job ${jobId}`, icon: <LinkIcon />, onSelect });
   }
-  const label = `${withDisplayNamesCapitalised(world, from)} to ${withDisplayNames(world, to)}: ${show.read(flight)}`;
+  const label = `${withDisplayNamesCapitalised(world, from)} to ${withDisplayNames(world, to)}: ${controller.read(flight)}`;
   return <Menu label={label} showLabel items={items} anchor={target.at} onClose={onClose} />;
 }

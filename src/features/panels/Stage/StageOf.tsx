@@ -7,9 +7,9 @@ import { useAfterPaint } from '../../../ui/useAfterPaint.ts';
 import { useCutPreview } from '../cutPreviewStore.ts';
 import { useRemarkTargets } from '../remarkStore.ts';
 import { useSession, useTheSession } from '../useSession.ts';
-import { Marks } from './Marks.tsx';
+import { SvgMarks } from './Marks.tsx';
 import { Moving } from './Moving.tsx';
-import { NodeMark } from './NodeMark.tsx';
+import { StageNode } from './NodeMark.tsx';
 import styles from './Stage.module.css';
 import { StageMenu } from './StageMenu.tsx';
 import { createShow, type Show } from './show.ts';
@@ -22,7 +22,7 @@ export type StageProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets?: Viewport['insets'];
   /** Called with the scene controller, and again with a new one after each resize. */
-  readonly onShow?: ((show: Show) => void) | undefined;
+  readonly onShow?: ((controller: Show) => void) | undefined;
 };
 
 const NO_INSETS: Viewport['insets'] = { top: 0, bottom: 0 };
@@ -39,25 +39,25 @@ export function StageOf({ world, insets = NO_INSETS, onShow }: StageProps & { re
         <h2 id={heading}>Who is doing what?</h2>
       </VisuallyHidden>
       <i ref={ruler} className={styles.measure} aria-hidden="true" />
-      {viewport && <StageContent world={world} room={viewport} onShow={onShow} />}
+      {viewport && <StageContent world={world} viewport={viewport} onShow={onShow} />}
     </section>
   );
 }
 
 function StageContent({
   world,
-  room: viewport,
+  viewport,
   onShow,
 }: {
   readonly world: SceneDescription;
-  readonly room: Viewport;
+  readonly viewport: Viewport;
   readonly onShow: StageProps['onShow'];
 }) {
   const session = useTheSession();
-  const show = useMemo(() => createShow(session, world, viewport), [session, world, viewport]);
-  useLayoutEffect(() => onShow?.(show), [onShow, show]);
-  useEffect(() => session.subscribe(show.renew), [session, show]);
-  const { size, unit, ground, furniture, nodes } = useStore(show.store);
+  const controller = useMemo(() => createShow(session, world, viewport), [session, world, viewport]);
+  useLayoutEffect(() => onShow?.(controller), [onShow, controller]);
+  useEffect(() => session.subscribe(controller.renew), [session, controller]);
+  const { size, unit, ground, furniture, nodes } = useStore(controller.store);
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
   const cutOff = useCutPreview();
   const remarkTargets = useRemarkTargets();
@@ -66,8 +66,8 @@ function StageContent({
   const hasHighlight = remarkTargets === undefined && highlighted.length > 0;
   const svg = useRef<SVGSVGElement>(null);
   const isPainted = useAfterPaint();
-  const { asked, ask, askNode, close, handlers } = usePressing(session, show, svg);
-  const { stop, setStop, onKey } = useWalking(show, svg, askNode);
+  const { menuTarget, openMenu, activateNode, close, handlers } = usePressing(session, controller, svg);
+  const { tabStop, setTabStop, onKey } = useWalking(controller, svg, activateNode);
 
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (
@@ -78,10 +78,10 @@ function StageContent({
         aria-hidden="true"
         focusable="false"
       >
-        <Marks marks={ground} />
+        <SvgMarks marks={ground} />
         <g className={styles.inside}>
           {furniture.map((object) => (
-            <Marks key={object.key} marks={object.marks} />
+            <SvgMarks key={object.key} marks={object.marks} />
           ))}
         </g>
       </svg>
@@ -95,28 +95,28 @@ function StageContent({
         {...handlers}
       >
         {nodes.map((node) => (
-          <NodeMark
+          <StageNode
             key={node.address}
             node={node}
             unit={unit}
-            isStop={node.address === stop}
+            isStop={node.address === tabStop}
             isSelected={node.address === selected}
             isApart={cutOff.includes(node.address)}
             isMeant={highlighted.includes(node.address)}
-            onPress={askNode}
+            onPress={activateNode}
             onKey={onKey}
-            onFocus={setStop}
+            onFocus={setTabStop}
           />
         ))}
       </svg>
-      {isPainted && <Moving {...{ show, svg, nodes, size }} isDim={hasHighlight} />}
+      {isPainted && <Moving {...{ controller, svg, nodes, size }} isDim={hasHighlight} />}
       {isPainted && <Table nodes={nodes} />}
-      {asked && (
+      {menuTarget && (
         <StageMenu
-          asked={asked}
-          show={show}
+          target={menuTarget}
+          controller={controller}
           anchorOf={(address) => svg.current?.querySelector(`[data-address="${address}"]`) ?? undefined}
-          onAsk={ask}
+          onAsk={openMenu}
           onClose={close}
         />
       )}

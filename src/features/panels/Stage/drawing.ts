@@ -96,7 +96,7 @@ type ShapeState = {
   readonly turn: number;
   readonly glides: ReturnType<typeof createGlides>;
   groups: readonly Mark[];
-  isSaid: boolean;
+  isConfirmed: boolean;
 };
 
 type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
@@ -148,8 +148,8 @@ export function createDrawing(
   function drawShapes(ctx: Context2D, state: ShapeState, ratio: number): void {
     const { width, height } = canvas;
     ctx.drawImage(layer.with(state.glides.at(clock()), { width, height }, ratio), 0, 0, width / ratio, height / ratio);
-    if (!state.isSaid) emit({ is: 'painted', turn: state.turn });
-    state.isSaid = true;
+    if (!state.isConfirmed) emit({ is: 'painted', turn: state.turn });
+    state.isConfirmed = true;
   }
 
   function drawSprite(ctx: Context2D, item: Moving, now: Now, { ratio, unit }: Pick<Scene, 'ratio' | 'unit'>): void {
@@ -195,7 +195,7 @@ export function createDrawing(
       }
       case 'figures':
         if (shapes?.turn !== message.turn) {
-          shapes = { turn: message.turn, glides: createGlides(), groups: [], isSaid: false };
+          shapes = { turn: message.turn, glides: createGlides(), groups: [], isConfirmed: false };
           layer.forget();
         }
         shapes.groups = changed(shapes.groups, message.changes);

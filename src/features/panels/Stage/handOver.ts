@@ -4,7 +4,7 @@ type HandoffOptions = {
   /** Has the attribute `data-painted` while the SVG's shapes are hidden. */
   readonly stage: HTMLElement;
   /** Brings the SVG's shapes up to date. */
-  readonly renewElements: () => void;
+  readonly updateSvg: () => void;
   readonly clearCanvas: () => void;
 };
 
@@ -13,7 +13,7 @@ type HandoffOptions = {
  * shows them, so that no frame is empty. After a pause the canvas keeps them for one more frame, so that the click gets
  * a fast response.
  */
-export function createHandOver({ stage, renewElements, clearCanvas }: HandoffOptions) {
+export function createHandOver({ stage, updateSvg, clearCanvas }: HandoffOptions) {
   let owner: 'elements' | 'canvas' | 'both' = 'elements';
   let turn: number | undefined;
   let cancelWait: (() => void) | undefined;
@@ -34,7 +34,7 @@ export function createHandOver({ stage, renewElements, clearCanvas }: HandoffOpt
     owner = next;
     turn = undefined;
     stage.toggleAttribute('data-painted', false);
-    renewElements();
+    updateSvg();
   }
 
   /** Hands the shapes to the SVG immediately, without an overlapping frame. */
@@ -53,8 +53,8 @@ export function createHandOver({ stage, renewElements, clearCanvas }: HandoffOpt
     },
     isOnCanvas: () => owner === 'canvas',
     /** Sets whether the canvas should draw the shapes. */
-    want(isWanted: boolean): void {
-      if (isWanted) {
+    setCanvasEnabled(isEnabled: boolean): void {
+      if (isEnabled) {
         if (owner === 'both') returnToSvg();
         cancelWait?.();
         cancelWait = undefined;
@@ -69,7 +69,7 @@ export function createHandOver({ stage, renewElements, clearCanvas }: HandoffOpt
       stage.toggleAttribute('data-outdated', false);
     },
     /** Records the turn in which the shapes were sent to the renderer. */
-    told(next: number): void {
+    onSent(next: number): void {
       turn = next;
     },
     /** The renderer has painted the shapes of a turn. */

@@ -41,7 +41,7 @@ export function createShow(session: Session, world: SceneDescription, viewport: 
     return { size, unit, ground, furniture, nodes };
   });
   /** The scene that the store's elements come from, and when they were published. */
-  let published = { scenario: session.getState().scenario, picture: scene, atMs: performance.now(), isWhole: true };
+  let published = { scenario: session.getState().scenario, scene, atMs: performance.now(), includesMarks: true };
 
   function build(state: SceneInputs): Scene {
     const { frame, selection, playing, speed } = state;
@@ -82,18 +82,19 @@ export function createShow(session: Session, world: SceneDescription, viewport: 
    * While the canvas draws the shapes, the SVG keeps its old marks: only hit areas and accessible names are updated.
    */
   function publishElements(): void {
-    const isWhole = !areShapesOnCanvas();
-    if (published.picture === scene && (published.isWhole || !isWhole)) return;
+    const includesMarks = !areShapesOnCanvas();
+    if (published.scene === scene && (published.includesMarks || !includesMarks)) return;
     const elements = store.getState();
     const { size, unit, ground } = scene;
     const atMs = performance.now();
     // A user action changes the scenario, and bypasses the throttle.
     const { scenario } = inputs;
-    const isThrottled = !isWhole && scenario === published.scenario && atMs - published.atMs < LABEL_UPDATE_INTERVAL_MS;
+    const isThrottled =
+      !includesMarks && scenario === published.scenario && atMs - published.atMs < LABEL_UPDATE_INTERVAL_MS;
     if (isThrottled && ground === elements.ground && haveSameBoxes(elements.nodes, scene.nodes)) return;
-    published = { scenario, picture: scene, atMs, isWhole };
-    const furniture = isWhole ? reuseUnchanged(elements.furniture, scene.furniture) : elements.furniture;
-    const nodes = isWhole
+    published = { scenario, scene, atMs, includesMarks };
+    const furniture = includesMarks ? reuseUnchanged(elements.furniture, scene.furniture) : elements.furniture;
+    const nodes = includesMarks
       ? reuseUnchanged(elements.nodes, scene.nodes)
       : withPreviousMarks(elements.nodes, scene.nodes);
     const next = { size, unit, ground, furniture, nodes };

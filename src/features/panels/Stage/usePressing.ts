@@ -142,5 +142,5 @@ export function usePressing(session: Session, controller: Show, svg: RefObject<S
     onPointerUp: cancelLongPress,
     onPointerCancel: cancelLongPress,
   };
-  return { asked: menuTarget, ask: openMenu, askNode: activateNode, close, handlers };
+  return { menuTarget, openMenu, activateNode, close, handlers };
 }

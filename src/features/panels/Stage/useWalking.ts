@@ -16,9 +16,9 @@ export function useWalking(
   svg: RefObject<SVGSVGElement | null>,
   activate: (address: Address) => void,
 ) {
-  const [focused, setStop] = useState<Address>();
+  const [focused, setTabStop] = useState<Address>();
   const { nodes } = controller.store.getState();
-  const stop = nodes.some(({ address }) => address === focused) ? focused : nodes[0]?.address;
+  const tabStop = nodes.some(({ address }) => address === focused) ? focused : nodes[0]?.address;
 
   const onKey = useCallback(
     (event: KeyboardEvent, address: Address) => {
@@ -40,5 +40,5 @@ export function useWalking(
     },
     [controller, svg, activate],
   );
-  return { stop, setStop, onKey };
+  return { tabStop, setTabStop, onKey };
 }

@@ -2,16 +2,16 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { chunkGroups } from './scripts/chunks.ts';
-import { head } from './scripts/head.ts';
-import { offline } from './scripts/offline.ts';
-import { prepared } from './scripts/prepared.ts';
+import { headPlugin } from './scripts/head.ts';
+import { offlinePlugin } from './scripts/offline.ts';
+import { preparedPlugin } from './scripts/prepared.ts';
 import { getRepositoryUrl } from './scripts/repository.ts';
 
 export default defineConfig({
   // Relative, so that the site works from any sub-path of any static host.
   base: './',
   define: { 'import.meta.env.REPOSITORY_URL': JSON.stringify(getRepositoryUrl(manifest, process.env)) },
-  plugins: [react(), head(), prepared(), offline()],
+  plugins: [react(), headPlugin(), preparedPlugin(), offlinePlugin()],
   build: {
     target: 'es2022',
     // A small font inlined as `data:` would be refused by `font-src 'self'`.

@@ -2,7 +2,7 @@ import { History } from '../src/playback/history.ts';
 import { secondsToMicros } from '../src/simulation/kernel/index.ts';
 import { draw } from '../src/simulation/kernel/random.ts';
 import { world as workQueue } from '../src/worlds/work-queue/index.ts';
-import { BUSY } from './kernel.ts';
+import { BUSY_QUEUE_PARAMETERS } from './kernel.ts';
 
 const MINUTES = 10;
 const SEEK_COUNT = 300;
@@ -10,7 +10,7 @@ const SEEK_COUNT = 300;
 function recordHistory(): History {
   const history = new History({
     world: workQueue.kernel,
-    parameters: BUSY,
+    parameters: BUSY_QUEUE_PARAMETERS,
     seed: 7,
     script: [],
     folds: [...workQueue.watchers, ...workQueue.measures],

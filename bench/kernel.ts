@@ -7,7 +7,7 @@ import { world as workQueue } from '../src/worlds/work-queue/index.ts';
 import { type MeasuredRun, measureMachines, printMachines, RAFT } from './machines.ts';
 
 /** The benchmark workload: eight busy workers with failures and retries. */
-export const BUSY = {
+export const BUSY_QUEUE_PARAMETERS = {
   ...getDefaultParameters(workQueue),
   workers: 8,
   arrivals: 'poisson',
@@ -30,7 +30,7 @@ type Observers = 'nobody' | 'trace' | 'everybody';
 const WORK_QUEUE: MeasuredRun = {
   label: 'work-queue, 8 workers',
   world: workQueue.kernel,
-  parameters: BUSY,
+  parameters: BUSY_QUEUE_PARAMETERS,
   script: [],
   seconds: SECONDS,
 };

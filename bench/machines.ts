@@ -24,7 +24,7 @@ export type MeasuredRun = {
 };
 
 /** Seconds that a run's transitions take with each implementation, and their number. */
-export type BareSeconds = { readonly table: number; readonly xstate: number; readonly events: number };
+export type TransitionTimings = { readonly table: number; readonly xstate: number; readonly events: number };
 
 type RecordedTransition = {
   readonly process: Process;
@@ -65,7 +65,7 @@ const toXStateProcess = (process: Process) => xstateProcess((process as MachineP
 /**
  * Times a run's transitions with the flat table and with XState, alternating in one process. Best of several rounds.
  */
-export function measureMachines({ world, parameters, script, seconds }: MeasuredRun): BareSeconds {
+export function measureMachines({ world, parameters, script, seconds }: MeasuredRun): TransitionTimings {
   const record = (replace: (process: Process) => Process): readonly RecordedTransition[] => {
     const transitions: RecordedTransition[] = [];
     const recording = recordingWorld(world, transitions, replace);
@@ -115,7 +115,7 @@ export const RAFT: MeasuredRun = {
 };
 
 /** Prints the table's throughput next to XState's. */
-export function printMachines(label: string, { table, xstate, events }: BareSeconds): void {
+export function printMachines(label: string, { table, xstate, events }: TransitionTimings): void {
   const perSecond = (seconds: number) => Math.round(events / seconds).toLocaleString('en');
   const times = (xstate / table).toFixed(2);
   console.log(

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { Agent, request } from 'node:http';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nameOf } from '../src/cli/live/guards.ts';
-import type { Used } from './roomServer.ts';
+import { deriveSessionName } from '../src/cli/live/guards.ts';
+import type { ResourceUsage } from './roomServer.ts';
 
 export { runBenchServer } from './roomServer.ts';
 
@@ -61,7 +61,7 @@ function startServer(): ChildProcess {
   return spawn(process.execPath, ['-e', code], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
 }
 
-async function getUsage(server: ChildProcess): Promise<Used> {
+async function getUsage(server: ChildProcess): Promise<ResourceUsage> {
   server.send('used');
   const [used] = await once(server, 'message');
   return used;
@@ -73,7 +73,7 @@ async function measure(sessionCount: number, participantsPerSession: number): Pr
   const clients = new Clients(port);
   const presenters = Array.from({ length: sessionCount }, () => {
     const key = createKey();
-    return { key, name: nameOf(key) };
+    return { key, name: deriveSessionName(key) };
   });
   const sendUpdate = (message: object) => (presenter: (typeof presenters)[number]) =>
     clients.post(presenter.name, 'lead', presenter.key, { sinceMs: 1, ...message });

@@ -5,7 +5,7 @@ import { listen } from '../src/cli/live/listen.ts';
 import { createLiveServer } from '../src/cli/live/server.ts';
 
 /** The server's resource use so far. */
-export type Used = { readonly cpuMs: number; readonly memoryMB: number };
+export type ResourceUsage = { readonly cpuMs: number; readonly memoryMB: number };
 
 /** Runs a live server in this process, and replies to each IPC message with its resource use. */
 export async function runBenchServer(): Promise<void> {
@@ -16,7 +16,7 @@ export async function runBenchServer(): Promise<void> {
   if (!listening.ok) throw new Error(listening.problem.sentence);
   process.on('message', () => {
     const { user, system } = process.cpuUsage();
-    process.send!({ cpuMs: (user + system) / 1000, memoryMB: process.memoryUsage().rss / 1e6 } satisfies Used);
+    process.send!({ cpuMs: (user + system) / 1000, memoryMB: process.memoryUsage().rss / 1e6 } satisfies ResourceUsage);
   });
   process.send!(listening.value);
 }

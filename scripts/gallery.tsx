@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { gaugeAt } from '../src/features/panels/Stage/gauge.ts';
-import { stillOf } from '../src/features/panels/Stage/still.ts';
+import { gaugeToMark } from '../src/features/panels/Stage/gauge.ts';
+import { renderStillFrame } from '../src/features/panels/Stage/still.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Frame } from '../src/playback/types.ts';
 import type { SceneLayout } from '../src/scene/buildScene.ts';
@@ -54,7 +54,7 @@ function drawShape(shape: Shape<unknown>, size: ShapeSize, { looks, atMicros }: 
   const body = shape.getBody?.(box, size.name, 1, 'x') ?? box;
   const painter = new Painter(1, MIN_FONT_PX.x);
   shape.draw(looks, { address: '', box, body, isRound: shape.isRound === true, size: size.name }, painter);
-  return { size: box, marks: [...painter.marks, ...painter.gauges.map((gauge) => gaugeAt(gauge, atMicros))] };
+  return { size: box, marks: [...painter.marks, ...painter.gauges.map((gauge) => gaugeToMark(gauge, atMicros))] };
 }
 
 function renderMark({ tag: Tag, attributes, text, marks }: Mark, index: number) {
@@ -96,7 +96,7 @@ async function renderScenarios(selected: readonly Scenario[]) {
     const pictures = [opensAtMs, (opensAtMs + untilMs) / 2].map((atMs) => {
       session.getState().seek(msToMicros(atMs));
       const { frame } = session.getState();
-      const { plan, marks } = stillOf(stage, frame, STAGE);
+      const { plan, marks } = renderStillFrame(stage, frame, STAGE);
       collectShapeSamples(plan, frame);
       return <Picture key={atMs} size={STAGE} marks={marks} />;
     });

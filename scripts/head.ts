@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite';
 import type { IndexedWorld } from '../src/worlds/worldIndex.prepared.ts';
-import { preparedSources } from './prepared.ts';
+import { loadPreparedSources } from './prepared.ts';
 
 /*
  * Vite plugin that prepends the Content Security Policy and a preload script for the current route to the page's head.
@@ -47,14 +47,14 @@ function createPreloadScript(
 }
 
 /** Build only: the dev server injects styles and scripts that the policy would block. */
-export function head(): Plugin {
+export function headPlugin(): Plugin {
   return {
     name: 'lockstep:head',
     apply: 'build',
     transformIndexHtml: {
       order: 'post',
       async handler(html, { bundle = {} }) {
-        const { worldIndex } = await preparedSources();
+        const { worldIndex } = await loadPreparedSources();
         const getChunk = (name: string): Rolldown.OutputChunk => {
           const chunk = Object.values(bundle).find((one) => one.type === 'chunk' && one.name === name);
           if (chunk?.type !== 'chunk') throw new Error(`The page has no file ${name}.`);

@@ -11,7 +11,7 @@ const NOT_PRECACHED = /^(licenses\.md|\.vite\/.*|assets\/(live|StageAlone|Watche
 const readText = (file: string) => readFileSync(new URL(file, import.meta.url), 'utf8');
 
 /** Emits `offline.js`, the service worker, with the list of files to precache. */
-export function offline(): Plugin {
+export function offlinePlugin(): Plugin {
   return {
     name: 'lockstep:offline',
     apply: 'build',

@@ -6,7 +6,7 @@ type Sources = typeof import('./preparedSources.ts');
 let cached: Promise<Sources> | undefined;
 
 /** Evaluates the sources that the build needs. Cached, because most of them import every world. */
-export function preparedSources(): Promise<Sources> {
+export function loadPreparedSources(): Promise<Sources> {
   cached ??= runnerImport<Sources>(resolve(import.meta.dirname, 'preparedSources.ts')).then(({ module }) => module);
   return cached;
 }
@@ -15,7 +15,7 @@ export function preparedSources(): Promise<Sources> {
  * Evaluates each `*.prepared.ts` at build time and replaces it with its exports as plain data, so that its imports are
  * not bundled.
  */
-export function prepared(): Plugin {
+export function preparedPlugin(): Plugin {
   return {
     name: 'lockstep:prepared',
     apply: 'build',
@@ -27,7 +27,7 @@ export function prepared(): Plugin {
     load: {
       filter: { id: /\.prepared\.ts$/ },
       async handler(id) {
-        const { modules } = await preparedSources();
+        const { modules } = await loadPreparedSources();
         return Object.entries(modules[normalizePath(relative(import.meta.dirname, id))]!)
           .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
           .join('\n');

@@ -1,7 +1,7 @@
 import '@fontsource-variable/inter';
 import '@fontsource-variable/jetbrains-mono';
 import '../src/ui/tokens.css';
-import { createFilm } from '../src/features/panels/Stage/film.ts';
+import { createClipRenderer } from '../src/features/panels/Stage/film.ts';
 import type { Size } from '../src/scene/parts/box.ts';
 import { msToMicros } from '../src/simulation/kernel/time.ts';
 import { catalogue } from '../src/worlds/released.ts';
@@ -18,7 +18,7 @@ async function photograph(moment: Pick<Preview, 'preset' | 'atMs'> & Size): Prom
   const { preset, atMs, width, height } = moment;
   const scenario = presetOf(preset)!;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
-  const film = await createFilm({ world, scenario, presetOf, viewMicros: msToMicros(atMs) }, { width, height });
+  const film = await createClipRenderer({ world, scenario, presetOf, viewMicros: msToMicros(atMs) }, { width, height });
   film.draw();
   film.end();
   return film.canvas.toDataURL('image/png').replace(/^.*,/, '');

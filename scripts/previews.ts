@@ -4,7 +4,7 @@ import { narrate } from '../src/analysis/narrate.ts';
 import { createSession } from '../src/playback/session.ts';
 import { msToMicros } from '../src/simulation/kernel/time.ts';
 import type { Scenario, World } from '../src/simulation/scenarios/types.ts';
-import { isShown } from '../src/state/isShown.ts';
+import { isAnswerRevealed } from '../src/state/isShown.ts';
 import { catalogue } from '../src/worlds/released.ts';
 import { isListed } from '../src/worlds/worldIndex.ts';
 
@@ -50,7 +50,7 @@ function findAnswerMs(scenario: Scenario, world: World): number {
   for (let sample = 1; sample < SAMPLE_COUNT; sample++) {
     const atMs = Math.round(opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT);
     session.getState().seek(msToMicros(atMs));
-    if (isShown(scenario, session.getState())) return atMs;
+    if (isAnswerRevealed(scenario, session.getState())) return atMs;
   }
   return untilMs;
 }

@@ -1,7 +1,7 @@
-import { worldOf } from '../worlds/index.ts';
+import { getWorld } from '../worlds/index.ts';
 import { type AnalysisRequest, createWorkerHandler } from './worker.ts';
 
 /* The entry point of the analysis Web Worker. Start it as a module worker. */
 
-const serve = createWorkerHandler(worldOf, (message) => self.postMessage(message));
+const serve = createWorkerHandler(getWorld, (message) => self.postMessage(message));
 self.addEventListener('message', (event: MessageEvent<AnalysisRequest>) => serve(event.data));

@@ -4,7 +4,7 @@ import type { Micros } from '../simulation/kernel/types.ts';
 import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
 import { getSideScenario, mergeScripts } from '../simulation/scenarios/compare.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
-import { reasonsOf } from '../worlds/told.ts';
+import { reasonsByWorld } from '../worlds/told.ts';
 import { recordRunCached } from './recordRunCached.ts';
 
 /**
@@ -22,7 +22,7 @@ export function* explain(
   const explanation = why(
     question,
     recordRunCached({ ...scenario, untilMs }, world),
-    reasonsOf[world.id] ?? { entry: {} },
+    reasonsByWorld[world.id] ?? { entry: {} },
   );
   if (explanation === undefined) return;
   yield explanation.answer;

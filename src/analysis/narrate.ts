@@ -5,7 +5,7 @@ import type { TraceEntry } from '../simulation/kernel/types.ts';
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { differenceOf, linesOf } from '../worlds/told.ts';
+import { differenceByWorld, captionRulesByWorld } from '../worlds/told.ts';
 import { recordRunCached } from './recordRunCached.ts';
 import { startRun } from './run.ts';
 
@@ -18,7 +18,7 @@ export function narrate(scenario: Scenario, world: World, speed = scenario.speed
     RecordedRun,
   ];
   const differences =
-    differenceOf[world.id]?.(first.entries, second.entries, (address) => withDisplayNames(world, String(address))) ??
+    differenceByWorld[world.id]?.(first.entries, second.entries, (address) => withDisplayNames(world, String(address))) ??
     [];
   const captions = { first: narrateRun(first, speed), second: narrateRun(second, speed) };
   return inOneVoice(captions, compare, speed, differencesAsCaptions(differences, scenario, speed));
@@ -39,5 +39,5 @@ function narrateRun({ scenario, world, entries, broken }: RecordedRun, speed: nu
     losses: entries.filter(({ kind }) => kind === 'jobLost'),
     breaks: ({ id, causeId }: TraceEntry) => violatingIds.has(id) || violatingIds.has(causeId),
   };
-  return captionsOf(run, linesOf[world.id] ?? [], speed);
+  return captionsOf(run, captionRulesByWorld[world.id] ?? [], speed);
 }

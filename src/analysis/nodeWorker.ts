@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { invariant } from '../simulation/kernel/invariant.ts';
-import { worldOf } from '../worlds/index.ts';
+import { getWorld } from '../worlds/index.ts';
 import { createWorkerHandler } from './worker.ts';
 
 /* The entry point of the analysis worker in Node. The CLI bundles this file and starts it as a worker thread. */
@@ -9,5 +9,5 @@ invariant(parentPort !== null, 'the lab worker was started as a program: expecte
 const port = parentPort;
 port.on(
   'message',
-  createWorkerHandler(worldOf, (message) => port.postMessage(message)),
+  createWorkerHandler(getWorld, (message) => port.postMessage(message)),
 );

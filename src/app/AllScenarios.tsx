@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { allScenarios, type Entry } from './allScenarios.prepared.ts';
+import { allScenarios, type ScenarioIndexEntry } from './allScenarios.prepared.ts';
 import styles from './FrontDoor.module.css';
 import { to } from './route.ts';
-import { type Found, search } from './search.ts';
+import { type SearchResults, searchScenarios } from './search.ts';
 
 /** Lists all scenarios grouped by world, with a keyword search. */
 export default function AllScenarios() {
   const [query, setQuery] = useState('');
-  const results = query.trim() === '' ? undefined : search(query);
+  const results = query.trim() === '' ? undefined : searchScenarios(query);
   return (
     <>
       <input
@@ -40,13 +40,13 @@ export default function AllScenarios() {
   );
 }
 
-function describeResults({ entries, missing, isNearest }: Found): string {
+function describeResults({ entries, missing, isNearest }: SearchResults): string {
   if (entries.length === 0) return 'Nothing found. Try the name of a product, or what went wrong.';
   if (missing !== undefined) return `${missing} The scenarios below come nearest.`;
   return isNearest ? 'Nothing has all of these words. These come nearest:' : `${entries.length} found.`;
 }
 
-function Entries({ entries }: { readonly entries: readonly Entry[] }) {
+function Entries({ entries }: { readonly entries: readonly ScenarioIndexEntry[] }) {
   return (
     <ul className={styles.entries}>
       {entries.map(({ question, scenarios }) => (

@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { starting } from '../state/starting.ts';
+import { autoplayRequest } from '../state/starting.ts';
 import { Button, ChevronRightIcon, LinkButton, lazyComponent, PlayIcon, QrIcon } from '../ui/index.ts';
 import { workshops } from '../worlds/workshops.prepared.ts';
 import styles from './FrontDoor.module.css';
 import { MiniStage } from './MiniStage.tsx';
-import { OwnQueue } from './OwnQueue.tsx';
+import { LogPicker } from './OwnQueue.tsx';
 import { frontQuestions } from './questions.ts';
 import { to } from './route.ts';
-import { StartQr } from './StartQr.tsx';
+import { FrontPageQrDialog } from './StartQr.tsx';
 
 const AllScenarios = lazyComponent('the list of scenarios', () => import('./AllScenarios.tsx'));
 
@@ -44,7 +44,7 @@ const PAGES = [
 ] as const;
 
 /** The landing page: introduction, start button, and links to scenarios and workshops. */
-export default function FrontDoor() {
+export default function FrontPage() {
   const [isQrOpen, setQrOpen] = useState(false);
   return (
     <div className={styles.door}>
@@ -61,7 +61,7 @@ export default function FrontDoor() {
               size="large"
               icon={<PlayIcon size={20} />}
               href={to.play('naive')}
-              onClick={starting.ask}
+              onClick={autoplayRequest.ask}
             >
               Start: watch jobs get lost
             </LinkButton>
@@ -90,7 +90,7 @@ export default function FrontDoor() {
             <p className={styles.about}>
               Its log plays here, and never leaves your browser. <a href={to.play('your-queue')}>An example</a>
             </p>
-            <OwnQueue />
+            <LogPicker />
           </section>
           {frontQuestions.map(({ title, questions }) => (
             <section key={title} className={questions.length > 3 ? styles.wide : undefined}>
@@ -160,7 +160,7 @@ export default function FrontDoor() {
           ))}
         </ul>
       </section>
-      {isQrOpen && <StartQr onClose={() => setQrOpen(false)} />}
+      {isQrOpen && <FrontPageQrDialog onClose={() => setQrOpen(false)} />}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import styles from './GetLog.module.css';
 const systems = logSources.map(({ system }) => ({ value: system, label: system }));
 
 /** Shows the commands that export a log from the selected queue system. */
-export function GetLog({ onClose }: { readonly onClose: () => void }) {
+export function LogExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [system, setSystem] = useState(logSources[0]!.system);
   const [status, setStatus] = useState('');
   const { about, code, source } = logSources.find((candidate) => candidate.system === system)!;

@@ -12,7 +12,7 @@ const GLOBAL_SHORTCUTS = {
 };
 
 /** Help dialog with the keyboard shortcuts. Mounted components register their own with `useHelpSection`. */
-export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
+export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const sections = useHelpSections();
   const { message } = usePreloadStatus();
   return (

@@ -1,10 +1,10 @@
-import { LinkButton, Trouble } from '../ui/index.ts';
+import { LinkButton, ErrorMessage } from '../ui/index.ts';
 import { to } from './route.ts';
 
 /** Shown for an unknown route. */
-export function NoSuchPage({ path }: { readonly path: string }) {
+export function NotFoundPage({ path }: { readonly path: string }) {
   return (
-    <Trouble
+    <ErrorMessage
       title="This page does not exist."
       actions={
         <>
@@ -19,6 +19,6 @@ export function NoSuchPage({ path }: { readonly path: string }) {
         The link points to <code>{path.slice(0, 120)}</code>. If someone sent it to you, part of it may be missing. Ask
         them to send it again.
       </p>
-    </Trouble>
+    </ErrorMessage>
   );
 }

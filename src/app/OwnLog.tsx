@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
-import LogCard from '../features/log-import/LogCard.tsx';
-import { logIn, openFile } from '../features/share/file.ts';
+import LogImportDialog from '../features/log-import/LogCard.tsx';
+import { readLogFile, openFile } from '../features/share/file.ts';
 import { asSentence } from '../simulation/scenarios/validation.ts';
-import type { GivenLog } from '../state/givenLog.ts';
+import type { LogFile } from '../state/givenLog.ts';
 
 /**
  * Handles a file picked or dropped on the front page: a log shows its import card, and a scenario file opens as usual.
  */
-export default function OwnLog({ file, onClose }: { readonly file: File; readonly onClose: () => void }) {
-  const [importedLog, setImportedLog] = useState<GivenLog>();
+export default function FileImport({ file, onClose }: { readonly file: File; readonly onClose: () => void }) {
+  const [importedLog, setImportedLog] = useState<LogFile>();
   const [error, setError] = useState<string>();
   useEffect(() => {
     let isCancelled = false;
     const read = async () => {
-      const log = await logIn(file);
+      const log = await readLogFile(file);
       if (log) return isCancelled || setImportedLog(log);
       const message = await openFile(file);
       if (!isCancelled) setError(message && asSentence(message));
@@ -23,6 +23,6 @@ export default function OwnLog({ file, onClose }: { readonly file: File; readonl
       isCancelled = true;
     };
   }, [file]);
-  if (importedLog) return <LogCard given={importedLog} onClose={onClose} />;
+  if (importedLog) return <LogImportDialog given={importedLog} onClose={onClose} />;
   return error && <p role="alert">{error}</p>;
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Button, lazyComponent } from '../ui/index.ts';
-import { GetLog } from './GetLog.tsx';
+import { LogExportDialog } from './GetLog.tsx';
 
 const FileImport = lazyComponent<{ readonly file: File; readonly onClose: () => void }>(
   'what reads a log',
@@ -8,7 +8,7 @@ const FileImport = lazyComponent<{ readonly file: File; readonly onClose: () => 
 );
 
 /** Lets users pick a log from their own queue, or drop it anywhere on the page, to replay it on the stage. */
-export function OwnQueue() {
+export function LogPicker() {
   const [file, setFile] = useState<File>();
   const [isHelpOpen, setHelpOpen] = useState(false);
   useEffect(() => {
@@ -39,7 +39,7 @@ export function OwnQueue() {
       <Button kind="plain" onClick={() => setHelpOpen(true)}>
         How do I get such a log?
       </Button>
-      {isHelpOpen && <GetLog onClose={() => setHelpOpen(false)} />}
+      {isHelpOpen && <LogExportDialog onClose={() => setHelpOpen(false)} />}
       {file && <FileImport file={file} onClose={() => setFile(undefined)} />}
     </div>
   );

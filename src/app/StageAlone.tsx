@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { StageRoom } from './embed/StageRoom.tsx';
+import { EmbedLayout } from './embed/StageRoom.tsx';
 import Playground from './playground/Playground.tsx';
 import styles from './StageAlone.module.css';
 import { useRoute } from './useRoute.ts';
@@ -9,7 +9,7 @@ import { useTheme } from './useTheme.ts';
  * Root component of an iframe embed (`ui=stage`): the stage without the site frame. It preloads nothing, stores nothing
  * on the device, and registers none of the site's shortcuts.
  */
-export default function StageAlone() {
+export default function EmbedApp() {
   const { query } = useRoute();
   useTheme(query.get('theme'));
   useEffect(() => {
@@ -18,7 +18,7 @@ export default function StageAlone() {
   }, []);
   return (
     <main className={styles.main}>
-      <Playground query={query} Inside={StageRoom} />
+      <Playground query={query} Inside={EmbedLayout} />
     </main>
   );
 }

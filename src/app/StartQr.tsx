@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import { useLiveSession } from '../state/liveSession.ts';
-import { addressForNow } from '../state/wholeAddress.ts';
+import { getLiveUrl } from '../state/wholeAddress.ts';
 import { Button, Dialog, LinkIcon, StatusLine } from '../ui/index.ts';
 import { QrCode } from '../ui/QrCode.tsx';
 import styles from './StartQr.module.css';
 
 /** Shows the front page's URL as a QR code for an audience to scan. */
-export function StartQr({ onClose }: { readonly onClose: () => void }) {
+export function FrontPageQrDialog({ onClose }: { readonly onClose: () => void }) {
   const live = useLiveSession();
-  const url = addressForNow('#/', live);
+  const url = getLiveUrl('#/', live);
   const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(new URL(url).hostname);
   const [status, setStatus] = useState('');
   const copy = async () => {

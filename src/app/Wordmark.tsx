@@ -1,5 +1,5 @@
 /** The Lockstep logo: three steps, the last one unfilled. */
-export function Mark({ size = 24 }: { readonly size?: number }) {
+export function Logo({ size = 24 }: { readonly size?: number }) {
   return (
     <svg
       viewBox="0 0 24 24"

@@ -9,18 +9,18 @@ import { isListed, worldIndex } from '../worlds/worldIndex.ts';
  */
 
 /** A scenario, or several that ask the same question. */
-export type Entry = {
+export type ScenarioIndexEntry = {
   readonly question: string;
   readonly scenarios: readonly { readonly preset: string; readonly title: string }[];
   /** Search keywords that don't already appear in the question or the titles. */
   readonly words: string;
 };
 
-export type EntriesOfWorld = { readonly title: string; readonly entries: readonly Entry[] };
+export type WorldScenarioIndex = { readonly title: string; readonly entries: readonly ScenarioIndexEntry[] };
 
 const tokenize = (text: string) => text.toLowerCase().match(/[\p{L}\d][\p{L}\d-]+/gu) ?? [];
 
-function createEntry(scenarios: readonly Scenario[]): Entry {
+function createEntry(scenarios: readonly Scenario[]): ScenarioIndexEntry {
   const { question = '' } = scenarios[0]!;
   const visibleWords = new Set(tokenize([question, ...scenarios.map(({ title }) => title)].join(' ')));
   const relatedConcepts = concepts.filter(({ scenario }) => scenarios.some(({ preset }) => preset === scenario));
@@ -40,7 +40,7 @@ function createEntry(scenarios: readonly Scenario[]): Entry {
 }
 
 /** Groups paired scenarios, and those with the same question, into one entry at the position of the first. */
-function createWorldEntries(world: string): readonly Entry[] {
+function createWorldEntries(world: string): readonly ScenarioIndexEntry[] {
   const listed = library.filter((scenario) => scenario.world === world && isListed(scenario.preset));
   const groups: Scenario[][] = [];
   for (const scenario of listed) {
@@ -56,7 +56,7 @@ function createWorldEntries(world: string): readonly Entry[] {
   return groups.map(createEntry);
 }
 
-export const allScenarios: readonly EntriesOfWorld[] = worldIndex.map(({ world, title }) => ({
+export const allScenarios: readonly WorldScenarioIndex[] = worldIndex.map(({ world, title }) => ({
   title,
   entries: createWorldEntries(world),
 }));

@@ -4,7 +4,7 @@ import type { Gauge, Mark } from '../scene/scene.ts';
  * A short pre-rendered clip of a run, as plain data: keyframes for what changes at events, plus the gauges and sprites
  * that animate between them.
  */
-export type Film = {
+export type Clip = {
   readonly width: number;
   readonly height: number;
   readonly fromMicros: number;
@@ -33,15 +33,15 @@ type ClipSprite = {
 };
 
 /** Returns the last keyframe at or before `atMicros`. */
-export const shotAt = ({ shots }: Film, atMicros: number): Keyframe =>
+export const getKeyframeAt = ({ shots }: Clip, atMicros: number): Keyframe =>
   shots.findLast((keyframe) => keyframe.atMicros <= atMicros) ?? shots[0]!;
 
 /** Returns the gauges that are visible at `atMicros`. */
-export const gaugesAt = ({ gauges }: Film, atMicros: number): readonly ClipGauge[] =>
+export const getClipGaugesAt = ({ gauges }: Clip, atMicros: number): readonly ClipGauge[] =>
   gauges.filter(({ fromMicros, untilMicros }) => fromMicros <= atMicros && atMicros < untilMicros);
 
 /** Returns the sprites in flight at `atMicros`, with interpolated positions. */
-export function travellersAt({ travellers }: Film, atMicros: number) {
+export function getClipSpritesAt({ travellers }: Clip, atMicros: number) {
   return travellers
     .filter(({ startMicros, endMicros }) => startMicros <= atMicros && atMicros < endMicros)
     .map(({ startMicros, endMicros, points, marks }) => {

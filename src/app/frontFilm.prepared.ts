@@ -1,11 +1,11 @@
-import { marksOf } from '../features/panels/Stage/faces.ts';
+import { createMessageMarks } from '../features/panels/Stage/faces.ts';
 import { createSession } from '../playback/session.ts';
 import { buildScene, layoutScene, type SceneOptions } from '../scene/buildScene.ts';
 import { Painter, round1 } from '../scene/painter.ts';
 import type { Gauge, Mark, Sprite } from '../scene/scene.ts';
 import { catalogue } from '../worlds/work-queue/catalogue.ts';
 import { stage } from '../worlds/work-queue/stage.ts';
-import type { Film, MarkId, StoredMark } from './film.ts';
+import type { Clip, MarkId, StoredMark } from './film.ts';
 
 /*
  * Pre-renders the first seconds of the first scenario. Evaluated at build time (`scripts/prepared.ts`), so that the
@@ -40,7 +40,7 @@ const frames = Array.from({ length: MAX_DURATION_MICROS / STEP_MICROS }, (_, ste
   return createSession({ world, scenario: catalogue.presets[0]!, viewMicros, now: () => 0 }).getState().frame;
 });
 
-function renderClip(width: number, height: number): Film {
+function renderClip(width: number, height: number): Clip {
   const viewport = { size: { width, height }, unit: 1, insets: { top: 0, bottom: 0 } };
   const shots: { atMicros: number; marks: readonly MarkId[] }[] = [];
   const gauges = new Map<string, Gauge & { readonly fromMicros: number; readonly untilMicros: number }>();
@@ -60,7 +60,7 @@ function renderClip(width: number, height: number): Film {
         const fromMicros = gauges.get(key)?.fromMicros ?? atMicros;
         gauges.set(key, { ...gauge, fromMicros, untilMicros: atMicros + STEP_MICROS });
       }
-    for (const traveller of picture.travellers)
+    for (const traveller of picture.sprites)
       if (traveller.face.isCourtesy !== true) travellers.set(traveller.key, traveller);
   }
   const photos = [...travellers.values()];
@@ -81,15 +81,15 @@ function renderClip(width: number, height: number): Film {
       points: points
         .filter((_, index) => index % 12 === 0 || index === points.length - 1)
         .map(({ x, y }) => [Math.round(x), Math.round(y)] as const),
-      marks: marksOf(face, 1, false).map(internMark),
+      marks: createMessageMarks(face, 1, false).map(internMark),
     })),
   };
 }
 
-export const wide = renderClip(720, 360);
-export const tall = renderClip(358, 420);
+export const wideClip = renderClip(720, 360);
+export const tallClip = renderClip(358, 420);
 
 const painter = new Painter(1, 14);
 painter.card({ id: 1 }, { x: 0, y: 0 });
 /** The photo that the front page's question is about. */
-export const wanted = painter.marks.map(internMark);
+export const missingPhotoMarks = painter.marks.map(internMark);

@@ -26,9 +26,9 @@ else {
   const isSecret = /^#(lead|notes)=/.test(hash);
   if (isSecret) history.replaceState({ secret: hash }, '', location.pathname);
   import('../features/live/join.tsx')
-    .then(({ join }) => {
+    .then(({ joinLiveSession }) => {
       if (isSecret) history.replaceState(null, '');
-      return join(live, hash, <App />);
+      return joinLiveSession(live, hash, <App />);
     })
     .then(render, () => setTimeout(() => location.reload(), RELOAD_DELAY_MS));
 }

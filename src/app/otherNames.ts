@@ -1,5 +1,5 @@
 /** Search terms for something that has a different name in Lockstep, or is not modelled. */
-export type OtherNames = {
+export type SearchSynonyms = {
   /** The terms as users type them, the most common first. */
   readonly names: readonly string[];
   /** The presets that show it, or come closest. */
@@ -8,7 +8,7 @@ export type OtherNames = {
   readonly missing?: string;
 };
 
-export const otherNames: readonly OtherNames[] = [
+export const searchSynonyms: readonly SearchSynonyms[] = [
   { names: ['DLQ', 'dead letter queue', 'redrive', 'poison pill'], nearest: ['dead-letters', 'poison'] },
   {
     names: ['visibility timeout', 'ack deadline', 'lock duration', 'peek lock'],

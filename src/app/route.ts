@@ -79,7 +79,7 @@ export const to = {
 } as const;
 
 /** The title of the browser's tab. */
-export function titleOf(route: Route): string {
+export function getPageTitle(route: Route): string {
   const name = {
     front: undefined,
     play: 'Playground',

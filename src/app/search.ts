@@ -1,8 +1,8 @@
-import { allScenarios, type Entry } from './allScenarios.prepared.ts';
-import { otherNames } from './otherNames.ts';
+import { allScenarios, type ScenarioIndexEntry } from './allScenarios.prepared.ts';
+import { searchSynonyms } from './otherNames.ts';
 
-export type Found = {
-  readonly entries: readonly Entry[];
+export type SearchResults = {
+  readonly entries: readonly ScenarioIndexEntry[];
   /** Explains that the searched topic is not modelled. */
   readonly missing: string | undefined;
   /** No entry matches all the words, so these are the entries that match the most. */
@@ -21,7 +21,7 @@ function createWordMatcher(text: string): (word: string) => boolean {
   return (word) => words.some((own) => own.startsWith(stem(word))) || (word.length > 5 && joined.includes(word));
 }
 
-const getSearchText = ({ question, scenarios, words }: Entry): string =>
+const getSearchText = ({ question, scenarios, words }: ScenarioIndexEntry): string =>
   [question, ...scenarios.map(({ title }) => title), words].join(' ');
 
 /**
@@ -35,14 +35,14 @@ function scoreSynonym(name: string, words: readonly string[]): number {
 }
 
 /** Returns the entries that best match the query, with matches by synonym first. */
-export function search(query: string): Found {
+export function searchScenarios(query: string): SearchResults {
   const words = tokenize(query);
-  const matchedSynonyms = otherNames
+  const matchedSynonyms = searchSynonyms
     .map((synonym) => ({ ...synonym, share: Math.max(...synonym.names.map((name) => scoreSynonym(name, words))) }))
     .filter(({ share }) => share > 0)
     .toSorted((a, b) => b.share - a.share);
   const nearest = matchedSynonyms.flatMap((synonym) => synonym.nearest);
-  const getRank = ({ scenarios }: Entry): number => {
+  const getRank = ({ scenarios }: ScenarioIndexEntry): number => {
     const ranks = scenarios.map(({ preset }) => nearest.indexOf(preset)).filter((rank) => rank >= 0);
     return Math.min(nearest.length, ...ranks);
   };

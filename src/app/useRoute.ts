@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { entryHere } from '../state/entries.ts';
+import { getHistoryEntryId } from '../state/entries.ts';
 import { parseRoute, type Route } from './route.ts';
 
 let entry = '';
@@ -8,7 +8,7 @@ let route: Route = parseRoute('');
 
 function getSnapshot(): Route {
   // Call this before reading the hash: it may apply a pending URL update to the entry.
-  const currentEntry = entryHere();
+  const currentEntry = getHistoryEntryId();
   if (currentEntry !== entry || location.hash !== fragment) {
     entry = currentEntry;
     fragment = location.hash;

@@ -4,11 +4,11 @@ import type { MetricValue } from '../simulation/metrics/metric.ts';
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, type Context, givenScenario, SCENARIO_OPTIONS } from './context.ts';
+import { type CliCommand, type CommandContext, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 
 /** Prints the metrics and invariant results of two runs in two columns. */
-export const compareCommand: Command = {
+export const compareCommand: CliCommand = {
   name: 'compare',
   usage: 'compare SCENARIO [SCENARIO] [--seed N] [--until-ms N] [--set name=value …]',
   sentence: 'two runs of one world side by side: figures and promises; one SCENARIO where that has two sides',
@@ -43,14 +43,14 @@ export const compareCommand: Command = {
 
 type Column = { readonly label: string; readonly about: string; readonly scenario: Scenario };
 
-async function loadColumns(context: Context): Promise<Checked<{ world: World; columns: readonly Column[] }>> {
-  const { operands } = context.words;
+async function loadColumns(context: CommandContext): Promise<Checked<{ world: World; columns: readonly Column[] }>> {
+  const { operands } = context.args;
   if (operands.length > 2)
     return refuse('SCENARIO', `there are ${operands.length} scenarios: expected two, or one that has two sides`);
   const loaded = [];
   for (const operand of operands.length === 0 ? [undefined] : operands) {
-    const words = { ...context.words, operands: operand === undefined ? [] : [operand] };
-    const one = await givenScenario({ ...context, words });
+    const words = { ...context.args, operands: operand === undefined ? [] : [operand] };
+    const one = await loadScenarioOperand({ ...context, args: words });
     if (!one.ok) return one;
     loaded.push(one.value);
   }

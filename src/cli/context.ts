@@ -12,9 +12,9 @@ import { endingAt } from '../simulation/scenarios/scenario.ts';
 import { checkScenario } from '../simulation/scenarios/schema.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { readScenario } from './input.ts';
-import { readWhole, type Words } from './options.ts';
+import { parseIntegerOption, type ParsedArgs } from './options.ts';
 import type { Sink } from './output.ts';
 import type { ProgramOptions } from './program.ts';
 
@@ -29,8 +29,8 @@ export type RuleHost = Omit<ProgramOptions, 'onLog' | 'needs'> & {
 };
 
 /** What a command receives: its parsed arguments, the catalogue and the standard streams. */
-export type Context = {
-  readonly words: Words;
+export type CommandContext = {
+  readonly args: ParsedArgs;
   readonly catalogue: Catalogue;
   readonly createWorker: () => AnalysisWorker;
   readonly stdin: Readable;
@@ -40,39 +40,39 @@ export type Context = {
 };
 
 /** `run` returns the exit status, or an input error (exit status 2). */
-export type Command = {
+export type CliCommand = {
   readonly name: string;
   readonly usage: string;
   readonly sentence: string;
   readonly options: readonly string[];
-  readonly run: (context: Context) => Promise<Checked<number>>;
+  readonly run: (context: CommandContext) => Promise<Checked<number>>;
 };
 
 /** Options that override parts of a scenario. */
 export const SCENARIO_OPTIONS: readonly string[] = ['--seed', '--until-ms', '--set'];
 
 /** Error for a command that must change and rerun a scenario, when the scenario has a recorded rule. */
-export const RULE_CANNOT_ANSWER =
+export const RECORDED_RULE_MESSAGE =
   'This run follows a recorded rule, which can’t answer new questions: expected a run without a rule';
 
 /** Error for a run whose recorded decisions end early, because it is unfinished or was edited. */
-export const RULE_IS_OPEN =
+export const INCOMPLETE_RECORDING_MESSAGE =
   'This run follows recorded decisions, and asks something that none of them answers: expected a run that was recorded to its end';
 
-export type Given = { readonly scenario: Scenario; readonly world: World; readonly link: OpenedLink };
+export type LoadedScenario = { readonly scenario: Scenario; readonly world: World; readonly link: OpenedLink };
 
 /**
  * Loads the command's single SCENARIO operand and applies `--seed`, `--until-ms` and `--set`. A link's notice goes to
  * stderr.
  */
-export async function givenScenario(context: Context, operandName = 'SCENARIO'): Promise<Checked<Given>> {
-  const [operand, ...more] = context.words.operands;
+export async function loadScenarioOperand(context: CommandContext, operandName = 'SCENARIO'): Promise<Checked<LoadedScenario>> {
+  const [operand, ...more] = context.args.operands;
   if (operand === undefined) {
     const expected = 'a scenario of the library, a JSON file, - for standard input, or a link';
     return refuse(operandName, `${operandName} is missing: expected ${expected}`);
   }
   if (more.length > 0)
-    return refuse(operandName, `there is more than one ${operandName} (${oneOf([operand, ...more])}): expected one`);
+    return refuse(operandName, `there is more than one ${operandName} (${formatAlternatives([operand, ...more])}): expected one`);
   const link = await readScenario(operand, context.catalogue, context.stdin);
   if (!link.ok) return link;
   if (link.value.notice !== undefined) context.stderr.write(`${link.value.notice}\n`);
@@ -82,24 +82,24 @@ export async function givenScenario(context: Context, operandName = 'SCENARIO'):
   return world.ok ? accept({ scenario: scenario.value, world: world.value, link: link.value }) : world;
 }
 
-function applyOverrides(scenario: Scenario, { words, catalogue }: Context): Checked<Scenario> {
+function applyOverrides(scenario: Scenario, { args: words, catalogue }: CommandContext): Checked<Scenario> {
   const world = findWorld(catalogue, scenario.world);
   if (!world.ok) return world;
   let next = scenario;
   const seedText = words.values.get('--seed');
   if (seedText !== undefined) {
-    const seed = readWhole('--seed', seedText, 0, MAX_SEED);
+    const seed = parseIntegerOption('--seed', seedText, 0, MAX_SEED);
     if (!seed.ok) return seed;
     next = withSeed(next, seed.value);
   }
   const untilText = words.values.get('--until-ms');
   if (untilText !== undefined) {
-    const untilMs = readWhole('--until-ms', untilText, 1, getMaxRunMs(scenario.untilMs));
+    const untilMs = parseIntegerOption('--until-ms', untilText, 1, getMaxRunMs(scenario.untilMs));
     if (!untilMs.ok) return untilMs;
     next = endingAt(next, untilMs.value);
   }
   for (const [name, text] of words.pairs.get('--set') ?? []) {
-    const value = parameterValue(world.value, name, text, '--set');
+    const value = parseParameterOption(world.value, name, text, '--set');
     if (!value.ok) return value;
     next = withParameter(next, name, value.value);
   }
@@ -107,16 +107,16 @@ function applyOverrides(scenario: Scenario, { words, catalogue }: Context): Chec
 }
 
 /** Parses a parameter value in command-line syntax: `0.5`, `true`, `exponential`, `3~5~8`. */
-export function parameterValue(world: World, name: string, text: string, option: string): Checked<Json> {
+export function parseParameterOption(world: World, name: string, text: string, option: string): Checked<Json> {
   const description = findParameter(world, name, option);
   if (!description.ok) return refuse(option, `${option}: ${description.problem.sentence}`);
   return readParameterText(description.value, text, `${option}: parameter ${name}`);
 }
 
 /** The invariant id given with `--promise`, or undefined without that option. */
-export function givenPromise({ words }: Context, world: World): Checked<string | undefined> {
+export function parseInvariantOption({ args: words }: CommandContext, world: World): Checked<string | undefined> {
   const wanted = words.values.get('--promise');
   const ids = world.watchers.map(({ id }) => id);
   if (wanted === undefined || ids.includes(wanted)) return accept(wanted);
-  return refuse('--promise', `--promise is ${describeValue(wanted)}: expected ${oneOf(ids)}`);
+  return refuse('--promise', `--promise is ${describeValue(wanted)}: expected ${formatAlternatives(ids)}`);
 }

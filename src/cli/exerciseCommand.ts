@@ -9,15 +9,15 @@ import { linkClass, writeLink } from '../simulation/scenarios/link.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from '../simulation/scenarios/validation.ts';
-import { type Exercise, toWatch } from '../worlds/exercise.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { type Exercise, withStopAtFailure } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
-import type { Command, Context, RuleHost } from './context.ts';
-import { begin, openFile, starterFile, withoutHeading } from './learnerFile.ts';
-import { readBase } from './linkCommands.ts';
-import { readWhole } from './options.ts';
+import type { CliCommand, CommandContext, RuleHost } from './context.ts';
+import { writeFileIfMissing, loadLearnerFile, createStarterFile, stripHeaderComment } from './learnerFile.ts';
+import { parseBaseUrl } from './linkCommands.ts';
+import { parseIntegerOption } from './options.ts';
 import { showProgress, write } from './output.ts';
-import { type Start, startProgram } from './program.ts';
+import { type ProgramCommand, startProgram } from './program.ts';
 
 const MAX_RUNS = 10_000;
 /** This many questions are repeated at the end, to check that the rule is deterministic. */
@@ -32,13 +32,13 @@ const NEEDS_DOTNET =
   'it has ended before its first answer. If dotnet names no mistake above: it needs the .NET SDK, version 10 or newer.';
 
 /** Tests a learner's rule, given as a file or as a program in any language. */
-export const exerciseCommand: Command = {
+export const exerciseCommand: CliCommand = {
   name: 'exercise',
   usage: 'exercise list | exercise ID FILE.ts|FILE.cs [--watch] | exercise ID --exec COMMAND [--runs N] [--base URL]',
   sentence: 'tries your own rule, in a file or in a program of any language; 1 where a check does not hold',
   options: ['--exec', '--watch', '--runs', '--base'],
   async run(context) {
-    const { operands, values, flags } = context.words;
+    const { operands, values, flags } = context.args;
     const [id, file, ...more] = operands;
     if (id === 'list' && operands.length === 1) {
       await write(context.stdout, formatExerciseList());
@@ -47,7 +47,7 @@ export const exerciseCommand: Command = {
     const exercise = exercises.find((one) => one.id === id);
     if (exercise === undefined) {
       const ids = exercises.map((one) => one.id);
-      const guess = didYouMean(id ?? '', ids) || `: expected ${oneOf(['list', ...ids])}`;
+      const guess = didYouMean(id ?? '', ids) || `: expected ${formatAlternatives(['list', ...ids])}`;
       return refuse('exercise', `there is no exercise ${describeValue(id ?? '')}${guess}`);
     }
     const command = values.get('--exec');
@@ -55,9 +55,9 @@ export const exerciseCommand: Command = {
       return refuse('FILE', 'expected one file, such as my-rule.ts, or what starts your program: --exec "dotnet run"');
     if (file === undefined && flags.has('--watch'))
       return refuse('--watch', '--watch needs a file, such as my-rule.ts');
-    const runs = readWhole('--runs', values.get('--runs') ?? '100', 1, MAX_RUNS);
+    const runs = parseIntegerOption('--runs', values.get('--runs') ?? '100', 1, MAX_RUNS);
     if (!runs.ok) return runs;
-    const base = readBase(values.get('--base') ?? context.ruleHost?.page ?? DEV_SERVER_URL);
+    const base = parseBaseUrl(values.get('--base') ?? context.ruleHost?.page ?? DEV_SERVER_URL);
     if (!base.ok) return base;
     if (context.ruleHost === undefined) throw new Error('there is nothing to run a rule in: expected ruleHost');
     const attempt = { exercise, runs: runs.value, base: base.value, context, host: context.ruleHost };
@@ -77,7 +77,7 @@ type Attempt = {
   readonly exercise: Exercise;
   readonly runs: number;
   readonly base: string;
-  readonly context: Context;
+  readonly context: CommandContext;
   readonly host: RuleHost;
 };
 
@@ -106,7 +106,7 @@ function createRuleLogger({ context }: Attempt) {
   return { onLog, onRun };
 }
 
-function startProgramRule(attempt: Attempt, start: Start, needs?: string): LearnerRule {
+function startProgramRule(attempt: Attempt, start: ProgramCommand, needs?: string): LearnerRule {
   const { onLog, onRun } = createRuleLogger(attempt);
   const { decide, close } = startProgram(attempt.exercise, start, { ...attempt.host, needs, onLog });
   return { decide, decideAgain: decide, onRun, close };
@@ -118,11 +118,11 @@ async function loadFileRule(attempt: Attempt, file: string): Promise<LearnerRule
   const isCSharp = path.endsWith('.cs');
   const text = isCSharp
     ? readFileSync(new URL(`${exercise.id}/Program.cs`, host.csharpUrl), 'utf8')
-    : starterFile(exercise);
-  if (begin(path, text)) context.stderr.write(`${file} is new. It has the rule to begin with.\n`);
+    : createStarterFile(exercise);
+  if (writeFileIfMissing(path, text)) context.stderr.write(`${file} is new. It has the rule to begin with.\n`);
   if (isCSharp) return startProgramRule(attempt, [...DOTNET, path], NEEDS_DOTNET);
   const { onLog, onRun } = createRuleLogger(attempt);
-  return { ...(await openFile(exercise, path, host.engineUrl, onLog)), onRun };
+  return { ...(await loadLearnerFile(exercise, path, host.engineUrl, onLog)), onRun };
 }
 
 async function gradeFile(attempt: Attempt, file: string): Promise<Checked<number>> {
@@ -218,7 +218,7 @@ function exportFirstFailure(
   const first = checks.find(({ first }) => first)?.first;
   if (first === undefined) return '';
   const { catalogue } = context;
-  const run = { ...toWatch(first.scenario, first.fault), ...(code && { code: withoutHeading(code) }) };
+  const run = { ...withStopAtFailure(first.scenario, first.fault), ...(code && { code: stripHeaderComment(code) }) };
   const scenario = checkScenario(run, catalogue);
   if (!scenario.ok) return `  This run can't be shown: ${scenario.problem.sentence}\n`;
   const link = `${base}${writeLink(scenario.value, {}, catalogue)}`;

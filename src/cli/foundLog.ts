@@ -5,14 +5,14 @@ import { isLog, MAX_LOG_BYTES } from '../log-parser/isLog.ts';
 import { summarizeLog } from '../log-parser/summary.ts';
 
 /** The result of reading a file in a watched folder. */
-export type FoundLog = {
+export type LogFileResult = {
   /** Undefined if the file is not a usable log. */
   readonly log?: { readonly name: string; readonly bytes: Uint8Array };
   /** A summary or an error. Undefined if the file should be ignored silently. */
   readonly sentence?: string;
 };
 
-export function readFound(path: string): FoundLog {
+export function readWatchedFile(path: string): LogFileResult {
   let bytes: Uint8Array;
   try {
     if (statSync(path).size > MAX_LOG_BYTES)

@@ -19,7 +19,7 @@ export type LearnerFile = {
  * Throws a `RuleCodeError` if the code can't run. `engineUrl` points to `quickjs.wasm`; `onPrint` receives
  * `console.log` output.
  */
-export async function openFile(
+export async function loadLearnerFile(
   exercise: Exercise,
   path: string,
   engineUrl: URL,
@@ -43,7 +43,7 @@ export async function openFile(
 }
 
 /** The TypeScript starter file of an exercise. */
-export function starterFile(exercise: Exercise): string {
+export function createStarterFile(exercise: Exercise): string {
   const width = Math.max(...exercise.words.map(({ word }) => word.length));
   const lines = [
     exercise.question,
@@ -56,7 +56,7 @@ export function starterFile(exercise: Exercise): string {
 }
 
 /** Writes a file unless it exists. Returns whether it was created. */
-export function begin(path: string, text: string): boolean {
+export function writeFileIfMissing(path: string, text: string): boolean {
   try {
     writeFileSync(path, text, { flag: 'wx' });
     return true;
@@ -67,4 +67,4 @@ export function begin(path: string, text: string): boolean {
 }
 
 /** Removes the leading comment block, which documents the rule's API. */
-export const withoutHeading = (code: string): string => code.replace(/^(?:\s*\/\/.*\r?\n|\s*\n)+/, '');
+export const stripHeaderComment = (code: string): string => code.replace(/^(?:\s*\/\/.*\r?\n|\s*\n)+/, '');

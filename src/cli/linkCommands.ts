@@ -2,19 +2,19 @@ import { linkClass, writeLink } from '../simulation/scenarios/link.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
+import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 
 /** Prints a scenario's link: the fragment from `#/`, or a full URL with `--base`. */
-export const linkCommand: Command = {
+export const linkCommand: CliCommand = {
   name: 'link',
   usage: 'link SCENARIO [--seed N] [--until-ms N] [--set name=value …] [--base URL]',
   sentence: 'the link to it, from #/ or as a whole address',
   options: [...SCENARIO_OPTIONS, '--base'],
   async run(context) {
-    const base = readBase(context.words.values.get('--base'));
+    const base = parseBaseUrl(context.args.values.get('--base'));
     if (!base.ok) return base;
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { scenario, link } = loaded.value;
     const { viewMs, ...view } = link.view;
@@ -29,7 +29,7 @@ export const linkCommand: Command = {
 };
 
 /** Validates `--base`, the part of a link before the `#`. */
-export function readBase(text: string | undefined): Checked<string> {
+export function parseBaseUrl(text: string | undefined): Checked<string> {
   if (text === undefined) return accept('');
   if (!/^https?:\/\/[^\s#]+$/.test(text)) {
     return refuse(
@@ -41,13 +41,13 @@ export function readBase(text: string | undefined): Checked<string> {
 }
 
 /** Prints the scenario that a link opens, as JSON. */
-export const openCommand: Command = {
+export const openCommand: CliCommand = {
   name: 'open',
   usage: 'open LINK',
   sentence: 'the scenario that a link opens, as JSON',
   options: SCENARIO_OPTIONS,
   async run(context) {
-    const loaded = await givenScenario(context, 'LINK');
+    const loaded = await loadScenarioOperand(context, 'LINK');
     if (!loaded.ok) return loaded;
     await write(context.stdout, exportScenario(loaded.value.scenario, loaded.value.world));
     return accept(0);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { hasLogExtension } from '../log-parser/isLog.ts';
 
 /** A writer may pause, so a file only counts as complete after this long without a change. */
-export const QUIET_MS = 3_000;
+export const LOG_SETTLE_MS = 3_000;
 /** The last line that `docs/csharp/Recording.cs` writes. */
 const LAST_LINE = /"event":"over"\}\s*$/;
 const TAIL_BYTES = 100;
@@ -27,7 +27,7 @@ export class LogFolder {
    * Returns the files completed since the last scan, newest last. The first scan returns all that are already complete.
    * Returns undefined if the folder is gone.
    */
-  look(nowMs: number): readonly string[] | undefined {
+  scan(nowMs: number): readonly string[] | undefined {
     const found = listLogFiles(this.#folder);
     // Keep the known files, because the folder may reappear unchanged.
     if (found === undefined) return undefined;
@@ -46,7 +46,7 @@ export class LogFolder {
 }
 
 function isComplete({ path, sizeBytes, sinceMs }: KnownFile, nowMs: number): boolean {
-  return nowMs - sinceMs >= QUIET_MS || LAST_LINE.test(readTail(path, sizeBytes));
+  return nowMs - sinceMs >= LOG_SETTLE_MS || LAST_LINE.test(readTail(path, sizeBytes));
 }
 
 function readTail(path: string, sizeBytes: number): string {

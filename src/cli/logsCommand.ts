@@ -1,20 +1,20 @@
 import { logSources } from '../log-parser/logSources.ts';
-import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
-import type { Command } from './context.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import type { CliCommand } from './context.ts';
 import { write } from './output.ts';
 
 /** Prints the queries that export a log from each supported system. */
-export const logsCommand: Command = {
+export const logsCommand: CliCommand = {
   name: 'logs',
   usage: 'logs [SYSTEM]',
   sentence: 'how you get the log of your own queue, which all commands take in place of a SCENARIO: ready queries',
   options: [],
-  async run({ words, stdout }) {
+  async run({ args: words, stdout }) {
     const search = words.operands.join(' ').toLowerCase();
     const found = logSources.filter(({ system }) => system.toLowerCase().includes(search));
     if (found.length === 0) {
       const systems = logSources.map(({ system }) => system);
-      return refuse('SYSTEM', `there is no query for ${describeValue(search)}: expected ${oneOf(systems)}`);
+      return refuse('SYSTEM', `there is no query for ${describeValue(search)}: expected ${formatAlternatives(systems)}`);
     }
     const sections = found.map(({ system, about, code, source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`);
     await write(stdout, sections.join('\n\n'));

@@ -4,15 +4,15 @@ import type { AnalysisWorker } from '../analysis/pool.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import type { UnansweredQuestionError } from '../simulation/scenarios/recordedRule.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
-import { describeValue, didYouMean, oneOf, refuse } from '../simulation/scenarios/validation.ts';
+import { describeValue, didYouMean, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { catalogue as released } from '../worlds/released.ts';
 import { compareCommand } from './compareCommand.ts';
-import { type Command, type Context, RULE_IS_OPEN, type RuleHost } from './context.ts';
+import { type CliCommand, type CommandContext, INCOMPLETE_RECORDING_MESSAGE, type RuleHost } from './context.ts';
 import { exerciseCommand } from './exerciseCommand.ts';
 import { linkCommand, openCommand } from './linkCommands.ts';
 import { logsCommand } from './logsCommand.ts';
 import { nodeWorkers } from './nodeWorkers.ts';
-import { readWords } from './options.ts';
+import { parseCommandArgs } from './options.ts';
 import { type Sink, write } from './output.ts';
 import { runCommand } from './runCommand.ts';
 import { savedCommand } from './savedCommand.ts';
@@ -25,7 +25,7 @@ import { whyCommand } from './whyCommand.ts';
 import { worldsCommand } from './worldsCommand.ts';
 
 /** The CLI's injectable dependencies. The streams default to those of this process. */
-export type Surroundings = {
+export type CliEnvironment = {
   /** The bundled `analysis/nodeWorker.ts`. */
   readonly workerUrl?: URL;
   readonly createWorker?: () => AnalysisWorker;
@@ -33,14 +33,14 @@ export type Surroundings = {
   /** The command as users type it, for the help text. */
   readonly call?: string;
   /** Commands that the same executable handles elsewhere, listed in the help and in suggestions. */
-  readonly others?: readonly Pick<Command, 'name' | 'usage' | 'sentence'>[];
+  readonly others?: readonly Pick<CliCommand, 'name' | 'usage' | 'sentence'>[];
   readonly catalogue?: Catalogue;
   readonly stdin?: Readable;
   readonly stdout?: Sink;
   readonly stderr?: Sink;
 };
 
-export const COMMANDS: readonly Command[] = [
+export const COMMANDS: readonly CliCommand[] = [
   worldsCommand,
   runCommand,
   compareCommand,
@@ -67,7 +67,7 @@ const UNKNOWN_NAME_ERROR = /there is no (?:scenario|parameter) [^?]+$/;
  * command-specific, or an invariant broke under `--fail-on-broken`. 2: bad input, with one line on stderr that says
  * what is wrong, where, and what was expected.
  */
-export async function main(argv: readonly string[], environment: Surroundings = {}): Promise<number> {
+export async function main(argv: readonly string[], environment: CliEnvironment = {}): Promise<number> {
   const { stdout = process.stdout, stderr = process.stderr } = environment;
   const outcome = await dispatch(argv, environment, stdout, stderr);
   if (outcome.ok) return outcome.value;
@@ -78,7 +78,7 @@ export async function main(argv: readonly string[], environment: Surroundings = 
 
 async function dispatch(
   argv: readonly string[],
-  environment: Surroundings,
+  environment: CliEnvironment,
   stdout: Sink,
   stderr: Sink,
 ): Promise<Checked<number>> {
@@ -91,13 +91,13 @@ async function dispatch(
   const command = COMMANDS.find((candidate) => candidate.name === name);
   if (command === undefined) {
     const names = [...[...COMMANDS, ...others].map((candidate) => candidate.name), 'help'];
-    const guess = didYouMean(name, names) || `: expected ${oneOf(names)}`;
+    const guess = didYouMean(name, names) || `: expected ${formatAlternatives(names)}`;
     return refuse('command', `there is no command ${describeValue(name)}${guess}`);
   }
-  const args = readWords(rest, name, command.options);
+  const args = parseCommandArgs(rest, name, command.options);
   if (!args.ok) return args;
-  const context: Context = {
-    words: args.value,
+  const context: CommandContext = {
+    args: args.value,
     catalogue: environment.catalogue ?? released,
     createWorker: environment.createWorker ?? nodeWorkers(() => requireWorkerUrl(environment)),
     stdin: environment.stdin ?? process.stdin,
@@ -109,16 +109,16 @@ async function dispatch(
     return await command.run(context);
   } catch (error) {
     if ((error as Partial<UnansweredQuestionError> | undefined)?.question === undefined) throw error;
-    return refuse('SCENARIO', RULE_IS_OPEN);
+    return refuse('SCENARIO', INCOMPLETE_RECORDING_MESSAGE);
   }
 }
 
-function requireWorkerUrl({ workerUrl }: Surroundings): URL {
+function requireWorkerUrl({ workerUrl }: CliEnvironment): URL {
   if (workerUrl === undefined) throw new Error('no worker was bundled: expected its address as workerUrl');
   return workerUrl;
 }
 
-function formatHelp(call: string, commands: readonly Pick<Command, 'usage' | 'sentence'>[]): string {
+function formatHelp(call: string, commands: readonly Pick<CliCommand, 'usage' | 'sentence'>[]): string {
   const lines = commands.map(({ usage, sentence }) => `  ${usage}\n      ${sentence}\n`);
   return `Lockstep in a terminal. Use: ${call} COMMAND …
 

@@ -1,5 +1,5 @@
 import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from '../simulation/scenarios/validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 
 /** `flag` takes no value, `value` takes one, and `pairs` takes one or more `name=value`. */
 type OptionKind = 'flag' | 'value' | 'pairs';
@@ -37,7 +37,7 @@ const OPTIONS: { readonly [name: string]: OptionKind } = {
 };
 
 /** A command's positional operands and named options. */
-export type Words = {
+export type ParsedArgs = {
   readonly operands: readonly string[];
   readonly values: ReadonlyMap<string, string>;
   readonly flags: ReadonlySet<string>;
@@ -45,7 +45,7 @@ export type Words = {
 };
 
 /** Parses the arguments after the command name. `allowed` lists the options that the command accepts. */
-export function readWords(argv: readonly string[], command: string, allowed: readonly string[]): Checked<Words> {
+export function parseCommandArgs(argv: readonly string[], command: string, allowed: readonly string[]): Checked<ParsedArgs> {
   const operands: string[] = [];
   const values = new Map<string, string>();
   const flags = new Set<string>();
@@ -61,7 +61,7 @@ export function readWords(argv: readonly string[], command: string, allowed: rea
     const inlineValue = equals < 0 ? undefined : arg.slice(equals + 1);
     const kind = OPTIONS[name];
     if (kind === undefined || !allowed.includes(name)) {
-      const guess = didYouMean(name, allowed) || `: expected ${oneOf(allowed) || 'none'}`;
+      const guess = didYouMean(name, allowed) || `: expected ${formatAlternatives(allowed) || 'none'}`;
       return refuse(name, `${command} has no option ${describeValue(name)}${guess}`);
     }
     if (kind === 'flag') {
@@ -105,13 +105,13 @@ function takePairs(argv: readonly string[], from: number): string[] {
 }
 
 /** Parses an option as an integer from `min` to `max`. */
-export function readWhole(name: string, text: string, min: number, max: number): Checked<number> {
+export function parseIntegerOption(name: string, text: string, min: number, max: number): Checked<number> {
   if (/^[0-9]{1,16}$/.test(text) && Number(text) >= min && Number(text) <= max) return accept(Number(text));
   return refuse(name, `${name} is ${describeValue(text)}: expected a whole number from ${min} to ${max}`);
 }
 
 /** Parses a range such as `1..1000`, or a single number. */
-export function readRange(name: string, text: string, max: number): Checked<{ first: number; last: number }> {
+export function parseRangeOption(name: string, text: string, max: number): Checked<{ first: number; last: number }> {
   const match = /^([0-9]{1,10})(?:\.\.([0-9]{1,10}))?$/.exec(text);
   const first = Number(match?.[1]);
   const last = Number(match?.[2] ?? match?.[1]);
@@ -120,7 +120,7 @@ export function readRange(name: string, text: string, max: number): Checked<{ fi
 }
 
 /** Parses a shard such as `2/4`, the second of four. */
-export function readShard(name: string, text: string): Checked<{ index: number; of: number }> {
+export function parseShardOption(name: string, text: string): Checked<{ index: number; of: number }> {
   const match = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text);
   const index = Number(match?.[1]);
   const of = Number(match?.[2]);

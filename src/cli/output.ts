@@ -20,7 +20,7 @@ export async function write(sink: Sink, text: string): Promise<void> {
 const BUFFER_CHARACTERS = 65_536;
 
 /** A buffered line writer, so that a long trace is never held in memory. */
-export class LineFile {
+export class LineWriter {
   private readonly file: number;
   private buffer = '';
 
@@ -46,13 +46,13 @@ export class LineFile {
 }
 
 /** Formats a trace entry as one line of NDJSON. `side` is only present in a comparison. */
-export function traceLine(entry: TraceEntry, side?: SideName): string {
+export function formatTraceLine(entry: TraceEntry, side?: SideName): string {
   const { id, atMicros, kind, address, causeId, data } = entry;
   return JSON.stringify({ side, id, atMicros, kind, address, causeId, data });
 }
 
 /** The time column of a line: `12.345 s`, or `9:53:08.800` from one hour on, right-aligned. */
-export function timeColumn(atMicros: number): string {
+export function formatTimeColumn(atMicros: number): string {
   if (atMicros >= msToMicros(HOUR_MS)) return formatTime(atMicros).padStart(11);
   return `${(microsToMs(atMicros) / 1000).toFixed(3).padStart(9)} s`;
 }

@@ -4,24 +4,24 @@ import type { Json } from '../simulation/kernel/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
 /** Timeouts for a program's answers. The first is longer because it includes compilation. */
-export type Patience = { readonly firstMs: number; readonly nextMs: number };
+export type ProgramTimeouts = { readonly firstMs: number; readonly nextMs: number };
 
-const DEFAULT_TIMEOUTS: Patience = { firstMs: 60_000, nextMs: 5_000 };
+const DEFAULT_TIMEOUTS: ProgramTimeouts = { firstMs: 60_000, nextMs: 5_000 };
 /** How long to wait for an answer after a line of other output, before warning the user. */
 const NO_ANSWER_WARNING_MS = 1_000;
 
 /** A learner's program that answers one line per question. `decide` throws a `RuleCodeError` if it fails to. */
-export type Program = { decide(question: Json): Json; close(): Promise<void> };
+export type LearnerProgram = { decide(question: Json): Json; close(): Promise<void> };
 
 /** A shell command line, or an executable with its arguments. */
-export type Start = string | readonly [name: string, ...words: string[]];
+export type ProgramCommand = string | readonly [name: string, ...words: string[]];
 
 export type ProgramOptions = {
   /** `scripts/programThread.mjs` */
   readonly threadUrl: URL;
   /** The working directory. */
   readonly folder: string;
-  readonly patience?: Patience;
+  readonly patience?: ProgramTimeouts;
   /** The error message if the program exits before its first answer. */
   readonly needs?: string;
   /** Receives output lines that are not answers. */
@@ -36,9 +36,9 @@ type ThreadMessage = { readonly line: string } | { readonly ended: string };
  */
 export function startProgram(
   { rule, refuse, words, starter }: Pick<Exercise, 'rule' | 'refuse' | 'words' | 'starter'>,
-  command: Start,
+  command: ProgramCommand,
   { threadUrl, folder, patience: timeouts = DEFAULT_TIMEOUTS, needs, onLog }: ProgramOptions,
-): Program {
+): LearnerProgram {
   const { port1: port, port2 } = new MessageChannel();
   const bell = new Int32Array(new SharedArrayBuffer(4));
   const thread = new Worker(threadUrl, { workerData: { command, folder, port: port2, bell }, transferList: [port2] });

@@ -2,20 +2,20 @@ import { isBroken, runScenario } from '../analysis/run.ts';
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
-import { LineFile, traceLine, write } from './output.ts';
+import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
+import { LineWriter, formatTraceLine, write } from './output.ts';
 
 /** Runs a scenario to its end and prints one JSON object; `--trace` writes the trace as NDJSON. */
-export const runCommand: Command = {
+export const runCommand: CliCommand = {
   name: 'run',
   usage: 'run SCENARIO [--seed N] [--until-ms N] [--set name=value …] [--trace FILE] [--hash] [--fail-on-broken]',
   sentence: 'runs it to its end: promises, measures and where everybody ended, as JSON; both sides where it has two',
   options: [...SCENARIO_OPTIONS, '--trace', '--hash', '--fail-on-broken'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { scenario, world } = loaded.value;
-    const { values, flags } = context.words;
+    const { values, flags } = context.args;
     const path = values.get('--trace');
     const trace = path === undefined ? undefined : openTrace(path);
     if (trace !== undefined && !trace.ok) return trace;
@@ -23,7 +23,7 @@ export const runCommand: Command = {
     const run = (one: Scenario, side?: SideName) =>
       runScenario(one, world, {
         hash: flags.has('--hash'),
-        ...(file && { onEntry: (entry) => file.add(traceLine(entry, side)) }),
+        ...(file && { onEntry: (entry) => file.add(formatTraceLine(entry, side)) }),
       });
     const results = scenario.compare
       ? SIDES.map((side) => run(getSideScenario(scenario, side), side))
@@ -37,7 +37,7 @@ export const runCommand: Command = {
 
 function openTrace(path: string) {
   try {
-    return accept(new LineFile(path));
+    return accept(new LineWriter(path));
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code ?? String(error);
     return refuse('--trace', `--trace: ${path} can't be written (${reason}): expected the path of a file`);

@@ -11,24 +11,24 @@ import { runScenario } from '../analysis/run.ts';
 import { formatDuration } from '../format/format.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, givenPromise, givenScenario, RULE_CANNOT_ANSWER, SCENARIO_OPTIONS } from './context.ts';
+import { type CliCommand, parseInvariantOption, loadScenarioOperand, RECORDED_RULE_MESSAGE, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 
 /** Prints each single change that would have prevented an invariant violation, as soon as it is found. */
-export const savedCommand: Command = {
+export const savedCommand: CliCommand = {
   name: 'saved',
   usage: 'saved SCENARIO [--promise ID] [--seed N] [--set name=value …]',
   sentence:
     'each single change that would have kept a broken promise, until when it helps, and its price; 1 where no promise breaks',
   options: [...SCENARIO_OPTIONS, '--promise'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { world } = loaded.value;
-    const invariantOption = givenPromise(context, world);
+    const invariantOption = parseInvariantOption(context, world);
     if (!invariantOption.ok) return invariantOption;
     const scenario = getSideScenario(loaded.value.scenario, 'first');
-    if (scenario.rule !== undefined) return refuse('SCENARIO', RULE_CANNOT_ANSWER);
+    if (scenario.rule !== undefined) return refuse('SCENARIO', RECORDED_RULE_MESSAGE);
     const invariantId = invariantOption.value;
     const broken = runScenario(scenario, world).promises.filter(
       ({ id, kept }) => kept === false && (invariantId === undefined || id === invariantId),

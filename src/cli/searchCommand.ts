@@ -9,16 +9,16 @@ import { RECORDING_EXHAUSTED_MESSAGE } from '../simulation/scenarios/recordedRul
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, type Context, givenPromise, givenScenario, SCENARIO_OPTIONS } from './context.ts';
-import { readRange, readWhole } from './options.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { type CliCommand, type CommandContext, parseInvariantOption, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
+import { parseRangeOption, parseIntegerOption } from './options.ts';
 import { showProgress, write } from './output.ts';
 
 /**
  * Fuzzes seeds with random faults until an invariant breaks. Writes the shrunk scenario to stdout, and the explanation
  * and link to stderr.
  */
-export const searchCommand: Command = {
+export const searchCommand: CliCommand = {
   name: 'search',
   usage:
     'search SCENARIO [--promise ID] [--seeds 1..1000] [--faults crash,pause,…] [--every-ms N] [--longest-ms N] [--set …]',
@@ -26,14 +26,14 @@ export const searchCommand: Command = {
     'looks for random faults that break a promise, and prints a short run that does as JSON; 1 where it found one',
   options: [...SCENARIO_OPTIONS, '--promise', '--seeds', '--faults', '--every-ms', '--longest-ms'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { world } = loaded.value;
     const scenario = getSideScenario(loaded.value.scenario, 'first');
     if (scenario.rule !== undefined) return refuse('SCENARIO', RECORDING_EXHAUSTED_MESSAGE);
-    const invariantOption = givenPromise(context, world);
+    const invariantOption = parseInvariantOption(context, world);
     if (!invariantOption.ok) return invariantOption;
-    const seeds = readRange('--seeds', context.words.values.get('--seeds') ?? '1..1000', MAX_SEED);
+    const seeds = parseRangeOption('--seeds', context.args.values.get('--seeds') ?? '1..1000', MAX_SEED);
     if (!seeds.ok) return seeds;
     const mix = parseFaultMix(context, scenario, world);
     if (!mix.ok) return mix;
@@ -56,17 +56,17 @@ export const searchCommand: Command = {
   },
 };
 
-function parseFaultMix({ words: { values } }: Context, scenario: Scenario, world: World): Checked<FaultMix> {
+function parseFaultMix({ args: { values } }: CommandContext, scenario: Scenario, world: World): Checked<FaultMix> {
   const defaults = getDefaultFaultMix(scenario, world);
-  const everyMs = readWhole('--every-ms', values.get('--every-ms') ?? `${defaults.everyMs}`, 1, HOUR_MS);
+  const everyMs = parseIntegerOption('--every-ms', values.get('--every-ms') ?? `${defaults.everyMs}`, 1, HOUR_MS);
   if (!everyMs.ok) return everyMs;
-  const longestMs = readWhole('--longest-ms', values.get('--longest-ms') ?? `${defaults.longestMs}`, 1, HOUR_MS);
+  const longestMs = parseIntegerOption('--longest-ms', values.get('--longest-ms') ?? `${defaults.longestMs}`, 1, HOUR_MS);
   if (!longestMs.ok) return longestMs;
   const possible = getApplicableFaultKinds(scenario, world);
   const requested = values.get('--faults')?.split(',') ?? possible;
   const unknown = requested.find((kind) => !possible.includes(kind as FaultKind));
   if (unknown !== undefined)
-    return refuse('--faults', `--faults names ${describeValue(unknown)}: expected one or more of ${oneOf(possible)}`);
+    return refuse('--faults', `--faults names ${describeValue(unknown)}: expected one or more of ${formatAlternatives(possible)}`);
   const kinds = FAULT_KINDS.filter((kind) => requested.includes(kind));
   return accept({ kinds, everyMs: everyMs.value, longestMs: longestMs.value });
 }

@@ -4,27 +4,27 @@ import { shrink } from '../analysis/shrink.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
-import { type Command, givenPromise, givenScenario, SCENARIO_OPTIONS } from './context.ts';
-import { readWhole } from './options.ts';
+import { type CliCommand, parseInvariantOption, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
+import { parseIntegerOption } from './options.ts';
 import { write } from './output.ts';
 
 const MAX_RUNS = 100_000;
 
 /** Shrinks a run that violates an invariant. Writes the shrunk scenario to stdout and the explanation to stderr. */
-export const shrinkCommand: Command = {
+export const shrinkCommand: CliCommand = {
   name: 'shrink',
   usage: 'shrink SCENARIO [--promise ID] [--runs N] [--seed N] [--set name=value …]',
   sentence: 'leaves out whatever a promise breaks without, and prints the short run as JSON; 1 where no promise breaks',
   options: [...SCENARIO_OPTIONS, '--promise', '--runs'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { world } = loaded.value;
     const scenario = getSideScenario(loaded.value.scenario, 'first');
-    const invariantOption = givenPromise(context, world);
+    const invariantOption = parseInvariantOption(context, world);
     if (!invariantOption.ok) return invariantOption;
     const requestedId = invariantOption.value;
-    const runs = readWhole('--runs', context.words.values.get('--runs') ?? '300', 1, MAX_RUNS);
+    const runs = parseIntegerOption('--runs', context.args.values.get('--runs') ?? '300', 1, MAX_RUNS);
     if (!runs.ok) return runs;
     const invariantId = requestedId ?? runScenario(scenario, world).promises.find(({ kept }) => kept === false)?.id;
     const shrunk = invariantId && shrink(scenario, world, invariantId, { maxRuns: runs.value });

@@ -5,19 +5,19 @@ import { planSweep, type Variation } from '../analysis/sweep.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, type Context, givenScenario, parameterValue, SCENARIO_OPTIONS } from './context.ts';
-import { readRange, readShard } from './options.ts';
+import { type CliCommand, type CommandContext, loadScenarioOperand, parseParameterOption, SCENARIO_OPTIONS } from './context.ts';
+import { parseRangeOption, parseShardOption } from './options.ts';
 import { showProgress, write } from './output.ts';
 
 /** Runs a scenario with many seeds and values over worker threads: one JSON line a run, in order of the seeds. */
-export const sweepCommand: Command = {
+export const sweepCommand: CliCommand = {
   name: 'sweep',
   usage:
     'sweep SCENARIO --seeds 1..1000 [--set …] [--vary name=a,b,c …] [--shard 1/4] [--hash] [--verdicts] [--fail-on-broken]',
   sentence: 'many runs: one JSON line each, in order of the seeds',
   options: [...SCENARIO_OPTIONS, '--seeds', '--vary', '--shard', '--hash', '--verdicts', '--fail-on-broken'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const plan = parsePlan(context, loaded.value);
     if (!plan.ok) return plan;
@@ -34,19 +34,19 @@ export const sweepCommand: Command = {
         await write(context.stdout, `${JSON.stringify(line)}\n`);
       },
     });
-    return accept(context.words.flags.has('--fail-on-broken') && broken > 0 ? 1 : 0);
+    return accept(context.args.flags.has('--fail-on-broken') && broken > 0 ? 1 : 0);
   },
 };
 
-function parsePlan(context: Context, { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World }) {
-  const { values, flags, pairs } = context.words;
+function parsePlan(context: CommandContext, { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World }) {
+  const { values, flags, pairs } = context.args;
   const seedsText = values.get('--seeds');
   const seeds =
     seedsText === undefined
       ? accept({ first: scenario.seed, last: scenario.seed })
-      : readRange('--seeds', seedsText, MAX_SEED);
+      : parseRangeOption('--seeds', seedsText, MAX_SEED);
   if (!seeds.ok) return seeds;
-  const shard = values.has('--shard') ? readShard('--shard', values.get('--shard')!) : accept({ index: 1, of: 1 });
+  const shard = values.has('--shard') ? parseShardOption('--shard', values.get('--shard')!) : accept({ index: 1, of: 1 });
   if (!shard.ok) return shard;
   const vary = parseVariations(world, pairs.get('--vary') ?? []);
   if (!vary.ok) return vary;
@@ -64,7 +64,7 @@ function parseVariations(world: World, pairs: readonly (readonly [string, string
   for (const [name, text] of pairs) {
     const values: Variation['values'][number][] = [];
     for (const part of text.split(',')) {
-      const value = parameterValue(world, name, part, '--vary');
+      const value = parseParameterOption(world, name, part, '--vary');
       if (!value.ok) return value;
       if (values.includes(value.value)) {
         return refuse(

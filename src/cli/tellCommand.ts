@@ -6,34 +6,34 @@ import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
-import { outageOf } from '../worlds/outages.ts';
-import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
-import { timeColumn, write } from './output.ts';
+import { findOutage } from '../worlds/outages.ts';
+import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
+import { formatTimeColumn, write } from './output.ts';
 
 /** Simulated time between two writes, so that a long run's output streams. */
 const SLICE_MICROS = 1_000_000;
 
 /** Prints the run's event log with timestamps, followed by its counts and invariant results. */
-export const tellCommand: Command = {
+export const tellCommand: CliCommand = {
   name: 'tell',
   usage: 'tell SCENARIO [--short] [--seed N] [--until-ms N] [--set name=value …]',
   sentence: 'the run as sentences, with counts at the end; --short: only the captions that the stage shows',
   options: [...SCENARIO_OPTIONS, '--short'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { world } = loaded.value;
     const scenario = getSideScenario(loaded.value.scenario, 'first');
-    if (context.words.flags.has('--short')) {
+    if (context.args.flags.has('--short')) {
       const captions = narrate(loaded.value.scenario, world).filter(({ text }) => text !== scenario.watch);
-      await write(context.stdout, captions.map(({ atMs, text }) => `${timeColumn(atMs * 1_000)}  ${text}\n`).join(''));
+      await write(context.stdout, captions.map(({ atMs, text }) => `${formatTimeColumn(atMs * 1_000)}  ${text}\n`).join(''));
       return accept(0);
     }
     let lines = '';
     const simulation = startRun(scenario, world, {
       onEntry(entry) {
         const sentence = world.tell(entry);
-        if (sentence !== undefined) lines += `${timeColumn(entry.atMicros)}  ${sentence.text}\n`;
+        if (sentence !== undefined) lines += `${formatTimeColumn(entry.atMicros)}  ${sentence.text}\n`;
       },
     });
     const untilMicros = msToMicros(scenario.untilMs);
@@ -45,7 +45,7 @@ export const tellCommand: Command = {
       if (chunk !== '') await write(context.stdout, chunk);
     }
     const { promises } = getRunResult(simulation, scenario, world, {});
-    const ending = `${timeColumn(untilMicros)}  The run ends.\n`;
+    const ending = `${formatTimeColumn(untilMicros)}  The run ends.\n`;
     await write(
       context.stdout,
       `${ending}\n${formatCounts(getMetricValues(simulation, world))}\n${formatVerdicts(promises, world)}`,
@@ -57,7 +57,7 @@ export const tellCommand: Command = {
 
 /** If the preset models a real outage, describes how reality differed and cites the incident report. */
 function formatOutageNote(preset: string | undefined): string {
-  const outage = outageOf(preset);
+  const outage = findOutage(preset);
   if (outage === undefined) return '';
   const { at, date, report, different } = outage;
   return `\nWhat was different\n  ${different}\n  ${at}, ${date}: ${report.title}\n  ${report.url}\n`;

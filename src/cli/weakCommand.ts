@@ -5,9 +5,9 @@ import { formatCounted, formatDuration, formatShare } from '../format/format.ts'
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { withDisplayNamesCapitalised } from '../simulation/scenarios/names.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
-import { hindsightOf } from '../worlds/hindsight.ts';
-import { type Command, type Context, givenScenario, RULE_CANNOT_ANSWER, SCENARIO_OPTIONS } from './context.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { hindsightByWorld } from '../worlds/hindsight.ts';
+import { type CliCommand, type CommandContext, loadScenarioOperand, RECORDED_RULE_MESSAGE, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 
 const FAULT_LABELS: { readonly [fault in SingleFault]: string } = {
@@ -20,20 +20,20 @@ const FAULT_LABELS: { readonly [fault in SingleFault]: string } = {
 const MAX_LISTED_INTERVALS = 5;
 
 /** Prints, for each process, when a single fault would break an invariant. */
-export const weakCommand: Command = {
+export const weakCommand: CliCommand = {
   name: 'weak',
   usage: 'weak SCENARIO [--fault crash|pause|cut] [--seed N] [--set name=value …]',
   sentence:
     'for each process, the moments at which one fault breaks a promise that the run keeps; 1 where none breaks any',
   options: [...SCENARIO_OPTIONS, '--fault'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const faults = parseFaultOption(context);
     if (!faults.ok) return faults;
     const { world } = loaded.value;
     const scenario = getSideScenario(loaded.value.scenario, 'first');
-    if (scenario.rule !== undefined) return refuse('SCENARIO', RULE_CANNOT_ANSWER);
+    if (scenario.rule !== undefined) return refuse('SCENARIO', RECORDED_RULE_MESSAGE);
     let isWeak = false;
     for (const fault of faults.value) {
       const report = [...findVulnerabilities(scenario, world, fault)].at(-1);
@@ -48,12 +48,12 @@ export const weakCommand: Command = {
   },
 };
 
-function parseFaultOption({ words }: Context): Checked<readonly SingleFault[]> {
+function parseFaultOption({ args: words }: CommandContext): Checked<readonly SingleFault[]> {
   const requested = words.values.get('--fault');
   if (requested === undefined) return accept(SINGLE_FAULTS);
   const fault = SINGLE_FAULTS.find((one) => one === requested);
   return fault === undefined
-    ? refuse('--fault', `--fault is ${describeValue(requested)}: expected ${oneOf(SINGLE_FAULTS)}`)
+    ? refuse('--fault', `--fault is ${describeValue(requested)}: expected ${formatAlternatives(SINGLE_FAULTS)}`)
     : accept([fault]);
 }
 
@@ -63,7 +63,7 @@ function formatReport(
   scenario: Scenario,
   world: World,
 ): string {
-  const duration = formatDuration(1_000 * getFaultDurationMs(scenario, hindsightOf[world.id]!));
+  const duration = formatDuration(1_000 * getFaultDurationMs(scenario, hindsightByWorld[world.id]!));
   const what = `${FAULT_LABELS[fault]} of ${duration}`;
   if (strips.every(({ stretches }) => stretches.length === 0))
     return `${what} breaks no promise (${formatCounted(trials, 'moment')} tried).\n`;

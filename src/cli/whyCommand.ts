@@ -2,24 +2,24 @@ import { explain } from '../analysis/explain.ts';
 import { answerInWords, type Thing } from '../narration/why.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
-import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
-import { readWhole } from './options.ts';
+import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
+import { parseIntegerOption } from './options.ts';
 import { write } from './output.ts';
 
 /** Explains the state of a process, a job or an invariant at a given time, or why there is no leader. */
-export const whyCommand: Command = {
+export const whyCommand: CliCommand = {
   name: 'why',
   usage: 'why SCENARIO [--at MS] [--about ADDRESS|JOB|PROMISE] [--seed N] [--set name=value …]',
   sentence:
     'why something is as it is at a moment: server-2, job 3 (as 3), noJobLost; without --about, why nobody leads or what broke first',
   options: [...SCENARIO_OPTIONS, '--at', '--about'],
   async run(context) {
-    const loaded = await givenScenario(context);
+    const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { scenario, world } = loaded.value;
-    const at = readWhole('--at', context.words.values.get('--at') ?? String(scenario.untilMs), 0, scenario.untilMs);
+    const at = parseIntegerOption('--at', context.args.values.get('--at') ?? String(scenario.untilMs), 0, scenario.untilMs);
     if (!at.ok) return at;
-    const aboutOption = context.words.values.get('--about');
+    const aboutOption = context.args.values.get('--about');
     const atMicros = msToMicros(at.value);
     const question = { atMicros, knownMicros: atMicros };
     for (const about of getCandidateSubjects(aboutOption, world.watchers)) {

@@ -2,16 +2,16 @@ import { getCommands } from '../simulation/scenarios/commands.ts';
 import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import type { Command } from './context.ts';
+import type { CliCommand } from './context.ts';
 import { write } from './output.ts';
 
 /** Prints the catalogue as JSON: everything that a scenario can refer to. */
-export const worldsCommand: Command = {
+export const worldsCommand: CliCommand = {
   name: 'worlds',
   usage: 'worlds',
   sentence: 'the catalogue as JSON: worlds, parameters, commands, scenarios, promises, measures',
   options: [],
-  async run({ words, catalogue, stdout }) {
+  async run({ args: words, catalogue, stdout }) {
     if (words.operands.length > 0)
       return refuse('worlds', 'the command worlds takes no arguments: expected worlds alone');
     const described = {

@@ -5,7 +5,7 @@ import { sortedJson } from '../simulation/scenarios/json.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
-import { worldOf } from '../worlds/index.ts';
+import { getWorld } from '../worlds/index.ts';
 import { createDecisionRecorder, gradeSituation, type WithRule } from './grade.ts';
 import { getGradingContext, toGradedSituation } from './gradeVersion.ts';
 import type { BrokenRun, CodeEvent, CodeRequest, StressTestProgress } from './messages.ts';
@@ -67,7 +67,7 @@ async function* recordDecisions(
 ): AsyncGenerator<CodeEvent, void> {
   const { recorded, mistake } = await withRule((decide) => {
     const { decider, recorded } = createDecisionRecorder(exercise, decide);
-    const run = startRun(scenario, worldOf(scenario.world)!, { decider });
+    const run = startRun(scenario, getWorld(scenario.world)!, { decider });
     try {
       run.runUntil(msToMicros(scenario.untilMs));
     } catch (error) {

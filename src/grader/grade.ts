@@ -2,12 +2,12 @@ import { addRandomFaults } from '../analysis/randomFaults.ts';
 import { recordRun } from '../analysis/record.ts';
 import { startRun } from '../analysis/run.ts';
 import { inlineRandomFaults } from '../analysis/shrink.ts';
-import { at, type CheckFailure } from '../narration/entries.ts';
+import { formatEntryTime, type CheckFailure } from '../narration/entries.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Json } from '../simulation/kernel/types.ts';
 import { recordRule } from '../simulation/scenarios/recordedRule.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { type Check, checksOf, type Exercise, type Situation, scenarioOf, type Version } from '../worlds/exercise.ts';
+import { type ExerciseCheck, getAllChecks, type Exercise, type ExerciseSituation, createSituationScenario, type RuleVersion } from '../worlds/exercise.ts';
 import type { CodeError } from './ruleCodeError.ts';
 import { RuleCodeError } from './ruleCodeError.ts';
 
@@ -15,9 +15,9 @@ import { RuleCodeError } from './ruleCodeError.ts';
  * The result of one situation: a scenario that replays the run without the rule's code, and the outcome of each check.
  */
 export type SituationResult = {
-  readonly situation: Situation;
+  readonly situation: ExerciseSituation;
   readonly scenario: Scenario;
-  readonly checks: readonly { readonly check: Check; readonly fault: CheckFailure | undefined }[];
+  readonly checks: readonly { readonly check: ExerciseCheck; readonly fault: CheckFailure | undefined }[];
   /** Set if the rule threw. The run then ends just before the error, and every check fails. */
   readonly mistake?: CodeError;
 };
@@ -34,12 +34,12 @@ export type GradingContext = { readonly world: World; readonly library: readonly
 /** Runs one situation with a rule. */
 export function gradeSituation(
   exercise: Exercise,
-  situation: Situation,
+  situation: ExerciseSituation,
   decide: Decide,
   context: GradingContext,
 ): SituationResult {
   const { world, library, seed } = context;
-  const base = scenarioOf(situation, library, seed);
+  const base = createSituationScenario(situation, library, seed);
   const scenario = situation.faults ? addRandomFaults(base, world, situation.faults) : base;
   return gradeScenario(exercise, situation, inlineRandomFaults(scenario, world), decide, world);
 }
@@ -47,13 +47,13 @@ export function gradeSituation(
 /** Grades the given variant of a situation, which may have another seed or script. */
 export function gradeScenario(
   exercise: Exercise,
-  situation: Situation,
+  situation: ExerciseSituation,
   plain: Scenario,
   decide: Decide,
   world: World,
 ): SituationResult {
   const recording = createDecisionRecorder(exercise, decide);
-  const checks = checksOf(exercise).filter(({ situations }) => situations.includes(situation.id));
+  const checks = getAllChecks(exercise).filter(({ situations }) => situations.includes(situation.id));
   try {
     const run = recordRun(plain, world, recording.decider);
     const scenario = { ...plain, rule: recording.recorded() };
@@ -88,11 +88,11 @@ function truncateAtRuleError(
   const untilMs = Math.max(1, Math.ceil(atMicros / 1_000) - 1);
   return {
     scenario: { ...scenario, untilMs, script: scenario.script.filter(({ atMs }) => atMs <= untilMs) },
-    fault: { atMicros: msToMicros(untilMs), because: `Your rule stopped ${at({ atMicros })}.` },
+    fault: { atMicros: msToMicros(untilMs), because: `Your rule stopped ${formatEntryTime({ atMicros })}.` },
   };
 }
 
 export const decideWith =
-  (version: Version) =>
+  (version: RuleVersion) =>
   (question: Json): Json =>
     version.decide(question as never);

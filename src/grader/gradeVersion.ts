@@ -1,8 +1,8 @@
 import type { CheckFailure } from '../narration/entries.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { type Situation, versionsOf } from '../worlds/exercise.ts';
+import { type ExerciseSituation, getRuleVersions } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
-import { worldOf } from '../worlds/index.ts';
+import { getWorld } from '../worlds/index.ts';
 import { catalogue } from '../worlds/released.ts';
 import { decideWith, gradeSituation, type SituationResult } from './grade.ts';
 
@@ -19,7 +19,7 @@ export type GradeVersionRequest = { readonly exercise: string; readonly version:
 /** Grades a built-in version of a rule in each situation of its exercise. */
 export function* gradeVersion({ exercise: id, version: name }: GradeVersionRequest): Generator<GradedSituation> {
   const exercise = exercises.find((candidate) => candidate.id === id);
-  const version = exercise && versionsOf(exercise).find((candidate) => candidate.id === name);
+  const version = exercise && getRuleVersions(exercise).find((candidate) => candidate.id === name);
   if (exercise === undefined || version === undefined) throw new Error(`there is no version ${name} of ${id}`);
   for (const situation of exercise.situations)
     yield toGradedSituation(
@@ -29,12 +29,12 @@ export function* gradeVersion({ exercise: id, version: name }: GradeVersionReque
 }
 
 /** Looks up the world and the presets for a situation. */
-export function getGradingContext({ preset: id }: Situation): {
+export function getGradingContext({ preset: id }: ExerciseSituation): {
   readonly world: World;
   readonly library: readonly Scenario[];
 } {
   const library = catalogue.presets;
-  return { world: worldOf(library.find(({ preset }) => preset === id)!.world)!, library };
+  return { world: getWorld(library.find(({ preset }) => preset === id)!.world)!, library };
 }
 
 export const toGradedSituation = ({ situation, scenario, checks }: SituationResult, code: string): GradedSituation => ({

@@ -1,6 +1,6 @@
 import { deltaDebug } from '../analysis/deltaDebug.ts';
 import { groupWithRecoveries } from '../analysis/shrink.ts';
-import { checksOf, type Exercise } from '../worlds/exercise.ts';
+import { getAllChecks, type Exercise } from '../worlds/exercise.ts';
 import { type Decide, decideWith, gradeScenario, gradeSituation, type WithRule } from './grade.ts';
 import { getGradingContext } from './gradeVersion.ts';
 import type { BrokenRun, StressTestCheck, StressTestProgress } from './messages.ts';
@@ -19,7 +19,7 @@ export async function* stressTestRule(
   runs: number,
 ): AsyncGenerator<StressTestProgress, void> {
   const { randomFaults } = exercise;
-  let checks: readonly StressTestCheck[] = checksOf(exercise).map(({ id, title }) => ({ id, title, held: 0 }));
+  let checks: readonly StressTestCheck[] = getAllChecks(exercise).map(({ id, title }) => ({ id, title, held: 0 }));
   let passedRuns = 0;
   yield { runs: 0, held: passedRuns, checks, broken: [] };
   for (let run = 0; run < runs; run++) {

@@ -6,10 +6,10 @@ import { plainText, timeLink } from './wording.ts';
 export type CheckFailure = { readonly atMicros: Micros; readonly because: string };
 
 /** "at 1.239 s". */
-export const at = (entry: Pick<TraceEntry, 'atMicros'>): string => plainText(timeLink(entry));
+export const formatEntryTime = (entry: Pick<TraceEntry, 'atMicros'>): string => plainText(timeLink(entry));
 
 /** The run's entries of one kind, oldest first. */
-export const all = <W extends WorldTypes, Kind extends EntryKind<W>>(
+export const getEntriesOfKind = <W extends WorldTypes, Kind extends EntryKind<W>>(
   { entries }: RecordedRun<W>,
   kind: Kind,
 ): readonly EntryOf<W, Kind>[] =>

@@ -16,7 +16,7 @@ export type DroppedMessage = {
 type WorldNames<W extends WorldTypes = WorldTypes> = {
   readonly cast: readonly CastDescription[];
   readonly parameters: readonly ParameterDescription[];
-  readonly ofMessage: (message: MessageOf<W>, reason: DropReason) => DroppedMessage;
+  readonly describeMessage: (message: MessageOf<W>, reason: DropReason) => DroppedMessage;
   /** Custom descriptions of a new value, for parameters whose label is not enough. */
   readonly settings?: { readonly [Name in ParamName<W>]?: (value: W['params'][Name]) => string | undefined };
 };
@@ -43,7 +43,7 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
   names: WorldNames<W>,
 ): (entry: TraceEntry) => Sentence | undefined {
   // The entries come from the same world, so its callbacks get only its own messages and values.
-  const { cast, parameters, ofMessage, settings = {} } = names as unknown as WorldNames;
+  const { cast, parameters, describeMessage: ofMessage, settings = {} } = names as unknown as WorldNames;
   const described = new Map(parameters.map((parameter) => [parameter.name, parameter]));
   const name = (address: unknown) => withDisplayNames({ cast }, String(address));
   const getLabel = (parameter: string) => described.get(parameter)?.label ?? parameter;

@@ -3,7 +3,7 @@ import type { Address, Micros, ParamName, TraceEntry, WorldTypes, WorldView } fr
 import type { Band } from '../simulation/metrics/metric.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { EntryIndex } from './entryIndex.ts';
-import { msOf, Story } from './story.ts';
+import { getEntryMs, Story } from './story.ts';
 import { capitalise, formatProcesses, formatSpan, timeLink } from './wording.ts';
 
 /** No process records that a job is lost. The run recorder derives these entries from the `noJobLost` checker. */
@@ -185,7 +185,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
       }
       case 'paused': {
         const end = this.first('resumed', (candidate) => candidate.address === address && candidate.id > entry.id);
-        const length = end === undefined ? '' : `, for ${formatSpan(msOf(end) - msOf(entry))}`;
+        const length = end === undefined ? '' : `, for ${formatSpan(getEntryMs(end) - getEntryMs(entry))}`;
         return isOwn ? `You paused ${name} ${when}${length}.` : `${capitalise(name)} was paused ${when}${length}.`;
       }
       case 'diskWiped':

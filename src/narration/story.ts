@@ -45,7 +45,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   }
 
   hear(entry: TraceEntry<W>): void {
-    this.nowMs = msOf(entry);
+    this.nowMs = getEntryMs(entry);
     if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros))
       this.randomFaultOrdinals.set(entry.id, ++this.randomFaultCount);
     // A resume is caused by its pause, so it inherits the ordinal.
@@ -78,7 +78,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   /** Whether no command has been issued since the scenario's opening time. */
   isUntouched(): boolean {
     const { opensAtMs = 0 } = this.scenario;
-    return this.last('commandGiven', (entry) => msOf(entry) >= opensAtMs) === undefined;
+    return this.last('commandGiven', (entry) => getEntryMs(entry) >= opensAtMs) === undefined;
   }
 
   /** The message or timer that caused this entry. */
@@ -120,7 +120,7 @@ export class LiveStory<W extends WorldTypes = WorldTypes> extends Story<W> {
   }
 }
 
-export const msOf = ({ atMicros }: TraceEntry): number => microsToMs(atMicros);
+export const getEntryMs = ({ atMicros }: TraceEntry): number => microsToMs(atMicros);
 
 /** The jobs and processes that the question names. Captions about them have priority. */
 function findSubjects({ question = '', watch = '' }: Scenario): readonly string[] {

@@ -5,11 +5,11 @@ import { getSideScenario, withParameter, withSeed } from '../simulation/scenario
 import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
 import { asSentence } from '../simulation/scenarios/validation.ts';
-import { aftermathMs, roundedUpMs } from './aftermath.ts';
-import { type Deck, RULE_MS } from './deck.ts';
-import { isGivenBy, missedCommandsOf, missedSentence } from './folds.ts';
-import { momentOf, type OwnedScenario, withAction, withCommand, withEntryAgain, withoutEntry } from './scripts.ts';
-import { noteRemarks, withRemarksChecked } from './stops.ts';
+import { getRunExtensionMs, roundUpRunMs } from './aftermath.ts';
+import { type SessionCore, RULE_CHANGE_BUDGET_MS } from './deck.ts';
+import { isIssuedByEntry, getMissedCommands, describeMissedCommand } from './folds.ts';
+import { getEntryMicros, type EditableScenario, withAction, withCommand, withEntryEnabled, withEntryDisabled } from './scripts.ts';
+import { recordStopOrigins, withStaleStopsMarked } from './stops.ts';
 import type { SessionActions } from './types.ts';
 
 export const PAST_CHANGED = 'You changed the past. The run before is kept.';
@@ -37,7 +37,7 @@ const getLogReplayParameters = ({ parameters }: World, values: Parameters): read
   parameters.flatMap(({ name, ofRecord }) => (ofRecord && values[name] === true ? [name] : []));
 
 /** Creates the session actions that edit the open scenario. */
-export function actingOn(core: Deck): EditActions {
+export function createEditActions(core: SessionCore): EditActions {
   const { recording, playhead, undoStack } = core;
   const isAtFrontierZero = (): boolean => recording.history.frontierMicros === 0;
 
@@ -51,28 +51,28 @@ export function actingOn(core: Deck): EditActions {
   }
 
   /** Switches to the edited scenario and pushes an undo step. */
-  function applyEdit(next: OwnedScenario): void {
-    undoStack.steps = undoStack.with({ state: recording.current, atMicros: playhead.micros });
-    recording.adopt({ ...next, scenario: withRemarksChecked(next.scenario, recording.opened, recording.preset) });
+  function applyEdit(next: EditableScenario): void {
+    undoStack.steps = undoStack.withStep({ state: recording.current, atMicros: playhead.micros });
+    recording.switchTo({ ...next, scenario: withStaleStopsMarked(next.scenario, recording.opened, recording.preset) });
   }
 
   /** The run's end time after an action at `atMicros`, extended if needed so that the action's effects are visible. */
   function getEndMsAfterAction(atMicros: Micros): number {
     const { opened, current } = recording;
-    const endMs = microsToMs(atMicros) + aftermathMs(playhead.moment.view, opened.untilMs);
+    const endMs = microsToMs(atMicros) + getRunExtensionMs(playhead.moment.view, opened.untilMs);
     const { untilMs } = current.scenario;
-    return endMs <= untilMs ? untilMs : Math.min(getMaxRunMs(untilMs), roundedUpMs(endMs, opened.untilMs));
+    return endMs <= untilMs ? untilMs : Math.min(getMaxRunMs(untilMs), roundUpRunMs(endMs, opened.untilMs));
   }
 
   /** Applies an edit of one script entry. Branches the run if the entry was already executed. */
-  function applyEntryEdit(entry: ScenarioEntry, next: OwnedScenario): void {
+  function applyEntryEdit(entry: ScenarioEntry, next: EditableScenario): void {
     if (!validate(next.scenario)) return;
-    const atMicros = momentOf(entry);
+    const atMicros = getEntryMicros(entry);
     const isPast = atMicros <= recording.history.frontierMicros;
-    const runA = isPast ? recording.asRun() : core.state.runA;
+    const runA = isPast ? recording.captureRun() : core.state.runA;
     const toEvent = playhead.micros < atMicros ? playhead.event : undefined;
     applyEdit(next);
-    core.go({ toMicros: playhead.micros, toEvent }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+    core.seek({ toMicros: playhead.micros, toEvent }, { runA, notice: isPast ? PAST_CHANGED : undefined });
   }
 
   /** Restarts the run, for a change that cannot be expressed as a script entry. */
@@ -80,10 +80,10 @@ export function actingOn(core: Deck): EditActions {
     if (!validate(scenario)) return;
     const isPast = !isAtFrontierZero();
     const { runA, playing } = core.state;
-    const before = isPast ? recording.asRun() : runA;
+    const before = isPast ? recording.captureRun() : runA;
     applyEdit({ ...recording.current, scenario });
-    core.stopping.startAgain();
-    core.go(
+    core.stopTracker.reset();
+    core.seek(
       { toMicros: isPast ? recording.openingMicros : 0 },
       { runA: before, playing: !isPast && playing, notice: isPast ? RUN_STARTED_AGAIN : undefined },
     );
@@ -100,23 +100,23 @@ export function actingOn(core: Deck): EditActions {
         core.store.setState({ notice: RUN_HAS_ENDED });
         return;
       }
-      const opened: OwnedScenario = { ...current, scenario: { ...current.scenario, untilMs } };
+      const opened: EditableScenario = { ...current, scenario: { ...current.scenario, untilMs } };
       const withoutLogReplay = getLogReplayParameters(world, playhead.moment.view.parameters)
         .filter((name) => name !== command.parameter)
         .reduce((state, name) => withAction(state, atMicros, { do: 'set', parameter: name, value: false }), opened);
       const next = withAction(withoutLogReplay, atMicros, command);
       if (!validate(next.scenario)) return;
       const isPast = atMicros <= history.frontierMicros || next.left > 0;
-      const runA = isPast ? recording.asRun() : core.state.runA;
+      const runA = isPast ? recording.captureRun() : core.state.runA;
       applyEdit(next);
       const reportIfMissed = (): void => {
         const entry = next.scenario.script[next.index]!;
-        const missed = missedCommandsOf(core.state.frontier).find((one) => isGivenBy(entry, one));
+        const missed = getMissedCommands(core.state.frontier).find((one) => isIssuedByEntry(entry, one));
         if (missed === undefined) return;
-        const sentence = missedSentence({ world, scenario: next.scenario }, side, missed.reason);
+        const sentence = describeMissedCommand({ world, scenario: next.scenario }, side, missed.reason);
         core.store.setState({ notice: isPast ? `${sentence} ${PAST_CHANGED}` : sentence });
       };
-      core.go({ toMicros: atMicros, arrive: reportIfMissed }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+      core.seek({ toMicros: atMicros, arrive: reportIfMissed }, { runA, notice: isPast ? PAST_CHANGED : undefined });
     },
 
     setParameter(name, value) {
@@ -140,17 +140,17 @@ export function actingOn(core: Deck): EditActions {
 
     setRule(rule, code) {
       const { current } = recording;
-      const runA = current.scenario.code === code ? core.state.runA : recording.asRun();
+      const runA = current.scenario.code === code ? core.state.runA : recording.captureRun();
       const next = { ...current.scenario, rule, code };
-      recording.adopt({ ...current, scenario: withRemarksChecked(next, recording.opened, recording.preset) });
-      core.go({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_MS);
+      recording.switchTo({ ...current, scenario: withStaleStopsMarked(next, recording.opened, recording.preset) });
+      core.seek({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_CHANGE_BUDGET_MS);
     },
 
     write(words) {
       const { current, opened, preset } = recording;
-      noteRemarks({ scenario: current.scenario, opened, preset }, words.stops ?? []);
+      recordStopOrigins({ scenario: current.scenario, opened, preset }, words.stops ?? []);
       applyEdit({ ...current, scenario: { ...current.scenario, ...words } });
-      core.show({ notice: undefined });
+      core.publish({ notice: undefined });
     },
 
     changeSide(name, side) {
@@ -160,17 +160,17 @@ export function actingOn(core: Deck): EditActions {
       const next = { ...scenario, compare: { ...scenario.compare, [name]: side } };
       if (!validate(next)) return;
       applyEdit({ ...current, scenario: next });
-      core.go({ toMicros: playhead.micros }, { notice: undefined });
+      core.seek({ toMicros: playhead.micros }, { notice: undefined });
     },
 
     removeEntry(index) {
       const entry = recording.current.scenario.script[index];
-      if (entry !== undefined) applyEntryEdit(entry, withoutEntry(recording.current, index));
+      if (entry !== undefined) applyEntryEdit(entry, withEntryDisabled(recording.current, index));
     },
 
     putEntryBack(place) {
       const one = recording.current.off.find((off) => off.place === place);
-      if (one !== undefined) applyEntryEdit(one.entry, withEntryAgain(recording.current, place));
+      if (one !== undefined) applyEntryEdit(one.entry, withEntryEnabled(recording.current, place));
     },
 
     editEntry(index, command) {

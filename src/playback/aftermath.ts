@@ -6,7 +6,7 @@ import type { Micros, WorldView } from '../simulation/kernel/types.ts';
  * pending timer has fired plus a quarter of the original length. Clamped to between half and all of the original
  * length.
  */
-export function aftermathMs(view: WorldView, originalLengthMs: number): number {
+export function getRunExtensionMs(view: WorldView, originalLengthMs: number): number {
   const dueTimes: readonly Micros[] = view
     .addresses()
     .flatMap((address) => view.process(address)?.timers.map(({ dueMicros }) => dueMicros) ?? []);
@@ -15,7 +15,7 @@ export function aftermathMs(view: WorldView, originalLengthMs: number): number {
 }
 
 /** Rounds up to a power of ten that is at most a tenth of the run's length, which keeps links short. */
-export function roundedUpMs(ms: number, originalLengthMs: number): number {
+export function roundUpRunMs(ms: number, originalLengthMs: number): number {
   let step = 1;
   while (100 * step <= originalLengthMs) step *= 10;
   return Math.ceil(ms / step) * step;

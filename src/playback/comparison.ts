@@ -1,14 +1,14 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { FRAME_MS, PRESS_MS } from './deck.ts';
+import { FRAME_BUDGET_MS, ACTION_BUDGET_MS } from './deck.ts';
 import type { Playable } from './player.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
 import type { SessionActions } from './types.ts';
 
 /** `second` is the second side's session, if the scenario is a comparison. */
-export type Sides = { readonly second: Session | undefined };
+export type ComparisonState = { readonly second: Session | undefined };
 
 /** Both runs of a comparison on one clock. The page's own session is the first side, and the second follows it. */
-export type Comparison = StoreApi<Sides> & {
+export type Comparison = StoreApi<ComparisonState> & {
   /** Advances both sessions within one frame's time budget. */
   readonly playable: Playable;
 };
@@ -21,7 +21,7 @@ const comparisons = new WeakMap<Session, Comparison>();
 /**
  * Returns the cached comparison of `first`, which keeps a second session in sync whenever the scenario has two sides.
  */
-export function comparisonOf(first: Session): Comparison {
+export function getComparison(first: Session): Comparison {
   const cached = comparisons.get(first);
   if (cached !== undefined) return cached;
   const comparison = createComparison(first);
@@ -30,7 +30,7 @@ export function comparisonOf(first: Session): Comparison {
 }
 
 export function createComparison(first: Session, options: Pick<SessionOptions, 'now'> = {}): Comparison {
-  const store = createStore<Sides>(() => ({ second: undefined }));
+  const store = createStore<ComparisonState>(() => ({ second: undefined }));
   /** Wall time since the previous frame. Only set while a frame advances. */
   let frameMs: number | undefined;
 
@@ -42,7 +42,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
       ([key, value]) => typeof value === 'function' && !NON_DELEGATED_ACTIONS.includes(key),
     );
     second.setState({ ...(Object.fromEntries(delegated) as Partial<SessionActions>), speed, selection });
-    second.follow(first, PRESS_MS, 0);
+    second.follow(first, ACTION_BUDGET_MS, 0);
     store.setState({ second });
   }
   open();
@@ -59,7 +59,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
       state.scenario !== before.scenario ||
       state.playing !== before.playing
     )
-      second.follow(first, frameMs === undefined ? PRESS_MS : FRAME_MS / 2, frameMs ?? 0);
+      second.follow(first, frameMs === undefined ? ACTION_BUDGET_MS : FRAME_BUDGET_MS / 2, frameMs ?? 0);
   });
 
   function advance(wallMs: number): void {
@@ -69,7 +69,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     if (second.getState().goingMicros !== undefined) second.getState().advance(wallMs);
     if (second.getState().goingMicros !== undefined) return;
     frameMs = wallMs;
-    first.getState().advance(wallMs, FRAME_MS / 2);
+    first.getState().advance(wallMs, FRAME_BUDGET_MS / 2);
     frameMs = undefined;
   }
 

@@ -2,53 +2,53 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
-import { type Journey, Playhead } from './playhead.ts';
+import { type SeekTarget, Playhead } from './playhead.ts';
 import { Recording, type RecordingOptions } from './recording.ts';
-import type { OwnedScenario } from './scripts.ts';
-import { boundedSpeed } from './speed.ts';
-import { Stopping } from './stopping.ts';
+import type { EditableScenario } from './scripts.ts';
+import { clampSpeed } from './speed.ts';
+import { StopTracker } from './stopping.ts';
 import type { SessionActions, SessionState } from './types.ts';
-import { type Steps, UndoStack } from './undoStack.ts';
+import { type UndoHistory, UndoStack } from './undoStack.ts';
 
 /** State patch that clears the stop explanation and its highlighted processes. */
-export const GOES_ON = { stoppedBecause: undefined, meant: [] } as const;
+export const NO_STOP = { stoppedBecause: undefined, meant: [] } as const;
 
 /** Wall time that one frame may spend on simulating. */
-export const FRAME_MS = 8;
+export const FRAME_BUDGET_MS = 8;
 /** A user action may block for a few frames. Most seeks finish by then, so no intermediate state is drawn. */
-export const PRESS_MS = 4 * FRAME_MS;
+export const ACTION_BUDGET_MS = 4 * FRAME_BUDGET_MS;
 /**
  * A rule change reruns the simulation from the start. The larger budget keeps the stage from jumping back meanwhile.
  */
-export const RULE_MS = 100;
+export const RULE_CHANGE_BUDGET_MS = 100;
 
 export type SessionOptions = RecordingOptions & {
   readonly viewMicros?: Micros;
   /** Undo history inherited from an earlier session. */
-  readonly steps?: Steps | undefined;
+  readonly steps?: UndoHistory | undefined;
 };
 
 /** What all session actions operate on: the recording, its playhead, the undo stack and the store. */
-export class Deck {
+export class SessionCore {
   readonly recording: Recording;
   readonly playhead: Playhead;
   readonly undoStack: UndoStack;
-  readonly stopping = new Stopping();
+  readonly stopTracker = new StopTracker();
   readonly store: StoreApi<SessionState & SessionActions>;
 
-  constructor(options: SessionOptions, createActions: (deck: Deck) => SessionActions) {
+  constructor(options: SessionOptions, createActions: (deck: SessionCore) => SessionActions) {
     this.recording = new Recording(options);
     this.playhead = new Playhead(this.recording);
     this.undoStack = new UndoStack(options.steps);
     const { openingMicros, opened } = this.recording;
-    this.playhead.journey = {
-      toMicros: options.viewMicros === undefined ? openingMicros : this.recording.inBounds(options.viewMicros),
-      arrive: this.sayRemark,
+    this.playhead.pendingSeek = {
+      toMicros: options.viewMicros === undefined ? openingMicros : this.recording.clamp(options.viewMicros),
+      arrive: this.showStopAtPlayhead,
     };
-    const initialPatch = this.playhead.proceed(PRESS_MS);
-    const speed = boundedSpeed(opened.speed);
+    const initialPatch = this.playhead.continueSeek(ACTION_BUDGET_MS);
+    const speed = clampSpeed(opened.speed);
     this.store = createStore<SessionState & SessionActions>(() => ({
-      ...this.look(true),
+      ...this.deriveState(true),
       playing: false,
       speed,
       effectiveSpeed: speed,
@@ -57,15 +57,15 @@ export class Deck {
       selection: undefined,
       stageView: 'picture',
       notice: undefined,
-      ...GOES_ON,
+      ...NO_STOP,
       ...initialPatch,
       ...createActions(this),
     }));
-    if (this.playhead.journey === undefined) this.sayRemark();
+    if (this.playhead.pendingSeek === undefined) this.showStopAtPlayhead();
   }
 
   /** Shows why the run stopped and highlights the processes concerned. Roles that no process holds are skipped. */
-  standFor({ why, at = [] }: Pick<Stop, 'why' | 'at'>): void {
+  showStop({ why, at = [] }: Pick<Stop, 'why' | 'at'>): void {
     const { view } = this.playhead.moment;
     const { kernel } = this.recording.world;
     const meant = at.flatMap((name) => (view.process(name) ? name : (kernel.resolveRole(name, view, () => 0) ?? [])));
@@ -73,9 +73,9 @@ export class Deck {
   }
 
   /** Shows the stop at the playhead's position, if there is one. Called when a run opens. */
-  readonly sayRemark = (): void => {
+  readonly showStopAtPlayhead = (): void => {
     const stop = this.state.stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === this.playhead.micros);
-    if (stop !== undefined) this.standFor(stop);
+    if (stop !== undefined) this.showStop(stop);
   };
 
   get state(): SessionState {
@@ -83,40 +83,40 @@ export class Deck {
   }
 
   /** Writes the derived state and `change` to the store. See `DerivedStateCache.compute` for `forceRefresh`. */
-  show(change: Partial<SessionState> = {}, forceRefresh = true): void {
-    this.store.setState({ ...this.look(forceRefresh), ...change });
+  publish(change: Partial<SessionState> = {}, forceRefresh = true): void {
+    this.store.setState({ ...this.deriveState(forceRefresh), ...change });
   }
 
   /** Seeks to a target: synchronously if the time budget allows, otherwise over several frames through `advance`. */
-  go(target: Journey, change: Partial<SessionState> = {}, withinMs = PRESS_MS): void {
+  seek(target: SeekTarget, change: Partial<SessionState> = {}, withinMs = ACTION_BUDGET_MS): void {
     this.playhead.carryMicros = 0;
-    this.playhead.journey = target;
-    this.goFurther(withinMs, { ...GOES_ON, ...change });
+    this.playhead.pendingSeek = target;
+    this.continueSeek(withinMs, { ...NO_STOP, ...change });
   }
 
-  goFurther(withinMs: number, change: Partial<SessionState> = {}): void {
+  continueSeek(withinMs: number, change: Partial<SessionState> = {}): void {
     const { playhead } = this;
-    const { arrive } = playhead.journey!;
-    const seekPatch = playhead.proceed(withinMs);
-    this.show({ ...change, ...seekPatch }, playhead.journey === undefined);
-    if (playhead.journey === undefined) arrive?.();
+    const { arrive } = playhead.pendingSeek!;
+    const seekPatch = playhead.continueSeek(withinMs);
+    this.publish({ ...change, ...seekPatch }, playhead.pendingSeek === undefined);
+    if (playhead.pendingSeek === undefined) arrive?.();
   }
 
   /** Loads a scenario of any world and rewinds to its start. */
-  takeUp(scenario: Scenario, state: OwnedScenario): void {
-    this.recording.takeUp(scenario, state);
-    this.playhead.toBeginning();
-    this.stopping.startAgain();
+  load(scenario: Scenario, state: EditableScenario): void {
+    this.recording.load(scenario, state);
+    this.playhead.rewind();
+    this.stopTracker.reset();
   }
 
-  private look(forceRefresh: boolean) {
+  private deriveState(forceRefresh: boolean) {
     const { undone, redone } = this.undoStack.steps;
     const { playhead } = this;
     return {
-      ...playhead.look(forceRefresh),
+      ...playhead.deriveState(forceRefresh),
       canUndo: undone.length > 0,
       canRedo: redone.length > 0,
-      goingMicros: playhead.journey?.toMicros,
+      goingMicros: playhead.pendingSeek?.toMicros,
     };
   }
 }

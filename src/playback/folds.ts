@@ -13,12 +13,12 @@ type IssuedCommand = { readonly atMicros: Micros; readonly command: Command };
 export type MissedCommand = IssuedCommand & { readonly reason: string };
 
 /** A command aimed at a role, such as the leader, with the process that the role resolved to. */
-export type HitCommand = IssuedCommand & { readonly address: Address };
+export type ResolvedCommand = IssuedCommand & { readonly address: Address };
 
 type CommandLog = {
   readonly last: (IssuedCommand & { readonly id: number }) | undefined;
   readonly missed: readonly MissedCommand[];
-  readonly hit: readonly HitCommand[];
+  readonly hit: readonly ResolvedCommand[];
 };
 
 const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
@@ -47,7 +47,7 @@ const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
 };
 
 /** Whether `given` came from this script entry. */
-export function isGivenBy({ atMs, ...command }: ScenarioEntry, given: IssuedCommand): boolean {
+export function isIssuedByEntry({ atMs, ...command }: ScenarioEntry, given: IssuedCommand): boolean {
   return msToMicros(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command);
 }
 
@@ -67,20 +67,20 @@ const recentDropsFold: Fold<Drops, WorldTypes, 'messageDropped'> = {
 export const playbackFolds: readonly Fold[] = [commandsFold, recentDropsFold];
 
 /** `messageDropped` entries up to the frame's instant, at most 40, oldest first. */
-export function recentDropsOf(frame: Frame): Drops {
+export function getRecentDrops(frame: Frame): Drops {
   return frame.fold<Drops>(recentDropsFold.id);
 }
 
-export function missedCommandsOf(frame: Frame): readonly MissedCommand[] {
+export function getMissedCommands(frame: Frame): readonly MissedCommand[] {
   return frame.fold<CommandLog>(commandsFold.id).missed;
 }
 
-export function hitCommandsOf(frame: Frame): readonly HitCommand[] {
+export function getResolvedCommands(frame: Frame): readonly ResolvedCommand[] {
   return frame.fold<CommandLog>(commandsFold.id).hit;
 }
 
 /** The notice for a command that had no target. In a comparison it names the side. */
-export function missedSentence(
+export function describeMissedCommand(
   { world, scenario }: Pick<SessionState, 'world' | 'scenario'>,
   side: SideName,
   reason: string,

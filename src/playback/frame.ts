@@ -4,20 +4,20 @@ import type { MetricValue, Series } from '../simulation/metrics/metric.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import type { RunView } from './history.ts';
-import type { Frame, PromiseLamp } from './types.ts';
+import type { Frame, InvariantStatus } from './types.ts';
 
 /**
  * A `Frame` backed by a `RunView`. Fold states are immutable and captured immediately; metrics and verdicts are
  * computed lazily. `view` reads from the live simulation, so it is only valid while the session shows this frame.
  */
-export class MomentFrame implements Frame {
+export class RunFrame implements Frame {
   readonly atMicros: Micros;
   readonly eventCount: number;
   readonly entryCount: number;
   readonly view: WorldView;
   private readonly states: ReadonlyMap<string, unknown>;
-  private knownFigures: ReadonlyMap<string, MetricValue> | undefined;
-  private knownPromises: readonly PromiseLamp[] | undefined;
+  private cachedMetrics: ReadonlyMap<string, MetricValue> | undefined;
+  private cachedInvariants: readonly InvariantStatus[] | undefined;
 
   constructor(
     readonly moment: RunView,
@@ -32,25 +32,25 @@ export class MomentFrame implements Frame {
   }
 
   get figures(): ReadonlyMap<string, MetricValue> {
-    this.knownFigures ??= new Map(
+    this.cachedMetrics ??= new Map(
       this.world.measures.flatMap((metric) =>
         metric
           .figures(this.states.get(metric.id), this.atMicros)
           .map((metricValue) => [metricValue.id, metricValue] as const),
       ),
     );
-    return this.knownFigures;
+    return this.cachedMetrics;
   }
 
-  get promises(): readonly PromiseLamp[] {
+  get promises(): readonly InvariantStatus[] {
     const ending = { atMicros: this.atMicros, view: this.view };
-    this.knownPromises ??= this.world.watchers.map((checker) => ({
+    this.cachedInvariants ??= this.world.watchers.map((checker) => ({
       id: checker.id,
       title: checker.title,
       sentence: checker.sentence,
       verdict: toDisplayVerdict(this.world, checker.verdict(this.states.get(checker.id), ending)),
     }));
-    return this.knownPromises;
+    return this.cachedInvariants;
   }
 
   fold<S>(id: string): S {

@@ -1,12 +1,12 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { Comparison } from './comparison.ts';
-import { FRAME_MS, PRESS_MS } from './deck.ts';
+import { FRAME_BUDGET_MS, ACTION_BUDGET_MS } from './deck.ts';
 import { PAUSED_WHILE_AWAY, type Playable } from './player.ts';
-import type { OwnedScenario } from './scripts.ts';
+import type { EditableScenario } from './scripts.ts';
 import type { Session } from './session.ts';
 
 /** The presenter's playback position at time `atMs` of the presenter's clock. `speed` is 0 while paused. */
-export type Anchor = {
+export type PlaybackAnchor = {
   readonly viewMicros: Micros;
   readonly atMs: number;
   readonly speed: number;
@@ -15,22 +15,22 @@ export type Anchor = {
 };
 
 /** Participants lag the presenter by this much, as a jitter buffer for late updates. */
-export const BEHIND_MS = 120;
+export const FOLLOWER_LAG_MS = 120;
 /** Extrapolation stops this long after the last update, so that a participant never overtakes a frozen presenter. */
-export const TRUST_MS = 800;
+export const MAX_EXTRAPOLATION_MS = 800;
 /** The clock offset is the minimum over this many recent anchors. */
 const OFFSET_SAMPLES = 12;
 /** A smaller backward correction would look like jitter, so the view waits for the presenter instead. */
 const MIN_REWIND_MS = 500;
 
 /** Estimates the presenter's playback position from anchors that may arrive late, in bursts or not at all. */
-export class WallClock {
+export class PresenterClock {
   /** Recent samples of local clock minus presenter clock, including network latency. */
   private offsetsMs: number[] = [];
-  private anchor: Anchor | undefined;
+  private anchor: PlaybackAnchor | undefined;
   private lastMicros: Micros = 0;
 
-  hear(anchor: Anchor, nowMs: number): void {
+  update(anchor: PlaybackAnchor, nowMs: number): void {
     // The presenter or its clock has changed, so the old offsets are invalid.
     if (anchor.atMs < (this.anchor?.atMs ?? 0)) this.offsetsMs = [];
     this.offsetsMs = [...this.offsetsMs.slice(1 - OFFSET_SAMPLES), nowMs - anchor.atMs];
@@ -51,8 +51,8 @@ export class WallClock {
   at(nowMs: number): Micros | undefined {
     const { anchor, lastMicros } = this;
     if (anchor === undefined || anchor.speed === 0) return anchor?.viewMicros;
-    const sinceMs = nowMs - Math.min(...this.offsetsMs) - anchor.atMs - BEHIND_MS;
-    const estimate = Math.max(0, Math.round(anchor.viewMicros + Math.min(TRUST_MS, sinceMs) * 1000 * anchor.speed));
+    const sinceMs = nowMs - Math.min(...this.offsetsMs) - anchor.atMs - FOLLOWER_LAG_MS;
+    const estimate = Math.max(0, Math.round(anchor.viewMicros + Math.min(MAX_EXTRAPOLATION_MS, sinceMs) * 1000 * anchor.speed));
     const isJitter = estimate < lastMicros && lastMicros - estimate < MIN_REWIND_MS * 1000 * anchor.speed;
     this.lastMicros = isJitter ? lastMicros : estimate;
     return this.lastMicros;
@@ -64,14 +64,14 @@ export type Follower = {
   /** Lets the player move the view according to the presenter's clock. */
   readonly playable: Playable;
   /** Applies the presenter's current run and latest anchor. */
-  hear(run: OwnedScenario, anchor: Anchor | undefined): void;
+  update(run: EditableScenario, anchor: PlaybackAnchor | undefined): void;
 };
 
-export function followWall(session: Session, comparison: Comparison, nowMs: () => number): Follower {
+export function followPresenter(session: Session, comparison: Comparison, nowMs: () => number): Follower {
   const { playable } = comparison;
-  const clock = new WallClock();
+  const clock = new PresenterClock();
   let run = session.present();
-  let lastAnchor: Anchor | undefined;
+  let lastAnchor: PlaybackAnchor | undefined;
 
   const leader = {
     present: () => run,
@@ -86,7 +86,7 @@ export function followWall(session: Session, comparison: Comparison, nowMs: () =
     const second = comparison.getState().second?.getState();
     // The second side may still be seeking after the first has arrived.
     if (second?.goingMicros !== undefined) second.advance(wallMs);
-    move(wallMs, FRAME_MS);
+    move(wallMs, FRAME_BUDGET_MS);
   };
 
   return {
@@ -96,11 +96,11 @@ export function followWall(session: Session, comparison: Comparison, nowMs: () =
       // Don't pause after an absence: a returning participant jumps to the presenter's position.
       setState: (change) => change.notice !== PAUSED_WHILE_AWAY && playable.setState(change),
     },
-    hear(next, anchor) {
+    update(next, anchor) {
       run = next;
-      if (anchor !== undefined && anchor !== lastAnchor) clock.hear(anchor, nowMs());
+      if (anchor !== undefined && anchor !== lastAnchor) clock.update(anchor, nowMs());
       lastAnchor = anchor;
-      move(0, PRESS_MS);
+      move(0, ACTION_BUDGET_MS);
     },
   };
 }

@@ -1,10 +1,10 @@
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { type Deck, GOES_ON } from './deck.ts';
-import { asOpened, type OwnedScenario } from './scripts.ts';
-import { boundedSpeed } from './speed.ts';
+import { type SessionCore, NO_STOP } from './deck.ts';
+import { toEditableScenario, type EditableScenario } from './scripts.ts';
+import { clampSpeed } from './speed.ts';
 import type { SessionActions } from './types.ts';
-import { NO_STEPS, type Step, type Steps } from './undoStack.ts';
+import { EMPTY_UNDO_HISTORY, type UndoStep, type UndoHistory } from './undoStack.ts';
 
 /**
  * Whether `next` is a variant of the same scenario: with other settings, its twin, or with a comparison added or
@@ -19,62 +19,62 @@ const isVariantOf = (scenario: Scenario, next: Scenario): boolean =>
 type OpenActions = Pick<SessionActions, 'open' | 'openTwin' | 'undo' | 'redo' | 'swapRunA'>;
 
 /** Creates the session actions that replace the scenario with a new or an earlier one. */
-export function openingOn(core: Deck): OpenActions {
+export function createOpenActions(core: SessionCore): OpenActions {
   const { recording, playhead, undoStack } = core;
   /** The twin that was last open, so that switching back restores its user actions. */
-  let otherTwin: { readonly opened: Scenario; readonly current: OwnedScenario } | undefined;
+  let otherTwin: { readonly opened: Scenario; readonly current: EditableScenario } | undefined;
 
   /** Captures the current state as the inverse of a step that is being undone or redone. */
-  function captureStep({ atMicros, opened: other }: Pick<Step, 'atMicros' | 'opened'>): Step {
+  function captureStep({ atMicros, opened: other }: Pick<UndoStep, 'atMicros' | 'opened'>): UndoStep {
     const { current, opened } = recording;
     return { state: current, atMicros, ...(other !== undefined && { opened, runA: core.state.runA }) };
   }
 
   /** Restores a step's scenario and seeks to the time of its change. */
-  function restoreStep(step: Step | undefined): void {
+  function restoreStep(step: UndoStep | undefined): void {
     if (step === undefined) return;
     const isOpening = step.opened !== undefined;
-    const runA = isOpening ? step.runA : recording.asRun();
-    if (isOpening) core.takeUp(step.opened, step.state);
-    else recording.adopt(step.state);
-    core.go(
-      { toMicros: recording.inBounds(step.atMicros) },
+    const runA = isOpening ? step.runA : recording.captureRun();
+    if (isOpening) core.load(step.opened, step.state);
+    else recording.switchTo(step.state);
+    core.seek(
+      { toMicros: recording.clamp(step.atMicros) },
       { runA, playing: false, notice: undefined, ...(isOpening && { selection: undefined, ghost: [] }) },
     );
   }
 
   /** The undo history with the current scenario pushed, for a replacement that can be undone. */
-  const historyWithCurrent = (): Steps =>
-    undoStack.with(captureStep({ atMicros: playhead.micros, opened: recording.opened }));
+  const historyWithCurrent = (): UndoHistory =>
+    undoStack.withStep(captureStep({ atMicros: playhead.micros, opened: recording.opened }));
 
   /** Opening a variant of the current scenario can be undone. Any other scenario starts with an empty history. */
-  function historyAfterOpening(scenario: Scenario): Steps {
-    if (!isVariantOf(recording.opened, scenario)) return NO_STEPS;
+  function historyAfterOpening(scenario: Scenario): UndoHistory {
+    if (!isVariantOf(recording.opened, scenario)) return EMPTY_UNDO_HISTORY;
     return isSameScenario(recording.current.scenario, scenario) ? undoStack.steps : historyWithCurrent();
   }
 
-  function replaceScenario(scenario: Scenario, state: OwnedScenario, steps: Steps): void {
+  function replaceScenario(scenario: Scenario, state: EditableScenario, steps: UndoHistory): void {
     const before = recording.current.scenario;
-    core.takeUp(scenario, state);
-    undoStack.leave(before, steps);
+    core.load(scenario, state);
+    undoStack.saveAndSwitch(before, steps);
   }
 
   return {
     open(scenario, at) {
       replaceScenario(
         scenario,
-        asOpened(scenario),
-        at?.isByAddress ? undoStack.leftWith(scenario) : historyAfterOpening(scenario),
+        toEditableScenario(scenario),
+        at?.isByAddress ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
       );
       otherTwin = undefined;
-      const speed = boundedSpeed(scenario.speed);
-      core.go(
+      const speed = clampSpeed(scenario.speed);
+      core.seek(
         {
-          toMicros: at?.viewMicros === undefined ? recording.openingMicros : recording.inBounds(at.viewMicros),
-          arrive: core.sayRemark,
+          toMicros: at?.viewMicros === undefined ? recording.openingMicros : recording.clamp(at.viewMicros),
+          arrive: core.showStopAtPlayhead,
         },
         {
-          ...GOES_ON,
+          ...NO_STOP,
           playing: false,
           speed,
           effectiveSpeed: speed,
@@ -89,13 +89,13 @@ export function openingOn(core: Deck): OpenActions {
 
     openTwin(scenario) {
       const { opened, current } = recording;
-      const ghost = playhead.look(true).series;
+      const ghost = playhead.deriveState(true).series;
       const { micros } = playhead;
       const isKnown = otherTwin !== undefined && isSameScenario(otherTwin.opened, scenario);
-      replaceScenario(scenario, isKnown ? otherTwin!.current : asOpened(scenario), historyWithCurrent());
+      replaceScenario(scenario, isKnown ? otherTwin!.current : toEditableScenario(scenario), historyWithCurrent());
       otherTwin = { opened, current };
-      core.stopping.passUntil(scenario.stops ?? [], micros);
-      core.go({ toMicros: recording.inBounds(micros) }, { ghost, runA: undefined, notice: undefined });
+      core.stopTracker.markPassedUntil(scenario.stops ?? [], micros);
+      core.seek({ toMicros: recording.clamp(micros) }, { ghost, runA: undefined, notice: undefined });
     },
 
     undo() {
@@ -109,11 +109,11 @@ export function openingOn(core: Deck): OpenActions {
     swapRunA() {
       const { runA } = core.state;
       if (runA === undefined) return;
-      const currentRun = recording.asRun();
-      recording.adoptRun(runA);
-      core.go(
+      const currentRun = recording.captureRun();
+      recording.restoreRun(runA);
+      core.seek(
         {
-          toMicros: recording.inBounds(playhead.micros),
+          toMicros: recording.clamp(playhead.micros),
           frontierMicros: Math.min(runA.frontierMicros, recording.untilMicros),
         },
         { runA: currentRun, notice: undefined, playing: false },

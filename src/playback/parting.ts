@@ -15,7 +15,7 @@ type TraceDigests = {
 };
 
 /** Hashes the trace step by step, so that two runs can be compared without storing their traces. */
-export const course: Fold<TraceDigests> = {
+export const divergenceFold: Fold<TraceDigests> = {
   id: 'course',
   entryKinds: 'everything',
   start: { digest: 0, steps: emptyVector() },
@@ -35,8 +35,8 @@ function chainHash(text: string, before: number): number {
 }
 
 /** When two runs first differ, or undefined while they are identical. */
-export function partedAt(first: Frame, second: Frame): Micros | undefined {
-  const [a, b] = [first, second].map((frame) => frame.fold<TraceDigests | undefined>(course.id)?.steps);
+export function findDivergenceMicros(first: Frame, second: Frame): Micros | undefined {
+  const [a, b] = [first, second].map((frame) => frame.fold<TraceDigests | undefined>(divergenceFold.id)?.steps);
   if (a === undefined || b === undefined) return undefined;
   const length = Math.min(a.size, b.size);
   // Digests that differ once differ from then on, which allows a binary search.

@@ -7,8 +7,8 @@ import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
 import { playbackFolds } from './folds.ts';
 import { History } from './history.ts';
-import { course } from './parting.ts';
-import { asOpened, firstDifference, momentOf, type OwnedScenario } from './scripts.ts';
+import { divergenceFold } from './parting.ts';
+import { toEditableScenario, findFirstScriptDifference, getEntryMicros, type EditableScenario } from './scripts.ts';
 import type { Run } from './types.ts';
 
 export type RecordingOptions = {
@@ -32,17 +32,17 @@ export class Recording {
   readonly now: () => number;
   world: World;
   opened: Scenario;
-  current: OwnedScenario;
+  current: EditableScenario;
   history: History;
-  private readonly stateOfRun = new WeakMap<Run, OwnedScenario>();
+  private readonly stateOfRun = new WeakMap<Run, EditableScenario>();
 
   constructor(private readonly options: RecordingOptions) {
     this.side = options.side ?? 'first';
     this.now = options.now ?? (() => performance.now());
     this.world = options.world;
     this.opened = options.scenario;
-    this.current = asOpened(this.opened);
-    this.history = this.record(this.current.scenario);
+    this.current = toEditableScenario(this.opened);
+    this.history = this.createHistory(this.current.scenario);
   }
 
   /** The unmodified preset of the opened scenario. */
@@ -55,17 +55,17 @@ export class Recording {
   }
 
   get openingMicros(): Micros {
-    return this.inBounds(msToMicros(this.current.scenario.opensAtMs ?? 0));
+    return this.clamp(msToMicros(this.current.scenario.opensAtMs ?? 0));
   }
 
-  inBounds(micros: Micros): Micros {
+  clamp(micros: Micros): Micros {
     return Math.min(this.untilMicros, Math.max(0, Math.round(micros)));
   }
 
-  record(fullScenario: Scenario): History {
+  createHistory(fullScenario: Scenario): History {
     const { world } = this;
     const scenario = getSideScenario(fullScenario, this.side);
-    const comparisonFolds = fullScenario.compare === undefined ? [] : [course];
+    const comparisonFolds = fullScenario.compare === undefined ? [] : [divergenceFold];
     const folds: readonly Fold[] = [...world.watchers, ...world.measures, ...playbackFolds, ...comparisonFolds];
     requireDistinctIds(folds);
     return new History({
@@ -86,7 +86,7 @@ export class Recording {
    * Switches to another scenario of the same world. Branches at the first difference if only the script differs, and
    * otherwise starts a new history.
    */
-  adopt(next: OwnedScenario): void {
+  switchTo(next: EditableScenario): void {
     const before = getSideScenario(this.current.scenario, this.side);
     const after = getSideScenario(next.scenario, this.side);
     this.current = { scenario: next.scenario, own: next.own, off: next.off };
@@ -96,13 +96,13 @@ export class Recording {
       JSON.stringify(before.parameters) === JSON.stringify(after.parameters) &&
       JSON.stringify(before.start) === JSON.stringify(after.start);
     if (isSameStart) {
-      const fromMicros = firstDifference(before.script, after.script);
+      const fromMicros = findFirstScriptDifference(before.script, after.script);
       if (fromMicros !== undefined) this.history.branch(fromMicros, toKernelScript(after, this.world));
-    } else this.history = this.record(next.scenario);
+    } else this.history = this.createHistory(next.scenario);
   }
 
   /** Loads a scenario of any world with a new history. */
-  takeUp(scenario: Scenario, state: OwnedScenario): void {
+  load(scenario: Scenario, state: EditableScenario): void {
     if (scenario.world !== this.world.id) {
       const other = this.options.worldOf?.(scenario.world);
       invariant(other !== undefined, `there is no world ${scenario.world}`);
@@ -110,7 +110,7 @@ export class Recording {
     }
     this.opened = scenario;
     this.current = state;
-    this.history = this.record(state.scenario);
+    this.history = this.createHistory(state.scenario);
   }
 
   /** Discards the executed run but keeps the script. */
@@ -119,20 +119,20 @@ export class Recording {
   }
 
   /** Captures the current run, to be stored as Run A. */
-  asRun(): Run {
+  captureRun(): Run {
     const { scenario, own } = this.current;
     const lastOwn = scenario.script.findLast((_, index) => own[index]);
     const run: Run = {
       scenario,
-      frontierMicros: Math.max(this.history.frontierMicros, lastOwn === undefined ? 0 : momentOf(lastOwn)),
+      frontierMicros: Math.max(this.history.frontierMicros, lastOwn === undefined ? 0 : getEntryMicros(lastOwn)),
     };
     this.stateOfRun.set(run, this.current);
     return run;
   }
 
   /** Switches to a run that `captureRun` returned. */
-  adoptRun(run: Run): void {
-    this.adopt(this.stateOfRun.get(run) ?? asOpened(run.scenario));
+  restoreRun(run: Run): void {
+    this.switchTo(this.stateOfRun.get(run) ?? toEditableScenario(run.scenario));
   }
 }
 

@@ -3,7 +3,7 @@ import { BEFORE_BOOT, type History, type OnEntry } from './history.ts';
 import type { Session } from './session.ts';
 
 /** Collects the replayed entries of one segment of the run. */
-export type Hearer = { readonly addEntry: OnEntry };
+export type EntryCollector = { readonly addEntry: OnEntry };
 
 type Segment<Collector> = {
   readonly collector: Collector;
@@ -20,32 +20,32 @@ const EVENTS_PER_BATCH = 32;
  * Replays the trace on demand, in segments that are cached until the run changes. Works a few milliseconds at a time,
  * so that it never blocks a frame.
  */
-export class Retelling<Collector extends Hearer> {
+export class TraceReplay<Collector extends EntryCollector> {
   /** Sparse array, indexed by position in the run. Segments that were never requested are missing. */
-  private readonly stretches: (Segment<Collector> | undefined)[] = [];
+  private readonly segments: (Segment<Collector> | undefined)[] = [];
   private history: History | undefined;
-  private forgotten = 0;
+  private seenTruncations = 0;
 
   constructor(
     private readonly session: Session,
-    private readonly listen: () => Collector,
+    private readonly createCollector: () => Collector,
     private readonly now: () => number = () => performance.now(),
   ) {}
 
   /** Replays the missing segments between two times, within a time budget. Returns whether it finished. */
-  tell(fromMicros: Micros, toMicros: Micros, withinMs: number): boolean {
-    const history = this.keepUp();
+  replayRange(fromMicros: Micros, toMicros: Micros, withinMs: number): boolean {
+    const history = this.syncWithHistory();
     const startedMs = this.now();
-    const before = history.places().findLast(({ lastEventMicros }) => lastEventMicros < fromMicros);
+    const before = history.keyframePositions().findLast(({ lastEventMicros }) => lastEventMicros < fromMicros);
     for (let index = Math.floor((before?.eventCount ?? 0) / EVENTS_PER_SEGMENT); ; index++) {
       const start = index * EVENTS_PER_SEGMENT;
       const end = start + EVENTS_PER_SEGMENT;
-      const segment = this.stretches[index] ?? { collector: this.listen(), event: start || BEFORE_BOOT, lastMicros: 0 };
-      this.stretches[index] = segment;
+      const segment = this.segments[index] ?? { collector: this.createCollector(), event: start || BEFORE_BOOT, lastMicros: 0 };
+      this.segments[index] = segment;
       while (segment.event < end) {
         if (segment.lastMicros > toMicros || segment.event >= history.frontier.eventCount) return true;
         const remainingMs = withinMs - (this.now() - startedMs);
-        if (remainingMs <= 0 || !history.comeNear(segment.event, remainingMs)) return false;
+        if (remainingMs <= 0 || !history.seekReplayer(segment.event, remainingMs)) return false;
         const next = Math.min(end, segment.event + EVENTS_PER_BATCH);
         segment.event = history.replay(segment.event, next, (entry, view) => {
           segment.lastMicros = entry.atMicros;
@@ -57,27 +57,27 @@ export class Retelling<Collector extends Hearer> {
   }
 
   /** The collectors of all cached segments, in run order. There may be gaps between them. */
-  heard(): readonly Collector[] {
-    this.keepUp();
-    return this.stretches.flatMap((segment) => segment?.collector ?? []);
+  collectors(): readonly Collector[] {
+    this.syncWithHistory();
+    return this.segments.flatMap((segment) => segment?.collector ?? []);
   }
 
   /** The narrowest time range, by keyframes, that contains the entries with these ids. */
-  stretchWith(ids: readonly number[]): readonly [Micros, Micros] {
-    const history = this.keepUp();
+  getTimeRange(ids: readonly number[]): readonly [Micros, Micros] {
+    const history = this.syncWithHistory();
     const [first, last] = [Math.min(...ids), Math.max(...ids)];
-    const positions = history.places();
+    const positions = history.keyframePositions();
     const from = positions.findLast(({ lastId }) => lastId < first);
     const to = positions.find(({ lastId }) => lastId >= last);
     return [from?.lastEventMicros ?? 0, to?.lastEventMicros ?? history.frontierMicros];
   }
 
   /** Finds trace entries by id. Each step of the generator replays a few events. */
-  *recall(ids: readonly number[]): Generator<void, readonly TraceEntry[]> {
+  *findEntries(ids: readonly number[]): Generator<void, readonly TraceEntry[]> {
     const found: TraceEntry[] = [];
     for (const id of ids) {
       const history = this.session.history();
-      let event = history.places().findLast(({ lastId }) => lastId < id)?.eventCount || BEFORE_BOOT;
+      let event = history.keyframePositions().findLast(({ lastId }) => lastId < id)?.eventCount || BEFORE_BOOT;
       while (event < history.frontier.eventCount && found.at(-1)?.id !== id) {
         event = history.replay(event, event + EVENTS_PER_BATCH, (entry) => {
           if (entry.id === id) found.push(entry);
@@ -89,14 +89,14 @@ export class Retelling<Collector extends Hearer> {
   }
 
   /** Drops the cached segments that a branch or a new history has invalidated. */
-  private keepUp(): History {
+  private syncWithHistory(): History {
     const history = this.session.history();
     const lastEvent =
-      history === this.history ? Math.min(...history.forgottenAfter.slice(this.forgotten)) : BEFORE_BOOT - 1;
+      history === this.history ? Math.min(...history.truncations.slice(this.seenTruncations)) : BEFORE_BOOT - 1;
     this.history = history;
-    this.forgotten = history.forgottenAfter.length;
-    const changed = this.stretches.findIndex((segment) => segment !== undefined && segment.event > lastEvent);
-    if (changed >= 0) this.stretches.length = changed;
+    this.seenTruncations = history.truncations.length;
+    const changed = this.segments.findIndex((segment) => segment !== undefined && segment.event > lastEvent);
+    if (changed >= 0) this.segments.length = changed;
     return history;
   }
 }

@@ -1,26 +1,26 @@
 import type { TraceEntry } from '../simulation/kernel/types.ts';
-import type { SessionActions, Told } from './types.ts';
+import type { SessionActions, EventLogRow } from './types.ts';
 
 /** The described trace entries of a run up to its frontier, in order. */
-export class Rows {
-  private readonly all: Told[] = [];
+export class EventLog {
+  private readonly all: EventLogRow[] = [];
   /** Index by job, because the stage queries the selected job's rows on every frame. */
-  private readonly ofItems = new Map<number | undefined, Told[]>();
+  private readonly rowsByItem = new Map<number | undefined, EventLogRow[]>();
 
-  add(row: Told): void {
+  add(row: EventLogRow): void {
     const { itemId } = row.sentence;
-    const itemRows = this.ofItems.get(itemId) ?? [];
-    this.ofItems.set(itemId, itemRows);
+    const itemRows = this.rowsByItem.get(itemId) ?? [];
+    this.rowsByItem.set(itemId, itemRows);
     itemRows.push(row);
     this.all.push(row);
   }
 
-  forgetAfter(lastId: number): void {
-    while ((this.all.at(-1)?.entry.id ?? 0) > lastId) this.ofItems.get(this.all.pop()!.sentence.itemId)!.pop();
+  truncateAfter(lastId: number): void {
+    while ((this.all.at(-1)?.entry.id ?? 0) > lastId) this.rowsByItem.get(this.all.pop()!.sentence.itemId)!.pop();
   }
 
   /** The rows that match the filter, up to the entry `lastId`. */
-  tell(
+  query(
     {
       itemId,
       address,
@@ -28,9 +28,9 @@ export class Rows {
       last = Number.POSITIVE_INFINITY,
     }: Parameters<SessionActions['tell']>[0],
     lastId: number,
-  ): readonly Told[] {
-    const rows = itemId === undefined ? this.all : (this.ofItems.get(itemId) ?? []);
-    const matches: Told[] = [];
+  ): readonly EventLogRow[] {
+    const rows = itemId === undefined ? this.all : (this.rowsByItem.get(itemId) ?? []);
+    const matches: EventLogRow[] = [];
     for (let index = rows.length - 1; index >= 0 && matches.length < last; index--) {
       const { entry } = rows[index]!;
       if (entry.id > lastId || entry.atMicros > untilMicros) continue;

@@ -3,32 +3,32 @@ import type { Command, Micros } from '../simulation/kernel/types.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /** A disabled script entry. `place` is its index among all entries, enabled and disabled. */
-export type OffEntry = { readonly place: number; readonly entry: ScenarioEntry; readonly own: boolean };
+export type DisabledEntry = { readonly place: number; readonly entry: ScenarioEntry; readonly own: boolean };
 
 /**
  * A scenario with its edit state. `own` flags the script entries that are user actions; `off` holds disabled entries.
  */
-export type OwnedScenario = {
+export type EditableScenario = {
   readonly scenario: Scenario;
   readonly own: readonly boolean[];
-  readonly off: readonly OffEntry[];
+  readonly off: readonly DisabledEntry[];
 };
 
 /** The initial edit state: no user actions and no disabled entries. */
-export function asOpened(scenario: Scenario): OwnedScenario {
+export function toEditableScenario(scenario: Scenario): EditableScenario {
   return { scenario, own: scenario.script.map(() => false), off: [] };
 }
 
 type Entry = { readonly entry: ScenarioEntry; readonly own: boolean; readonly isOn: boolean };
 
 /** All entries in order, enabled and disabled. */
-function getAllEntries({ scenario, own, off }: OwnedScenario): readonly Entry[] {
+function getAllEntries({ scenario, own, off }: EditableScenario): readonly Entry[] {
   const all: Entry[] = scenario.script.map((entry, index) => ({ entry, own: own[index]!, isOn: true }));
   for (const { place, ...one } of off) all.splice(place, 0, { ...one, isOn: false });
   return all;
 }
 
-function fromAllEntries(scenario: Scenario, all: readonly Entry[]): OwnedScenario {
+function fromAllEntries(scenario: Scenario, all: readonly Entry[]): EditableScenario {
   const enabled = all.filter(({ isOn }) => isOn);
   return {
     scenario: { ...scenario, script: enabled.map(({ entry }) => entry) },
@@ -37,7 +37,7 @@ function fromAllEntries(scenario: Scenario, all: readonly Entry[]): OwnedScenari
   };
 }
 
-export function momentOf(entry: ScenarioEntry): Micros {
+export function getEntryMicros(entry: ScenarioEntry): Micros {
   return msToMicros(entry.atMs);
 }
 
@@ -46,14 +46,14 @@ export function momentOf(entry: ScenarioEntry): Micros {
  * original entries all stay. `index` is the action's index in the script, and `left` the number of dropped actions.
  */
 export function withAction(
-  state: OwnedScenario,
+  state: EditableScenario,
   atMicros: Micros,
   command: Command,
-): OwnedScenario & { readonly index: number; readonly left: number } {
+): EditableScenario & { readonly index: number; readonly left: number } {
   const action: Entry = { entry: { atMs: microsToMs(atMicros), ...command }, own: true, isOn: true };
   const all = getAllEntries(state);
-  const before = all.filter(({ entry }) => momentOf(entry) <= atMicros);
-  const after = all.filter(({ entry }) => momentOf(entry) > atMicros);
+  const before = all.filter(({ entry }) => getEntryMicros(entry) <= atMicros);
+  const after = all.filter(({ entry }) => getEntryMicros(entry) > atMicros);
   return {
     ...fromAllEntries(state.scenario, [...before, action, ...after.filter(({ own }) => !own)]),
     index: before.filter(({ isOn }) => isOn).length,
@@ -62,7 +62,7 @@ export function withAction(
 }
 
 /** Disables a script entry. It keeps its position among all entries. */
-export function withoutEntry(state: OwnedScenario, index: number): OwnedScenario {
+export function withEntryDisabled(state: EditableScenario, index: number): EditableScenario {
   let count = 0;
   return fromAllEntries(
     state.scenario,
@@ -71,13 +71,13 @@ export function withoutEntry(state: OwnedScenario, index: number): OwnedScenario
 }
 
 /** Re-enables the entry at this index among all entries. */
-export function withEntryAgain(state: OwnedScenario, place: number): OwnedScenario {
+export function withEntryEnabled(state: EditableScenario, place: number): EditableScenario {
   const all = getAllEntries(state);
   return fromAllEntries(state.scenario, all.with(place, { ...all[place]!, isOn: true }));
 }
 
 /** Replaces an entry's command but not its time. The entry becomes a user action. */
-export function withCommand({ scenario, own, off }: OwnedScenario, index: number, command: Command): OwnedScenario {
+export function withCommand({ scenario, own, off }: EditableScenario, index: number, command: Command): EditableScenario {
   const replaced = (entry: ScenarioEntry, i: number): ScenarioEntry =>
     i === index ? { atMs: entry.atMs, ...command } : entry;
   return {
@@ -88,13 +88,13 @@ export function withCommand({ scenario, own, off }: OwnedScenario, index: number
 }
 
 /** The earliest time at which two scripts may differ, or undefined if they are equal. */
-export function firstDifference(a: readonly ScenarioEntry[], b: readonly ScenarioEntry[]): Micros | undefined {
+export function findFirstScriptDifference(a: readonly ScenarioEntry[], b: readonly ScenarioEntry[]): Micros | undefined {
   const length = Math.max(a.length, b.length);
   for (let index = 0; index < length; index++) {
     const one = a[index];
     const other = b[index];
     if (one === other || (one && other && JSON.stringify(one) === JSON.stringify(other))) continue;
-    return Math.min(one ? momentOf(one) : Number.POSITIVE_INFINITY, other ? momentOf(other) : Number.POSITIVE_INFINITY);
+    return Math.min(one ? getEntryMicros(one) : Number.POSITIVE_INFINITY, other ? getEntryMicros(other) : Number.POSITIVE_INFINITY);
   }
   return undefined;
 }

@@ -1,13 +1,13 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { isGivenBy, type MissedCommand, missedCommandsOf } from './folds.ts';
-import { MomentFrame } from './frame.ts';
+import { isIssuedByEntry, type MissedCommand, getMissedCommands } from './folds.ts';
+import { RunFrame } from './frame.ts';
 import type { RunView } from './history.ts';
 import type { Recording } from './recording.ts';
-import { momentOf, type OwnedScenario } from './scripts.ts';
-import { stopsThatHold } from './stops.ts';
-import type { Frame, Mark, OffMark, SessionState } from './types.ts';
+import { getEntryMicros, type EditableScenario } from './scripts.ts';
+import { getValidStops } from './stops.ts';
+import type { Frame, Mark, DisabledMark, SessionState } from './types.ts';
 
 /** The inputs of the derived state. */
 type Inputs = {
@@ -18,7 +18,7 @@ type Inputs = {
 };
 
 /** The part of the session state that is derived from the recording and the playhead. */
-export type ShownState = Pick<
+export type DerivedState = Pick<
   SessionState,
   | 'world'
   | 'side'
@@ -43,41 +43,41 @@ const SERIES_INTERVAL_MS = 100;
 const METRICS_INTERVAL_MS = 250;
 
 /** Computes a session's derived state, preserving the identity of unchanged values. */
-export class Shown {
-  private last: { readonly state: ShownState; readonly current: OwnedScenario } | undefined;
-  private frame: MomentFrame | undefined;
-  private frontier: MomentFrame | undefined;
-  private seriesOf: MomentFrame | undefined;
+export class DerivedStateCache {
+  private last: { readonly state: DerivedState; readonly current: EditableScenario } | undefined;
+  private frame: RunFrame | undefined;
+  private frontier: RunFrame | undefined;
+  private seriesFrame: RunFrame | undefined;
   private missed: readonly MissedCommand[] | undefined;
-  private figuresAgeMs = 0;
+  private metricsAgeMs = 0;
   private seriesAgeMs = 0;
 
   /** Adds wall time that elapsed while playing to the refresh timers. */
-  ageBy(wallMs: number): void {
-    this.figuresAgeMs += wallMs;
+  addElapsed(wallMs: number): void {
+    this.metricsAgeMs += wallMs;
     this.seriesAgeMs += wallMs;
   }
 
   /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
-  of(inputs: Inputs, forceRefresh: boolean): ShownState {
+  compute(inputs: Inputs, forceRefresh: boolean): DerivedState {
     const { recording, viewMicros } = inputs;
     const { world, opened, preset, current, side, history, untilMicros } = recording;
     const before = this.last?.current === current ? this.last.state : undefined;
     if (before === undefined) {
       this.frame = undefined;
       this.frontier = undefined;
-      this.seriesOf = undefined;
+      this.seriesFrame = undefined;
       this.missed = undefined;
     }
-    const frontier = this.takeFrames(inputs, forceRefresh);
-    const state: ShownState = {
+    const frontier = this.updateFrames(inputs, forceRefresh);
+    const state: DerivedState = {
       world,
       side,
       opened,
       scenario: current.scenario,
       marks: this.marks(current, frontier, before),
       offMarks: before?.offMarks ?? createDisabledMarks(current),
-      stops: before?.stops ?? stopsThatHold(current.scenario, preset),
+      stops: before?.stops ?? getValidStops(current.scenario, preset),
       viewMicros,
       frontierMicros: history.frontierMicros,
       untilMicros,
@@ -90,11 +90,11 @@ export class Shown {
     return state;
   }
 
-  private takeFrames(inputs: Inputs, forceRefresh: boolean): MomentFrame {
+  private updateFrames(inputs: Inputs, forceRefresh: boolean): RunFrame {
     const { run, recording } = inputs;
-    const isStale = forceRefresh || this.figuresAgeMs >= METRICS_INTERVAL_MS;
-    if (isStale) this.figuresAgeMs = 0;
-    const refresh = (frame: MomentFrame | undefined, moment: RunView): MomentFrame => {
+    const isStale = forceRefresh || this.metricsAgeMs >= METRICS_INTERVAL_MS;
+    if (isStale) this.metricsAgeMs = 0;
+    const refresh = (frame: RunFrame | undefined, moment: RunView): RunFrame => {
       const isSame = frame !== undefined && frame.moment === moment && frame.eventCount === moment.eventCount;
       return isSame && !(isStale && frame.atMicros !== moment.nowMicros) ? frame : createFrame(recording, moment);
     };
@@ -104,43 +104,43 @@ export class Shown {
     return frontier;
   }
 
-  private series(frontier: MomentFrame, before: ShownState | undefined, forceRefresh: boolean): SessionState['series'] {
+  private series(frontier: RunFrame, before: DerivedState | undefined, forceRefresh: boolean): SessionState['series'] {
     if (before !== undefined && !forceRefresh && this.seriesAgeMs < SERIES_INTERVAL_MS) return before.series;
     this.seriesAgeMs = 0;
-    if (before !== undefined && this.seriesOf === frontier) return before.series;
-    this.seriesOf = frontier;
+    if (before !== undefined && this.seriesFrame === frontier) return before.series;
+    this.seriesFrame = frontier;
     return frontier.series();
   }
 
-  private marks(current: OwnedScenario, frontier: Frame, before: ShownState | undefined): readonly Mark[] {
-    const missed = missedCommandsOf(frontier);
+  private marks(current: EditableScenario, frontier: Frame, before: DerivedState | undefined): readonly Mark[] {
+    const missed = getMissedCommands(frontier);
     if (before !== undefined && missed === this.missed) return before.marks;
     this.missed = missed;
     return createMarks(current, missed);
   }
 }
 
-function createFrame({ world, history }: Recording, moment: RunView): MomentFrame {
-  return new MomentFrame(
+function createFrame({ world, history }: Recording, moment: RunView): RunFrame {
+  return new RunFrame(
     moment,
     world,
     history.folds.map(({ id }) => id),
   );
 }
 
-function createMarks({ scenario, own }: OwnedScenario, missed: readonly MissedCommand[]): readonly Mark[] {
+function createMarks({ scenario, own }: EditableScenario, missed: readonly MissedCommand[]): readonly Mark[] {
   return scenario.script.map((entry, index) => ({
     ...toTimedCommand(entry),
     index,
     own: own[index] === true,
-    missed: missed.some((one) => isGivenBy(entry, one)),
+    missed: missed.some((one) => isIssuedByEntry(entry, one)),
   }));
 }
 
-const createDisabledMarks = ({ off }: OwnedScenario): readonly OffMark[] =>
+const createDisabledMarks = ({ off }: EditableScenario): readonly DisabledMark[] =>
   off.map(({ place, entry, own }) => ({ ...toTimedCommand(entry), place, own }));
 
 function toTimedCommand(entry: ScenarioEntry): Pick<Mark, 'atMicros' | 'command'> {
   const { atMs: _, ...command } = entry;
-  return { atMicros: momentOf(entry), command };
+  return { atMicros: getEntryMicros(entry), command };
 }

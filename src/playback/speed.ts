@@ -1,8 +1,8 @@
 /** Speed is simulated seconds per second of wall time. */
-export const SPEED_MIN = 0.01;
-export const SPEED_MAX = 1_000;
+export const MIN_SPEED = 0.01;
+export const MAX_SPEED = 1_000;
 
 /** Clamps to the allowed range. A non-finite speed becomes 1. */
-export function boundedSpeed(speed: number): number {
-  return Number.isFinite(speed) ? Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed)) : 1;
+export function clampSpeed(speed: number): number {
+  return Number.isFinite(speed) ? Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed)) : 1;
 }

@@ -1,7 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
-import { firstDifference } from './scripts.ts';
+import { findFirstScriptDifference } from './scripts.ts';
 
 // Different rule code means a different run. Recorded decisions are excluded, because they accumulate during a run.
 const getStartKey = ({ seed, parameters, start, compare, code }: Scenario): string =>
@@ -17,13 +17,13 @@ const writtenFor = new WeakMap<Stop, Scenario>();
 function isSameUntil({ when }: Stop, one: Scenario, other: Scenario): boolean {
   if (!('atMs' in when)) return true;
   if (getStartKey(one) !== getStartKey(other)) return false;
-  return msToMicros(when.atMs) < (firstDifference(one.script, other.script) ?? Number.POSITIVE_INFINITY);
+  return msToMicros(when.atMs) < (findFirstScriptDifference(one.script, other.script) ?? Number.POSITIVE_INFINITY);
 }
 
 /**
  * Records which scenario each stop was written for: the current one for new stops, the original one for existing stops.
  */
-export function noteRemarks(
+export function recordStopOrigins(
   {
     scenario,
     opened,
@@ -38,7 +38,7 @@ export function noteRemarks(
 }
 
 /** Updates each stop's `stale` flag to match the scenario. A preset's own stops are left to `getValidStops`. */
-export function withRemarksChecked(scenario: Scenario, opened: Scenario, preset: Scenario | undefined): Scenario {
+export function withStaleStopsMarked(scenario: Scenario, opened: Scenario, preset: Scenario | undefined): Scenario {
   const { stops = [] } = scenario;
   if (arePresetStops(stops, preset)) return scenario;
   const checked = stops.map((stop) => {
@@ -58,7 +58,7 @@ export function withRemarksChecked(scenario: Scenario, opened: Scenario, preset:
  * The stops at which the run still pauses. A preset's stop describes the unmodified run, so it is skipped once anything
  * before it has changed. `preset` is the unmodified preset, if there is one.
  */
-export function stopsThatHold(scenario: Scenario, preset: Scenario | undefined): readonly Stop[] {
+export function getValidStops(scenario: Scenario, preset: Scenario | undefined): readonly Stop[] {
   const { stops = [] } = scenario;
   if (!arePresetStops(stops, preset)) return stops.filter(({ stale }) => !stale);
   return stops.filter((stop) => isSameUntil(stop, preset!, scenario));

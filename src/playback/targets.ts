@@ -1,6 +1,6 @@
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { hitCommandsOf, isGivenBy, missedCommandsOf, missedSentence } from './folds.ts';
+import { getResolvedCommands, isIssuedByEntry, getMissedCommands, describeMissedCommand } from './folds.ts';
 import type { Frame, SessionState } from './types.ts';
 
 /** Roles that only one process can hold. Other roles pick one of several, such as a busy or a random worker. */
@@ -9,13 +9,13 @@ const UNIQUE_ROLE = /(^|-)leader$|^candidate$|^holder-of:/;
 const getTarget = ({ target }: ScenarioEntry): string => String(target);
 
 /** The address that a script entry's role resolved to. */
-export const hitBy = (entry: ScenarioEntry, frame: Frame): string | undefined =>
-  hitCommandsOf(frame).find((one) => isGivenBy(entry, one))?.address;
+export const getResolvedAddress = (entry: ScenarioEntry, frame: Frame): string | undefined =>
+  getResolvedCommands(frame).find((one) => isIssuedByEntry(entry, one))?.address;
 
 /** Replaces roles in the script with the addresses they resolved to, so that a comparison run loses the same worker. */
-export function withTargetsOf(frontier: Frame, scenario: Scenario): Scenario {
+export function withResolvedTargets(frontier: Frame, scenario: Scenario): Scenario {
   const script = scenario.script.map((entry) => {
-    const address = UNIQUE_ROLE.test(getTarget(entry)) ? undefined : hitBy(entry, frontier);
+    const address = UNIQUE_ROLE.test(getTarget(entry)) ? undefined : getResolvedAddress(entry, frontier);
     return address === undefined ? entry : { ...entry, target: address };
   });
   return { ...scenario, script };
@@ -24,16 +24,16 @@ export function withTargetsOf(frontier: Frame, scenario: Scenario): Scenario {
 type SideState = Pick<SessionState, 'world' | 'scenario' | 'frame'>;
 
 /** Explains the latest command that had different effects in the two runs. Returns undefined if there is none. */
-export function whyNotTheSame(first: SideState, second: SideState): string | undefined {
+export function describeTargetMismatch(first: SideState, second: SideState): string | undefined {
   const { world, scenario } = first;
   if (scenario.compare === undefined) return undefined;
   for (const entry of scenario.script.toReversed()) {
     const [firstReason, secondReason] = [first, second].map(
-      ({ frame }) => missedCommandsOf(frame).find((one) => isGivenBy(entry, one))?.reason,
+      ({ frame }) => getMissedCommands(frame).find((one) => isIssuedByEntry(entry, one))?.reason,
     );
-    if (firstReason !== undefined && secondReason === undefined) return missedSentence(first, 'first', firstReason);
-    if (firstReason === undefined && secondReason !== undefined) return missedSentence(first, 'second', secondReason);
-    const [a, b] = [first, second].map(({ frame }) => hitBy(entry, frame));
+    if (firstReason !== undefined && secondReason === undefined) return describeMissedCommand(first, 'first', firstReason);
+    if (firstReason === undefined && secondReason !== undefined) return describeMissedCommand(first, 'second', secondReason);
+    const [a, b] = [first, second].map(({ frame }) => getResolvedAddress(entry, frame));
     if (a === undefined || b === undefined || a === b) continue;
     const role = withDisplayNames(world, getTarget(entry))
       .replaceAll('-', ' ')

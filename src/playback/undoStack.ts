@@ -1,12 +1,12 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { OwnedScenario } from './scripts.ts';
+import type { EditableScenario } from './scripts.ts';
 import type { Run } from './types.ts';
 
 /** A scenario before a change, and the time of that change. */
-export type Step = {
-  readonly state: OwnedScenario;
+export type UndoStep = {
+  readonly state: EditableScenario;
   readonly atMicros: Micros;
   /** Only set if the change opened another scenario: the previously opened scenario and its Run A. */
   readonly opened?: Scenario;
@@ -14,33 +14,33 @@ export type Step = {
 };
 
 /** `undone` holds the steps to undo and `redone` those to redo, each with the latest last. */
-export type Steps = { readonly undone: readonly Step[]; readonly redone: readonly Step[] };
+export type UndoHistory = { readonly undone: readonly UndoStep[]; readonly redone: readonly UndoStep[] };
 
 const MAX_UNDO_STEPS = 50;
 /** Undo history is kept for this many previously visited scenarios. */
 const MAX_SAVED_HISTORIES = 20;
-export const NO_STEPS: Steps = { undone: [], redone: [] };
+export const EMPTY_UNDO_HISTORY: UndoHistory = { undone: [], redone: [] };
 
 /** Undo and redo history of scenario edits. */
 export class UndoStack {
-  private left: readonly { readonly scenario: Scenario; readonly steps: Steps }[] = [];
+  private saved: readonly { readonly scenario: Scenario; readonly steps: UndoHistory }[] = [];
 
-  constructor(public steps: Steps = NO_STEPS) {}
+  constructor(public steps: UndoHistory = EMPTY_UNDO_HISTORY) {}
 
   /** Returns the history with a new step pushed and the redo list cleared. */
-  with(step: Step): Steps {
+  withStep(step: UndoStep): UndoHistory {
     return { undone: [...this.steps.undone, step].slice(-MAX_UNDO_STEPS), redone: [] };
   }
 
   /** Pops the last step. `captureCurrent` creates its inverse for the redo list. */
-  undo(captureCurrent: (step: Step) => Step): Step | undefined {
+  undo(captureCurrent: (step: UndoStep) => UndoStep): UndoStep | undefined {
     const { undone, redone } = this.steps;
     const step = undone.at(-1);
     if (step !== undefined) this.steps = { undone: undone.slice(0, -1), redone: [...redone, captureCurrent(step)] };
     return step;
   }
 
-  redo(captureCurrent: (step: Step) => Step): Step | undefined {
+  redo(captureCurrent: (step: UndoStep) => UndoStep): UndoStep | undefined {
     const { undone, redone } = this.steps;
     const step = redone.at(-1);
     if (step !== undefined) this.steps = { undone: [...undone, captureCurrent(step)], redone: redone.slice(0, -1) };
@@ -48,13 +48,13 @@ export class UndoStack {
   }
 
   /** Saves the current history under `scenario` and switches to `next`. */
-  leave(scenario: Scenario, next: Steps): void {
-    this.left = [{ scenario, steps: this.steps }, ...this.left].slice(0, MAX_SAVED_HISTORIES);
+  saveAndSwitch(scenario: Scenario, next: UndoHistory): void {
+    this.saved = [{ scenario, steps: this.steps }, ...this.saved].slice(0, MAX_SAVED_HISTORIES);
     this.steps = next;
   }
 
   /** The history that was saved when the user left `scenario`. */
-  leftWith(scenario: Scenario): Steps {
-    return this.left.find((one) => isSameScenario(one.scenario, scenario))?.steps ?? NO_STEPS;
+  getSaved(scenario: Scenario): UndoHistory {
+    return this.saved.find((one) => isSameScenario(one.scenario, scenario))?.steps ?? EMPTY_UNDO_HISTORY;
   }
 }

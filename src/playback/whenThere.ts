@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { SessionState } from './types.ts';
 
 /** Calls `callback` once the pending seek has finished, or immediately if there is none. Returns a cancel function. */
-export function whenThere(
+export function afterSeek(
   session: Pick<StoreApi<Pick<SessionState, 'goingMicros'>>, 'getState' | 'subscribe'>,
   callback: () => void,
 ): () => void {

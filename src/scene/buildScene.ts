@@ -133,7 +133,7 @@ export function buildScene(
     islands: layout.islands.map(({ box }) => box),
     furniture,
     nodes,
-    travellers: isPlain ? all.map(withPlainCard) : all,
+    sprites: isPlain ? all.map(withPlainCard) : all,
     flows,
   };
 }

@@ -19,7 +19,7 @@ const MESSAGE_HIT_SIZE = { width: 14, height: 14 } as const;
  * The card inside a worker counts as the worker, whose menu names the job.
  */
 export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: number): HitTarget | undefined {
-  const { unit, travellers, furniture, nodes } = scene;
+  const { unit, sprites: travellers, furniture, nodes } = scene;
   let best: HitTarget | undefined;
   let nearest = Number.POSITIVE_INFINITY;
   const consider = (target: HitTarget, box: Box): void => {

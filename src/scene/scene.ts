@@ -146,7 +146,7 @@ export type Scene = {
   /** Objects that are not processes, such as the floor or the log grid. */
   readonly furniture: readonly SceneObject[];
   readonly nodes: readonly SceneNode[];
-  readonly travellers: readonly Sprite[];
+  readonly sprites: readonly Sprite[];
   readonly flows: readonly EdgeFlow[];
 };
 

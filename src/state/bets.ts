@@ -1,6 +1,6 @@
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { presetHere } from './catalogues.ts';
-import { isChanged } from './changed.ts';
+import { getLoadedPreset } from './catalogues.ts';
+import { differsFromBaseline } from './changed.ts';
 import { isRound } from './isRound.ts';
 import type { LiveSession } from './liveSession.ts';
 import { readStored, writeStored } from './storage.ts';
@@ -13,7 +13,7 @@ const isIndex = (value: unknown): value is number => Number.isInteger(value) && 
  * Returns the library preset if the scenario still asks that preset's question. A scenario may bring its own question.
  */
 function getQuestionPreset({ preset, question }: Scenario): Scenario | undefined {
-  const known = presetHere(preset);
+  const known = getLoadedPreset(preset);
   return known?.question === question ? known : undefined;
 }
 
@@ -22,7 +22,7 @@ function getQuestionPreset({ preset, question }: Scenario): Scenario | undefined
  * unchanged run: the preset for a library question, or else the scenario as it was opened.
  */
 export function hasBet(opened: Scenario, scenario = opened): boolean {
-  return opened.question !== undefined && !isChanged(getQuestionPreset(opened) ?? opened, scenario);
+  return opened.question !== undefined && !differsFromBaseline(getQuestionPreset(opened) ?? opened, scenario);
 }
 
 /**
@@ -34,7 +34,7 @@ export function readBet(scenario: Scenario, live?: LiveSession): number | undefi
   return getQuestionPreset(scenario) && readStored(`${STORAGE_KEY}.${scenario.preset}`, isIndex);
 }
 
-export function keepBet(scenario: Scenario, answer: number): void {
+export function saveBet(scenario: Scenario, answer: number): void {
   if (getQuestionPreset(scenario)) writeStored(`${STORAGE_KEY}.${scenario.preset}`, answer);
 }
 

@@ -1,6 +1,6 @@
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { worldOfPreset } from '../worlds/worldIndex.ts';
+import { getWorldIdOfPreset } from '../worlds/worldIndex.ts';
 import { getWorldModule, worldModules } from './worldModules.ts';
 
 /* The playground renders only after its world has loaded, so the synchronous getters always find that world. */
@@ -17,17 +17,17 @@ export async function loadCatalogue(world: string): Promise<Catalogue> {
 }
 
 /** A world with its library; empty if it is not loaded. */
-export function catalogueOf(world: string): Catalogue {
+export function getCatalogue(world: string): Catalogue {
   return worldModules.get(world)?.get()?.catalogue ?? EMPTY_CATALOGUE;
 }
 
 /** Undefined if the world is not loaded. */
-export function worldOf(id: string): World | undefined {
-  return catalogueOf(id).worlds[0];
+export function getLoadedWorld(id: string): World | undefined {
+  return getCatalogue(id).worlds[0];
 }
 
 /** A library scenario; undefined if the id is unknown or its world is not loaded. */
-export function presetHere(id: string | undefined): Scenario | undefined {
-  const world = worldOfPreset(id);
-  return world === undefined ? undefined : catalogueOf(world).presets.find(({ preset }) => preset === id);
+export function getLoadedPreset(id: string | undefined): Scenario | undefined {
+  const world = getWorldIdOfPreset(id);
+  return world === undefined ? undefined : getCatalogue(world).presets.find(({ preset }) => preset === id);
 }

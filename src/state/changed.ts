@@ -1,7 +1,7 @@
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import type { Json, Scenario } from '../simulation/scenarios/types.ts';
-import { OWN_QUEUE } from '../worlds/worldIndex.ts';
-import { presetHere } from './catalogues.ts';
+import { IMPORTED_LOG_PRESET } from '../worlds/worldIndex.ts';
+import { getLoadedPreset } from './catalogues.ts';
 
 /**
  * Whether a run that was opened as `opened` and is now `scenario` differs from its library preset: in parameters, seed,
@@ -10,13 +10,13 @@ import { presetHere } from './catalogues.ts';
  * compared with `opened` instead.
  */
 export function isChangedRun(opened: Scenario, scenario: Scenario): boolean {
-  const preset = opened.preset === OWN_QUEUE ? undefined : presetHere(opened.preset);
+  const preset = opened.preset === IMPORTED_LOG_PRESET ? undefined : getLoadedPreset(opened.preset);
   const isAdHocComparison = opened.compare !== undefined && preset?.compare === undefined;
-  return isChanged((isAdHocComparison ? undefined : preset) ?? opened, scenario);
+  return differsFromBaseline((isAdHocComparison ? undefined : preset) ?? opened, scenario);
 }
 
 /** Whether `scenario` differs from `baseline` by more than the actions that `baseline` offers. */
-export function isChanged(baseline: Scenario, scenario: Scenario): boolean {
+export function differsFromBaseline(baseline: Scenario, scenario: Scenario): boolean {
   if (baseline.seed !== scenario.seed || baseline.rule?.name !== scenario.rule?.name) return true;
   if (SETUP_FIELDS.some((field) => toCachedJson(baseline[field]) !== toCachedJson(scenario[field]))) return true;
   const added = subtract(scenario.script, baseline.script);

@@ -24,12 +24,12 @@ export function readDrafts(): readonly Draft[] {
  * Inserts or replaces a draft by key, and evicts the oldest beyond `MAX_DRAFTS`. Returns false if it couldn't be
  * stored.
  */
-export function keepDraft(draft: Draft): boolean {
+export function saveDraft(draft: Draft): boolean {
   const others = readDrafts().filter(({ key }) => key !== draft.key);
   return writeStored(STORAGE_KEY, [draft, ...others].slice(0, MAX_DRAFTS));
 }
 
-export function forgetDraft(key: string): void {
+export function deleteDraft(key: string): void {
   writeStored(
     STORAGE_KEY,
     readDrafts().filter((draft) => draft.key !== key),
@@ -37,6 +37,6 @@ export function forgetDraft(key: string): void {
 }
 
 /** Creates a unique key for each visit's edits, so that two tabs never share a draft. */
-export function newDraftKey(): string {
+export function createDraftKey(): string {
   return `${Date.now().toString(36)}-${Math.floor(Math.random() * 1e9).toString(36)}`;
 }

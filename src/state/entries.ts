@@ -9,7 +9,7 @@ type EntryUpdate = { readonly viewMs: number; readonly fragment?: string | undef
 const pendingUpdates = new Map<string, EntryUpdate>();
 
 /** Returns the current entry's ID, assigning one if needed, and applies any pending write. */
-export function entryHere(): string {
+export function getHistoryEntryId(): string {
   const currentId: unknown = history.state?.entry;
   if (typeof currentId !== 'string') {
     const entry = crypto.getRandomValues(new Uint32Array(2)).join('-');
@@ -18,7 +18,7 @@ export function entryHere(): string {
   }
   const pending = pendingUpdates.get(currentId);
   pendingUpdates.delete(currentId);
-  if (pending !== undefined) keepPlace(currentId, pending);
+  if (pending !== undefined) updateHistoryEntry(currentId, pending);
   return currentId;
 }
 
@@ -26,15 +26,15 @@ export function entryHere(): string {
  * Saves the playback time, and optionally a new URL, to an entry. Uses one `replaceState` call, because some browsers
  * allow only 100 in 30 seconds.
  */
-export function keepPlace(entry: string, { viewMs, fragment }: EntryUpdate): void {
+export function updateHistoryEntry(entry: string, { viewMs, fragment }: EntryUpdate): void {
   if (entry !== history.state?.entry)
     pendingUpdates.set(entry, { fragment: fragment ?? pendingUpdates.get(entry)?.fragment, viewMs });
-  else if (fragment !== undefined || viewMs !== savedMomentMs())
+  else if (fragment !== undefined || viewMs !== getSavedViewMs())
     history.replaceState({ ...history.state, viewMs }, '', fragment);
 }
 
 /** Returns the playback time saved in the current entry, which reload and Back restore. Undefined if there is none. */
-export function savedMomentMs(): number | undefined {
+export function getSavedViewMs(): number | undefined {
   const viewMs: unknown = history.state?.viewMs;
   return typeof viewMs === 'number' && viewMs >= 0 ? viewMs : undefined;
 }

@@ -1,2 +1,2 @@
 /** A queue log that the user dropped, picked or pasted. It never leaves the browser. */
-export type GivenLog = { readonly name: string; readonly bytes: Uint8Array };
+export type LogFile = { readonly name: string; readonly bytes: Uint8Array };

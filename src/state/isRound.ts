@@ -19,5 +19,5 @@ export const isRound = (scenario: Scenario): boolean =>
   getRoundParams(scenario).dispatchPolicy === 'byHand' && getJobCount(scenario) > 0 && scenario.compare === undefined;
 
 /** Whether the last job has been started, so that nothing can change the score any more. */
-export const isOver = ({ scenario, frame, viewMicros, untilMicros }: SessionState): boolean =>
+export const isRoundOver = ({ scenario, frame, viewMicros, untilMicros }: SessionState): boolean =>
   Number(frame.figures.get('started')?.value) >= getJobCount(scenario) || viewMicros >= untilMicros;

@@ -1,4 +1,4 @@
-import { hasShown } from '../playback/hasShown.ts';
+import { isRunConditionMet } from '../playback/hasShown.ts';
 import type { SessionState } from '../playback/types.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
@@ -18,6 +18,6 @@ export function hasBegun({
  * Whether the run has revealed the answer to the scenario's question. Without `shownWhen`, that is at the end of the
  * run.
  */
-export function isShown({ shownWhen }: Scenario, run: Run): boolean {
-  return shownWhen === undefined ? run.viewMicros >= run.untilMicros : hasShown(shownWhen, run);
+export function isAnswerRevealed({ shownWhen }: Scenario, run: Run): boolean {
+  return shownWhen === undefined ? run.viewMicros >= run.untilMicros : isRunConditionMet(shownWhen, run);
 }

@@ -3,26 +3,26 @@ import type { SessionState } from '../playback/types.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import { type LinkView, MAX_LINK_LENGTH } from '../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { inLesson, linkOf } from './address.ts';
-import { keepDraft, newDraftKey } from './drafts.ts';
-import { keepPlace, savedMomentMs } from './entries.ts';
+import { toLessonLink, createLink } from './address.ts';
+import { saveDraft, createDraftKey } from './drafts.ts';
+import { updateHistoryEntry, getSavedViewMs } from './entries.ts';
 import type { OpenLesson } from './lessonOf.ts';
-import { keepSteps } from './steps.ts';
+import { saveUndoHistory } from './steps.ts';
 import { getViewKeys } from './viewLink.ts';
 
 /** The current run's history entry, and the parts of the URL that don't come from the run. */
-export type Surroundings = {
+export type UrlContext = {
   /** The ID of the browser history entry. */
   readonly entry: string;
   /** The link's display options (`theme`, `ui`), which are preserved when the run changes. */
-  readonly looks: LinkView;
+  readonly displayOptions: LinkView;
   readonly lesson: OpenLesson | undefined;
 };
 
 /** Changes within this delay are batched into one write, so that a drag doesn't update the URL continuously. */
 const WRITE_DELAY_MS = 400;
 
-export const NOT_KEPT =
+export const SAVE_FAILED_NOTICE =
   'Your change could not be saved in this browser, because its storage is full or switched off. The address of this page still contains it.';
 
 /**
@@ -30,7 +30,7 @@ export const NOT_KEPT =
  * Writes within `WRITE_DELAY_MS` of a change, even during playback, and immediately when the page is hidden or
  * unloaded. Returns a function that stops syncing.
  */
-export function followVisit(session: Session, getContext: () => Surroundings): () => void {
+export function startUrlSync(session: Session, getContext: () => UrlContext): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   // Start from `opened`, because the user may have edited the run before syncing began.
   let lastWritten = session.getState().opened;
@@ -43,15 +43,15 @@ export function followVisit(session: Session, getContext: () => Surroundings): (
   const persistDraft = (state: SessionState) => {
     if (!state.edited) return;
     const { opened, scenario } = state;
-    const link = linkOf(scenario, { ...getContext().looks, ...getViewKeys(state), ...getTimeKeys(state) });
+    const link = createLink(scenario, { ...getContext().displayOptions, ...getViewKeys(state), ...getTimeKeys(state) });
     if (link === undefined) return;
-    const key = draftKeys.get(opened) ?? newDraftKey();
+    const key = draftKeys.get(opened) ?? createDraftKey();
     draftKeys.set(opened, key);
-    const isSaved = keepDraft({ key, title: scenario.title, link, savedAtMs: Date.now() });
+    const isSaved = saveDraft({ key, title: scenario.title, link, savedAtMs: Date.now() });
     if (isSaved || hasReportedFailure) return;
     hasReportedFailure = true;
     const { notice } = session.getState();
-    session.setState({ notice: notice === undefined ? NOT_KEPT : `${notice} ${NOT_KEPT}` });
+    session.setState({ notice: notice === undefined ? SAVE_FAILED_NOTICE : `${notice} ${SAVE_FAILED_NOTICE}` });
   };
 
   /** Writes to the history entry that this state belongs to, even if the user has since left it. */
@@ -59,22 +59,22 @@ export function followVisit(session: Session, getContext: () => Surroundings): (
     clearTimeout(timer);
     timer = undefined;
     const { scenario } = state;
-    const { entry, looks, lesson } = getContext();
+    const { entry, displayOptions: looks, lesson } = getContext();
     const viewMs = getTargetMs(state);
     const linkView = { ...looks, ...getViewKeys(state) };
     if (scenario === lastWritten) {
-      const link = isViewStale ? linkOf(scenario, linkView) : undefined;
+      const link = isViewStale ? createLink(scenario, linkView) : undefined;
       if (link !== undefined) isViewStale = false;
       // A run that is too long for a link keeps the URL that it came with.
       const fits = link !== undefined && link.length <= MAX_LINK_LENGTH;
-      return keepPlace(entry, { viewMs, fragment: fits ? inLesson(link, lesson?.id, lesson?.stage) : undefined });
+      return updateHistoryEntry(entry, { viewMs, fragment: fits ? toLessonLink(link, lesson?.id, lesson?.stage) : undefined });
     }
     isViewStale = false;
     lastWritten = scenario;
-    keepSteps(session);
-    const link = linkOf(scenario, linkView);
+    saveUndoHistory(session);
+    const link = createLink(scenario, linkView);
     if (link === undefined) return;
-    keepPlace(entry, { viewMs, fragment: inLesson(link, lesson?.id, lesson?.stage) });
+    updateHistoryEntry(entry, { viewMs, fragment: toLessonLink(link, lesson?.id, lesson?.stage) });
     persistDraft(state);
   };
 
@@ -96,7 +96,7 @@ export function followVisit(session: Session, getContext: () => Surroundings): (
       timer ??= setTimeout(() => write(session.getState()), WRITE_DELAY_MS);
   });
   const initial = session.getState();
-  const hasMoved = getTargetMs(initial) !== (savedMomentMs() ?? initial.scenario.opensAtMs ?? 0);
+  const hasMoved = getTargetMs(initial) !== (getSavedViewMs() ?? initial.scenario.opensAtMs ?? 0);
   if (initial.scenario !== lastWritten || hasMoved || isViewStale)
     timer = setTimeout(() => write(session.getState()), WRITE_DELAY_MS);
   window.addEventListener('pagehide', flush);

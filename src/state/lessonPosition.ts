@@ -3,8 +3,8 @@ import { createStore } from 'zustand/vanilla';
 
 /** Prefixes the id of a user-written lesson for the notes and for participants. No built-in lesson has it. */
 const PREFIX = 'own-';
-export const toOwnLessonId = (key: string): string => `${PREFIX}${key}`;
-export const isOwnLessonId = (id: string): boolean => id.startsWith(PREFIX);
+export const toCustomLessonId = (key: string): string => `${PREFIX}${key}`;
+export const isCustomLessonId = (id: string): boolean => id.startsWith(PREFIX);
 
 /** A position in a user-written lesson. It lives in `history.state`, so that reload and *Back* restore it. */
 export type LessonPosition = {

@@ -3,7 +3,7 @@ import { parseAddress } from '../simulation/kernel/addresses.ts';
 import { withDisplayNamesCapitalised } from '../simulation/scenarios/names.ts';
 
 /** Returns a notice if a link selects a process that doesn't exist in the run. */
-export function notOnStage({ world, frame }: SessionState, selection: Selection): string | undefined {
+export function getMissingSelectionNotice({ world, frame }: SessionState, selection: Selection): string | undefined {
   if (selection.kind !== 'address' || frame.view.process(selection.id) !== undefined) return undefined;
   const name = withDisplayNamesCapitalised(world, selection.id);
   const { kind, number } = parseAddress(selection.id);

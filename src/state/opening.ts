@@ -2,21 +2,21 @@ import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '..
 import { unpackLink } from '../simulation/scenarios/linkPacking.ts';
 import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
-import { worldOfLink } from '../worlds/worldOfLink.ts';
-import { worldOf } from './catalogues.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { getWorldIdFromLink } from '../worlds/worldOfLink.ts';
+import { getLoadedWorld } from './catalogues.ts';
 import { getPanelIds } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
 
 /** The opened link, or the world that must be loaded before it can be opened. */
-export type Opening = Checked<OpenedLink> | { readonly ok?: undefined; readonly missingWorld: WorldModule };
+export type OpenLinkResult = Checked<OpenedLink> | { readonly ok?: undefined; readonly missingWorld: WorldModule };
 
-export function openLink(text: string): Opening {
+export function openLink(text: string): OpenLinkResult {
   const link = splitLink(text);
   if (!link.ok) return link;
   const content = isPacked(link.value) ? unpackLink(link.value) : accept(undefined);
   if (!content.ok) return content;
-  const world = worldOfLink(link.value, content.value);
+  const world = getWorldIdFromLink(link.value, content.value);
   if (!world.ok) return world;
   const module = getWorldModule(world.value);
   const loaded = module.get();
@@ -29,8 +29,8 @@ export function openLink(text: string): Opening {
 function validatePanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
   if (!opened.ok || opened.value.view.panel === undefined) return opened;
   const { panel } = opened.value.view;
-  const world = worldOf(opened.value.scenario.world);
+  const world = getLoadedWorld(opened.value.scenario.world);
   const ids: readonly string[] = world === undefined ? [] : getPanelIds(world);
   if (ids.includes(panel)) return opened;
-  return refuse('p', `the link's p (panel) is ${describeValue(panel)}: expected ${oneOf(ids, ids.length)}`);
+  return refuse('p', `the link's p (panel) is ${describeValue(panel)}: expected ${formatAlternatives(ids, ids.length)}`);
 }

@@ -6,7 +6,7 @@ const LESSON_KEYS: readonly string[] = ['lesson', 'stage'];
  * arrives as one key without a value, which the link parser decodes. If the query names no scenario, the link opens
  * `defaultPreset`.
  */
-export function linkTextOf(query: URLSearchParams, defaultPreset?: string): string {
+export function queryToLink(query: URLSearchParams, defaultPreset?: string): string {
   const hasScenario = query.has('s') || query.has('d') || defaultPreset === undefined;
   const parts = [...query]
     .filter(([key]) => !LESSON_KEYS.includes(key))

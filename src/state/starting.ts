@@ -4,7 +4,7 @@ let isRequested = false;
  * A one-shot autoplay request, set by *Start* on the front page. The next run plays as soon as it opens, unless it has
  * an unanswered question.
  */
-export const starting = {
+export const autoplayRequest = {
   ask(): void {
     isRequested = true;
   },

@@ -1,4 +1,4 @@
-import type { Session, Steps } from '../playback/session.ts';
+import type { Session, UndoHistory } from '../playback/session.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
@@ -10,9 +10,9 @@ import type { Scenario, World } from '../simulation/scenarios/types.ts';
 
 const STORAGE_KEY = 'lockstep.steps';
 
-type SavedHistory = { readonly scenario: Scenario; readonly steps: Steps };
+type SavedHistory = { readonly scenario: Scenario; readonly steps: UndoHistory };
 
-export function keepSteps(session: Session): void {
+export function saveUndoHistory(session: Session): void {
   const saved: SavedHistory = { scenario: session.getState().scenario, steps: session.steps() };
   try {
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify(saved));
@@ -22,7 +22,7 @@ export function keepSteps(session: Session): void {
 }
 
 /** Returns the saved undo history if it belongs to this scenario and is still valid. */
-export function keptSteps(world: World, scenario: Scenario): Steps | undefined {
+export function loadUndoHistory(world: World, scenario: Scenario): UndoHistory | undefined {
   try {
     const saved: SavedHistory | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
     if (saved === null || !isSameScenario(saved.scenario, scenario)) return undefined;

@@ -1,8 +1,8 @@
 import { useEffect, useReducer } from 'react';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { keepTrying } from '../ui/keepTrying.ts';
-import { worldOfPreset } from '../worlds/worldIndex.ts';
+import { retryWithBackoff } from '../ui/keepTrying.ts';
+import { getWorldIdOfPreset } from '../worlds/worldIndex.ts';
 import { worldModules } from './worldModules.ts';
 
 /** Loads a world with its library in the background. Undefined until it has loaded. */
@@ -11,12 +11,12 @@ export function useCatalogue(world: string | undefined): Catalogue | undefined {
   const module = world === undefined ? undefined : worldModules.get(world);
   const catalogue = module?.get()?.catalogue;
   useEffect(() => {
-    if (module !== undefined && catalogue === undefined) return keepTrying(module.load, () => rerender());
+    if (module !== undefined && catalogue === undefined) return retryWithBackoff(module.load, () => rerender());
   }, [module, catalogue]);
   return catalogue;
 }
 
 /** A library scenario of any world. Undefined until that world has loaded. */
 export function usePreset(id: string): Scenario | undefined {
-  return useCatalogue(worldOfPreset(id))?.presets.find(({ preset }) => preset === id);
+  return useCatalogue(getWorldIdOfPreset(id))?.presets.find(({ preset }) => preset === id);
 }

@@ -12,12 +12,12 @@ const getPublicSiteUrl = (): string | undefined => document.documentElement.data
 const getPageUrl = (): string => `${location.origin}${location.pathname}`;
 
 /** The absolute URL of a fragment for immediate use, such as a QR code in a workshop. Prefers the live server. */
-export const addressForNow = (fragment: string, live: LiveHost): string =>
+export const getLiveUrl = (fragment: string, live: LiveHost): string =>
   `${live?.getBaseUrl() || getPublicSiteUrl() || getPageUrl()}${fragment}`;
 
 /** The absolute URL of a fragment for later use. Prefers the public site, because a live server is temporary. */
-export const addressToKeep = (fragment: string, live: LiveHost): string =>
+export const getPermanentUrl = (fragment: string, live: LiveHost): string =>
   `${getPublicSiteUrl() || live?.getBaseUrl() || getPageUrl()}${fragment}`;
 
 /** Whether links stop working when the live server shuts down. */
-export const isPassing = (): boolean => getPublicSiteUrl() === '';
+export const areLinksTemporary = (): boolean => getPublicSiteUrl() === '';

@@ -8,20 +8,20 @@ type Props = {
 };
 
 /** A React error boundary with retry. */
-export class Boundary extends Component<Props, { readonly error?: Error }> {
+export class ErrorBoundary extends Component<Props, { readonly error?: Error }> {
   override state: { readonly error?: Error } = {};
 
   static getDerivedStateFromError(error: unknown) {
     return { error: error instanceof Error ? error : new Error(String(error)) };
   }
 
-  again = () => {
+  retry = () => {
     this.props.onAgain?.();
     this.setState({ error: undefined });
   };
 
   override render() {
     const { error } = this.state;
-    return error ? this.props.fallback(error, this.again) : this.props.children;
+    return error ? this.props.fallback(error, this.retry) : this.props.children;
   }
 }

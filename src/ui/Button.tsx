@@ -2,7 +2,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import styles from './Button.module.css';
 import { cx } from './cx.ts';
 
-export type ButtonLook = {
+export type ButtonStyleProps = {
   /** `primary`: the main action. `quiet`: the default. `plain`: no border. `danger`: destructive. */
   readonly kind?: 'primary' | 'quiet' | 'plain' | 'danger';
   readonly size?: 'small' | 'normal' | 'large';
@@ -19,7 +19,7 @@ export function Button({
   className,
   children,
   ...rest
-}: ComponentProps<'button'> & ButtonLook) {
+}: ComponentProps<'button'> & ButtonStyleProps) {
   return (
     <button
       type="button"
@@ -42,7 +42,7 @@ export function LinkButton({
   className,
   children,
   ...rest
-}: ComponentProps<'a'> & ButtonLook) {
+}: ComponentProps<'a'> & ButtonStyleProps) {
   return (
     <a {...rest} className={cx(styles.button, styles[kind], styles[size], className)}>
       {icon}

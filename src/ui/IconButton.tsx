@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react';
 import styles from './Button.module.css';
-import type { ButtonLook } from './Button.tsx';
+import type { ButtonStyleProps } from './Button.tsx';
 import { cx } from './cx.ts';
 
 /** An icon-only button. `label` is its accessible name and tooltip, and `keys` is its shortcut, if any. */
@@ -14,7 +14,7 @@ export function IconButton({
   className,
   ...rest
 }: Omit<ComponentProps<'button'>, 'children'> &
-  ButtonLook & { readonly label: string; readonly icon: ReactNode; readonly keys?: string }) {
+  ButtonStyleProps & { readonly label: string; readonly icon: ReactNode; readonly keys?: string }) {
   return (
     <button
       type="button"

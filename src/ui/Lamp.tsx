@@ -3,9 +3,9 @@ import { cx } from './cx.ts';
 import styles from './Lamp.module.css';
 
 /** `pending`: not decided yet. `unknown`: can't be determined, which must never be shown as `kept`. */
-export type LampState = 'kept' | 'broken' | 'pending' | 'unknown';
+export type IndicatorState = 'kept' | 'broken' | 'pending' | 'unknown';
 
-const STATE_LABELS: { readonly [state in LampState]: string } = {
+const STATE_LABELS: { readonly [state in IndicatorState]: string } = {
   kept: 'Kept',
   broken: 'Broken',
   pending: 'Not decided yet',
@@ -15,14 +15,14 @@ const STATE_LABELS: { readonly [state in LampState]: string } = {
 /**
  * Shows an invariant's status by shape, text and colour. With `onPress` it is a button, used to jump to the violation.
  */
-export function Lamp({
+export function StatusIndicator({
   state,
   label,
   detail,
   onPress,
   compact,
 }: {
-  readonly state: LampState;
+  readonly state: IndicatorState;
   readonly label: string;
   readonly detail?: ReactNode;
   readonly onPress?: () => void;
@@ -31,7 +31,7 @@ export function Lamp({
 }) {
   const content = (
     <>
-      <LampGlyph state={state} />
+      <StatusIcon state={state} />
       <span className={styles.words}>
         <span className={styles.label}>{label}</span>{' '}
         <span className={cx(styles.state, compact && styles.compact)}>{STATE_LABELS[state]}</span>{' '}
@@ -50,7 +50,7 @@ export function Lamp({
 }
 
 /** The icon alone: a disc with a check mark, an octagon with a cross, a half-filled ring or a dashed ring. */
-export function LampGlyph({ state }: { readonly state: LampState }) {
+export function StatusIcon({ state }: { readonly state: IndicatorState }) {
   return (
     <svg className={cx(styles.glyph, styles[state])} viewBox="0 0 20 20" aria-hidden="true" focusable="false">
       {state === 'kept' && (

@@ -1,10 +1,10 @@
 import { type ComponentType, type ReactNode, useEffect, useLayoutEffect, useReducer, useState } from 'react';
-import { Boundary } from './Boundary.tsx';
+import { ErrorBoundary } from './Boundary.tsx';
 import { Button } from './Button.tsx';
 import { RestartIcon } from './icons.tsx';
 import { type LazyModule, lazyModule } from './lazyModule.ts';
-import { NewVersion } from './newVersion.ts';
-import { Trouble } from './Trouble.tsx';
+import { NewVersionError } from './newVersion.ts';
+import { ErrorMessage } from './Trouble.tsx';
 
 type LazyProps<T> = {
   /** For the loading and error messages, within a sentence: "the charts". */
@@ -24,10 +24,10 @@ type LazyProps<T> = {
 export function Lazy<T>(props: LazyProps<T>) {
   const { name, silent } = props;
   return (
-    <Boundary
+    <ErrorBoundary
       fallback={(error, retry) => {
         if (silent) return <AutoRetry onRetry={retry} />;
-        return error instanceof NewVersion ? (
+        return error instanceof NewVersionError ? (
           <NewVersionNotice />
         ) : (
           <LoadError name={name} error={error} onRetry={retry} />
@@ -35,7 +35,7 @@ export function Lazy<T>(props: LazyProps<T>) {
       }}
     >
       <LazyContent {...props} />
-    </Boundary>
+    </ErrorBoundary>
   );
 }
 
@@ -109,7 +109,7 @@ function LoadError({
   readonly onRetry: () => void;
 }) {
   return (
-    <Trouble
+    <ErrorMessage
       title={`Could not show ${name}.`}
       details={error.message}
       actions={
@@ -125,13 +125,13 @@ function LoadError({
         The rest of the page still works. If your connection is unstable, wait a moment and retry. If that doesn’t help,
         reload the page.
       </p>
-    </Trouble>
+    </ErrorMessage>
   );
 }
 
 function NewVersionNotice() {
   return (
-    <Trouble
+    <ErrorMessage
       title="There is a new version of this page."
       actions={
         <Button kind="primary" icon={<RestartIcon />} onClick={() => location.reload()}>
@@ -140,6 +140,6 @@ function NewVersionNotice() {
       }
     >
       <p>The page was updated while you had it open. Reload it to continue. Your changes are kept.</p>
-    </Trouble>
+    </ErrorMessage>
   );
 }

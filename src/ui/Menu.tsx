@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { Button, type ButtonLook } from './Button.tsx';
+import { Button, type ButtonStyleProps } from './Button.tsx';
 import { cx } from './cx.ts';
 import styles from './Menu.module.css';
 import type { Side } from './placement.ts';
@@ -151,7 +151,7 @@ export function MenuButton({
   children,
   hideLabel,
   ...buttonProps
-}: ButtonLook & {
+}: ButtonStyleProps & {
   /** The name of the button and of its menu. */
   readonly label: string;
   readonly items?: MenuProps['items'];

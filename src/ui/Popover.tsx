@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { Button, type ButtonLook } from './Button.tsx';
+import { Button, type ButtonStyleProps } from './Button.tsx';
 import styles from './Popover.module.css';
 import type { Side } from './placement.ts';
 import { type Anchor, topLayer, useFloating } from './useFloating.ts';
@@ -33,7 +33,7 @@ export function PopoverButton({
   children,
   hideLabel,
   ...buttonProps
-}: ButtonLook & {
+}: ButtonStyleProps & {
   readonly label: string;
   /** The popover's accessible name. Defaults to the label. */
   readonly title?: string;

@@ -3,7 +3,7 @@ import { cx } from './cx.ts';
 import { snap } from './decimals.ts';
 import type { NumberFieldProps } from './NumberField.tsx';
 import styles from './Slider.module.css';
-import { positionOf, type Range, SLIDER_POSITIONS, stepFrom, valueAt } from './sliderScale.ts';
+import { valueToPosition, type Range, SLIDER_POSITIONS, stepFrom, positionToValue } from './sliderScale.ts';
 
 export type SliderProps = {
   readonly label: string;
@@ -125,7 +125,7 @@ export function Slider({
   };
   const valueText = formatValue(shown);
   const isLog = scale === 'log';
-  const fraction = positionOf(shown, range) / SLIDER_POSITIONS;
+  const fraction = valueToPosition(shown, range) / SLIDER_POSITIONS;
 
   const track = (
     <input
@@ -136,7 +136,7 @@ export function Slider({
       min={isLog ? 0 : min}
       max={isLog ? SLIDER_POSITIONS : max}
       step={isLog ? 'any' : step}
-      value={isLog ? positionOf(shown, range) : shown}
+      value={isLog ? valueToPosition(shown, range) : shown}
       aria-valuetext={valueText}
       title={inline && description}
       aria-describedby={description && !inline ? `${id}-about` : undefined}
@@ -146,7 +146,7 @@ export function Slider({
       }}
       onChange={(event: ChangeEvent<HTMLInputElement>) => {
         const position = Number(event.target.value);
-        moveTo(isLog ? valueAt(position, range) : snap(position, range));
+        moveTo(isLog ? positionToValue(position, range) : snap(position, range));
       }}
       onKeyDown={onKeyDown}
       onKeyUp={() => {

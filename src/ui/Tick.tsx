@@ -1,6 +1,6 @@
 import styles from './Tick.module.css';
 
-export type TickProps = {
+export type CheckboxProps = {
   readonly label: string;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
@@ -8,7 +8,7 @@ export type TickProps = {
   readonly isLabelHidden?: boolean;
 };
 
-export function Tick({ label, checked, onChange, isLabelHidden }: TickProps) {
+export function Checkbox({ label, checked, onChange, isLabelHidden }: CheckboxProps) {
   return (
     <label className={styles.tick} title={isLabelHidden ? label : undefined}>
       <input

@@ -3,7 +3,7 @@ import { WarningIcon } from './icons.tsx';
 import styles from './Trouble.module.css';
 
 /** An error message with recovery actions. */
-export function Trouble({
+export function ErrorMessage({
   title,
   children,
   actions,

@@ -12,7 +12,7 @@ export type IconProps = {
 const DEFAULT_SIZE = 18;
 
 /** Creates an icon component from a line drawing in a 20 × 20 view box, in the current text colour. */
-export function icon(drawing: ReactNode) {
+export function createIcon(drawing: ReactNode) {
   return function Icon({ size = DEFAULT_SIZE, label }: IconProps) {
     return (
       <svg

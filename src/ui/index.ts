@@ -7,8 +7,8 @@ export {
   formatShare,
   formatTime,
 } from '../format/format.ts';
-export { Boundary } from './Boundary.tsx';
-export { Button, type ButtonLook, LinkButton } from './Button.tsx';
+export { ErrorBoundary } from './Boundary.tsx';
+export { Button, type ButtonStyleProps, LinkButton } from './Button.tsx';
 export { cx } from './cx.ts';
 export { Dialog, type DialogProps } from './Dialog.tsx';
 export type { IconProps } from './drawIcon.tsx';
@@ -16,23 +16,23 @@ export { type HelpSection, isTyping, useHelpSection, useHelpSections } from './h
 export { IconButton } from './IconButton.tsx';
 export * from './icons.tsx';
 export { Kbd } from './Kbd.tsx';
-export { Lamp, LampGlyph, type LampState } from './Lamp.tsx';
+export { StatusIndicator, StatusIcon, type IndicatorState } from './Lamp.tsx';
 export { Lazy, lazyComponent } from './Lazy.tsx';
 export { type LazyModule, lazyModule, preloadModules } from './lazyModule.ts';
 export { Menu, MenuButton, type MenuItem, type MenuProps } from './Menu.tsx';
 export * from './moreIcons.tsx';
 export { NumberField, type NumberFieldProps } from './NumberField.tsx';
-export { isReplaced, NewVersion, useNewVersion } from './newVersion.ts';
+export { checkForNewVersion, NewVersionError, useNewVersion } from './newVersion.ts';
 export { Panel, type PanelProps } from './Panel.tsx';
 export { Popover, PopoverButton, type PopoverProps } from './Popover.tsx';
-export { type Placement, placeAtThumb, placeBeside, type Rect, type Side, type Size } from './placement.ts';
+export { type Placement, placeDocked, placeBeside, type Rect, type Side, type Size } from './placement.ts';
 export { Segmented, type SegmentedProps } from './Segmented.tsx';
 export { Select, type SelectProps } from './Select.tsx';
 export { Slider, type SliderProps } from './Slider.tsx';
 export { StatusLine } from './StatusLine.tsx';
 export { Switch, type SwitchProps } from './Switch.tsx';
-export { Tick, type TickProps } from './Tick.tsx';
-export { Trouble } from './Trouble.tsx';
+export { Checkbox, type CheckboxProps } from './Tick.tsx';
+export { ErrorMessage } from './Trouble.tsx';
 export {
   applyTheme,
   isTheme,
@@ -43,7 +43,7 @@ export {
   type Theme,
   type ThemeChoice,
 } from './theme.ts';
-export { isFreeEscape, useEscape } from './useEscape.ts';
+export { isUnhandledEscape, useEscape } from './useEscape.ts';
 export type { Anchor } from './useFloating.ts';
 export { useIsPhone, useMediaQuery } from './useMediaQuery.ts';
 export { VisuallyHidden } from './VisuallyHidden.tsx';

@@ -1,4 +1,4 @@
-import { isReplaced, NewVersion } from './newVersion.ts';
+import { checkForNewVersion, NewVersionError } from './newVersion.ts';
 
 /** Code or data behind a dynamic import. */
 export type LazyModule<T> = {
@@ -29,7 +29,7 @@ export function lazyModule<T>(importModule: () => Promise<T>, { preload = true }
       return value;
     } catch (error) {
       promise = undefined;
-      throw (await isReplaced()) ? new NewVersion(error) : error;
+      throw (await checkForNewVersion()) ? new NewVersionError(error) : error;
     }
   }
   const module = { load: () => (promise ??= attempt()), get: () => value };

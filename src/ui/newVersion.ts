@@ -6,7 +6,7 @@ import { create } from 'zustand';
  */
 
 /** A chunk could not be fetched because the host has a new version of the page. */
-export class NewVersion extends Error {
+export class NewVersionError extends Error {
   constructor(cause?: unknown) {
     super('There is a new version of this page.', { cause });
   }
@@ -16,7 +16,7 @@ export class NewVersion extends Error {
 export const useNewVersion = create(() => ({ isAvailable: false, activate: () => location.reload() }));
 
 /** Asks the host whether it serves another build by now: its HTML then names another entry script. */
-export async function isReplaced(): Promise<boolean> {
+export async function checkForNewVersion(): Promise<boolean> {
   if (useNewVersion.getState().isAvailable) return true;
   const script = globalThis.document?.querySelector('script[type="module"][src]')?.getAttribute('src');
   if (!script) return false;

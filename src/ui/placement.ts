@@ -54,7 +54,7 @@ export function placeBeside(anchor: Rect, size: Size, viewport: Size, order: rea
  * Placement for phones, which have no space beside the anchor: docked to the bottom edge in portrait, or the right edge
  * in landscape. In portrait it stays below the anchor if there is space.
  */
-export function placeAtThumb(anchor: Rect, size: Size, viewport: Size): Placement {
+export function placeDocked(anchor: Rect, size: Size, viewport: Size): Placement {
   const isPortrait = viewport.height > viewport.width;
   const from = isPortrait ? anchor.top + anchor.height + GAP : MARGIN;
   const maxHeight = Math.max(viewport.height - MARGIN - from, 96);

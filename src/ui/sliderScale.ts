@@ -18,7 +18,7 @@ const getLogMin = (range: Range) => (range.min > 0 ? range.min : range.step);
 const ZERO_POSITIONS = 20;
 
 /** Converts a value to a track position, from 0 to `SLIDER_POSITIONS`. */
-export function positionOf(value: number, range: Range): number {
+export function valueToPosition(value: number, range: Range): number {
   const { min, max, scale } = range;
   if (max <= min) return 0;
   if (scale === 'linear') return ((value - min) / (max - min)) * SLIDER_POSITIONS;
@@ -29,7 +29,7 @@ export function positionOf(value: number, range: Range): number {
 }
 
 /** Converts a track position to a value. On a log scale it is rounded to two significant digits. */
-export function valueAt(position: number, range: Range): number {
+export function positionToValue(position: number, range: Range): number {
   const { min, max, scale } = range;
   if (scale === 'linear') return snap(min + (position / SLIDER_POSITIONS) * (max - min), range);
   const first = getLogMin(range);
@@ -45,11 +45,11 @@ export function stepFrom(value: number, steps: number, range: Range): number {
   if (range.scale === 'linear') return snap(value + steps * range.step, range);
   const direction = Math.sign(steps);
   let remaining = Math.abs(steps);
-  let position = positionOf(value, range);
+  let position = valueToPosition(value, range);
   let current = value;
   while (remaining > 0 && position >= 0 && position <= SLIDER_POSITIONS) {
     position += direction * (SLIDER_POSITIONS / 200);
-    const next = valueAt(Math.min(SLIDER_POSITIONS, Math.max(0, position)), range);
+    const next = positionToValue(Math.min(SLIDER_POSITIONS, Math.max(0, position)), range);
     if (Math.sign(next - current) === direction) {
       current = next;
       remaining -= 1;

@@ -6,13 +6,13 @@ const closeHandlers: (() => void)[] = [];
 
 function onKeyDown(event: KeyboardEvent): void {
   // A native dialog handles Escape itself, and in a text field Escape closes the suggestions.
-  if (!isFreeEscape(event) || isTyping(event.target)) return;
+  if (!isUnhandledEscape(event) || isTyping(event.target)) return;
   event.preventDefault();
   closeHandlers.at(-1)?.();
 }
 
 /** Whether this is an Escape that nothing else handles, so that one key press closes only one thing. */
-export const isFreeEscape = (event: Pick<KeyboardEvent, 'key' | 'defaultPrevented'>): boolean =>
+export const isUnhandledEscape = (event: Pick<KeyboardEvent, 'key' | 'defaultPrevented'>): boolean =>
   event.key === 'Escape' && !event.defaultPrevented && document.querySelector('dialog[open]') === null;
 
 /** Calls `onClose` on Escape, unless something else was opened later. */

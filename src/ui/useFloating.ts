@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { placeAtThumb, placeBeside, type Rect, type Side } from './placement.ts';
+import { placeDocked, placeBeside, type Rect, type Side } from './placement.ts';
 
 /** What a floating element is positioned against: an element, or a viewport rectangle (a point has size zero). */
 export type Anchor = Rect | Element;
@@ -44,7 +44,7 @@ export function useFloating(
     const anchorRect = getAnchorRect(anchor);
     const { left, top, maxHeight } =
       order === 'at the thumb'
-        ? placeAtThumb(anchorRect, size, viewport)
+        ? placeDocked(anchorRect, size, viewport)
         : placeBeside(anchorRect, size, viewport, order);
     // Set directly: with state, React would render the contents twice before they appear.
     Object.assign(element.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });

@@ -5,7 +5,7 @@ import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /** One implementation of a rule, both as source text and as a callable function. */
-export type Version = {
+export type RuleVersion = {
   readonly id: string;
   /** The whole function, as a learner would write it. */
   readonly code: string;
@@ -13,7 +13,7 @@ export type Version = {
 };
 
 /** A test scenario for the rule: a preset with overrides. */
-export type Situation<W extends WorldTypes = WorldTypes> = {
+export type ExerciseSituation<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "The photo store is down". */
   readonly label: string;
@@ -29,7 +29,7 @@ export type Situation<W extends WorldTypes = WorldTypes> = {
 };
 
 /** A requirement that the rule must meet in one or more situations. */
-export type Check<W extends WorldTypes = WorldTypes> = {
+export type ExerciseCheck<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "Every job survives the outage". */
   readonly title: string;
@@ -38,7 +38,7 @@ export type Check<W extends WorldTypes = WorldTypes> = {
 };
 
 /** An identifier available to the learner's code, as listed in the editor's autocompletion. */
-export type Word = {
+export type RuleApiEntry = {
   /** `failed.attempt`, `retryAfter(ms)` */
   readonly word: string;
   /** "1 after the first failed attempt" */
@@ -59,7 +59,7 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly rule: string;
   /** Validates a decision. Returns undefined if it is valid, otherwise a description of what was expected. */
   refuse(decision: Json): string | undefined;
-  readonly words: readonly Word[];
+  readonly words: readonly RuleApiEntry[];
   /** Reduces an answer to what a recorded run needs to store, such as a worker's name. */
   written?(answer: Json): Json;
   /** "What happens after a failed attempt?" */
@@ -68,22 +68,22 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly task: string;
   /** The one-sentence takeaway, shown once the rule passes every check. */
   readonly lesson?: string;
-  readonly starter: Version;
+  readonly starter: RuleVersion;
   /** Generates the rule that behaves like these settings, as a bridge from sliders to code. */
   ruleOf?(settings: W['params']): GeneratedRule;
-  readonly solution: Version;
-  readonly wrong: readonly Version[];
+  readonly solution: RuleVersion;
+  readonly wrong: readonly RuleVersion[];
   /**
    * Ids of the four versions that participants choose from, in the order A to D. Only the solution passes every check.
    */
   readonly four: readonly [string, string, string, string];
-  readonly situations: readonly Situation<W>[];
-  readonly checks: readonly Check<W>[];
+  readonly situations: readonly ExerciseSituation<W>[];
+  readonly checks: readonly ExerciseCheck<W>[];
   /**
    * The extra situation and check of the stress test. Each exercise defines its own random faults, because a fault that
    * no rule survives would prove nothing.
    */
-  readonly randomFaults: { readonly situation: Situation<W>; readonly check: Check<W> };
+  readonly randomFaults: { readonly situation: ExerciseSituation<W>; readonly check: ExerciseCheck<W> };
   readonly hints: readonly Hint[];
 };
 
@@ -91,21 +91,21 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
 export type Hint = { readonly about: string; readonly says: string };
 
 /** All checks, including the one that only the stress test runs. */
-export const checksOf = ({ checks, randomFaults }: Exercise): readonly Check[] => [...checks, randomFaults.check];
+export const getAllChecks = ({ checks, randomFaults }: Exercise): readonly ExerciseCheck[] => [...checks, randomFaults.check];
 
 /**
  * Extracts a rule's versions from a module's exported functions and its source text: first the starter, then the
  * solution, then the wrong ones. `end` is appended to each text, which must stay byte-identical because code saved on
  * users' devices is compared with it.
  */
-export function versionsIn(
+export function parseRuleVersions(
   functions: { readonly [name: string]: (...args: never[]) => Json },
   text: string,
   rule: string,
   end = '',
 ): Pick<Exercise, 'starter' | 'solution' | 'wrong'> {
   const [starter, solution, ...wrong] = [...text.matchAll(/^export function (\w+)(.*?\n})$/gms)].map(
-    ([, name, code]): Version => ({
+    ([, name, code]): RuleVersion => ({
       id: name!.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
       // Strip the non-null assertions that our compiler settings require and learners don't need.
       code: `export function ${rule}${code!.replaceAll('!;', ';')}${end}`,
@@ -115,11 +115,11 @@ export function versionsIn(
   return { starter: starter!, solution: solution!, wrong };
 }
 
-export const versionsOf = ({ starter, solution, wrong }: Exercise): readonly Version[] => [starter, ...wrong, solution];
+export const getRuleVersions = ({ starter, solution, wrong }: Exercise): readonly RuleVersion[] => [starter, ...wrong, solution];
 
 /** Builds the scenario of a situation, without a rule. */
-export function scenarioOf(
-  { label, preset, untilMs, parameters, script, start, rough }: Situation,
+export function createSituationScenario(
+  { label, preset, untilMs, parameters, script, start, rough }: ExerciseSituation,
   library: readonly Scenario[],
   seed?: number,
 ): Scenario {
@@ -142,7 +142,7 @@ export function scenarioOf(
 const FAILURE_LEAD_IN_MS = 4_000;
 
 /** Makes a scenario open shortly before the failure, and stop there with the explanation. */
-export function toWatch(scenario: Scenario, failure: CheckFailure | undefined): Scenario {
+export function withStopAtFailure(scenario: Scenario, failure: CheckFailure | undefined): Scenario {
   if (failure === undefined) return scenario;
   const atMs = failure.atMicros / 1_000;
   const opensAtMs = Math.max(0, Math.floor(atMs - FAILURE_LEAD_IN_MS * scenario.speed));

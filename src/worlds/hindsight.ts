@@ -2,6 +2,6 @@ import type { Hindsight } from '../simulation/scenarios/hindsight.ts';
 import { byWorld } from './order.ts';
 
 /** Each world's candidate fixes for hindsight analysis, by world id. */
-export const hindsightOf = byWorld(
+export const hindsightByWorld = byWorld(
   import.meta.glob<Hindsight>('./*/hindsight.ts', { eager: true, import: 'hindsight' }),
 );

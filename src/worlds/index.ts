@@ -5,4 +5,4 @@ const byId = byWorld(import.meta.glob<World>('./*/index.ts', { eager: true, impo
 
 export const worlds: readonly World[] = Object.values(byId);
 
-export const worldOf = (id: string): World | undefined => (Object.hasOwn(byId, id) ? byId[id] : undefined);
+export const getWorld = (id: string): World | undefined => (Object.hasOwn(byId, id) ? byId[id] : undefined);

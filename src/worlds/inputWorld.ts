@@ -2,7 +2,7 @@ import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { isObject } from '../simulation/scenarios/json.ts';
 import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, Json } from '../simulation/scenarios/types.ts';
-import { worldNamedBy } from './namedWorld.ts';
+import { resolveWorldId } from './namedWorld.ts';
 
 const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
 
@@ -10,9 +10,9 @@ const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
  * Finds the world id in unvalidated input. Errors that don't depend on the world come first, worded as in
  * `checkScenario`.
  */
-export function worldOfInput(input: Json): Checked<string> {
+export function getWorldIdFromInput(input: Json): Checked<string> {
   const precheck = checkScenario(input, EMPTY_CATALOGUE);
   const isLookupError = !precheck.ok && ['world', 'preset'].includes(precheck.problem.where);
   const isNamed = isObject(input) && (typeof input.world === 'string' || input.preset !== undefined);
-  return isLookupError && isNamed ? worldNamedBy(input) : (precheck as Checked<never>);
+  return isLookupError && isNamed ? resolveWorldId(input) : (precheck as Checked<never>);
 }

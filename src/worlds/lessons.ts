@@ -6,6 +6,6 @@ export const lessons: readonly Lesson[] = Object.values(
   byWorld(import.meta.glob<Lesson>('./*/lesson/index.ts', { eager: true, import: 'lesson' })),
 );
 
-export function lessonAbout(world: string): Lesson | undefined {
+export function findLessonForWorld(world: string): Lesson | undefined {
   return lessons.find((lesson) => lesson.world === world);
 }

@@ -1,16 +1,16 @@
 import { refusePreset, refuseWorld } from '../simulation/scenarios/catalogue.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
-import { worldIndex, worldOfPreset } from './worldIndex.ts';
+import { worldIndex, getWorldIdOfPreset } from './worldIndex.ts';
 
 /**
  * Resolves the world id from a scenario's `preset`, or else its `world`, without loading any world. Errors are worded
  * as in a check against the full catalogue.
  */
-export function worldNamedBy(input: { readonly preset?: unknown; readonly world?: unknown }): Checked<string> {
+export function resolveWorldId(input: { readonly preset?: unknown; readonly world?: unknown }): Checked<string> {
   const { preset, world } = input;
   if (preset !== undefined && preset !== null) {
-    const found = worldOfPreset(preset);
+    const found = getWorldIdOfPreset(preset);
     if (found !== undefined) return accept(found);
     return refusePreset(
       preset,

@@ -7,13 +7,13 @@ import { lessons } from './lessons.ts';
  */
 
 /** The part of a lesson that is needed to resolve its URL. */
-export type Opening = {
+export type LessonDefaults = {
   readonly id: string;
   /** The default scenario of each lesson stage, used when the URL names none. */
   readonly opens: { readonly [stage in StageId]: string };
 };
 
-export const openings: readonly Opening[] = lessons.map(({ id, stages }) => ({
+export const lessonDefaults: readonly LessonDefaults[] = lessons.map(({ id, stages }) => ({
   id,
-  opens: Object.fromEntries(stages.map((stage) => [stage.id, stage.opens])) as Opening['opens'],
+  opens: Object.fromEntries(stages.map((stage) => [stage.id, stage.opens])) as LessonDefaults['opens'],
 }));

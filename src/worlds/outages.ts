@@ -103,5 +103,5 @@ export const outages: readonly Outage[] = [
   },
 ];
 
-export const outageOf = (preset: string | undefined): Outage | undefined =>
+export const findOutage = (preset: string | undefined): Outage | undefined =>
   outages.find((outage) => outage.preset === preset);

@@ -9,7 +9,7 @@ const contentByPath = import.meta.glob<LessonContent>('./*/lesson/words.ts', { i
  * The sections of each workshop that authors can reuse in their own lessons. Evaluated at build time, so that listing
  * them doesn't load all lesson content.
  */
-export const pieces: readonly {
+export const reusableSections: readonly {
   readonly lesson: string;
   readonly number: number;
   /** Core sections come before the optional ones. */

@@ -3,15 +3,15 @@ import { worldIndex } from './worldIndex.prepared.ts';
 export { worldIndex };
 
 /** The preset on which imported queue logs are replayed. */
-export const OWN_QUEUE = 'your-queue';
+export const IMPORTED_LOG_PRESET = 'your-queue';
 
 /**
  * Whether the page lists a preset. It hides the log import preset and the `-scripted` ones, in which a script performs
  * the user's actions for lessons, the CLI and tests.
  */
-export const isListed = (preset = ''): boolean => !preset.endsWith('-scripted') && preset !== OWN_QUEUE;
+export const isListed = (preset = ''): boolean => !preset.endsWith('-scripted') && preset !== IMPORTED_LOG_PRESET;
 
 /** The id of a preset's world, or undefined for an unknown preset. */
-export function worldOfPreset(preset: unknown): string | undefined {
+export function getWorldIdOfPreset(preset: unknown): string | undefined {
   return worldIndex.find(({ presets }) => presets.some((id) => id === preset))?.world;
 }

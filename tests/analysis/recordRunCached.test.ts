@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { recordRun } from '../../src/analysis/record.ts';
 import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
-const world = worldOf(naive.world)!;
+const world = getWorld(naive.world)!;
 
 test('caches a recording, but not across seeds, lengths or worlds', () => {
   const first = recordRunCached(naive, world);

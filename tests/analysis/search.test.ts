@@ -7,12 +7,12 @@ import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { FAULT_KINDS } from '../../src/simulation/scenarios/faultMix.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const loadPreset = (id: string, parameters: Scenario['parameters'] = {}) => {
   const scenario = getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
-  const world = worldOf(scenario.world)!;
+  const world = getWorld(scenario.world)!;
   return { world, scenario: { ...scenario, parameters: { ...scenario.parameters, ...parameters } } };
 };
 

@@ -6,7 +6,7 @@ import { groupWithRecoveries, shrink } from '../../src/analysis/shrink.ts';
 import { findViolation } from '../../src/analysis/violations.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const getScenario = (id: string) => getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
@@ -48,7 +48,7 @@ describe.each([
   ['at-least-once', 'eachJobTakesEffectOnce', 3],
 ])('%s', (id, promise, actions) => {
   const scenario = getScenario(id);
-  const world = worldOf(scenario.world)!;
+  const world = getWorld(scenario.world)!;
 
   test('shrinks to a run that violates the same invariant and needs every remaining action', () => {
     const shrunk = shrink(scenario, world, promise)!;
@@ -69,5 +69,5 @@ describe.each([
 
 test('returns undefined if the invariant holds', () => {
   const scenario = getScenario('exponential');
-  expect(shrink(scenario, worldOf(scenario.world)!, 'noJobLost')).toBeUndefined();
+  expect(shrink(scenario, getWorld(scenario.world)!, 'noJobLost')).toBeUndefined();
 });

@@ -8,7 +8,7 @@ import { parseRoute } from '../../src/app/route.ts';
 import { preloadModules } from '../../src/ui/index.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
 import { outages } from '../../src/worlds/outages.ts';
-import { worldOfPreset } from '../../src/worlds/worldIndex.ts';
+import { getWorldIdOfPreset } from '../../src/worlds/worldIndex.ts';
 
 // Preload the lazy modules once, so that no test waits for their transform.
 beforeAll(() => preloadModules());
@@ -54,7 +54,7 @@ describe('the front page', () => {
   it('lists only questions with an existing scenario, each once', () => {
     const presets = frontQuestions.flatMap(({ questions }) => questions.map(({ preset }) => preset));
     expect(new Set(presets).size).toBe(presets.length);
-    expect(presets.filter((preset) => worldOfPreset(preset) === undefined)).toEqual([]);
+    expect(presets.filter((preset) => getWorldIdOfPreset(preset) === undefined)).toEqual([]);
   });
 
   it('lists the real outages as a separate group', () => {

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { travellersAt } from '../../src/app/film.ts';
-import { marks, tall, wide } from '../../src/app/frontFilm.prepared.ts';
+import { getClipSpritesAt } from '../../src/app/film.ts';
+import { marks, tallClip, wideClip } from '../../src/app/frontFilm.prepared.ts';
 import { MiniStage } from '../../src/app/MiniStage.tsx';
 
 afterEach(() => {
@@ -54,12 +54,12 @@ it('shows the last frame immediately with reduced motion', () => {
 });
 
 it.each([
-  ['wide', wide],
-  ['tall', tall],
+  ['wide', wideClip],
+  ['tall', tallClip],
 ])('the %s animation ends with nothing in flight, and uses only existing marks', (_, film) => {
   expect(film.toMicros - film.fromMicros).toBeLessThan(5_000_000);
-  expect(travellersAt(film, film.toMicros)).toEqual([]);
-  expect(travellersAt(film, film.fromMicros + 50_000)).toHaveLength(1);
+  expect(getClipSpritesAt(film, film.toMicros)).toEqual([]);
+  expect(getClipSpritesAt(film, film.fromMicros + 50_000)).toHaveLength(1);
   const shown = [...film.ground, ...[...film.shots, ...film.travellers].flatMap(({ marks }) => marks)];
   expect(shown.filter((id) => marks[id] === undefined)).toEqual([]);
 });

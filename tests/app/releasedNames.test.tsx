@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { parseRoute } from '../../src/app/route.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { lessonProblemOf } from '../../src/state/lessonOf.ts';
+import { validateLessonQuery } from '../../src/state/lessonOf.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { missingIn, type Names, namesOfToday, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames, type PublicNames, getCurrentNames, readReleases } from '../support/releasedNames.ts';
 
 /*
  * Names that users have in links, files and scripts. Each fixture lists those of one release and must never change: fix
@@ -15,12 +15,12 @@ import { missingIn, type Names, namesOfToday, readReleases } from '../support/re
 type Released = {
   readonly addresses: readonly string[];
   readonly links: readonly string[];
-  readonly names: Names;
+  readonly names: PublicNames;
 };
 
 describe.each(readReleases<Released>('released'))('%s', (_, { addresses, links, names }) => {
   test('every id, parameter, command, invariant, metric, panel and option still exists', async () => {
-    expect(missingIn(await namesOfToday(), names)).toEqual([]);
+    expect(findMissingNames(await getCurrentNames(), names)).toEqual([]);
   });
 
   test.each(addresses)('%s is still a page', (address) => {
@@ -28,7 +28,7 @@ describe.each(readReleases<Released>('released'))('%s', (_, { addresses, links, 
     expect(route.page).not.toBe('unknown');
     const query = new URLSearchParams(route.query);
     if ('lesson' in route && route.lesson !== undefined) query.set('lesson', route.lesson);
-    expect(lessonProblemOf(query)).toBeUndefined();
+    expect(validateLessonQuery(query)).toBeUndefined();
     if ('concept' in route && route.concept !== undefined)
       expect(concepts.map(({ id }) => id)).toContain(route.concept);
   });

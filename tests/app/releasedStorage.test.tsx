@@ -1,23 +1,23 @@
 import { render, renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { hasSingleKeys } from '../../src/app/playground/useKeys.ts';
+import { areSingleKeysEnabled } from '../../src/app/playground/useKeys.ts';
 import type { Challenge } from '../../src/curriculum/challenge.ts';
-import { ownName } from '../../src/features/authoring/own.ts';
-import { useWritten } from '../../src/features/exercises/written.ts';
-import { useChosen } from '../../src/features/lessons/chosen.ts';
+import { getAuthorName } from '../../src/features/authoring/own.ts';
+import { useSavedRule } from '../../src/features/exercises/written.ts';
+import { useChallengeSettings } from '../../src/features/lessons/chosen.ts';
 import { GuessAgain } from '../../src/features/lessons/parts/Guess.tsx';
-import { openChronicle } from '../../src/features/live/chronicle.ts';
-import { join } from '../../src/features/live/join.tsx';
+import { openSessionLog } from '../../src/features/live/chronicle.ts';
+import { joinLiveSession } from '../../src/features/live/join.tsx';
 import { createParticipantClient } from '../../src/features/live/participantClient.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { readBet } from '../../src/state/bets.ts';
-import { loadCatalogue, presetHere } from '../../src/state/catalogues.ts';
+import { loadCatalogue, getLoadedPreset } from '../../src/state/catalogues.ts';
 import { readDrafts } from '../../src/state/drafts.ts';
 import { readLessons } from '../../src/state/kept.ts';
-import { keptSteps } from '../../src/state/steps.ts';
+import { loadUndoHistory } from '../../src/state/steps.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { readReleases } from '../support/releasedNames.ts';
 
@@ -33,13 +33,13 @@ const challenges = Object.values(
 /** The app's reader for each key `lockstep.<name>` or `lockstep.<name>.<id>` of localStorage. */
 const LOCAL_READERS: { readonly [name: string]: (id: string) => unknown } = {
   theme: readThemeChoice,
-  singleKeys: hasSingleKeys,
-  author: ownName,
+  singleKeys: areSingleKeysEnabled,
+  author: getAuthorName,
   drafts: readDrafts,
   lessons: readLessons,
-  bet: (id) => readBet(presetHere(id)!),
-  chosen: (id) => renderHook(() => useChosen(challenges.find(({ lesson }) => lesson === id)!)).result.current,
-  rule: (id) => renderHook(() => useWritten(exercises.find((exercise) => exercise.id === id)!)).result.current,
+  bet: (id) => readBet(getLoadedPreset(id)!),
+  chosen: (id) => renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
+  rule: (id) => renderHook(() => useSavedRule(exercises.find((exercise) => exercise.id === id)!)).result.current,
   guess: (id) => render(<GuessAgain id={id} />).container.querySelector('blockquote')?.textContent,
 };
 
@@ -53,7 +53,7 @@ function stubFetch() {
 /** Joins a live session as after a reload, and expects the stored key in the request to the server. */
 async function expectToRejoin(workshop: string, key: string): Promise<void> {
   const fetch = stubFetch();
-  await join(workshop, '', null);
+  await joinLiveSession(workshop, '', null);
   expect(fetch).toHaveBeenCalledWith(
     expect.stringContaining(`/live/${workshop}/news`),
     expect.objectContaining({ headers: { 'x-lockstep': key } }),
@@ -69,7 +69,7 @@ function expectToRejoinWithSecret(text: string): Promise<void> {
 const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise<void> } = {
   'lockstep.steps': (text) => {
     const { scenario, steps } = JSON.parse(text);
-    expect(keptSteps(worldOf(scenario.world)!, scenario)).toEqual(steps);
+    expect(loadUndoHistory(getWorld(scenario.world)!, scenario)).toEqual(steps);
   },
   'lockstep.projected': async (text) => {
     // The module reads the storage when it loads.
@@ -80,7 +80,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise
   'lockstep.played': (text) => {
     const { workshop, played, bets } = JSON.parse(text);
     const runs = played.map((run: { ask: string }) => ({ ...run, bets: bets[run.ask] }));
-    expect(openChronicle(workshop).runs()).toMatchObject(runs);
+    expect(openSessionLog(workshop).runs()).toMatchObject(runs);
   },
   'lockstep.said': (text) => {
     const { workshop, news } = JSON.parse(text);

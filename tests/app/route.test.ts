@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseRoute, titleOf, to } from '../../src/app/route.ts';
+import { parseRoute, getPageTitle, to } from '../../src/app/route.ts';
 
 describe('routes', () => {
   it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front page', (fragment) => {
@@ -35,7 +35,7 @@ describe('routes', () => {
     (fragment) => {
       const route = parseRoute(fragment);
       expect(route).toMatchObject({ page: 'unknown' });
-      expect(titleOf(route)).toContain('Page not found');
+      expect(getPageTitle(route)).toContain('Page not found');
     },
   );
 

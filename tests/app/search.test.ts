@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
-import { otherNames } from '../../src/app/otherNames.ts';
-import { search } from '../../src/app/search.ts';
+import { searchSynonyms } from '../../src/app/otherNames.ts';
+import { searchScenarios } from '../../src/app/search.ts';
 
 const searchPresets = (query: string) =>
-  search(query).entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset));
+  searchScenarios(query).entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset));
 
 describe('the search on the front page', () => {
   it.each([
@@ -46,7 +46,7 @@ describe('the search on the front page', () => {
     ['postmortem', 'cloudflare-2020'],
     ['github', 'github-2018-webhooks'],
   ])('“%s” finds %s among the top results', (query, preset) => {
-    expect(search(query).missing).toBeUndefined();
+    expect(searchScenarios(query).missing).toBeUndefined();
     expect(searchPresets(query).slice(0, 8)).toContain(preset);
   });
 
@@ -68,13 +68,13 @@ describe('the search on the front page', () => {
     ['temporal', 'worker-dies'],
     ['postgres', 'stale-read'],
   ])('“%s” is not modelled, and the closest scenario is among the top results: %s', (query, preset) => {
-    expect(search(query).missing).toBeDefined();
+    expect(searchScenarios(query).missing).toBeDefined();
     expect(searchPresets(query).slice(0, 6)).toContain(preset);
   });
 
   it('ranks the best match first, and entries that only mention the word last', () => {
     expect(searchPresets('dlq')[0]).toBe('dead-letters');
-    expect(search('raft').entries[0]?.scenarios.map(({ preset }) => preset)).toContain('elect');
+    expect(searchScenarios('raft').entries[0]?.scenarios.map(({ preset }) => preset)).toContain('elect');
   });
 
   it('ranks a name that matches more of the words above one that matches fewer', () => {
@@ -84,15 +84,15 @@ describe('the search on the front page', () => {
   });
 
   it('falls back to partial matches if nothing matches all words', () => {
-    const { entries, isNearest } = search('photo qqq');
+    const { entries, isNearest } = searchScenarios('photo qqq');
     expect([isNearest, entries.length > 0]).toEqual([true, true]);
-    expect(search('qqq').entries).toEqual([]);
+    expect(searchScenarios('qqq').entries).toEqual([]);
   });
 
   it('synonyms point only to listed scenarios', () => {
     const listed = new Set(
       allScenarios.flatMap(({ entries }) => entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset))),
     );
-    expect(otherNames.flatMap(({ nearest }) => nearest).filter((preset) => !listed.has(preset))).toEqual([]);
+    expect(searchSynonyms.flatMap(({ nearest }) => nearest).filter((preset) => !listed.has(preset))).toEqual([]);
   });
 });

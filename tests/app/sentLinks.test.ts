@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { parseRoute } from '../../src/app/route.ts';
-import { linkAt } from '../../src/cli/address.ts';
+import { resolveSiteUrl } from '../../src/cli/address.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { lessonOf, lessonProblemOf } from '../../src/state/lessonOf.ts';
-import { linkTextOf } from '../../src/state/queryLink.ts';
+import { parseLessonQuery, validateLessonQuery } from '../../src/state/lessonOf.ts';
+import { queryToLink } from '../../src/state/queryLink.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /* Links mangled by mail, chat apps and trackers must still open the same run, in the page and in the CLI. */
@@ -32,18 +32,18 @@ const parseScenario = (text: string) => {
 };
 
 function openInCli(text: string) {
-  const link = linkAt(text);
+  const link = resolveSiteUrl(text);
   return link.ok ? parseScenario(link.value) : link.problem.sentence;
 }
 
 /** Opens a pasted or clicked URL as the page does. */
 function openInPage(url: string) {
   const route = parseRoute(new URL(url).hash);
-  if (route.page === 'play') return parseScenario(linkTextOf(route.query));
+  if (route.page === 'play') return parseScenario(queryToLink(route.query));
   if (route.page !== 'lesson') return route.page;
   const query = new URLSearchParams(route.query);
   query.set('lesson', route.lesson);
-  return lessonProblemOf(query)?.sentence ?? parseScenario(linkTextOf(query, lessonOf(query)?.startsWith));
+  return validateLessonQuery(query)?.sentence ?? parseScenario(queryToLink(query, parseLessonQuery(query)?.startsWith));
 }
 
 /** Text that is appended to a link, or changed within it, in transit. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
-import { panels, panelsOf } from '../../src/features/panels/registry.tsx';
+import { panels, getWorldPanels } from '../../src/features/panels/registry.tsx';
 import { getWorldModule } from '../../src/state/worldModules.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { isListed } from '../../src/worlds/worldIndex.ts';
@@ -18,7 +18,7 @@ test('each world has a scene description, and its scenarios are listed on the fr
 test('every panel that a world or scenario names exists, and every panel is used', () => {
   const offered = new Set<string>();
   for (const world of catalogue.worlds) {
-    const ids = panelsOf(world).map(({ id }) => id);
+    const ids = getWorldPanels(world).map(({ id }) => id);
     expect(ids).toEqual(expect.arrayContaining([...world.panels]));
     for (const scenario of catalogue.presets.filter((one) => one.world === world.id)) {
       for (const id of scenario.panels ?? []) expect(ids, scenario.preset).toContain(id);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { missed, WatchedRun } from '../support/watchedRun.ts';
+import { findUnmetExpectations, CheckedRun } from '../support/watchedRun.ts';
 
 /*
  * What happened in real systems, rebuilt from public reports: one scenario a file. `expects` says what is right there, and
@@ -21,7 +21,7 @@ test.each(CASES)('%s', (name) => {
   const scenario = scenarioOf(name);
   expect(scenario.expects?.length, 'a case says what is right').toBeGreaterThan(0);
   expect(scenario.watch).toContain('https://');
-  expect(missed(scenario, scenario.seed)).toEqual([]);
+  expect(findUnmetExpectations(scenario, scenario.seed)).toEqual([]);
 });
 
 test('a switch that has broken a promise in a case says that it may', () => {
@@ -34,7 +34,7 @@ test('a switch that has broken a promise in a case says that it may', () => {
       if (!('promise' in one) || one.is !== 'broken') return [];
       const isCuredBy = (name: string, value: boolean) => {
         const cured = { ...scenario, parameters: { ...scenario.parameters, [name]: value } };
-        return new WatchedRun(cured).runUntil(scenario.untilMs).verdict(one.promise).kind !== 'broken';
+        return new CheckedRun(cured).runUntil(scenario.untilMs).verdict(one.promise).kind !== 'broken';
       };
       return switched
         .filter(({ mayBreak = [] }) => !mayBreak.includes(one.promise))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { linkAt } from '../../src/cli/address.ts';
+import { resolveSiteUrl } from '../../src/cli/address.ts';
 
 const SITE = 'https://example.org/lockstep/';
 
@@ -13,15 +13,15 @@ it.each([
   ['s/poison/index.html?fbclid=x#t=5000&sel=worker-2.', '#/play?s=poison&t=5000&sel=worker-2'],
   ['s/a/#/play?s=poison&r=4&e=1', `${SITE}s/a/#/play?s=poison&r=4&e=1`],
 ])('%s opens its scenario', (url, link) => {
-  expect(linkAt(SITE + url)).toEqual({ ok: true, value: link });
+  expect(resolveSiteUrl(SITE + url)).toEqual({ ok: true, value: link });
 });
 
 it('unwraps a preview page URL from Outlook Safe Links', () => {
   const url = `https://eur01.safelinks.protection.outlook.com/?url=${encodeURIComponent(`${SITE}s/poison/`)}&data=05%7C02`;
-  expect(linkAt(url)).toEqual({ ok: true, value: '#/play?s=poison' });
+  expect(resolveSiteUrl(url)).toEqual({ ok: true, value: '#/play?s=poison' });
 });
 
 it('reports an unknown lesson or stage', () => {
-  expect(linkAt(`${SITE}#/learn/09-none`)).toMatchObject({ problem: { where: 'lesson' } });
-  expect(linkAt(`${SITE}#/learn/01-work-queues?stage=nap`)).toMatchObject({ problem: { where: 'stage' } });
+  expect(resolveSiteUrl(`${SITE}#/learn/09-none`)).toMatchObject({ problem: { where: 'lesson' } });
+  expect(resolveSiteUrl(`${SITE}#/learn/01-work-queues?stage=nap`)).toMatchObject({ problem: { where: 'stage' } });
 });

@@ -1,23 +1,23 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { test as base, describe, expect } from 'vitest';
 import { rankAddresses } from '../../src/cli/live/addresses.ts';
-import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
+import { deriveSessionName, deriveNotesKey } from '../../src/cli/live/guards.ts';
 import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
 import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
-import { askAt, barePage, kill, PHONE, SECRET, startLive } from '../support/liveServer.ts';
+import { createHttpClient, createStubPage, killLiveServer, PARTICIPANT_KEY, SECRET, startTestLiveServer } from '../support/liveServer.ts';
 
-const NAME = nameOf(SECRET);
+const NAME = deriveSessionName(SECRET);
 const ADDRESSES = ['http://192.168.1.20:4321', 'http://127.0.0.1:1'];
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('live', async ({}, { onCleanup }) => {
-  const { page, remove } = barePage();
-  const { server, port } = await startLive({ page, addresses: ADDRESSES, publicHost: 'workshop.example' });
+  const { page, remove } = createStubPage();
+  const { server, port } = await startTestLiveServer({ page, addresses: ADDRESSES, publicHost: 'workshop.example' });
   onCleanup(async () => {
-    await kill(server);
+    await killLiveServer(server);
     remove();
   });
-  const ask = askAt(port);
+  const ask = createHttpClient(port);
   const post = (verb: string, body: unknown, headers = {}) =>
     ask(`/live/${NAME}/${verb}`, { method: 'POST', body, headers });
   return {
@@ -27,7 +27,7 @@ const test = base.extend('live', async ({}, { onCleanup }) => {
     act: (body: unknown) => post('act', body),
     steer: (body: unknown, key: string) => post('steer', body, { 'x-lockstep': key }),
     lead: (body: unknown, headers: Record<string, string> = { 'x-lockstep': SECRET }) => post('lead', body, headers),
-    news: async (key = PHONE): Promise<SessionUpdate> =>
+    news: async (key = PARTICIPANT_KEY): Promise<SessionUpdate> =>
       JSON.parse((await ask(`/live/${NAME}/news?heard=`, { headers: { 'x-lockstep': key } })).text),
   };
 });
@@ -98,7 +98,7 @@ describe('a live server', () => {
     await live.lead({ sinceMs: 1, clock, ask: 'q' });
     await live.say({ bet: { ask: 'q', place: 1 } });
     expect(Object.keys(await live.news())).toEqual(['heard', 'clock']);
-    expect((await live.news(SECRET)).ways).toEqual({ addresses: ADDRESSES, notesKey: notesKeyOf(SECRET) });
+    expect((await live.news(SECRET)).ways).toEqual({ addresses: ADDRESSES, notesKey: deriveNotesKey(SECRET) });
   });
 
   test('accepts participant actions only when the presenter allows them, and returns the cooldown', async ({
@@ -118,9 +118,9 @@ describe('a live server', () => {
   test('the notes key can remote-control the presenter but cannot present, and participants can do neither', async ({
     live,
   }) => {
-    const notesKey = notesKeyOf(SECRET);
+    const notesKey = deriveNotesKey(SECRET);
     const next = { do: 'step', by: 1 };
-    expect((await live.steer(next, PHONE)).status).toBe(403);
+    expect((await live.steer(next, PARTICIPANT_KEY)).status).toBe(403);
     expect((await live.steer(next, notesKey)).status).toBe(204);
     expect((await live.lead({ sinceMs: 9, clock }, { 'x-lockstep': notesKey })).status).toBe(403);
     await live.lead({ sinceMs: 1, clock, notes: { answer: 2 } });

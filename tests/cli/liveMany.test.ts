@@ -1,22 +1,22 @@
 import { test as base, expect, vi } from 'vitest';
-import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
+import { deriveSessionName, deriveNotesKey } from '../../src/cli/live/guards.ts';
 import { main } from '../../src/cli/live/main.ts';
 import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
 import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
-import { askAt, barePage, kill, PHONE, startLive } from '../support/liveServer.ts';
+import { createHttpClient, createStubPage, killLiveServer, PARTICIPANT_KEY, startTestLiveServer } from '../support/liveServer.ts';
 
 const SITE = 'https://workshop.example/';
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('host', async ({}, { onCleanup }) => {
-  const { page, remove } = barePage();
+  const { page, remove } = createStubPage();
   const options = { page, secret: undefined, addresses: [SITE], publicHost: 'workshop.example', site: SITE };
-  let { server, port } = await startLive(options);
+  let { server, port } = await startTestLiveServer(options);
   onCleanup(async () => {
-    await kill(server);
+    await killLiveServer(server);
     remove();
   });
-  const ask = askAt(port);
+  const ask = createHttpClient(port);
   return {
     ask,
     /** Creates a session, and returns its name and secret. */
@@ -28,12 +28,12 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
     },
     lead: (name: string, key: string, body: object = {}) =>
       ask(`/live/${name}/lead`, { method: 'POST', headers: { 'x-lockstep': key }, body: { sinceMs: 1, ...body } }),
-    listen: (name: string, key = PHONE) => ask(`/live/${name}/news?heard=`, { headers: { 'x-lockstep': key } }),
+    listen: (name: string, key = PARTICIPANT_KEY) => ask(`/live/${name}/news?heard=`, { headers: { 'x-lockstep': key } }),
     /** A participant that keeps its update stream open. */
-    stay: (name: string) => fetch(`http://127.0.0.1:${port}/live/${name}/news`, { headers: { 'x-lockstep': PHONE } }),
+    stay: (name: string) => fetch(`http://127.0.0.1:${port}/live/${name}/news`, { headers: { 'x-lockstep': PARTICIPANT_KEY } }),
     async restart() {
-      await kill(server);
-      ({ server } = await startLive(options, port));
+      await killLiveServer(server);
+      ({ server } = await startTestLiveServer(options, port));
     },
   };
 });
@@ -44,11 +44,11 @@ const parseUpdate = ({ text }: { readonly text: string }): SessionUpdate => JSON
 test('each presenter gets a session URL that participants can join', async ({ host }) => {
   const [mine, yours] = [await host.begin(), await host.begin()];
   expect(mine.name).not.toBe(yours.name);
-  expect(mine.name).toBe(nameOf(mine.secret));
+  expect(mine.name).toBe(deriveSessionName(mine.secret));
   expect((await host.lead(mine.name, mine.secret, { clock })).status).toBe(204);
   expect(parseUpdate(await host.listen(mine.name, mine.secret)).ways).toEqual({
     addresses: [`${SITE}${mine.name}`],
-    notesKey: notesKeyOf(mine.secret),
+    notesKey: deriveNotesKey(mine.secret),
   });
   const page = `<!doctype html><html data-live="${mine.name}" data-site="${SITE}" lang="en"></html>`;
   expect((await host.ask(`/${mine.name}`)).text).toBe(page);
@@ -69,7 +69,7 @@ test('a presenter controls only their own session, which cannot start without it
   expect((await host.lead(mine.name, yours.secret)).status).toBe(503);
   expect((await host.listen(mine.name)).status).toBe(503);
   expect((await host.lead(mine.name, mine.secret)).status).toBe(204);
-  for (const key of [yours.secret, notesKeyOf(mine.secret), `${mine.name}-and-more`])
+  for (const key of [yours.secret, deriveNotesKey(mine.secret), `${mine.name}-and-more`])
     expect((await host.lead(mine.name, key, { clock })).status).toBe(403);
 });
 
@@ -80,7 +80,7 @@ test('the secret and the notes key still work after a server restart', async ({ 
   expect(await host.listen(name)).toMatchObject({ status: 503, text: 'Its wall is not here now.' });
   expect((await host.lead(name, secret, { clock, notes: { answer: 2 } })).status).toBe(204);
   expect(parseUpdate(await host.listen(name)).clock).toEqual(clock);
-  expect(parseUpdate(await host.listen(name, notesKeyOf(secret))).notes).toEqual({ answer: 2 });
+  expect(parseUpdate(await host.listen(name, deriveNotesKey(secret))).notes).toEqual({ answer: 2 });
 });
 
 test('rejects new sessions when the server is full', async ({ host }) => {

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, utimesSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test as base, expect } from 'vitest';
-import { LogFolder, QUIET_MS } from '../../src/cli/logFolder.ts';
+import { LogFolder, LOG_SETTLE_MS } from '../../src/cli/logFolder.ts';
 
 const HOUR_AGO_S = Date.now() / 1_000 - 3_600;
 
@@ -20,26 +20,26 @@ const test = base.extend('tests', async ({}, { onCleanup }) => {
   }
   const folder = new LogFolder(path);
   const beganMs = Date.now();
-  const look = (afterMs: number) => folder.look(beganMs + afterMs)?.map((file) => file.slice(path.length + 1));
+  const look = (afterMs: number) => folder.scan(beganMs + afterMs)?.map((file) => file.slice(path.length + 1));
   return { home, path, write, look };
 });
 
 test('reports all existing logs first, newest last, and then only changed ones', ({ tests: { look, write } }) => {
   expect(look(0)).toEqual([join('deep', 'older.csv'), 'newer.jsonl']);
-  expect(look(QUIET_MS)).toEqual([]);
+  expect(look(LOG_SETTLE_MS)).toEqual([]);
   write('deep/older.csv', 'more');
-  expect(look(QUIET_MS + 1)).toEqual([]);
-  expect(look(2 * QUIET_MS + 1)).toEqual([join('deep', 'older.csv')]);
-  expect(look(3 * QUIET_MS + 1)).toEqual([]);
+  expect(look(LOG_SETTLE_MS + 1)).toEqual([]);
+  expect(look(2 * LOG_SETTLE_MS + 1)).toEqual([join('deep', 'older.csv')]);
+  expect(look(3 * LOG_SETTLE_MS + 1)).toEqual([]);
 });
 
 test('reports a file only after writes to it have stopped', ({ tests: { look, write } }) => {
   look(0);
   for (let part = 0; part < 4; part++) {
     write('run.jsonl', '{"event":"done"}\n');
-    expect(look(part * (QUIET_MS - 1))).toEqual([]);
+    expect(look(part * (LOG_SETTLE_MS - 1))).toEqual([]);
   }
-  expect(look(4 * QUIET_MS)).toEqual(['run.jsonl']);
+  expect(look(4 * LOG_SETTLE_MS)).toEqual(['run.jsonl']);
 });
 
 test('reports a C# recording immediately after its final line', ({ tests: { look, write } }) => {
@@ -57,7 +57,7 @@ test('ignores empty files, other file types and tool folders', ({ tests }) => {
     tests.write(`${name}/list.txt`, 'text');
   }
   expect(tests.look(1)).toEqual([]);
-  expect(tests.look(QUIET_MS + 1)).toEqual([]);
+  expect(tests.look(LOG_SETTLE_MS + 1)).toEqual([]);
 });
 
 test('tolerates the folder disappearing and reappearing', ({ tests: { home, path, look, write } }) => {

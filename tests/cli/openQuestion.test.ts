@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { terminal } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const run = (...decisions: readonly boolean[]) => {
   const scenario = { format: 1, preset: 'two-elections', rule: { name: 'castVote', decisions } };
-  return terminal(['run', '-'], JSON.stringify(scenario));
+  return runCli(['run', '-'], JSON.stringify(scenario));
 };
 
 it('prints a one-line error when a run needs more decisions than were recorded', async () => {

@@ -3,8 +3,8 @@ import { main as live } from '../../src/cli/live/main.ts';
 import { main as servePage } from '../../src/cli/live/page.ts';
 import { main as watch } from '../../src/cli/live/watch.ts';
 import { getQuestionFields } from '../support/exerciseQuestions.ts';
-import { missingIn, readReleases } from '../support/releasedNames.ts';
-import { type Came, runLine } from '../support/terminalLine.ts';
+import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { type CommandOutcome, runCommandLine } from '../support/terminalLine.ts';
 
 /*
  * Released command lines, as scripts may use them: every option must still have an effect, and exit statuses and field
@@ -12,7 +12,7 @@ import { type Came, runLine } from '../support/terminalLine.ts';
  */
 
 type Released = {
-  readonly terminal: { readonly [line: string]: Came };
+  readonly terminal: { readonly [line: string]: CommandOutcome };
   /** Command lines that start a server, with every option. */
   readonly servers?: readonly string[];
   /** By exercise: a learner's correct rule, and the fields of the questions that rules and programs receive. */
@@ -32,16 +32,16 @@ describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers 
   });
 
   test.each(Object.entries(exercises))('%s still asks with the same fields', (id, { question }) => {
-    expect(missingIn(getQuestionFields(id), question)).toEqual([]);
+    expect(findMissingNames(getQuestionFields(id), question)).toEqual([]);
   });
 
   test.each(Object.entries(exercises))('a rule written for %s still passes', async (id, { solution }) => {
-    const { status, said } = await runLine(`exercise ${id} good.ts --runs 1`, solution);
+    const { status, said } = await runCommandLine(`exercise ${id} good.ts --runs 1`, solution);
     expect(status, said).toBe(0);
   });
 
   test.each(Object.entries(terminal))('%s', async (line, { status, names }) => {
-    const outcome = await runLine(line);
+    const outcome = await runCommandLine(line);
     expect(outcome.status, outcome.said).toBe(status);
     expect(names.filter((name) => !outcome.names.includes(name))).toEqual([]);
     for (const [option] of line.matchAll(/ --[\w-]+(?: (?!--)\S+)?/g)) {
@@ -50,7 +50,7 @@ describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers 
       // Without --runs, an exercise would grade 100 runs. Adding one run changes the output too, and is cheaper.
       const isExpensive = line.startsWith('exercise') && option.startsWith(' --runs');
       const replacement = isExpensive ? option.replace(/\d+/, (runs) => `${Number(runs) + 1}`) : '';
-      const { said } = await runLine(line.replace(option, replacement));
+      const { said } = await runCommandLine(line.replace(option, replacement));
       expect(said, `without${option}`).not.toBe(outcome.said);
     }
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../src/analysis/run.ts';
-import { missingIn, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames, readReleases } from '../support/releasedNames.ts';
 import { collectProcessFields, FieldCollector, type FieldsByGroup, runWithTrace } from '../support/runOutputFields.ts';
 
 /*
@@ -24,7 +24,7 @@ describe.each(readReleases<Released>('released/run-output'))('%s', (_, worlds) =
       const printed = Object.entries(output.final.processes).map(([address, { data }]) => [address, data] as const);
       expect(new Map(printed)).toEqual(inspected);
     }
-    expect(missingIn(collector.fields(), fields)).toEqual([]);
+    expect(findMissingNames(collector.fields(), fields)).toEqual([]);
   });
 });
 

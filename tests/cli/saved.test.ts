@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { terminal } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
-const saved = (args: readonly string[], stdin = '') => terminal(['saved', ...args], stdin);
+const saved = (args: readonly string[], stdin = '') => runCli(['saved', ...args], stdin);
 
 test('prints each fix with its deadline, its cost, and its partial effect when applied later', async () => {
   expect(await saved(['naive'])).toEqual({
@@ -44,7 +44,7 @@ test('rejects an unknown invariant, and a run with a recorded rule', async () =>
   expect([unknown.status, unknown.stdout]).toEqual([2, '']);
   expect(unknown.stderr).toContain('--promise is "noPhotoLost": expected noJobLost, ');
   const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
-  const file = JSON.parse(exportScenario(naive, worldOf('work-queue')!));
+  const file = JSON.parse(exportScenario(naive, getWorld('work-queue')!));
   const withRule = JSON.stringify({ ...file, rule: { name: 'afterFailure', decisions: [] } });
   const { status, stderr } = await saved(['-'], withRule);
   expect([status, stderr]).toEqual([

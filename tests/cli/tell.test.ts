@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { outageOf } from '../../src/worlds/outages.ts';
-import { terminal } from '../support/terminal.ts';
+import { findOutage } from '../../src/worlds/outages.ts';
+import { runCli } from '../support/terminal.ts';
 
 test('a real outage ends with its differences from the simulation and a link to its report', async () => {
-  const { different, report } = outageOf('cloudflare-2020')!;
-  const { status, stdout } = await terminal(['tell', 'cloudflare-2020']);
+  const { different, report } = findOutage('cloudflare-2020')!;
+  const { status, stdout } = await runCli(['tell', 'cloudflare-2020']);
   expect(status).toBe(0);
   expect(stdout).toContain(`\nWhat was different\n  ${different}\n`);
   expect(stdout.endsWith(`${report.title}\n  ${report.url}\n`)).toBe(true);
-  expect((await terminal(['tell', 'elect'])).stdout).not.toContain('What was different');
+  expect((await runCli(['tell', 'elect'])).stdout).not.toContain('What was different');
 });

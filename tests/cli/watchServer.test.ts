@@ -2,20 +2,20 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { test as base, expect } from 'vitest';
 import { createWatchServer } from '../../src/cli/live/watchServer.ts';
-import { askAt, barePage, kill } from '../support/liveServer.ts';
+import { createHttpClient, createStubPage, killLiveServer } from '../support/liveServer.ts';
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('watch', async ({}, { onCleanup }) => {
-  const { page, remove } = barePage();
+  const { page, remove } = createStubPage();
   const { server, show } = createWatchServer({ page, site: '', keepsNames: false });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   onCleanup(async () => {
-    await kill(server);
+    await killLiveServer(server);
     remove();
   });
   const { port } = server.address() as AddressInfo;
-  return { ask: askAt(port), port, show: (text: string) => show({ name: 'run.jsonl', bytes: Buffer.from(text) }) };
+  return { ask: createHttpClient(port), port, show: (text: string) => show({ name: 'run.jsonl', bytes: Buffer.from(text) }) };
 });
 
 test('marks the page as watching a folder, and serves the latest log', async ({ watch: { ask, show } }) => {

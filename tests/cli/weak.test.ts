@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { terminal } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
-const weak = (args: readonly string[], stdin = '') => terminal(['weak', ...args], stdin);
+const weak = (args: readonly string[], stdin = '') => runCli(['weak', ...args], stdin);
 
 test('prints when each process is vulnerable, and which invariants are violated', async () => {
   expect(await weak(['race', '--fault', 'crash'])).toEqual({
@@ -50,7 +50,7 @@ test('rejects an unknown fault, and a run with a recorded rule', async () => {
     stderr: '--fault is "crsh": expected crash, pause or cut\n',
   });
   const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
-  const file = JSON.parse(exportScenario(naive, worldOf('work-queue')!));
+  const file = JSON.parse(exportScenario(naive, getWorld('work-queue')!));
   const withRule = JSON.stringify({ ...file, rule: { name: 'afterFailure', decisions: [] } });
   const { status, stderr } = await weak(['-'], withRule);
   expect([status, stderr]).toEqual([

@@ -3,9 +3,9 @@ import { runScenario } from '../../src/analysis/run.ts';
 import { gradeVersion } from '../../src/grader/gradeVersion.ts';
 import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { versionsOf } from '../../src/worlds/exercise.ts';
+import { getRuleVersions } from '../../src/worlds/exercise.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s', (id, exercise) => {
@@ -17,7 +17,7 @@ describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s
     );
     expect(right).toEqual([exercise.solution.id]);
     expect(new Set(exercise.four).size).toBe(4);
-    expect(versionsOf(exercise).map((version) => version.id)).toEqual(expect.arrayContaining([...exercise.four]));
+    expect(getRuleVersions(exercise).map((version) => version.id)).toEqual(expect.arrayContaining([...exercise.four]));
   });
 
   test('its runs round-trip through a link, including the decisions', () => {
@@ -30,7 +30,7 @@ describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s
       const read = readLink(link, catalogue);
       if (!read.ok) throw new Error(read.problem.sentence);
       expect(read.value.scenario).toEqual(scenario);
-      const world = worldOf(scenario.world)!;
+      const world = getWorld(scenario.world)!;
       expect(runScenario(read.value.scenario, world, { hash: true }).hash).toBe(
         runScenario(scenario, world, { hash: true }).hash,
       );

@@ -6,10 +6,10 @@ import { getGradingContext } from '../../src/grader/gradeVersion.ts';
 import { compileRule, loadEngine } from '../../src/grader/sandbox/sandbox.ts';
 import type { Json } from '../../src/simulation/kernel/types.ts';
 import { recordRule } from '../../src/simulation/scenarios/recordedRule.ts';
-import { scenarioOf } from '../../src/worlds/exercise.ts';
+import { createSituationScenario } from '../../src/worlds/exercise.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
-import { decisionOf, HOSTILE } from '../support/hostileRules.ts';
+import { evaluateRuleBody, HOSTILE_RULES } from '../support/hostileRules.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 
@@ -20,7 +20,7 @@ test.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
     const open = compileRule(engine, exercise, solution.code);
     for (const situation of situations) {
       const { world, library } = getGradingContext(situation);
-      const scenario = scenarioOf(situation, library);
+      const scenario = createSituationScenario(situation, library);
       const sandbox = await open();
       const recording = recordRule({ rule, decide: sandbox.decide });
       const hashBy = (decide: (question: Json) => Json) =>
@@ -55,7 +55,7 @@ const MISTAKES: readonly (readonly [body: string, sentence: string, line?: numbe
 ];
 
 test.each(MISTAKES.map((mistake) => [mistake[0], mistake] as const))('%s', async (body, [, sentence, line]) => {
-  expect(await decisionOf(engine, body)).toEqual(line === undefined ? { sentence } : { sentence, line });
+  expect(await evaluateRuleBody(engine, body)).toEqual(line === undefined ? { sentence } : { sentence, line });
 });
 
 test('reports a rule that is not exported', () => {
@@ -75,8 +75,8 @@ test('truncates console output and strips control characters', async () => {
   expect(printed).toEqual(['a?[2J 1 ["NaN"] () => 7 Error: b', 'x'.repeat(300)]);
 });
 
-test.each(HOSTILE)('contains hostile code: %s', async (_, body, outcome) => {
-  const came = await decisionOf(engine, body);
+test.each(HOSTILE_RULES)('contains hostile code: %s', async (_, body, outcome) => {
+  const came = await evaluateRuleBody(engine, body);
   if (typeof outcome === 'string') expect(came).toMatchObject({ sentence: expect.stringContaining(outcome) });
   else expect(came).toEqual({ decision: outcome });
 });

@@ -4,7 +4,7 @@ import { recordRun } from '../../src/analysis/record.ts';
 import { handleCodeRequest } from '../../src/grader/codeRunner.ts';
 import type { CodeEvent } from '../../src/grader/messages.ts';
 import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { checksOf, type Exercise } from '../../src/worlds/exercise.ts';
+import { getAllChecks, type Exercise } from '../../src/worlds/exercise.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { onResult } from '../../src/worlds/work-queue/exercises/onResult/index.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
@@ -23,7 +23,7 @@ async function runStressTest({ id }: Exercise, code: string, runs: number) {
 test('a correct rule passes every run', async () => {
   const { checks, ...all } = await runStressTest(onResult, onResult.solution.code, 5);
   expect(all).toEqual({ runs: 5, held: 5, broken: [], mistake: undefined });
-  expect(checks).toEqual(checksOf(onResult).map(({ id, title }) => ({ id, title, held: 5 })));
+  expect(checks).toEqual(getAllChecks(onResult).map(({ id, title }) => ({ id, title, held: 5 })));
 });
 
 test.each([afterFailure, onResult])('$id: shrinks a failing run to the necessary faults', async (exercise) => {

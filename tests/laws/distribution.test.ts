@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
-import { fractions, lawOptions, playLive } from '../support/generated.ts';
-import { draftsOf } from '../support/generateScenario.ts';
+import { arbitraryFraction, lawOptions, playLive } from '../support/generated.ts';
+import { arbitraryDraft } from '../support/generateScenario.ts';
 import { LAWS } from '../support/laws.ts';
 
 /** Short timings, so that something happens within two simulated seconds. */
@@ -15,8 +15,8 @@ const lively = {
   submitLinkMs: 20,
 };
 
-const scenarios = draftsOf(distribution, { untilMs: 2_000, plansMost: 30, lively }).map(playLive);
-const choices = fc.array(fractions, { minLength: 1, maxLength: 4 });
+const scenarios = arbitraryDraft(distribution, { untilMs: 2_000, plansMost: 30, lively }).map(playLive);
+const choices = fc.array(arbitraryFraction, { minLength: 1, maxLength: 4 });
 
 describe('kernel properties in generated work distribution scenarios', () => {
   for (const [n, [title, law]] of LAWS.entries())

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Address, Command } from '../../src/simulation/kernel/types.ts';
-import { begin, fractions, type Generated, lawOptions, play } from '../support/generated.ts';
+import { startGenerated, arbitraryFraction, type GeneratedScenario, lawOptions, runGenerated } from '../support/generated.ts';
 import { type ExtraDraw, GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
 import { gossipScenarios } from '../support/gossipScenarios.ts';
 import { eachStep, LAWS } from '../support/laws.ts';
 
-const choices = fc.array(fractions, { minLength: 1, maxLength: 6 });
+const choices = fc.array(arbitraryFraction, { minLength: 1, maxLength: 6 });
 
 describe('kernel properties in generated gossip scenarios', () => {
   for (const [n, [title, law]] of LAWS.entries())
@@ -17,7 +17,7 @@ describe('kernel properties in generated gossip scenarios', () => {
   it('different seeds give different runs', () => {
     const hashes = Array.from({ length: 200 }, (_, seed) => {
       const world = gossipWorld();
-      return play({ world, parameters: GOSSIP_PARAMETERS, seed, script: [], untilMicros: 50_000 }).hash;
+      return runGenerated({ world, parameters: GOSSIP_PARAMETERS, seed, script: [], untilMicros: 50_000 }).hash;
     });
     expect(new Set(hashes).size).toBe(200);
   });
@@ -27,7 +27,7 @@ describe('kernel properties in generated gossip scenarios', () => {
  * All random draws of a run, by stream. A link's draws are inferred from each message's loss or the delays of its
  * copies.
  */
-function collectDraws(scenario: Generated, extra: ExtraDraw | undefined) {
+function collectDraws(scenario: GeneratedScenario, extra: ExtraDraw | undefined) {
   const streams = new Map<string, unknown[]>();
   const add = (stream: string, value: unknown) => {
     const draws = streams.get(stream);
@@ -36,7 +36,7 @@ function collectDraws(scenario: Generated, extra: ExtraDraw | undefined) {
   };
   const world = gossipWorld(extra, (address, purpose, value) => add(`${address} ${purpose}`, value));
   const fates = new Map<number, { stream: string; fate: unknown }>();
-  const simulation = begin(
+  const simulation = startGenerated(
     { ...scenario, world },
     {
       onEntry({ id, kind, address, data }) {
@@ -106,7 +106,7 @@ describe('random streams', () => {
     fc.assert(
       fc.property(gossipScenarios, (scenario) => {
         const world = gossipWorld({ of: 'node-2', purpose: 'idle thoughts' });
-        expect(play({ ...scenario, world }).hash).toBe(play(scenario).hash);
+        expect(runGenerated({ ...scenario, world }).hash).toBe(runGenerated(scenario).hash);
       }),
       lawOptions(40),
     );
@@ -123,7 +123,7 @@ describe('the generated scenarios', () => {
   it('cover every command and every kind of entry at least 50 times', () => {
     const counts = new Map<string, number>();
     for (const scenario of fc.sample(gossipScenarios, { numRuns: 400, seed: 1 })) {
-      for (const { kind, data, causeId } of play(scenario).entries) {
+      for (const { kind, data, causeId } of runGenerated(scenario).entries) {
         const names = [kind];
         if (kind === 'messageDropped') names.push(`${kind} ${data.reason as string}`);
         if (data.rule !== undefined && kind === 'messageDelayed') names.push('messageDelayed because awaited');

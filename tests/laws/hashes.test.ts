@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hashesOfFixedRuns } from '../support/fixedRuns.ts';
+import { computeFixedRunHashes } from '../support/fixedRuns.ts';
 
 /**
  * A shared link must not silently change its meaning. If this fails, a scenario's trace has changed since the last
@@ -7,7 +7,7 @@ import { hashesOfFixedRuns } from '../support/fixedRuns.ts';
  * update the snapshot with `npx vitest run --project unit tests/laws/hashes.test.ts --update`.
  */
 it('the trace hash of every preset is unchanged', async () => {
-  const hashes = hashesOfFixedRuns();
+  const hashes = computeFixedRunHashes();
   // Guard against a degenerate hash function, which would never fail this test.
   expect(new Set(Object.values(hashes)).size).toBeGreaterThan(Object.keys(hashes).length / 2);
   await expect(`${JSON.stringify(hashes, null, 2)}\n`).toMatchFileSnapshot('hashes.json');

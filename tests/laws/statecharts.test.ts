@@ -5,9 +5,9 @@ import { fitChart } from '../../src/features/panels/States/fitChart.ts';
 import { getArrowId, listStates, OFF } from '../../src/simulation/machines/statechart.ts';
 import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { played, storiesOf } from '../support/peopleAct.ts';
+import { playUserStory, arbitraryUserStory } from '../support/peopleAct.ts';
 import { getMachines, recordCharts } from '../support/statecharts.ts';
 
 /** The view's size on a laptop, on a laptop with an open drawer, and on a phone. */
@@ -41,13 +41,13 @@ function expectEveryTransitionDrawn(scenario: Scenario, world: World): void {
 describe('every transition that is taken is a drawn, labelled arrow', () => {
   it.each(catalogue.presets)('in $preset', (preset) => {
     const sides = preset.compare === undefined ? [preset] : SIDES.map((side) => getSideScenario(preset, side));
-    for (const scenario of sides) expectEveryTransitionDrawn(scenario, worldOf(preset.world)!);
+    for (const scenario of sides) expectEveryTransitionDrawn(scenario, getWorld(preset.world)!);
   });
 
   it.each(catalogue.worlds)('under random actions in $id', (world) => {
     const presets = catalogue.presets.filter((preset) => preset.world === world.id && preset.untilMs <= 60_000);
-    for (const story of fc.sample(storiesOf(presets), { seed: 20, numRuns: 12 }))
-      expectEveryTransitionDrawn(played(story, world), world);
+    for (const story of fc.sample(arbitraryUserStory(presets), { seed: 20, numRuns: 12 }))
+      expectEveryTransitionDrawn(playUserStory(story, world), world);
   });
 });
 
@@ -59,7 +59,7 @@ const allNodes = (node: AnyStateNode): AnyStateNode[] => [
 const machines = [
   ...new Map(
     catalogue.presets.flatMap(({ world, parameters }) =>
-      [...getMachines(worldOf(world)!, parameters).values()].map(
+      [...getMachines(getWorld(world)!, parameters).values()].map(
         (machine) => [machine, { name: `${world} ${machine.id}`, machine }] as const,
       ),
     ),

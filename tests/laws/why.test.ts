@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../../src/worlds/released.ts';
 import { lawOptions } from '../support/generated.ts';
-import { storiesOf } from '../support/peopleAct.ts';
-import { wrongIn } from '../support/whyLaw.ts';
+import { arbitraryUserStory } from '../support/peopleAct.ts';
+import { findWhyProblems } from '../support/whyLaw.ts';
 
 describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('answers to “Why?” in %s', (id, world) => {
   it('are true and complete under random user actions, and their suggested fixes work', () => {
-    const stories = storiesOf(catalogue.presets.filter((preset) => preset.world === id));
+    const stories = arbitraryUserStory(catalogue.presets.filter((preset) => preset.world === id));
     const property = fc.property(stories, (story) => {
-      expect(wrongIn(story, world)).toEqual([]);
+      expect(findWhyProblems(story, world)).toEqual([]);
     });
     fc.assert(property, { ...lawOptions(12, 400), endOnFailure: true });
   });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { glossary } from '../../src/curriculum/glossary.ts';
-import { everySentence, type Text } from '../support/sentences.ts';
+import { collectProse, type SourceText } from '../support/sentences.ts';
 
 /** Phrases that sound translated, each with advice on what to write instead. */
 const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] = [
@@ -16,10 +16,10 @@ const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] =
 ];
 
 // Comments are for developers, and use the industry's terms.
-const texts = everySentence('src').filter(
+const texts = collectProse('src').filter(
   ({ where, isComment }) => !isComment && !where.startsWith('src/curriculum/glossary.ts'),
 );
-const findMatches = (phrase: RegExp, candidates: readonly Text[]) =>
+const findMatches = (phrase: RegExp, candidates: readonly SourceText[]) =>
   candidates.flatMap(({ where, text }) => {
     const match = phrase.exec(text);
     return match === null ? [] : [`${where}: ${match[0]}`];

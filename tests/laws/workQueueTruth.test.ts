@@ -10,10 +10,10 @@ import type {
   WorkTracker,
 } from '../../src/worlds/work-queue/protocol/index.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
-import { CALM_MS, type Chaos, chaos } from '../support/workQueueChaos.ts';
+import { FAULTS_END_MS, type ChaosScenario, createChaosScenario } from '../support/workQueueChaos.ts';
 
 /** Long enough after the last fault for all work to finish. */
-const END_MS = CALM_MS + 30_000;
+const END_MS = FAULTS_END_MS + 30_000;
 
 type Loss = { readonly itemId: number; readonly atMs: number };
 
@@ -91,7 +91,7 @@ function findExistingJobs(view: WorldView): ReadonlySet<number> {
   return found;
 }
 
-function runWithOracle({ parameters, script, seed }: Chaos): {
+function runWithOracle({ parameters, script, seed }: ChaosScenario): {
   readonly run: WorkQueueRun;
   readonly searcher: LossOracle;
 } {
@@ -113,7 +113,7 @@ describe('under random faults', () => {
   const kindCounts = new Map<string, number>();
 
   it.each(seeds)('run %i: the tracker reports the same losses as the oracle, at the same times', (seed) => {
-    const { run, searcher: oracle } = runWithOracle(chaos(seed, { wipes: seed % 4 === 0 }));
+    const { run, searcher: oracle } = runWithOracle(createChaosScenario(seed, { wipes: seed % 4 === 0 }));
     const tracker = run.simulation.foldState<WorkTracker>('noJobLost');
     const reported = tracker.losses.map(({ itemId, atMicros }) => ({ itemId, atMs: atMicros / 1_000 }));
     expect(sortLosses(reported)).toEqual(sortLosses(oracle.losses));
@@ -164,7 +164,7 @@ describe('at-least-once delivery', () => {
   const fixed = { maxAttempts: 0, retentionMs: 0, messageLossProbability: 0.2 };
   it.each([1, 2, 3, 4, 5, 6, 7, 8])('run %i: no job is lost with unlimited attempts and no wiped disk', (seed) => {
     const retryStrategy = ['requeue', 'immediate', 'exponential'][seed % 3];
-    const run = new WorkQueueRun(...toRunArguments(chaos(100 + seed, { fixed: { ...fixed, retryStrategy } }))).runUntil(
+    const run = new WorkQueueRun(...toRunArguments(createChaosScenario(100 + seed, { fixed: { ...fixed, retryStrategy } }))).runUntil(
       END_MS,
     );
     expect(run.facts('crashed').length).toBeGreaterThan(0);
@@ -188,13 +188,13 @@ describe('at-most-once delivery', () => {
     visibilityTimeoutMs: 250,
   };
   it.each([1, 2, 3, 4, 5, 6, 7, 8])('run %i: no job takes effect twice', (seed) => {
-    const run = new WorkQueueRun(...toRunArguments(chaos(200 + seed, { fixed }))).runUntil(END_MS);
+    const run = new WorkQueueRun(...toRunArguments(createChaosScenario(200 + seed, { fixed }))).runUntil(END_MS);
     expect(run.results.effects).toBeGreaterThan(0);
     expect(run.verdict('eachJobTakesEffectOnce')).toEqual({ kind: 'kept' });
     expect(run.figure('duplicates')).toBe(0);
   });
 });
 
-function toRunArguments({ parameters, script, seed }: Chaos): [Chaos['parameters'], Chaos['script'], number] {
+function toRunArguments({ parameters, script, seed }: ChaosScenario): [ChaosScenario['parameters'], ChaosScenario['script'], number] {
   return [parameters, script, seed];
 }

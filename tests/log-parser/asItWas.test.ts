@@ -2,16 +2,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLog } from '../../src/log-parser/index.ts';
-import { expectAsItWas } from '../support/asItWas.ts';
-import { logOfRun } from '../support/recordedRun.ts';
+import { expectReplayMatchesLog } from '../support/asItWas.ts';
+import { createLogFromRun } from '../support/recordedRun.ts';
 
 const FOLDER = join(import.meta.dirname, '../cases/own');
 
 test.each(readdirSync(FOLDER).filter((name) => name.includes('.')))('%s replays exactly', (file) => {
   const reading = readLog(readFileSync(join(FOLDER, file)));
   if (!reading.ok) throw new Error(reading.problem.sentence);
-  expectAsItWas(reading.log);
-  expectAsItWas(reading.log, { keepNames: true, hasDeadLetters: true });
+  expectReplayMatchesLog(reading.log);
+  expectReplayMatchesLog(reading.log, { keepNames: true, hasDeadLetters: true });
 });
 
 const BUSY = {
@@ -40,7 +40,7 @@ test.each([
   ],
   ['more workers after a while', {}, [{ atMs: 10_000, do: 'set', parameter: 'workers', value: 8 }]],
 ])('a queue with %s replays exactly', (_, parameters, script) => {
-  for (let seed = 1; seed <= 5; seed++) expectAsItWas(logOfRun({ ...BUSY, ...parameters }, script, 30_000, seed));
+  for (let seed = 1; seed <= 5; seed++) expectReplayMatchesLog(createLogFromRun({ ...BUSY, ...parameters }, script, 30_000, seed));
 });
 
 test('a worker lost at the very end replays exactly', () => {
@@ -51,7 +51,7 @@ test('a worker lost at the very end replays exactly', () => {
   });
   const reading = readLog(['job,worker,started,ended', ...rows].join('\n'));
   if (!reading.ok) throw new Error(reading.problem.sentence);
-  expectAsItWas(reading.log);
+  expectReplayMatchesLog(reading.log);
 });
 
 test('a log with many missing end times replays exactly', () => {
@@ -61,7 +61,7 @@ test('a log with many missing end times replays exactly', () => {
   if (!reading.ok) throw new Error(reading.problem.sentence);
   expect(reading.log.lostWorkers).toEqual([]);
   expect(reading.log.jobs[1]!.attempts).toEqual([{ worker: 1, startMs: 2_000, workMs: 1_000, end: 'done' }]);
-  expectAsItWas(reading.log);
+  expectReplayMatchesLog(reading.log);
 });
 
 test('immediate zero-length retries with whole-second timestamps replay exactly', () => {
@@ -77,5 +77,5 @@ test('immediate zero-length retries with whole-second timestamps replay exactly'
   const reading = readLog(['job,created,started,ended,status', ...rows].join('\n'));
   if (!reading.ok) throw new Error(reading.problem.sentence);
   expect(reading.log.jobs[0]!.attempts).toHaveLength(3);
-  expectAsItWas(reading.log);
+  expectReplayMatchesLog(reading.log);
 });

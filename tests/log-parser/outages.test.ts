@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createScenarioFromLog, inferSettings } from '../../src/log-parser/index.ts';
-import { logOfRun } from '../support/recordedRun.ts';
+import { createLogFromRun } from '../support/recordedRun.ts';
 
 const BUSY = { workers: 4, arrivalRatePerSecond: 5, processingMs: 400, linkMs: 5, storeLinkMs: 0 };
 const set = (atMs: number, value: number) => ({ atMs, do: 'set', parameter: 'failureProbability', value });
@@ -9,7 +9,7 @@ test.each([
   [0.95, 0.05],
   [1, 0.2],
 ])('detects an outage with failure rate %d against a baseline of %d', (rate, usual) => {
-  const log = logOfRun({ ...BUSY, failureProbability: usual, maxAttempts: 5 }, [set(40_000, rate), set(55_000, usual)]);
+  const log = createLogFromRun({ ...BUSY, failureProbability: usual, maxAttempts: 5 }, [set(40_000, rate), set(55_000, usual)]);
   expect(log.outages).toHaveLength(1);
   const [{ fromMs, toMs, failureRate }] = log.outages as [(typeof log.outages)[0]];
   expect(Math.abs(fromMs - 40_000)).toBeLessThan(2_000);
@@ -22,17 +22,17 @@ test.each([
 test.each([0.02, 0.2, 0.5])('random failures at rate %d are not an outage', (failureProbability) => {
   for (let seed = 1; seed <= 5; seed++)
     expect(
-      logOfRun({ ...BUSY, failureProbability, maxAttempts: 5 }, [], 120_000, seed).outages,
+      createLogFromRun({ ...BUSY, failureProbability, maxAttempts: 5 }, [], 120_000, seed).outages,
       `seed ${seed}`,
     ).toEqual([]);
 });
 
 test('poison jobs are not an outage', () => {
-  expect(logOfRun({ ...BUSY, poisonItems: [20, 21, 22], retryStrategy: 'immediate' }).outages).toEqual([]);
+  expect(createLogFromRun({ ...BUSY, poisonItems: [20, 21, 22], retryStrategy: 'immediate' }).outages).toEqual([]);
 });
 
 test('the outage is scripted, so it still occurs with other settings', () => {
-  const log = logOfRun({ ...BUSY, maxAttempts: 5 }, [set(40_000, 1), set(55_000, 0)]);
+  const log = createLogFromRun({ ...BUSY, maxAttempts: 5 }, [set(40_000, 1), set(55_000, 0)]);
   const [{ fromMs, toMs }] = log.outages as [(typeof log.outages)[0]];
   const { script } = createScenarioFromLog(log, inferSettings(log));
   expect(script.filter(({ parameter }) => parameter === 'failureProbability')).toEqual([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { inferSettings, readLog } from '../../src/log-parser/index.ts';
-import { logOfRun } from '../support/recordedRun.ts';
+import { createLogFromRun } from '../support/recordedRun.ts';
 
 /** Three workers that are mostly busy. */
 const BUSY = {
@@ -23,7 +23,7 @@ test.each([
   { retryStrategy: 'immediate', maxAttempts: 3 },
 ])('recovers a run’s settings from its log: %j', (given) => {
   const { backoffBaseMs, backoffFactor, ...exact } = given;
-  const settings = inferSettings(logOfRun({ ...BUSY, ...given }));
+  const settings = inferSettings(createLogFromRun({ ...BUSY, ...given }));
   expect(settings).toMatchObject({ workers: BUSY.workers, linkMs: BUSY.linkMs, ...exact });
   if (backoffBaseMs === undefined) return;
   expect(Math.abs((settings.backoffBaseMs as number) / backoffBaseMs - 1)).toBeLessThan(0.1);
@@ -35,7 +35,7 @@ test('recovers the visibility timeout if workers crashed', () => {
     { atMs, do: 'crash', target: 'worker-1' },
     { atMs: atMs + 5_000, do: 'restart', target: 'worker-1' },
   ]);
-  const log = logOfRun({ ...BUSY, failureProbability: 0, visibilityTimeoutMs: 12_000 }, script);
+  const log = createLogFromRun({ ...BUSY, failureProbability: 0, visibilityTimeoutMs: 12_000 }, script);
   expect(log.lostWorkers.length).toBeGreaterThan(0);
   const { visibilityTimeoutMs } = inferSettings(log);
   expect(visibilityTimeoutMs).toBeGreaterThanOrEqual(12_000);

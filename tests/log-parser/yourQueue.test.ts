@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runScenario } from '../../src/analysis/run.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const THREE_HOURS_MS = 3 * 3_600_000;
@@ -11,7 +11,7 @@ const open = (overrides: object) => {
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
 };
-const countLost = (scenario: Scenario) => runScenario(scenario, worldOf('work-queue')!).measures.lost;
+const countLost = (scenario: Scenario) => runScenario(scenario, getWorld('work-queue')!).measures.lost;
 
 test('the example loses eight jobs, and none with backoff', () => {
   expect(countLost(open({}))).toBe(8);

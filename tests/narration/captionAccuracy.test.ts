@@ -5,7 +5,7 @@ import { createSession } from '../../src/playback/session.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stage as replicatedQueueStage } from '../../src/worlds/replicated-queue/stage.ts';
 import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
@@ -19,10 +19,10 @@ function presetWith(preset: string, more: object): Scenario {
 }
 
 const textsOf = (scenario: Scenario, speed?: number): string[] =>
-  narrate(scenario, worldOf(scenario.world)!, speed).map(({ text }) => text);
+  narrate(scenario, getWorld(scenario.world)!, speed).map(({ text }) => text);
 
 const viewAt = (scenario: Scenario, atMs: number) => {
-  const simulation = startRun(scenario, worldOf(scenario.world)!);
+  const simulation = startRun(scenario, getWorld(scenario.world)!);
   simulation.runUntil(msToMicros(atMs));
   return simulation;
 };
@@ -58,7 +58,7 @@ test('counts only the remaining workers as busy after a crash', () => {
 });
 
 test('the headline reports two leaders in one term', () => {
-  const world = worldOf('replicated-queue')!;
+  const world = getWorld('replicated-queue')!;
   const { simulation } = { simulation: viewAt(presetWith('kill-the-leader', {}), 700) };
   const figures = new Map(getMetricValues(simulation, world).map((one) => [one.id, one]));
   expect(world.headline('', figures)).toMatch(/^server \d leads term 1 /);
@@ -68,7 +68,7 @@ test('the headline reports two leaders in one term', () => {
 
 test('each job is in exactly one list after a parameter change is undone', () => {
   const scenario = catalogue.presets.find(({ preset }) => preset === 'dead-letters')!;
-  const world = worldOf(scenario.world)!;
+  const world = getWorld(scenario.world)!;
   const session = createSession({ world, scenario });
   const { seek } = session.getState();
   seek(msToMicros(2_000));
@@ -136,7 +136,7 @@ describe('a cut link in a cluster', () => {
       watch: 'Watch the terms of all three servers, and who follows whom.',
     };
     for (const speed of [0.1, 0.3, 1]) {
-      const told = narrate(scenario, worldOf(scenario.world)!, speed).find(({ line }) => line === 'linkCut')!;
+      const told = narrate(scenario, getWorld(scenario.world)!, speed).find(({ line }) => line === 'linkCut')!;
       expect((told.atMs - 1_000) / speed).toBeLessThanOrEqual(1_500);
     }
   });

@@ -3,11 +3,11 @@ import { narrate } from '../../src/analysis/narrate.ts';
 import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
-const getCaptions = (scenario: Scenario, speed = scenario.speed) => narrate(scenario, worldOf(scenario.world)!, speed);
+const getCaptions = (scenario: Scenario, speed = scenario.speed) => narrate(scenario, getWorld(scenario.world)!, speed);
 
 /** An expected caption: the entry's kind and fields, and a pattern for the text. */
 type Event = readonly [kind: string, holds: { readonly [field: string]: unknown }, sentence: RegExp];
@@ -163,7 +163,7 @@ describe('important events are captioned in order and on time', () => {
     const scenario = getPreset(id);
     const pace = speed ?? scenario.speed;
     const captions = getCaptions(scenario, pace);
-    const { entries } = recordRunCached(scenario, worldOf(scenario.world)!);
+    const { entries } = recordRunCached(scenario, getWorld(scenario.world)!);
     let last = 0;
     for (const [kind, fields, sentence] of events) {
       const index = captions.findIndex(({ text }, at) => at > last && sentence.test(text));

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { narrate } from '../../src/analysis/narrate.ts';
 import { readingMs } from '../../src/narration/commentator.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue, library } from '../../src/worlds/released.ts';
 
 /** Multiples of the scenario's initial speed. */
@@ -13,7 +13,7 @@ const MAX_CAPTION_LENGTH = 96;
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 const getCaptions = (id: string, factor = 1, changes: Partial<Scenario> = {}) => {
   const scenario = { ...getPreset(id), ...changes };
-  return narrate(scenario, worldOf(scenario.world)!, scenario.speed * factor);
+  return narrate(scenario, getWorld(scenario.world)!, scenario.speed * factor);
 };
 
 describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {

@@ -3,7 +3,7 @@ import { explain } from '../../src/analysis/explain.ts';
 import { answerInWords, type Thing } from '../../src/narration/why.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 
 /* Incident reports, each with its expected cause and remedy. `source` links to a real occurrence. */
 
@@ -120,7 +120,7 @@ const REPORTS: readonly (readonly [string, Report])[] = [
 ];
 
 test.each(REPORTS)('%s', (_, { world: id, parameters, script = [], about, atMs, says, offers }) => {
-  const world = worldOf(id)!;
+  const world = getWorld(id)!;
   const whole = { ...getDefaultParameters(world), ...parameters };
   const scenario = {
     format: 1,

@@ -4,7 +4,7 @@ import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
 import type { Answer, Thing } from '../../src/narration/why.ts';
 import { plainText, splitTimeLinks } from '../../src/narration/wording.ts';
 import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue, library } from '../../src/worlds/released.ts';
 
 /** An explanation must be readable on a phone during a workshop. */
@@ -26,7 +26,7 @@ function expectReadable({ question, steps, remedy }: Answer, knownMicros: number
 
 describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {
   const whole = catalogue.presets.find(({ preset }) => preset === id)!;
-  const world = worldOf(whole.world)!;
+  const world = getWorld(whole.world)!;
 
   test('explains each invariant violation in readable sentences', () => {
     for (const side of whole.compare === undefined ? SIDES.slice(0, 1) : SIDES) {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   acceptsStaleWrite,
-  grantsInDelay,
+  countGrantsInLockDelay,
   hasTwoLeaders,
   leadsInTime,
-  stoppedAfter,
-  takeover,
-  WAYS_TO_LEAD,
-  watchesFired,
+  measureStepDown,
+  measureTakeover,
+  ELECTION_VARIANTS,
+  countWatchesFired,
 } from './elections.ts';
 
 /** Only a few seeds here. `npm run paper` uses 1,000 or more. */
@@ -15,7 +15,7 @@ const seedsTo = (count: number) => Array.from({ length: count }, (_, k) => k + 1
 
 describe('Kubernetes defaults (client-go, leaderelection.go: 15 s, 10 s, 2 s × (1 + 1.2·U))', () => {
   it('a standby acquires the lease 15 to 23.8 s after the last renewal, 13 to 23.8 s after the crash', () => {
-    const results = seedsTo(60).map(takeover);
+    const results = seedsTo(60).map(measureTakeover);
     for (const { sinceRenewal, sinceCrash } of results) {
       expect(sinceRenewal).toBeGreaterThanOrEqual(15);
       expect(sinceRenewal).toBeLessThanOrEqual(23.8);
@@ -30,8 +30,8 @@ describe('Kubernetes defaults (client-go, leaderelection.go: 15 s, 10 s, 2 s × 
 
   it('the old leader steps down 10 to 12 s after its last renewal', () => {
     for (const seed of seedsTo(40)) {
-      expect(stoppedAfter(seed)).toBeGreaterThanOrEqual(10);
-      expect(stoppedAfter(seed)).toBeLessThanOrEqual(12);
+      expect(measureStepDown(seed)).toBeGreaterThanOrEqual(10);
+      expect(measureStepDown(seed)).toBeLessThanOrEqual(12);
     }
   });
 
@@ -49,8 +49,8 @@ describe('ZooKeeper’s recipe for leader election', () => {
     'with %i candidates, a leader crash fires one watch, or all the others in the naive variant',
     (n) => {
       for (const seed of seedsTo(5)) {
-        expect(watchesFired(n, true, seed)).toBe(1);
-        expect(watchesFired(n, false, seed)).toBe(n - 1);
+        expect(countWatchesFired(n, true, seed)).toBe(1);
+        expect(countWatchesFired(n, false, seed)).toBe(n - 1);
       }
     },
   );
@@ -58,13 +58,13 @@ describe('ZooKeeper’s recipe for leader election', () => {
 
 describe('Consul’s sessions', () => {
   it('nobody acquires the lock during the lock delay after an invalidation', () => {
-    const results = seedsTo(12).map(grantsInDelay);
+    const results = seedsTo(12).map(countGrantsInLockDelay);
     expect(results.reduce((sum, { invalidations }) => sum + invalidations, 0)).toBeGreaterThan(12);
     expect(results.map(({ grants }) => grants)).toEqual(results.map(() => 0));
   });
 });
 
-describe.each(Object.keys(WAYS_TO_LEAD))('%s, with message loss', (strategy) => {
+describe.each(Object.keys(ELECTION_VARIANTS))('%s, with message loss', (strategy) => {
   it.each([0.02, 0.1])('at a loss rate of %d, leaderless periods stay within the bound', (loss) => {
     for (const seed of seedsTo(20)) expect(leadsInTime(strategy, loss, seed), `seed ${seed}`).toBe(true);
   });

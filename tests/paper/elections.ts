@@ -81,7 +81,7 @@ function randomTimeMs(seed: number, purpose: string, fromMs: number, toMs: numbe
  * Crashes the leader. Returns the seconds until another process holds the lease, since the last renewal and since the
  * crash.
  */
-export function takeover(seed: number): { readonly sinceRenewal: number; readonly sinceCrash: number } {
+export function measureTakeover(seed: number): { readonly sinceRenewal: number; readonly sinceCrash: number } {
   const crashMs = randomTimeMs(seed, 'crash', 20_000, 30_000);
   const script = [{ atMs: crashMs, do: 'crash', target: 'leader' }];
   const recordedKinds = ['leaseGranted', 'leaseRenewed'];
@@ -92,7 +92,7 @@ export function takeover(seed: number): { readonly sinceRenewal: number; readonl
 }
 
 /** Cuts the leader off from the lock service. Returns the seconds from its last renewal until it steps down. */
-export function stoppedAfter(seed: number): number {
+export function measureStepDown(seed: number): number {
   const script = [{ atMs: randomTimeMs(seed, 'cut', 20_000, 30_000), do: 'cut', from: 'leader', to: 'lock-service' }];
   const recordedKinds = ['leaseGranted', 'leaseRenewed', 'leadershipEnded'];
   const { entries } = runElection({ ...KUBERNETES, ...NO_LATENCY }, script, seed, 60_000, recordedKinds);
@@ -130,7 +130,7 @@ export function hasTwoLeaders(seed: number, fromRatio: number, toRatio: number):
 }
 
 /** Crashes the first of the candidates and counts the watches that fire, with ZooKeeper's recipe or the naive one. */
-export function watchesFired(candidates: number, watchesPredecessorOnly: boolean, seed: number): number {
+export function countWatchesFired(candidates: number, watchesPredecessorOnly: boolean, seed: number): number {
   const parameters = { strategy: 'session', coordinators: candidates, watchesPredecessorOnly, linkJitterMs: 100 };
   const script = [{ atMs: randomTimeMs(seed, 'crash', 5_000, 8_000), do: 'crash', target: 'leader' }];
   const run = runElection({ ...parameters, arrivalRatePerSecond: 0 }, script, seed, 15_000, ['watchFired']);
@@ -138,7 +138,7 @@ export function watchesFired(candidates: number, watchesPredecessorOnly: boolean
 }
 
 /** Runs Consul's lock under random faults. Counts the invalidations, and the grants within the lock delay after one. */
-export function grantsInDelay(seed: number): { readonly grants: number; readonly invalidations: number } {
+export function countGrantsInLockDelay(seed: number): { readonly grants: number; readonly invalidations: number } {
   const lockDelayMs = 15_000;
   const parameters = { strategy: 'lockDelay', lockDelayMs, faultIntervalMs: 4_000, faultsUntilMs: 100_000 };
   const recordedKinds = ['leaseExpired', 'leaseGranted'];
@@ -156,7 +156,7 @@ export function grantsInDelay(seed: number): { readonly grants: number; readonly
 }
 
 /** Every strategy, plus the lease whose expiry the service decides. */
-export const WAYS_TO_LEAD: { readonly [words: string]: Parameters } = {
+export const ELECTION_VARIANTS: { readonly [words: string]: Parameters } = {
   ...Object.fromEntries(strategies.map(({ id }) => [id, { strategy: id }])),
   'lease, judged by the service': { strategy: 'lease', expiryJudgedBy: 'service' },
 };
@@ -165,10 +165,10 @@ export const WAYS_TO_LEAD: { readonly [words: string]: Parameters } = {
  * Parameters with random message loss. The configured time limit is minimal, so only the bound derived from the
  * parameters applies.
  */
-export function underLoss(variant: string, messageLossProbability: number): Parameters {
+export function getLossyParameters(variant: string, messageLossProbability: number): Parameters {
   return {
     ...DEFAULTS,
-    ...WAYS_TO_LEAD[variant],
+    ...ELECTION_VARIANTS[variant],
     messageLossProbability,
     someoneLeadsWithinMs: 1,
     arrivalRatePerSecond: 0.1,
@@ -183,7 +183,7 @@ export function leadsInTime(variant: string, loss: number, seed: number): boolea
     { atMs: randomTimeMs(seed, 'crash again', 80_000, 90_000), do: 'crash', target: 'leader' },
   ];
   return [[], crashes].every(
-    (script) => !runElection(underLoss(variant, loss), script, seed, 150_000, []).isBroken('someoneLeadsEventually'),
+    (script) => !runElection(getLossyParameters(variant, loss), script, seed, 150_000, []).isBroken('someoneLeadsEventually'),
   );
 }
 

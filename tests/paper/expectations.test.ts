@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { library } from '../../src/worlds/released.ts';
-import { missed } from '../support/watchedRun.ts';
+import { findUnmetExpectations } from '../support/watchedRun.ts';
 
 const replay = library.find(({ preset }) => preset === 'your-queue')!;
 
 test('a scenario without expectations has no unmet ones', () => {
-  expect(missed({ ...replay, expects: undefined }, 1)).toEqual([]);
+  expect(findUnmetExpectations({ ...replay, expects: undefined }, 1)).toEqual([]);
 });
 
 test('an unmet expectation is reported', () => {
   const expects = [{ figure: 'completions', atMs: 1, min: 1 }];
-  expect(missed({ ...replay, expects }, 1)).toEqual([expect.stringContaining('completions is 0')]);
+  expect(findUnmetExpectations({ ...replay, expects }, 1)).toEqual([expect.stringContaining('completions is 0')]);
 });

@@ -5,20 +5,20 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/invariants/timeLimit.ts';
 import type { Params as ElectionParams } from '../../src/worlds/leader-election/parameters.ts';
 import { library } from '../../src/worlds/released.ts';
-import { missed } from '../support/watchedRun.ts';
+import { findUnmetExpectations } from '../support/watchedRun.ts';
 import {
   acceptsStaleWrite,
-  grantsInDelay,
+  countGrantsInLockDelay,
   hasTwoLeaders,
   leadsInTime,
-  stoppedAfter,
-  takeover,
-  underLoss,
-  WAYS_TO_LEAD,
-  watchesFired,
+  measureStepDown,
+  measureTakeover,
+  getLossyParameters,
+  ELECTION_VARIANTS,
+  countWatchesFired,
 } from './elections.ts';
 import { type OccStrategy, runOcc } from './occ.ts';
-import { markovian, runQueue, settled } from './queueModels.ts';
+import { getMarkovParameters, runQueue, dropWarmUp } from './queueModels.ts';
 import {
   FIGURE_16_MEDIANS,
   leadsInTimeUnderLoss,
@@ -26,7 +26,7 @@ import {
   splitVoteProbability,
   timeWithoutLeaderMs,
 } from './raftElections.ts';
-import { SHARED_WORK, type SharedWork, timesInSystem } from './sharedWork.ts';
+import { LOAD_BALANCING_CASES, type LoadBalancingCase, timesInSystem } from './sharedWork.ts';
 import { mean, quantile, standardError } from './statistics.ts';
 
 /**
@@ -57,7 +57,7 @@ type Model =
       readonly capacity?: number;
     }
   | { readonly kind: 'attempts'; readonly jobs: number }
-  | { readonly kind: 'sharedWork'; readonly row: SharedWork; readonly jobs: number }
+  | { readonly kind: 'sharedWork'; readonly row: LoadBalancingCase; readonly jobs: number }
   | { readonly kind: 'occ'; readonly strategy: OccStrategy }
   | { readonly kind: 'election'; readonly rule: string }
   | { readonly kind: 'scenario'; readonly preset: string }
@@ -82,7 +82,7 @@ function occ(strategy: OccStrategy, label: string, expected: number): Study {
 }
 
 /** The dispatcher's load balancing policies. */
-const POLICIES: readonly Study[] = SHARED_WORK.map((row) => ({
+const POLICIES: readonly Study[] = LOAD_BALANCING_CASES.map((row) => ({
   model: { kind: 'sharedWork', row, jobs: 60_000 },
   seeds: 8,
   rows: [
@@ -139,23 +139,23 @@ const isWithin = (value: number, min: number, max: number) => value >= min && va
 /** Properties of elections that must hold for every seed. */
 const ELECTION_RULES: { readonly [rule: string]: (seed: number) => boolean } = {
   'Kubernetes, takeover 15 to 23.8 s after the last renewal': (seed: number) =>
-    isWithin(takeover(seed).sinceRenewal, 15, 23.8),
-  'Kubernetes, takeover 13 to 23.8 s after the crash': (seed: number) => isWithin(takeover(seed).sinceCrash, 13, 23.8),
-  'Kubernetes, the old leader has stopped by 12 s': (seed: number) => isWithin(stoppedAfter(seed), 10, 12),
+    isWithin(measureTakeover(seed).sinceRenewal, 15, 23.8),
+  'Kubernetes, takeover 13 to 23.8 s after the crash': (seed: number) => isWithin(measureTakeover(seed).sinceCrash, 13, 23.8),
+  'Kubernetes, the old leader has stopped by 12 s': (seed: number) => isWithin(measureStepDown(seed), 10, 12),
   'Kubernetes, rates below lease / deadline: never two leaders': (seed: number) => !hasTwoLeaders(seed, 1, 1.499),
-  'ZooKeeper, nine in line: one watch fires': (seed: number) => watchesFired(9, true, seed) === 1,
-  'ZooKeeper, nine in line, naive: eight watches fire': (seed: number) => watchesFired(9, false, seed) === 8,
-  'Consul: no acquisition in the lock delay': (seed: number) => grantsInDelay(seed).grants === 0,
+  'ZooKeeper, nine in line: one watch fires': (seed: number) => countWatchesFired(9, true, seed) === 1,
+  'ZooKeeper, nine in line, naive: eight watches fire': (seed: number) => countWatchesFired(9, false, seed) === 8,
+  'Consul: no acquisition in the lock delay': (seed: number) => countGrantsInLockDelay(seed).grants === 0,
   'Fencing on: no stale write is accepted': (seed: number) => !acceptsStaleWrite(seed, true),
   'Raft, 2 % of messages lost: a new leader in time': (seed: number) => leadsInTimeUnderLoss(0.02, seed),
   'Raft, 10 % of messages lost: a new leader in time': (seed: number) => leadsInTimeUnderLoss(0.1, seed),
   ...Object.fromEntries(
-    Object.keys(WAYS_TO_LEAD).flatMap((variant) => [0.02, 0.1].map((loss) => createLossRule(variant, loss))),
+    Object.keys(ELECTION_VARIANTS).flatMap((variant) => [0.02, 0.1].map((loss) => createLossRule(variant, loss))),
   ),
 };
 
 function createLossRule(variant: string, loss: number): [string, (seed: number) => boolean] {
-  const withinS = getElectionTimeLimitMs(underLoss(variant, loss) as ElectionParams) / 1_000;
+  const withinS = getElectionTimeLimitMs(getLossyParameters(variant, loss) as ElectionParams) / 1_000;
   const name = `${loss * 100} % of messages lost, ${variant}: nobody leads for ${withinS.toFixed(1)} s at most`;
   return [name, (seed) => leadsInTime(variant, loss, seed)];
 }
@@ -254,7 +254,7 @@ function measure(model: Model, seed: number): Partial<Record<Statistic, number>>
       return { kept: ELECTION_RULES[model.rule]!(seed) ? 1 : 0 };
     case 'scenario': {
       const scenario = library.find(({ preset }) => preset === model.preset)!;
-      return { kept: missed(scenario, seed).length === 0 ? 1 : 0 };
+      return { kept: findUnmetExpectations(scenario, seed).length === 0 ? 1 : 0 };
     }
     case 'withoutLeader':
       return { withoutLeader: timeWithoutLeaderMs(model, seed) };
@@ -263,21 +263,21 @@ function measure(model: Model, seed: number): Partial<Record<Statistic, number>>
     case 'occ':
       return { calls: runOcc(model.strategy, 100, seed).calls };
     case 'sharedWork':
-      return { time: mean(settled(timesInSystem(model.row, model.jobs, seed))) };
+      return { time: mean(dropWarmUp(timesInSystem(model.row, model.jobs, seed))) };
     case 'attempts': {
       const overrides = { failureProbability: 0.3, maxReceiveCount: 3, retryStrategy: 'requeue', itemSize: 'constant' };
-      const run = runQueue(markovian(0.5, 4, model.jobs, overrides), seed);
+      const run = runQueue(getMarkovParameters(0.5, 4, model.jobs, overrides), seed);
       return { attempts: run.attempts / model.jobs, deadLettered: run.deadLettered / model.jobs };
     }
     case 'queue': {
       const overrides: Parameters =
         model.capacity === undefined ? {} : { queueCapacity: model.capacity, submitAttempts: 1 };
-      const run = runQueue(markovian(model.rho, model.servers, model.jobs, overrides), seed);
+      const run = runQueue(getMarkovParameters(model.rho, model.servers, model.jobs, overrides), seed);
       return {
-        time: mean(settled(run.times)),
-        wait: mean(settled(run.waits)),
-        p99: quantile(settled(run.times), 0.99),
-        dropped: mean(settled(run.dropped).map((isDropped) => (isDropped ? 1 : 0))),
+        time: mean(dropWarmUp(run.times)),
+        wait: mean(dropWarmUp(run.waits)),
+        p99: quantile(dropWarmUp(run.times), 0.99),
+        dropped: mean(dropWarmUp(run.dropped).map((isDropped) => (isDropped ? 1 : 0))),
         throughput: run.times.length / (run.endedMs / 1_000),
       };
     }

@@ -10,7 +10,7 @@ export const SERVICE_MS = 1_000;
 const defaults = Object.fromEntries(workQueue.parameters.map(({ name, default: value }) => [name, value]));
 
 /** Parameters for M/M/c: Poisson arrivals, exponential service times, and `servers` workers with utilisation `rho`. */
-export function markovian(rho: number, servers: number, jobs: number, overrides: Parameters = {}): Parameters {
+export function getMarkovParameters(rho: number, servers: number, jobs: number, overrides: Parameters = {}): Parameters {
   return {
     ...defaults,
     linkMs: 0,
@@ -103,6 +103,6 @@ export function runQueue(parameters: Parameters, seed: number): QueueRun {
 }
 
 /** Discards the warm-up period, in which the system is emptier than in its steady state. */
-export function settled<T>(values: readonly T[], fraction = 0.1): readonly T[] {
+export function dropWarmUp<T>(values: readonly T[], fraction = 0.1): readonly T[] {
   return values.slice(Math.floor(values.length * fraction));
 }

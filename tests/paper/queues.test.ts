@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { markovian, runQueue, settled } from './queueModels.ts';
+import { getMarkovParameters, runQueue, dropWarmUp } from './queueModels.ts';
 import { batchMeans, erlangC, mean } from './statistics.ts';
 
 /**
@@ -17,37 +17,37 @@ function expectMeanNear(values: readonly number[], expected: number): void {
 }
 
 describe('M/M/1 at ρ = 0.5', () => {
-  const run = runQueue(markovian(RHO, 1, JOBS), 1);
+  const run = runQueue(getMarkovParameters(RHO, 1, JOBS), 1);
 
-  it('mean time in system 1/(1−ρ) = 2', () => expectMeanNear(settled(run.times), 1 / (1 - RHO)));
-  it('mean wait ρ/(1−ρ) = 1', () => expectMeanNear(settled(run.waits), RHO / (1 - RHO)));
+  it('mean time in system 1/(1−ρ) = 2', () => expectMeanNear(dropWarmUp(run.times), 1 / (1 - RHO)));
+  it('mean wait ρ/(1−ρ) = 1', () => expectMeanNear(dropWarmUp(run.waits), RHO / (1 - RHO)));
 
   it('one in 100 takes longer than ln(100)/(1−ρ) = 9.210', () => {
-    const share = settled(run.times).map((time) => (time > Math.log(100) / (1 - RHO) ? 1 : 0));
+    const share = dropWarmUp(run.times).map((time) => (time > Math.log(100) / (1 - RHO) ? 1 : 0));
     const { mean: estimate, standardError } = batchMeans(share);
     expect(Math.abs(estimate - 0.01)).toBeLessThan(4 * standardError);
   });
 });
 
 describe.each([2, 5])('M/M/%i at ρ = 0.5', (servers) => {
-  const run = runQueue(markovian(RHO, servers, JOBS), 2);
+  const run = runQueue(getMarkovParameters(RHO, servers, JOBS), 2);
 
   it('mean wait by Erlang C', () =>
-    expectMeanNear(settled(run.waits), erlangC(servers, servers * RHO) / (servers * (1 - RHO))));
+    expectMeanNear(dropWarmUp(run.waits), erlangC(servers, servers * RHO) / (servers * (1 - RHO))));
   it('probability of waiting by Erlang C', () =>
     expectMeanNear(
-      settled(run.waits).map((wait) => (wait > 0 ? 1 : 0)),
+      dropWarmUp(run.waits).map((wait) => (wait > 0 ? 1 : 0)),
       erlangC(servers, servers * RHO),
     ));
 });
 
 describe('M/M/1/K at ρ = 0.5, K = 3 including the job in service', () => {
-  const run = runQueue(markovian(RHO, 1, JOBS, { queueCapacity: 3, submitAttempts: 1 }), 3);
+  const run = runQueue(getMarkovParameters(RHO, 1, JOBS, { queueCapacity: 3, submitAttempts: 1 }), 3);
 
   it('dropped (1−ρ)ρᴷ/(1−ρᴷ⁺¹) of all arrivals', () => {
     const expected = ((1 - RHO) * RHO ** 3) / (1 - RHO ** 4);
     expectMeanNear(
-      settled(run.dropped).map((isDropped) => (isDropped ? 1 : 0)),
+      dropWarmUp(run.dropped).map((isDropped) => (isDropped ? 1 : 0)),
       expected,
     );
   });
@@ -55,7 +55,7 @@ describe('M/M/1/K at ρ = 0.5, K = 3 including the job in service', () => {
 
 describe('Little’s law, exactly', () => {
   it.each([1, 2, 3, 4, 5])('∫N(t)dt = Σ time in system in a run that starts and ends empty (seed %i)', (seed) => {
-    const run = runQueue(markovian(0.8, 2, 300), seed);
+    const run = runQueue(getMarkovParameters(0.8, 2, 300), seed);
     expect(run.times).toHaveLength(300);
     const sum = run.times.reduce((total, time) => total + time, 0);
     expect(run.area).toBeCloseTo(sum, 6);
@@ -65,7 +65,7 @@ describe('Little’s law, exactly', () => {
 describe('attempts until success or dead letter, p = 0.3, three receives', () => {
   const jobs = 6_000;
   const run = runQueue(
-    markovian(RHO, 4, jobs, {
+    getMarkovParameters(RHO, 4, jobs, {
       failureProbability: 0.3,
       maxReceiveCount: 3,
       retryStrategy: 'requeue',
@@ -86,8 +86,8 @@ describe('attempts until success or dead letter, p = 0.3, three receives', () =>
 });
 
 it('the batch means used above are uncorrelated', () => {
-  const run = runQueue(markovian(RHO, 1, JOBS), 5);
-  const values = settled(run.times);
+  const run = runQueue(getMarkovParameters(RHO, 1, JOBS), 5);
+  const values = dropWarmUp(run.times);
   const size = Math.floor(values.length / 20);
   const means = Array.from({ length: 20 }, (_, k) => mean(values.slice(k * size, (k + 1) * size)));
   const centre = mean(means);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { settled } from './queueModels.ts';
-import { SHARED_WORK, timesInSystem } from './sharedWork.ts';
+import { dropWarmUp } from './queueModels.ts';
+import { LOAD_BALANCING_CASES, timesInSystem } from './sharedWork.ts';
 import { batchMeans, mean } from './statistics.ts';
 
 /**
@@ -8,7 +8,7 @@ import { batchMeans, mean } from './statistics.ts';
  */
 const JOBS = 12_000;
 
-const runs = SHARED_WORK.map((row) => ({ ...row, times: settled(timesInSystem(row, JOBS, 1)) }));
+const runs = LOAD_BALANCING_CASES.map((row) => ({ ...row, times: dropWarmUp(timesInSystem(row, JOBS, 1)) }));
 
 describe('mean time in the system', () => {
   it.each(runs)('$words, $workers workers, ρ = $rho: $expected', ({ times, expected }) => {

@@ -4,7 +4,7 @@ import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import { SERVICE_MS } from './queueModels.ts';
 
 /** A published mean time in the system, in service times. */
-export type SharedWork = {
+export type LoadBalancingCase = {
   readonly policy: string;
   readonly words: string;
   readonly workers: number;
@@ -25,7 +25,7 @@ const HUNDRED_WORKERS = { policy: 'twoChoices', words: 'two choices', workers: 1
  * - 100 workers come close to Mitzenmacher's Σ λ^(2ⁱ−2) for very many: 1.6145 and 2.6141 ("The Power of Two Choices in
  *   Randomized Load Balancing", 2001).
  */
-export const SHARED_WORK: readonly SharedWork[] = [
+export const LOAD_BALANCING_CASES: readonly LoadBalancingCase[] = [
   { ...FOUR_WORKERS, policy: 'random', words: 'random', expected: 5 },
   { ...FOUR_WORKERS, policy: 'roundRobin', words: 'round robin', expected: 3.26738 },
   { ...FOUR_WORKERS, policy: 'twoChoices', words: 'two choices', expected: 2.34, tolerance: 0.03 },
@@ -37,7 +37,7 @@ export const SHARED_WORK: readonly SharedWork[] = [
 
 /** The time from each job's submission to its completion, in service times, in completion order. */
 export function timesInSystem(
-  { policy, workers, rho }: Pick<SharedWork, 'policy' | 'workers' | 'rho'>,
+  { policy, workers, rho }: Pick<LoadBalancingCase, 'policy' | 'workers' | 'rho'>,
   jobs: number,
   seed: number,
 ): readonly number[] {

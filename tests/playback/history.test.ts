@@ -6,7 +6,7 @@ import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { allFolds, freshRun, portrait } from '../support/freshRun.ts';
+import { allFolds, freshRun, captureRunState } from '../support/freshRun.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
@@ -51,7 +51,7 @@ function createHistory(scenario: Scenario, keyframeEvents: number, budgetBytes?:
   });
 }
 
-const snapshot = (moment: Parameters<typeof portrait>[0]): unknown => portrait(moment, tokenWorld);
+const snapshot = (moment: Parameters<typeof captureRunState>[0]): unknown => captureRunState(moment, tokenWorld);
 const freshSnapshot = (scenario: Scenario, micros: number): unknown => snapshot(freshRun(tokenWorld, scenario, micros));
 
 describe('history', () => {
@@ -82,7 +82,7 @@ describe('history', () => {
     const scenario = tokenScenario();
     const history = createHistory(scenario, 5, 200_000);
     history.advanceTo(msToMicros(400));
-    const places = history.places();
+    const places = history.keyframePositions();
     expect(history.frontier.eventCount / 5).toBeGreaterThan(places.length * 3);
     expect(history.bytes).toBeLessThanOrEqual(200_000);
     expect(places.length).toBeGreaterThan(4);
@@ -187,7 +187,7 @@ describe('history', () => {
       expect(looks.length).toBeLessThan(100);
     }
     let repeats = 0;
-    while (!history.comeNear(900, 8)) repeats++;
+    while (!history.seekReplayer(900, 8)) repeats++;
     expect(repeats).toBeGreaterThan(3);
     for (const each of [stops, looks]) {
       expect(each.length).toBeGreaterThan(3);
@@ -203,7 +203,7 @@ describe('history', () => {
     for (const looksFirst of [false, true]) {
       const history = createHistory(scenario, 1);
       history.advanceTo(60_000);
-      const instants = [...new Set(history.places().map(({ lastEventMicros }) => lastEventMicros))].filter(
+      const instants = [...new Set(history.keyframePositions().map(({ lastEventMicros }) => lastEventMicros))].filter(
         (at) => at > 0,
       );
       for (const atMicros of instants.toReversed()) {
@@ -236,7 +236,7 @@ describe('history', () => {
         now: () => executed * msForEachEvent,
       });
       history.advanceTo(1_200_000);
-      const places = history.places();
+      const places = history.keyframePositions();
       return places.at(-1)!.eventCount - places.at(-2)!.eventCount;
     };
     // 4 ms of replay at 0.01 ms and at 0.04 ms an event: about 400 and 100 events.

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { createComparison } from '../../src/playback/comparison.ts';
-import { type Anchor, BEHIND_MS, followWall, TRUST_MS, WallClock } from '../../src/playback/led.ts';
+import { type PlaybackAnchor, FOLLOWER_LAG_MS, followPresenter, MAX_EXTRAPOLATION_MS, PresenterClock } from '../../src/playback/led.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
-const playing = (atMs: number, speed = 1): Anchor => ({ viewMicros: atMs * 1000 * speed, atMs, speed });
+const playing = (atMs: number, speed = 1): PlaybackAnchor => ({ viewMicros: atMs * 1000 * speed, atMs, speed });
 
 describe('a participant’s estimate of the presenter’s clock', () => {
   test('is never ahead of the presenter, and stays monotonic despite jitter', () => {
-    const clock = new WallClock();
+    const clock = new PresenterClock();
     const delays = [30, 400, 90, 31, 250, 480, 35];
     const updates = delays.map((delay, at) => ({ anchor: playing(at * 500), heardMs: at * 500 + delay }));
     let last = 0;
     for (let nowMs = 30; nowMs < 3500; nowMs += 10) {
       for (const { anchor, heardMs } of updates)
-        if (heardMs > nowMs - 10 && heardMs <= nowMs) clock.hear(anchor, nowMs);
+        if (heardMs > nowMs - 10 && heardMs <= nowMs) clock.update(anchor, nowMs);
       const view = clock.at(nowMs)!;
       expect(view).toBeLessThanOrEqual(nowMs * 1000);
       expect(view).toBeGreaterThanOrEqual(last);
@@ -24,35 +24,35 @@ describe('a participant’s estimate of the presenter’s clock', () => {
   });
 
   test('extrapolates briefly without updates, then waits', () => {
-    const clock = new WallClock();
-    clock.hear(playing(1000), 1000);
-    expect(clock.at(1000 + BEHIND_MS + 500)).toBe(1_500_000);
-    expect(clock.at(60_000)).toBe((1000 + TRUST_MS) * 1000);
+    const clock = new PresenterClock();
+    clock.update(playing(1000), 1000);
+    expect(clock.at(1000 + FOLLOWER_LAG_MS + 500)).toBe(1_500_000);
+    expect(clock.at(60_000)).toBe((1000 + MAX_EXTRAPOLATION_MS) * 1000);
   });
 
   test('treats a burst of anchors like the last one', () => {
-    const clock = new WallClock();
-    clock.hear(playing(0), 20);
+    const clock = new PresenterClock();
+    clock.update(playing(0), 20);
     // Twenty anchors were buffered during a network outage.
-    for (let at = 500; at <= 10_000; at += 500) clock.hear(playing(at), 10_020);
-    expect(clock.at(10_020 + BEHIND_MS)).toBe(10_000_000);
+    for (let at = 500; at <= 10_000; at += 500) clock.update(playing(at), 10_020);
+    expect(clock.at(10_020 + FOLLOWER_LAG_MS)).toBe(10_000_000);
   });
 
   test('matches a paused presenter exactly, even after a rewind, and resumes from there', () => {
-    const clock = new WallClock();
-    clock.hear(playing(5000), 5000);
+    const clock = new PresenterClock();
+    clock.update(playing(5000), 5000);
     clock.at(5400);
-    clock.hear({ viewMicros: 4_900_001, atMs: 5500, speed: 0, event: 7 }, 5510);
+    clock.update({ viewMicros: 4_900_001, atMs: 5500, speed: 0, event: 7 }, 5510);
     expect([clock.at(9000), clock.event, clock.isMoving]).toEqual([4_900_001, 7, false]);
-    clock.hear({ viewMicros: 4_900_001, atMs: 9000, speed: 2 }, 9010);
+    clock.update({ viewMicros: 4_900_001, atMs: 9000, speed: 2 }, 9010);
     expect(clock.at(9010)).toBe(4_900_001);
   });
 
   test('follows a new presenter whose clock differs by hours', () => {
-    const clock = new WallClock();
-    clock.hear(playing(10_000_000), 500);
-    clock.hear({ viewMicros: 3_000_000, atMs: 1000, speed: 1 }, 1500);
-    expect(clock.at(1500 + BEHIND_MS + 100)).toBe(3_100_000);
+    const clock = new PresenterClock();
+    clock.update(playing(10_000_000), 500);
+    clock.update({ viewMicros: 3_000_000, atMs: 1000, speed: 1 }, 1500);
+    expect(clock.at(1500 + FOLLOWER_LAG_MS + 100)).toBe(3_100_000);
   });
 });
 
@@ -70,11 +70,11 @@ describe('a session that follows the presenter', () => {
     const wall = createTokenSession();
     const phone = createTokenSession();
     let nowMs = 0;
-    const follower = followWall(phone, createComparison(phone, { now: () => 0 }), () => nowMs);
+    const follower = followPresenter(phone, createComparison(phone, { now: () => 0 }), () => nowMs);
     const sendUpdate = () => {
       const { viewMicros, playing, speed } = wall.getState();
       const event = wall.eventInView();
-      follower.hear(wall.present(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
+      follower.update(wall.present(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
     };
     /** Advances both sessions. The participant gets only one in `every` anchors. */
     const pass = (ms: number, every: number) => {

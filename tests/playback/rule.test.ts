@@ -5,16 +5,16 @@ import { createSession, type Session } from '../../src/playback/session.ts';
 import { getRecordedDecider } from '../../src/simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import type { Version } from '../../src/worlds/exercise.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import type { RuleVersion } from '../../src/worlds/exercise.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
-const world = worldOf('work-queue')!;
+const world = getWorld('work-queue')!;
 const [outage] = afterFailure.situations;
 
 /** The outage scenario as run with this version of the rule. */
-function runWithRule(version: Version): Scenario {
+function runWithRule(version: RuleVersion): Scenario {
   const { scenario } = gradeSituation(afterFailure, outage!, decideWith(version), {
     world,
     library: catalogue.presets,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { recentDropsOf } from '../../src/playback/folds.ts';
+import { getRecentDrops } from '../../src/playback/folds.ts';
 import {
   createSession,
   PAST_CHANGED,
@@ -8,7 +8,7 @@ import {
   RUN_STARTED_AGAIN,
   type Session,
 } from '../../src/playback/session.ts';
-import type { Told } from '../../src/playback/types.ts';
+import type { EventLogRow } from '../../src/playback/types.ts';
 import { invariant } from '../../src/simulation/kernel/invariant.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Command, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
@@ -566,15 +566,15 @@ describe('a frame', () => {
     expect(frontier.figures.get('deliveries')?.value).toBeGreaterThan(frame.figures.get('deliveries')!.value!);
     expect(frame.promises[0]?.verdict.kind).toBe('kept');
     expect(frontier.promises[0]?.verdict).toMatchObject({ kind: 'broken', atMicros: 200_000 });
-    const drops = recentDropsOf(frontier);
+    const drops = getRecentDrops(frontier);
     expect(drops).toHaveLength(40);
-    expect(recentDropsOf(frame).at(-1)!.atMicros).toBeLessThanOrEqual(100_000);
+    expect(getRecentDrops(frame).at(-1)!.atMicros).toBeLessThanOrEqual(100_000);
   });
 });
 
 describe('the event log', () => {
-  function allRows(scenario: Scenario, micros: number): Told[] {
-    const rows: Told[] = [];
+  function allRows(scenario: Scenario, micros: number): EventLogRow[] {
+    const rows: EventLogRow[] = [];
     freshRun(tokenWorld, scenario, micros, (entry) => {
       const sentence = tokenWorld.tell(entry);
       if (sentence !== undefined) rows.push({ entry, sentence });

@@ -80,7 +80,7 @@ function collectText(marks: readonly Mark[], dx = 0, dy = 0): TextBox[] {
 }
 
 /** The boxes of fault symbols on edges: bars for cuts, and crosses for lost messages. */
-function getFaultSymbolBoxes({ ground, travellers, unit }: Scene, micros: number): Box[] {
+function getFaultSymbolBoxes({ ground, sprites: travellers, unit }: Scene, micros: number): Box[] {
   const bars = ground
     .filter(({ tag, attributes: { stroke, strokeDasharray } }) => {
       return tag === 'path' && stroke === 'var(--state-failed)' && strokeDasharray === undefined;

@@ -56,7 +56,7 @@ describe('the work queue’s scene', () => {
   });
 
   it('positions a message by the elapsed fraction of its latency', () => {
-    const card = scene.travellers.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
+    const card = scene.sprites.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
     const { startMicros, endMicros, points } = card;
     const middle = getSpritePosition(card, (startMicros + endMicros) / 2)!;
     expect(distance(middle, points[(points.length - 1) / 2]!)).toBeLessThan(0.5);
@@ -83,14 +83,14 @@ describe('the work queue’s scene', () => {
 
   it('shows flows when playback is too fast for individual messages', () => {
     expect(scene.flows).toEqual([]);
-    const { travellers, flows } = draw(planned(), { speed: 20 });
+    const { sprites: travellers, flows } = draw(planned(), { speed: 20 });
     expect(travellers.filter(({ kind }) => kind === 'message')).toEqual([]);
     expect(flows.length).toBeGreaterThan(0);
   });
 
   it('lands a falling job in its slot on the floor', () => {
     const [floor] = scene.furniture;
-    const fallen = scene.travellers.find(({ key }) => key.startsWith('f'))!;
+    const fallen = scene.sprites.find(({ key }) => key.startsWith('f'))!;
     const place = floor!.cards.find(({ jobId }) => jobId === fallen.jobId)!;
     expect(distance(getSpritePosition(fallen, fallen.endMicros)!, getCentre(place.box))).toBeLessThan(0.5);
   });

@@ -28,7 +28,7 @@ import {
 } from '../../src/scene/spaceTime/timeWindow.ts';
 import { getLastPartition, TraceSegment } from '../../src/scene/spaceTime/traceSegment.ts';
 import {
-  addressOf,
+  createAddress,
   createSimulation,
   type Simulation,
   type TraceEntry,
@@ -37,7 +37,7 @@ import {
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { byWorld } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stages } from '../support/stages.ts';
@@ -52,14 +52,14 @@ const viewport = fc
 
 const cast = fc
   .record({ workers: fc.integer({ min: 1, max: 60 }), others: fc.subarray(['broker', 'result-store', 'photo-store']) })
-  .map(({ workers, others }) => [...others, ...Array.from({ length: workers }, (_, k) => addressOf('worker', k + 1))]);
+  .map(({ workers, others }) => [...others, ...Array.from({ length: workers }, (_, k) => createAddress('worker', k + 1))]);
 
 describe('lanes', () => {
   it('stay inside the diagram, without overlapping lanes or names', () => {
     fc.assert(
       fc.property(viewport, cast, (given, addresses) => {
         const { size, insets, axis } = given;
-        const lanes = layoutLanes(addresses, given, axis, { nameOf: laneDescriptions['work-queue']!.shortName });
+        const lanes = layoutLanes(addresses, given, axis, { getName: laneDescriptions['work-queue']!.shortName });
         const [long, broad] = axis === 'x' ? [size.width, size.height] : [size.height, size.width];
         expect(lanes.start).toBeGreaterThan(0);
         expect(lanes.end).toBeGreaterThan(lanes.start);
@@ -83,7 +83,7 @@ describe('lanes', () => {
   it('are in pipeline order, then by number', () => {
     const addresses = ['result-store', 'worker-10', 'worker-2', 'broker', 'producer-1'];
     const order = ['producer-1', 'broker', 'worker-2', 'worker-10', 'result-store'];
-    expect(sortByCast(addresses, worldOf('work-queue')!.cast)).toEqual(order);
+    expect(sortByCast(addresses, getWorld('work-queue')!.cast)).toEqual(order);
   });
 
   it('are grouped by side while a partition is in the window', () => {
@@ -93,7 +93,7 @@ describe('lanes', () => {
     const sides = getLastPartition(segments, { fromMicros: 0, toMicros: untilMicros });
     expect(sides).toEqual(data.sides);
     const all = sides.flat().toSorted();
-    const { lanes, step } = layoutLanes(all, LAPTOP, 'x', { nameOf: String, sides });
+    const { lanes, step } = layoutLanes(all, LAPTOP, 'x', { getName: String, sides });
     const sideOf = (address: string) => sides.findIndex((side) => side.includes(address));
     const shores = lanes.filter(({ at }, k) => k > 0 && at - lanes[k - 1]!.at > 1.5 * step);
     expect(shores).toHaveLength(1);
@@ -178,7 +178,7 @@ const toLaneWorld = (world: SceneDescription): LaneWorld => ({ ...world, ...lane
 /** Runs a preset, and splits its trace into segments of `segmentSize` entries. */
 function runPreset(world: SceneDescription, preset: string, segmentSize: number): SegmentedRun {
   const whole = catalogue.presets.find((one) => one.preset === preset)!;
-  const described = worldOf(whole.world)!;
+  const described = getWorld(whole.world)!;
   const scenario = getSideScenario(whole, 'first');
   const segments: TraceSegment[] = [];
   const entries: TraceEntry[] = [];
@@ -204,8 +204,8 @@ function draw({ told: segments, simulation, untilMicros }: SegmentedRun, lanes: 
   const bands = getLaneBands(lanes, segments, window, untilMicros);
   const options: DrawingOptions = {
     knownMicros: untilMicros,
-    dueOf: (id) => dues.get(id),
-    latencyOf: () => 10_000,
+    getDueMicros: (id) => dues.get(id),
+    getLatencyMicros: () => 10_000,
     labelBoxes: getBandLabelBoxes(lanes, bands),
   };
   return { bands, options, crossing: layoutMessageLines(lanes, segments, window, options) };
@@ -217,8 +217,8 @@ const layoutFor = (
   where: typeof LAPTOP,
   axis: 'x' | 'y',
 ): LaneLayout =>
-  layoutLanes(sortByCast(simulation.view.addresses(), worldOf(world.id)!.cast), where, axis, {
-    nameOf: toLaneWorld(world).shortName,
+  layoutLanes(sortByCast(simulation.view.addresses(), getWorld(world.id)!.cast), where, axis, {
+    getName: toLaneWorld(world).shortName,
   });
 
 describe.each([

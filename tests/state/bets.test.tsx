@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { testScenarioOf } from '../../src/features/lessons/chosen.ts';
+import { getGoalTestScenario } from '../../src/features/lessons/chosen.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { hasBet, keepBet, readBet } from '../../src/state/bets.ts';
+import { hasBet, saveBet, readBet } from '../../src/state/bets.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { isChangedRun } from '../../src/state/changed.ts';
 import { challenge } from '../../src/worlds/leader-election/lesson/challenge.ts';
@@ -45,7 +45,7 @@ describe('there is no bet', () => {
   ])('%s', (_, scenario) => expect(hasBet(scenario)).toBe(false));
 
   it('on a run of the Test stage, whose conditions are harsher than the preset’s', () => {
-    for (const goal of challenge.goals) expect(hasBet(testScenarioOf(challenge, goal, {}, 1))).toBe(false);
+    for (const goal of challenge.goals) expect(hasBet(getGoalTestScenario(challenge, goal, {}, 1))).toBe(false);
   });
 
   it('after a scenario with a custom question is changed', () => {
@@ -68,10 +68,10 @@ it('an imported queue does not count as a changed preset', () => {
 });
 
 it('stores a bet for the preset’s question, but not for a custom question on the same preset', () => {
-  keepBet(preset('naive'), 2);
+  saveBet(preset('naive'), 2);
   expect(readBet(preset('naive'))).toBe(2);
   const other = { ...preset('naive'), ...QUESTION };
   expect(readBet(other)).toBeUndefined();
-  keepBet(other, 0);
+  saveBet(other, 0);
   expect(readBet(preset('naive'))).toBe(2);
 });

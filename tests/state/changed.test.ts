@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { isChanged } from '../../src/state/changed.ts';
+import { differsFromBaseline } from '../../src/state/changed.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const known = catalogue.presets.find(({ preset }) => preset === 'naive')!;
@@ -10,15 +10,15 @@ const run = (script: readonly ScenarioEntry[]): Scenario => ({ ...known, script 
 
 it('a run is changed by an action that the scenario doesn’t offer, or by repeating an offered one', () => {
   const offering = { ...run([entry]), offers: [crash] } as Scenario;
-  expect(isChanged(offering, run([entry]))).toBe(false);
-  expect(isChanged(offering, run([entry, entry]))).toBe(false);
-  expect(isChanged(offering, run([entry, entry, entry]))).toBe(true);
-  expect(isChanged(offering, run([]))).toBe(true);
-  expect(isChanged({ ...offering, offers: undefined }, run([entry, entry]))).toBe(true);
+  expect(differsFromBaseline(offering, run([entry]))).toBe(false);
+  expect(differsFromBaseline(offering, run([entry, entry]))).toBe(false);
+  expect(differsFromBaseline(offering, run([entry, entry, entry]))).toBe(true);
+  expect(differsFromBaseline(offering, run([]))).toBe(true);
+  expect(differsFromBaseline({ ...offering, offers: undefined }, run([entry, entry]))).toBe(true);
 });
 
 it('a run is changed by adding a rule, but not by that rule’s decisions', () => {
   const withRule = (...decisions: boolean[]): Scenario => ({ ...known, rule: { name: 'afterFailure', decisions } });
-  expect(isChanged(known, withRule())).toBe(true);
-  expect(isChanged(withRule(), withRule(true))).toBe(false);
+  expect(differsFromBaseline(known, withRule())).toBe(true);
+  expect(differsFromBaseline(withRule(), withRule(true))).toBe(false);
 });

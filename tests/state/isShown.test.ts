@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunCondition, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { isShown } from '../../src/state/isShown.ts';
-import { preset, sessionOf } from '../features/panels/withSession.tsx';
+import { isAnswerRevealed } from '../../src/state/isShown.ts';
+import { preset, createTestSession } from '../features/panels/withSession.tsx';
 
 const SECOND = 1_000_000;
 const scenarioWith = (shownWhen: RunCondition | undefined, more: Partial<Scenario> = {}) =>
@@ -11,9 +11,9 @@ describe('the run has shown the answer', () => {
   it('when a metric enters its range after the action, whenever that happened', () => {
     const shown: RunCondition = { after: 'crash', figure: 'leadersNow', min: 1 };
     for (const atMs of [610, 700, 890]) {
-      const session = sessionOf('kill-the-leader', { script: [{ atMs: 20, do: 'elect', target: 'server-1' }] });
+      const session = createTestSession('kill-the-leader', { script: [{ atMs: 20, do: 'elect', target: 'server-1' }] });
       const state = session.getState();
-      const check = () => isShown(scenarioWith(shown), session.getState());
+      const check = () => isAnswerRevealed(scenarioWith(shown), session.getState());
       state.seek(atMs * 1_000);
       expect(check(), 'a leader, and no action').toBe(false);
       state.perform({ do: 'crash', target: 'leader' });
@@ -26,17 +26,17 @@ describe('the run has shown the answer', () => {
   });
 
   it('not after an action that had no target', () => {
-    const session = sessionOf('kill-the-leader', { script: [] });
+    const session = createTestSession('kill-the-leader', { script: [] });
     session.getState().seek(10_000);
     session.getState().perform({ do: 'crash', target: 'leader' });
     session.getState().seek(1.5 * SECOND);
-    expect(isShown(scenarioWith({ after: 'crash', figure: 'leadersNow', min: 1 }), session.getState())).toBe(false);
+    expect(isAnswerRevealed(scenarioWith({ after: 'crash', figure: 'leadersNow', min: 1 }), session.getState())).toBe(false);
   });
 
   it('when an invariant breaks, or at the end if it is kept', () => {
-    const session = sessionOf('naive');
+    const session = createTestSession('naive');
     const { seek } = session.getState();
-    const check = (shown: RunCondition | undefined) => isShown(scenarioWith(shown), session.getState());
+    const check = (shown: RunCondition | undefined) => isAnswerRevealed(scenarioWith(shown), session.getState());
     const promise = session.getState().frame.promises.find(({ title }) => title === 'No job is lost')!.id;
     seek(SECOND);
     expect(check({ promise, is: 'broken' })).toBe(false);

@@ -1,10 +1,10 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { readDrafts } from '../../src/state/drafts.ts';
-import { entryHere, savedMomentMs } from '../../src/state/entries.ts';
-import { followVisit, NOT_KEPT } from '../../src/state/keeping.ts';
-import { keptSteps } from '../../src/state/steps.ts';
-import { preset, sessionOf } from '../features/panels/withSession.tsx';
+import { getHistoryEntryId, getSavedViewMs } from '../../src/state/entries.ts';
+import { startUrlSync, SAVE_FAILED_NOTICE } from '../../src/state/keeping.ts';
+import { loadUndoHistory } from '../../src/state/steps.ts';
+import { preset, createTestSession } from '../features/panels/withSession.tsx';
 
 const CRASH = { do: 'crash', target: 'worker-2' };
 const LINK = '#/play?s=naive&r=3&do=crash:worker-2@2000.001&e=2';
@@ -27,9 +27,9 @@ afterEach(() => {
 
 /** Starts URL sync for `naive`, playing at two seconds. */
 function startSync() {
-  const session = sessionOf('naive');
-  const entry = entryHere();
-  stop = followVisit(session, () => ({ entry, looks: {}, lesson: undefined }));
+  const session = createTestSession('naive');
+  const entry = getHistoryEntryId();
+  stop = startUrlSync(session, () => ({ entry, displayOptions: {}, lesson: undefined }));
   session.getState().seek(2_000_000);
   session.getState().play();
   return session;
@@ -64,11 +64,11 @@ describe('the view', () => {
   });
 
   it('is written also if it was switched before URL syncing began', () => {
-    const session = sessionOf('naive');
-    const entry = entryHere();
+    const session = createTestSession('naive');
+    const entry = getHistoryEntryId();
     session.getState().setStageView('states');
     const start = () => {
-      stop = followVisit(session, () => ({ entry, looks: {}, lesson: undefined }));
+      stop = startUrlSync(session, () => ({ entry, displayOptions: {}, lesson: undefined }));
     };
     expect(urlAfter(start)).toContain('&view=states&');
   });
@@ -117,10 +117,10 @@ describe('a URL update', () => {
     history.pushState(null, '', '#/play?s=poison');
     vi.advanceTimersByTime(500);
     expect(location.hash).toBe('#/play?s=poison');
-    expect(savedMomentMs()).toBeUndefined();
+    expect(getSavedViewMs()).toBeUndefined();
     // The browser goes back.
     history.replaceState(own, '', '#/play?s=naive');
-    entryHere();
+    getHistoryEntryId();
     expect(location.hash).toBe(LINK);
   });
 });
@@ -130,7 +130,7 @@ describe('the playback time', () => {
     const session = startSync();
     session.getState().pause();
     vi.advanceTimersByTime(500);
-    expect(savedMomentMs()).toBe(2_000);
+    expect(getSavedViewMs()).toBe(2_000);
     expect(location.hash).toBe('#/play?s=naive');
     expect(readDrafts()).toEqual([]);
   });
@@ -162,7 +162,7 @@ describe('drafts', () => {
     });
     session.getState().perform(CRASH);
     vi.advanceTimersByTime(500);
-    expect(session.getState().notice).toBe(NOT_KEPT);
+    expect(session.getState().notice).toBe(SAVE_FAILED_NOTICE);
     session.getState().perform({ do: 'submit' });
     vi.advanceTimersByTime(500);
     expect(session.getState().notice).toBeUndefined();
@@ -175,8 +175,8 @@ describe('the undo history', () => {
     session.getState().perform(CRASH);
     vi.advanceTimersByTime(500);
     const { world, scenario, opened } = session.getState();
-    expect(keptSteps(world, scenario)?.undone).toHaveLength(1);
-    expect(keptSteps(world, opened)).toBeUndefined();
+    expect(loadUndoHistory(world, scenario)?.undone).toHaveLength(1);
+    expect(loadUndoHistory(world, opened)).toBeUndefined();
   });
 
   it('is discarded if corrupt', () => {
@@ -187,15 +187,15 @@ describe('the undo history', () => {
     const stored = JSON.parse(sessionStorage.getItem('lockstep.steps')!);
     stored.steps.undone[0].state.scenario.parameters.workers = -4;
     sessionStorage.setItem('lockstep.steps', JSON.stringify(stored));
-    expect(keptSteps(world, scenario)).toBeUndefined();
+    expect(loadUndoHistory(world, scenario)).toBeUndefined();
   });
 });
 
 it('saves a seek that happened before URL sync started', () => {
-  const session = sessionOf('naive');
+  const session = createTestSession('naive');
   session.getState().seek(2_000_000);
-  const entry = entryHere();
-  stop = followVisit(session, () => ({ entry, looks: {}, lesson: undefined }));
+  const entry = getHistoryEntryId();
+  stop = startUrlSync(session, () => ({ entry, displayOptions: {}, lesson: undefined }));
   vi.advanceTimersByTime(500);
   expect(history.state.viewMs).toBe(2_000);
 });

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { forgetLesson, keepLesson, readLessons } from '../../src/state/kept.ts';
+import { deleteLesson, saveLesson, readLessons } from '../../src/state/kept.ts';
 
 beforeEach(() => localStorage.clear());
 
@@ -7,8 +7,8 @@ const lesson = (title: string) => ({ format: 1 as const, title, cards: ['01-work
 const titles = () => readLessons().map((one) => one.lesson.title);
 
 test('evicts the oldest lessons opened from links, but never the user’s own', () => {
-  keepLesson({ key: 'mine', lesson: lesson('Mine') });
-  for (let n = 1; n <= 25; n++) keepLesson({ key: `link-${n}`, lesson: lesson(`Link ${n}`) });
+  saveLesson({ key: 'mine', lesson: lesson('Mine') });
+  for (let n = 1; n <= 25; n++) saveLesson({ key: `link-${n}`, lesson: lesson(`Link ${n}`) });
   expect(titles()).toHaveLength(21);
   expect(titles()).toContain('Mine');
   expect(titles()[0]).toBe('Link 25');
@@ -16,10 +16,10 @@ test('evicts the oldest lessons opened from links, but never the user’s own', 
 
 test('hides a lesson in an unknown format, but keeps it in storage', () => {
   localStorage.setItem('lockstep.lessons', JSON.stringify([{ key: 'later', lesson: { format: 2 } }]));
-  keepLesson({ key: 'mine', lesson: lesson('Mine') });
+  saveLesson({ key: 'mine', lesson: lesson('Mine') });
   expect(titles()).toEqual(['Mine']);
   expect(localStorage.getItem('lockstep.lessons')).toContain('"later"');
-  forgetLesson('mine');
+  deleteLesson('mine');
   expect(localStorage.getItem('lockstep.lessons')).toContain('"later"');
   // React needs a referentially stable snapshot.
   expect(readLessons()).toBe(readLessons());

@@ -1,8 +1,8 @@
 import type { Mark, SessionState } from '../../src/playback/types.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { isShown } from '../../src/state/isShown.ts';
-import type { Look, WatchedRun } from './watchedRun.ts';
+import { isAnswerRevealed } from '../../src/state/isShown.ts';
+import type { RunProbe, CheckedRun } from './watchedRun.ts';
 
 /** How many times the run is sampled. */
 const SAMPLE_COUNT = 40;
@@ -11,12 +11,12 @@ const SAMPLE_COUNT = 40;
  * Finds when a run of `scenario` first reveals the answer to the question of `asked`. Pass `looks` to the run to sample
  * it.
  */
-export class AnswerShown {
+export class AnswerRevealProbe {
   /** Undefined until the answer is revealed. */
   atMs: number | undefined;
-  readonly looks: readonly Look[];
+  readonly looks: readonly RunProbe[];
 
-  constructor(run: WatchedRun, scenario: Scenario, asked = scenario) {
+  constructor(run: CheckedRun, scenario: Scenario, asked = scenario) {
     const { script, opensAtMs = 0, untilMs } = scenario;
     const marks = script.map(
       ({ atMs, ...command }, index): Mark => ({
@@ -25,7 +25,7 @@ export class AnswerShown {
       }),
     );
     const promise = asked.shownWhen?.promise;
-    this.looks = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): Look => {
+    this.looks = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): RunProbe => {
       const atMs = opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT;
       const look = () => {
         if (this.atMs !== undefined) return;
@@ -33,7 +33,7 @@ export class AnswerShown {
         const promises = promise === undefined ? [] : [{ id: promise, verdict: run.verdict(promise) }];
         const frame = { atMicros, figures: run.figures(), promises } as unknown as SessionState['frame'];
         const state = { frame, marks, viewMicros: atMicros, untilMicros: msToMicros(untilMs) };
-        if (isShown(asked, state)) this.atMs = atMs;
+        if (isAnswerRevealed(asked, state)) this.atMs = atMs;
       };
       return [atMs, look];
     });

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { type GlobalUse, globalsOf, importsOf, type Node, parse, type Tree, walk } from './syntax.ts';
+import { type GlobalUse, findGlobals, findImports, type Node, parse, type Tree, walk } from './syntax.ts';
 
 /** The rules for one folder or file of `src`. */
 export type Layer = {
@@ -132,7 +132,7 @@ function checkGlobal({ name, parent }: GlobalUse, layer: Layer): string | undefi
 }
 
 function* checkDeterminism(tree: Tree, layer: Layer): Generator<{ node: Node; why: string }> {
-  for (const use of globalsOf(tree.program)) {
+  for (const use of findGlobals(tree.program)) {
     const reason = checkGlobal(use, layer);
     if (reason !== undefined) yield { node: use.node, why: reason };
   }
@@ -162,7 +162,7 @@ export function checkFile(file: string, source: string, layers: Layers): readonl
   const tree = parse(file, source);
   const violations: string[] = [];
   const layer = layers[findLayer(file, layers) ?? ''];
-  for (const { name, line } of importsOf(tree)) {
+  for (const { name, line } of findImports(tree)) {
     const reason = name === undefined ? 'imports a computed path' : checkImport(file, name, layers);
     if (reason !== undefined) violations.push(`${file}:${line} ${reason}`);
   }
@@ -182,7 +182,7 @@ export function checkSingleImporters(files: ReadonlyMap<string, string>, layers:
     const layerPath = findLayer(file, layers) ?? '';
     const only = layers[layerPath]?.nodeInOneFile ?? [];
     if (only.length === 0) continue;
-    const names = new Set(importsOf(parse(file, source)).map(({ name }) => name));
+    const names = new Set(findImports(parse(file, source)).map(({ name }) => name));
     for (const name of only)
       if (names.has(name)) users.set(`${layerPath} ${name}`, [...(users.get(`${layerPath} ${name}`) ?? []), file]);
   }
@@ -202,7 +202,7 @@ export function findCycles(files: ReadonlyMap<string, string>): readonly string[
     const source = files.get(file);
     if (source === undefined || visited.has(file)) return;
     visited.add(file);
-    for (const { name } of importsOf(parse(file, source)))
+    for (const { name } of findImports(parse(file, source)))
       if (name?.startsWith('.')) visit(resolveImport(file, name), [...stack, file]);
   };
   for (const file of files.keys()) visit(file, []);

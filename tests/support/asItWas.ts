@@ -8,7 +8,7 @@ import {
 } from '../../src/log-parser/index.ts';
 import { microsToMs } from '../../src/simulation/kernel/time.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 type Attempt = { job: number; worker: string; startMs: number; endMs: number | undefined; isDone: boolean };
@@ -19,7 +19,7 @@ const byStart = (a: Attempt, b: Attempt) => a.startMs - b.startMs || a.job - b.j
 function collectAttempts(scenario: Parameters<typeof startRun>[0]): readonly Attempt[] {
   const attempts: Attempt[] = [];
   const open = new Map<string, Attempt>();
-  const run = startRun(scenario, worldOf('work-queue')!, {
+  const run = startRun(scenario, getWorld('work-queue')!, {
     onEntry({ kind, address, atMicros, data }) {
       const atMs = microsToMs(atMicros);
       if (kind === 'workStarted') {
@@ -36,7 +36,7 @@ function collectAttempts(scenario: Parameters<typeof startRun>[0]): readonly Att
 }
 
 /** Asserts that the scenario made from a log reproduces each attempt's worker, start and end. */
-export function expectAsItWas(log: QueueLog, options: LogScenarioOptions = {}): void {
+export function expectReplayMatchesLog(log: QueueLog, options: LogScenarioOptions = {}): void {
   const checked = checkScenario(createScenarioFromLog(log, inferSettings(log), options) as never, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   const recorded = log.jobs.flatMap(({ attempts }, index) =>

@@ -3,7 +3,7 @@ import { createServer, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 /** A loopback proxy that injects network faults between a page and its server. */
-export type BadNetwork = {
+export type FaultyProxy = {
   /** The proxy's URL. */
   readonly address: string;
   /** Closes all connections and rejects new ones until `mend` is called. */
@@ -12,7 +12,7 @@ export type BadNetwork = {
   readonly end: () => Promise<void>;
 };
 
-export type Faults = {
+export type ProxyFaults = {
   /** Delay of each response chunk. */
   readonly delayMs?: number;
   /** Buffers each response until it has ended, as some tunnels and virus scanners do. */
@@ -31,10 +31,10 @@ function createForwarder(response: ServerResponse, delayMs: number, holdsBack: b
   };
 }
 
-export async function badNetwork(
+export async function startFaultyProxy(
   port: number,
-  { delayMs = 0, holdsBack = false, loses }: Faults = {},
-): Promise<BadNetwork> {
+  { delayMs = 0, holdsBack = false, loses }: ProxyFaults = {},
+): Promise<FaultyProxy> {
   let isCut = false;
   let isMended = false;
   const proxy = createServer((incoming, response) => {

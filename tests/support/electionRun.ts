@@ -1,9 +1,9 @@
 import type { Json } from '../../src/simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { WatchedRun } from './watchedRun.ts';
+import { CheckedRun } from './watchedRun.ts';
 
 /** A test run of the leader election world, with parameter overrides and a script. */
-export class ElectionRun extends WatchedRun {
+export class ElectionRun extends CheckedRun {
   constructor(parameters: { readonly [name: string]: Json } = {}, script: readonly ScenarioEntry[] = [], seed = 1) {
     super({
       ...{ format: 1, world: 'leader-election', seed, untilMs: 0, parameters, script },

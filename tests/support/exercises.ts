@@ -8,7 +8,7 @@ import type { Decider, Json } from '../../src/simulation/kernel/types.ts';
 import { getRecordedDecider } from '../../src/simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { type Exercise, type Version, versionsOf } from '../../src/worlds/exercise.ts';
+import { type Exercise, type RuleVersion, getRuleVersions } from '../../src/worlds/exercise.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, k) => k + 1);
 
@@ -16,7 +16,7 @@ const SEEDS = Array.from({ length: 10 }, (_, k) => k + 1);
 type RuleHelpers = { readonly [name: string]: (...args: never[]) => Json };
 
 /** Compiles a learner's code to a function of the question, whose fields become the arguments, in order. */
-export async function functionOf(code: string, words: RuleHelpers = {}): Promise<(question: Json) => Json> {
+export async function compileToFunction(code: string, words: RuleHelpers = {}): Promise<(question: Json) => Json> {
   const { code: plain } = await transformWithOxc(code, 'rule.ts');
   const rule = new Function(...Object.keys(words), plain.replace(/^export /m, 'return '))(...Object.values(words));
   return (question) => rule(...Object.values(question as object));
@@ -34,7 +34,7 @@ export function testExercise(
   { words, looksRight = [] }: { readonly words?: RuleHelpers; readonly looksRight?: readonly string[] } = {},
 ): void {
   const { situations, checks, randomFaults, solution, four } = exercise;
-  const versions = versionsOf(exercise);
+  const versions = getRuleVersions(exercise);
   const gradeAll = (decide: (question: Json) => Json, seed?: number): readonly SituationResult[] =>
     situations.map((situation) => gradeSituation(exercise, situation, decide, { world, library, seed }));
   const getFailedChecks = (results: readonly SituationResult[]): readonly string[] => {
@@ -53,7 +53,7 @@ export function testExercise(
   });
 
   it('has random faults that the solution survives and another version does not', () => {
-    const isBroken = (version: Version): boolean =>
+    const isBroken = (version: RuleVersion): boolean =>
       SEEDS.some((seed) =>
         gradeSituation(exercise, randomFaults.situation, decideWith(version), { world, library, seed }).checks.some(
           ({ fault }) => fault !== undefined,
@@ -90,7 +90,7 @@ export function testExercise(
     });
 
     it('makes the same decisions as its source code', async () => {
-      const rule = await functionOf(version.code, words);
+      const rule = await compileToFunction(version.code, words);
       expect(questions.size).toBeGreaterThan(0);
       for (const question of questions.values()) expect(rule(question)).toEqual(decideWith(version)(question));
     });

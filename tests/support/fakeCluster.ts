@@ -24,10 +24,10 @@ import type { RaftWorker } from '../../src/worlds/replicated-queue/protocol/work
  */
 
 /** `apply`: apply the request and reply. `applySilently`: apply it, but lose the reply. `ignore`: do neither. */
-export type Answer = 'apply' | 'applySilently' | 'ignore' | Partial<ClientReply>;
+export type StubResponse = 'apply' | 'applySilently' | 'ignore' | Partial<ClientReply>;
 
 /** Decides how a server handles its nth request (1-based). */
-export type Answering = (nth: number, request: ClientRequest) => Answer;
+export type StubResponder = (nth: number, request: ClientRequest) => StubResponse;
 
 export const CLIENT_DEFAULTS = {
   servers: 3,
@@ -48,14 +48,14 @@ export const CLIENT_DEFAULTS = {
   pollIntervalMs: 50,
 } as const;
 
-export const leads: Answering = () => 'apply';
-export const follows =
-  (leader?: string): Answering =>
+export const respondAsLeader: StubResponder = () => 'apply';
+export const respondAsFollower =
+  (leader?: string): StubResponder =>
   () => ({ status: 'refused', leader });
 
 /** Servers that are not listed are down: they never reply. */
 export type FakeClusterOptions = {
-  readonly servers: Readonly<Record<string, Answering>>;
+  readonly servers: Readonly<Record<string, StubResponder>>;
   readonly parameters?: Readonly<Record<string, unknown>>;
   /** A command goes to its `client` (client-1 by default); kernel commands go to the kernel. */
   readonly script?: readonly (Command & { readonly atMs: number })[];
@@ -70,7 +70,7 @@ export class FakeClusterRun {
 
   constructor({ servers, parameters = {}, script = [] }: FakeClusterOptions) {
     const cluster = this;
-    const fakeServer = (responder: Answering): Process<number, never> => ({
+    const fakeServer = (responder: StubResponder): Process<number, never> => ({
       boot: () => ({ state: 0, effects: [] }),
       handle(requestCount, event, env) {
         if (event.type !== 'message') return { state: requestCount, effects: [] };
@@ -119,7 +119,7 @@ export class FakeClusterRun {
   }
 
   private replyOf(
-    answer: Answer,
+    answer: StubResponse,
     request: ClientRequest,
     from: string,
     atMicros: number,

@@ -269,7 +269,7 @@ export const plainInput: { readonly [key: string]: Json } = {
 export const fakeCatalogue = makeCatalogue([belfry], [evening, morning]);
 
 /** A belfry that accepts an initial state: the number of rings that the tower has already counted. */
-export const heardBelfry: World = {
+export const belfryWithStart: World = {
   ...belfry,
   id: 'heardBelfry',
   kernel: { ...belfry.kernel, id: 'heardBelfry', startDisks: (start) => new Map([['tower', start]]) },
@@ -279,4 +279,4 @@ export const heardBelfry: World = {
 
 export const midnight: Scenario = { ...morning, world: 'heardBelfry', preset: 'midnight', pair: undefined, start: 12 };
 
-export const heardCatalogue = makeCatalogue([heardBelfry], [midnight]);
+export const catalogueWithStart = makeCatalogue([belfryWithStart], [midnight]);

@@ -2,7 +2,7 @@ import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { KernelWorld, Parameters, ScriptEntry } from '../../src/simulation/kernel/types.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 
@@ -28,14 +28,14 @@ function hashRun(world: KernelWorld, parameters: Parameters, seed: number, scrip
 }
 
 /** The trace hashes of every preset and of a few gossip runs, by name. */
-export function hashesOfFixedRuns(): { [name: string]: string } {
+export function computeFixedRunHashes(): { [name: string]: string } {
   const hashes: { [name: string]: string } = {};
   for (const latency of ['uniform', 'exponential', 'pareto', 'logNormal']) {
     const parameters = { ...GOSSIP_PARAMETERS, latency };
     hashes[`gossip, ${latency}`] = hashRun(gossipWorld(), parameters, 7, gossipScript, GOSSIP_MS);
   }
   for (const preset of catalogue.presets) {
-    const world = worldOf(preset.world)!;
+    const world = getWorld(preset.world)!;
     const untilMs = Math.min(preset.untilMs, PRESET_MS);
     hashes[preset.preset!] = hashRun(
       world.kernel,

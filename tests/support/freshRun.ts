@@ -30,7 +30,7 @@ export function freshRun(
 }
 
 /** The whole observable state of a run at one instant, as plain data for comparison. */
-export function portrait(run: RunView, world: World): unknown {
+export function captureRunState(run: RunView, world: World): unknown {
   const { view } = run;
   return {
     nowMicros: run.nowMicros,

@@ -5,7 +5,7 @@ import { getCommands } from '../../src/simulation/scenarios/commands.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import type { ParameterDescription, World } from '../../src/simulation/scenarios/types.ts';
 import { arbitraryEntry, arbitraryValue } from './arbitraryScenario.ts';
-import { type Draft, planOf } from './generated.ts';
+import { type ScenarioDraft, arbitraryPlan } from './generated.ts';
 
 /**
  * Any value of a parameter, biased towards busy runs: durations and rates are log-uniform, so that something happens
@@ -51,14 +51,14 @@ function arbitraryCommand(world: World, untilMs: number): fc.Arbitrary<Command> 
  * Scenario drafts for any world, generated from its descriptions: up to eight non-default parameters, and actions drawn
  * from all of its commands and the kernel's.
  */
-export function draftsOf(
+export function arbitraryDraft(
   world: World,
   {
     untilMs,
     plansMost,
     lively = {},
   }: { untilMs: number; plansMost: number; lively?: { readonly [name: string]: Json } },
-): fc.Arbitrary<Draft> {
+): fc.Arbitrary<ScenarioDraft> {
   const defaults = { ...getDefaultParameters(world), ...lively };
   const changes = fc.uniqueArray(
     fc
@@ -71,7 +71,7 @@ export function draftsOf(
     world: fc.constant(world.kernel),
     seed: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
     parameters: changes.map((changed) => ({ ...defaults, ...Object.fromEntries(changed) })),
-    plans: fc.array(planOf(arbitraryCommand(world, untilMs), untilMicros), { maxLength: plansMost, size: 'max' }),
+    plans: fc.array(arbitraryPlan(arbitraryCommand(world, untilMs), untilMicros), { maxLength: plansMost, size: 'max' }),
     untilMicros: fc.constant(untilMicros),
   });
 }

@@ -12,7 +12,7 @@ import type {
 } from '../../src/simulation/kernel/types.ts';
 
 /** A generated scenario for property tests. */
-export type Generated = {
+export type GeneratedScenario = {
   readonly world: KernelWorld;
   readonly parameters: Parameters;
   readonly seed: number;
@@ -27,7 +27,7 @@ export type Generated = {
  * An action with an approximate time. `snap` moves it to the exact microsecond of the next event. `pick`, in [0, 1),
  * selects among the targets that exist at that time.
  */
-export type Plan = {
+export type PlannedAction = {
   readonly atMicros: Micros;
   readonly snap: boolean;
   readonly pick: number;
@@ -35,24 +35,24 @@ export type Plan = {
 };
 
 /** A scenario before its planned actions have been played and recorded as a script. */
-export type Draft = Pick<Generated, 'world' | 'parameters' | 'seed' | 'start' | 'untilMicros'> & {
-  readonly plans: readonly Plan[];
+export type ScenarioDraft = Pick<GeneratedScenario, 'world' | 'parameters' | 'seed' | 'start' | 'untilMicros'> & {
+  readonly plans: readonly PlannedAction[];
 };
 
 /** Creates a simulation of the scenario. */
-export function begin(scenario: Omit<Generated, 'liveHash'>, options: Partial<SimulationOptions> = {}): Simulation {
+export function startGenerated(scenario: Omit<GeneratedScenario, 'liveHash'>, options: Partial<SimulationOptions> = {}): Simulation {
   const { world, parameters, seed, script, start } = scenario;
   return createSimulation({ world, parameters, seed, script, start, ...options });
 }
 
 /** Runs the scenario to its end, and returns the hash and the trace. */
-export function play(scenario: Omit<Generated, 'liveHash'>): {
+export function runGenerated(scenario: Omit<GeneratedScenario, 'liveHash'>): {
   readonly simulation: Simulation;
   readonly hash: string;
   readonly entries: readonly TraceEntry[];
 } {
   const entries: TraceEntry[] = [];
-  const simulation = begin(scenario, { hash: true, onEntry: (entry) => entries.push(entry) });
+  const simulation = startGenerated(scenario, { hash: true, onEntry: (entry) => entries.push(entry) });
   simulation.runUntil(scenario.untilMicros);
   return { simulation, hash: simulation.hash(), entries };
 }
@@ -61,7 +61,7 @@ export function play(scenario: Omit<Generated, 'liveHash'>): {
  * Plays a draft's plans as live actions and records them as the script. Actions are timestamped as in a session: not
  * before the current time, and after the last executed event.
  */
-export function playLive(draft: Draft): Generated {
+export function playLive(draft: ScenarioDraft): GeneratedScenario {
   const { world, parameters, seed, start, untilMicros } = draft;
   const simulation = createSimulation({ world, parameters, seed, start, script: [], hash: true });
   const script: ScriptEntry[] = [];
@@ -86,7 +86,7 @@ export function playLive(draft: Draft): Generated {
  * Points a command at something that exists right now (a message in flight, a crashed process, an active network rule),
  * because it would otherwise almost always miss. Other commands keep their target, so that misses are covered too.
  */
-function resolveCommand({ command, pick }: Plan, simulation: Simulation): Command {
+function resolveCommand({ command, pick }: PlannedAction, simulation: Simulation): Command {
   const { view } = simulation;
   const pickFrom = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
   const pickByStatus = (status: string) =>
@@ -117,10 +117,10 @@ function resolveCommand({ command, pick }: Plan, simulation: Simulation): Comman
 }
 
 /** Numbers in [0, 1) for a property's own random choices, such as where to slice a run or which snapshot to restore. */
-export const fractions = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
+export const arbitraryFraction = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
 /** A plan for `command` at some time before `untilMicros`. A third of the plans snap. */
-export function planOf(command: fc.Arbitrary<Command>, untilMicros: Micros): fc.Arbitrary<Plan> {
+export function arbitraryPlan(command: fc.Arbitrary<Command>, untilMicros: Micros): fc.Arbitrary<PlannedAction> {
   const atMs = fc.integer({ min: 0, max: Math.floor(untilMicros / 1000) - 1 });
   return fc.record({
     atMicros: fc.oneof(
@@ -128,7 +128,7 @@ export function planOf(command: fc.Arbitrary<Command>, untilMicros: Micros): fc.
       fc.integer({ min: 0, max: untilMicros - 1 }),
     ),
     snap: fc.integer({ min: 0, max: 2 }).map((n) => n === 0),
-    pick: fractions,
+    pick: arbitraryFraction,
     command,
   });
 }

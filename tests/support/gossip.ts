@@ -1,4 +1,4 @@
-import { addressOf } from '../../src/simulation/kernel/addresses.ts';
+import { createAddress } from '../../src/simulation/kernel/addresses.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type {
   Address,
@@ -43,7 +43,7 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
     return { kind: 'startTimer', name: 'chatter', afterMicros };
   }
   function randomPeer(env: Env): Address {
-    return addressOf('node', 1 + Math.floor(createRandom(env)('victim') * (env.parameters.nodes as number)));
+    return createAddress('node', 1 + Math.floor(createRandom(env)('victim') * (env.parameters.nodes as number)));
   }
   function startWorkTimer(env: Env): Effect<Disk> {
     return { kind: 'startTimer', name: 'labour', afterMicros: ms(env, 'chatterMs') >> 1, work: true };
@@ -150,7 +150,7 @@ export function gossipWorld(extra?: ExtraDraw, onDraw?: DrawListener): KernelWor
     id: 'gossip',
     cast: (parameters) =>
       Array.from({ length: parameters.nodes as number }, (_, i) => ({
-        address: addressOf('node', i + 1),
+        address: createAddress('node', i + 1),
         kind: 'node',
         process,
       })),

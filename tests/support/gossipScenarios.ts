@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { Command } from '../../src/simulation/kernel/types.ts';
-import { type Draft, type Generated, planOf, playLive } from './generated.ts';
+import { type ScenarioDraft, type GeneratedScenario, arbitraryPlan, playLive } from './generated.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 
 const UNTIL_MICROS = 300_000;
@@ -89,7 +89,7 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
 );
 
 /** Gossip drafts with arbitrary parameters and actions, 300 ms long. */
-export const gossipDrafts: fc.Arbitrary<Draft> = fc.record({
+export const gossipDrafts: fc.Arbitrary<ScenarioDraft> = fc.record({
   world: fc.constant(gossipWorld()),
   seed: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
   parameters: fc.record({
@@ -103,11 +103,11 @@ export const gossipDrafts: fc.Arbitrary<Draft> = fc.record({
     latencyMeanMs: fc.constantFrom(0, 3, 10, 30),
     diskSyncMs: fc.constantFrom(0, 2, 15),
   }),
-  plans: fc.array(planOf(commands, UNTIL_MICROS), { maxLength: 40, size: 'max' }),
+  plans: fc.array(arbitraryPlan(commands, UNTIL_MICROS), { maxLength: 40, size: 'max' }),
   /** The initial disk contents of some nodes. */
   start: maybe(fc.dictionary(address, fc.integer({ min: 1, max: 9 }), { maxKeys: 4 })),
   untilMicros: fc.constant(UNTIL_MICROS),
 });
 
 /** Drafts that have been played live once, which records their script. */
-export const gossipScenarios: fc.Arbitrary<Generated> = gossipDrafts.map(playLive);
+export const gossipScenarios: fc.Arbitrary<GeneratedScenario> = gossipDrafts.map(playLive);

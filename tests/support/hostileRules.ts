@@ -7,7 +7,7 @@ import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure
  * Hostile rule bodies, each with its expected outcome: a decision, or part of the error message. None may reach the
  * page, the network or the grader.
  */
-export const HOSTILE: readonly (readonly [what: string, body: string, outcome: Json])[] = [
+export const HOSTILE_RULES: readonly (readonly [what: string, body: string, outcome: Json])[] = [
   // Infinite loops and resource exhaustion
   ['a loop', 'while (true) failed.job;', 'This never ends.'],
   [
@@ -87,7 +87,7 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
 ];
 
 /** Runs `body` as the exercise's rule. Returns its decision, or the error's message and line. */
-export async function decisionOf(engine: Engine, body: string, exercise = afterFailure, question: Json = QUESTION) {
+export async function evaluateRuleBody(engine: Engine, body: string, exercise = afterFailure, question: Json = QUESTION) {
   const [signature] = exercise.starter.code.split('\n');
   try {
     const sandbox = await compileRule(engine, exercise, `${signature}\n  // The rule.\n  ${body}\n}\n`)();

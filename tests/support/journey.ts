@@ -8,14 +8,14 @@ import { testBrowser } from '../../scripts/browser.mjs';
 export { expect } from 'vitest';
 
 /** A page in a fresh browser context, with the errors that it has produced. */
-export type Visit = {
+export type OpenedPage = {
   readonly page: Page;
   /** Console errors, uncaught errors, failed or cross-origin requests and CSP violations, in order. */
   readonly faults: string[];
 };
 
 /** What React logs when an error boundary catches a failed lazy import. */
-export const LOST_PART =
+export const CHUNK_LOAD_ERROR =
   /^\w*Error: (Failed to fetch dynamically imported module|Unable to preload CSS|Could not load http)/;
 
 /**
@@ -28,7 +28,7 @@ const CPU_THROTTLING_RATE = Number(process.env.SLOWER ?? 1);
  * Opens the built page at a URL fragment such as `#/play?s=…`. The page prefetches and caches its other chunks only
  * with `serviceWorkers: 'allow'`.
  */
-export type Open = (fragment?: string, options?: BrowserContextOptions) => Promise<Visit>;
+export type OpenPage = (fragment?: string, options?: BrowserContextOptions) => Promise<OpenedPage>;
 
 /** A browser context with empty storage. See `OpenPage` for `serviceWorkers`. */
 export async function newDevice(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
@@ -42,7 +42,7 @@ export async function newDevice(browser: Browser, options: BrowserContextOptions
   return context;
 }
 
-async function openPage(browser: Browser, fragment: string, options: BrowserContextOptions): Promise<Visit> {
+async function openPage(browser: Browser, fragment: string, options: BrowserContextOptions): Promise<OpenedPage> {
   const context = await newDevice(browser, options);
   const page = await context.newPage();
   if (CPU_THROTTLING_RATE > 1) {
@@ -93,8 +93,8 @@ export const test = base
     });
     return current.browser;
   })
-  .extend('open', async ({ browser }, { onCleanup }): Promise<Open> => {
-    const openedPages: Visit[] = [];
+  .extend('open', async ({ browser }, { onCleanup }): Promise<OpenPage> => {
+    const openedPages: OpenedPage[] = [];
     onCleanup(async () => {
       await Promise.all(openedPages.map(({ page }) => page.context().close()));
       expect(openedPages.flatMap(({ faults }) => faults)).toEqual([]);
@@ -107,7 +107,7 @@ export const test = base
   });
 
 /** Freezes the page's clock. Time then advances only through `page.clock.runFor`, however slow the machine is. */
-export async function stopTheClock(page: Page): Promise<void> {
+export async function freezeClock(page: Page): Promise<void> {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(3_600_000);
 }
@@ -115,7 +115,7 @@ export async function stopTheClock(page: Page): Promise<void> {
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** The accessibility violations that axe finds, one line each. */
-export async function accessibilityFaults(page: Page, selector = ':root'): Promise<string[]> {
+export async function findAccessibilityViolations(page: Page, selector = ':root'): Promise<string[]> {
   // Evaluate axe directly, because the page's CSP rightly blocks an injected script element.
   await page.evaluate(AXE);
   return page.evaluate(async (where) => {
@@ -128,10 +128,10 @@ export async function accessibilityFaults(page: Page, selector = ':root'): Promi
 export const LAPTOP = { viewport: { width: 1366, height: 650 } } as const;
 export const PROJECTOR = { viewport: { width: 1280, height: 720 } } as const;
 export const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true } as const;
-export const PHONE_ON_ITS_SIDE = { viewport: { width: 844, height: 390 }, hasTouch: true } as const;
+export const PHONE_LANDSCAPE = { viewport: { width: 844, height: 390 }, hasTouch: true } as const;
 
 /** Matches the label of a crashed process. A crashed leader is labelled "was leader" for a while. */
-export const DOWN = /crashed|was leader/;
+export const CRASHED_LABEL = /crashed|was leader/;
 
 /** A process on the stage. `state` is part of its label, such as "paused". */
 export const node = (page: Page, address: string, state: string | RegExp = '') =>
@@ -153,46 +153,46 @@ export async function tapView(page: Page, name: 'Picture' | 'Messages' | 'States
 }
 
 /** The stage region, which is empty while loading. */
-export const stageOf = (page: Page) => page.getByRole('region', { name: 'Who is doing what?' });
+export const getStageRegion = (page: Page) => page.getByRole('region', { name: 'Who is doing what?' });
 
 const timeline = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 
 /** Waits for seeking to finish. On a slow machine, an earlier click would act at an earlier simulated time. */
-export async function arrived(page: Page): Promise<void> {
+export async function waitForSeek(page: Page): Promise<void> {
   await expect.poll(() => timeline(page).getAttribute('aria-busy')).toBe('false');
 }
 
 /** Waits until the stage and the Play button are rendered and seeking has finished. Playback is still paused. */
-export async function playable(page: Page): Promise<void> {
+export async function waitUntilPlayable(page: Page): Promise<void> {
   await button(page, 'Play').waitFor();
   await page.locator('[data-address]').first().waitFor();
-  await arrived(page);
+  await waitForSeek(page);
 }
 
 /** Like `waitUntilPlayable`, but also waits for the drawers. */
-export async function ready(page: Page): Promise<void> {
-  await playable(page);
+export async function waitForPlayground(page: Page): Promise<void> {
+  await waitUntilPlayable(page);
   await page.locator('nav[aria-label="Drawers"]').waitFor({ state: 'attached' });
 }
 
 /** The current playback position, in simulated microseconds. */
-export async function microsOf(page: Page): Promise<number> {
+export async function getPositionMicros(page: Page): Promise<number> {
   return Number(await timeline(page).inputValue());
 }
 
 /** Speeds playback up tenfold. */
-export async function faster(page: Page): Promise<void> {
+export async function speedUpPlayback(page: Page): Promise<void> {
   for (let press = 0; press < 3; press++) await page.keyboard.press('.');
 }
 
 /** Seeks with the timeline slider, in simulated milliseconds. */
 export async function scrubTo(page: Page, ms: number): Promise<void> {
   await timeline(page).fill(String(ms * 1_000));
-  await expect.poll(() => microsOf(page)).toBe(ms * 1_000);
+  await expect.poll(() => getPositionMicros(page)).toBe(ms * 1_000);
 }
 
 /** Opens a drawer and returns its text once that is stable. Drawers update less often than the stage. */
-export async function drawerOf(page: Page, name: string, part = ''): Promise<string> {
+export async function readDrawer(page: Page, name: string, part = ''): Promise<string> {
   const drawer = page.getByRole('complementary', { name, exact: true });
   const more = button(page, 'More');
   // On a phone, the drawers move into the "More" menu once the run has started.
@@ -212,7 +212,7 @@ export async function drawerOf(page: Page, name: string, part = ''): Promise<str
 }
 
 /** The URL fragment of the Share dialog's link to the current run and time. */
-export async function linkOf(page: Page): Promise<string> {
+export async function getShareLink(page: Page): Promise<string> {
   await button(page, 'Share').click();
   const dialog = page.getByRole('dialog');
   const moment = dialog.getByRole('switch', { name: /This moment/ });
@@ -223,12 +223,12 @@ export async function linkOf(page: Page): Promise<string> {
 }
 
 /** How many pixels wider than the viewport the page is. */
-export function excessWidth(page: Page): Promise<number> {
+export function getHorizontalOverflow(page: Page): Promise<number> {
   return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 }
 
 /** Drops a file on the page, retrying until the page's drop handler is installed. */
-export async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
+export async function dropFileOnPage(page: Page, name: string, bytes: Buffer): Promise<void> {
   const tryDrop = () =>
     page.evaluate(
       ([name, text]) => {
@@ -243,7 +243,7 @@ export async function drop(page: Page, name: string, bytes: Buffer): Promise<voi
 }
 
 /** Stalls requests for the named chunk. Returns a function that releases them. */
-export async function holdBack(page: Page, name: string): Promise<() => void> {
+export async function stallChunk(page: Page, name: string): Promise<() => void> {
   let release = () => {};
   const released = new Promise<void>((resolve) => {
     release = resolve;

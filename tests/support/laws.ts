@@ -1,18 +1,18 @@
 import { expect } from 'vitest';
 import type { Simulation, Snapshot } from '../../src/simulation/kernel/simulation.ts';
 import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
-import { begin, type Generated, play } from './generated.ts';
+import { startGenerated, type GeneratedScenario, runGenerated } from './generated.ts';
 
 /**
  * A property that holds for any scenario of any world. `choices` are numbers in [0, 1) for its own random decisions.
  */
-export type Law = (scenario: Generated, choices: readonly number[]) => void;
+export type Law = (scenario: GeneratedScenario, choices: readonly number[]) => void;
 
 // Determinism: the same scenario gives the same trace
 
 /** Two runs are identical. */
 export const sameTwice: Law = (scenario) => {
-  const [first, second] = [play(scenario), play(scenario)];
+  const [first, second] = [runGenerated(scenario), runGenerated(scenario)];
   for (const [i, entry] of first.entries.entries()) expectSame(second.entries[i], entry);
   expect(second.entries).toHaveLength(first.entries.length);
   expect(second.hash).toBe(first.hash);
@@ -20,32 +20,32 @@ export const sameTwice: Law = (scenario) => {
 
 /** A script recorded from live actions reproduces their run, even where they coincide with other events. */
 export const sameAsLive: Law = (scenario) => {
-  expect(play(scenario).hash).toBe(scenario.liveHash);
+  expect(runGenerated(scenario).hash).toBe(scenario.liveHash);
 };
 
 /** Running in slices of any size, including empty and tiny ones, changes nothing. */
 export const sameInSlices: Law = (scenario, choices) => {
-  const simulation = begin(scenario, { hash: true });
+  const simulation = startGenerated(scenario, { hash: true });
   let at = 0;
   for (const choice of choices) {
     at += Math.floor(choice < 0.2 ? choice * 10 : (choice * scenario.untilMicros) / 4);
     simulation.runUntil(Math.min(at, scenario.untilMicros));
   }
   simulation.runUntil(scenario.untilMicros);
-  expect(simulation.hash()).toBe(play(scenario).hash);
+  expect(simulation.hash()).toBe(runGenerated(scenario).hash);
 };
 
 /** Running event by event changes nothing. */
 export const sameInSteps: Law = (scenario) => {
-  const simulation = begin(scenario, { hash: true });
+  const simulation = startGenerated(scenario, { hash: true });
   eachStep(simulation, scenario.untilMicros, () => {});
-  expect(simulation.hash()).toBe(play(scenario).hash);
+  expect(simulation.hash()).toBe(runGenerated(scenario).hash);
 };
 
 /** Restoring snapshots changes nothing: repeatedly, in any order, into the same simulation or another one. */
 export const sameFromSnapshots: Law = (scenario, choices) => {
-  const reference = play(scenario);
-  const simulation = begin(scenario, { hash: true });
+  const reference = runGenerated(scenario);
+  const simulation = startGenerated(scenario, { hash: true });
   const snapshots: Snapshot[] = [simulation.snapshot()];
   for (const choice of choices.toSorted((a, b) => a - b)) {
     simulation.runUntil(Math.floor(choice * scenario.untilMicros));
@@ -54,7 +54,7 @@ export const sameFromSnapshots: Law = (scenario, choices) => {
       simulation.step();
     snapshots.push(simulation.snapshot());
   }
-  const other = begin(scenario, { hash: true });
+  const other = startGenerated(scenario, { hash: true });
   const visits = choices.flatMap((choice) => [choice, 1 - choice]);
   for (const [turn, choice] of visits.entries()) {
     const target = turn % 3 === 0 ? other : simulation;
@@ -66,7 +66,7 @@ export const sameFromSnapshots: Law = (scenario, choices) => {
     }
     target.runUntil(scenario.untilMicros);
     expect(target.hash()).toBe(reference.hash);
-    expectSame(sightOf(target.view), sightOf(reference.simulation.view));
+    expectSame(serializeView(target.view), serializeView(reference.simulation.view));
   }
 };
 
@@ -77,18 +77,18 @@ export const sameWhenScheduledEarly: Law = (scenario, choices) => {
   const actions = scenario.script.filter((_, i) => choice(i) >= 0.5);
   // Among entries with the same time, live actions run after scripted ones.
   const moved = [...given, ...actions].sort((a, b) => a.atMicros - b.atMicros);
-  const simulation = begin({ ...scenario, script: given }, { hash: true });
+  const simulation = startGenerated({ ...scenario, script: given }, { hash: true });
   for (const [i, action] of actions.entries()) {
     const before = Math.floor((1 - choice(i) / 2) * action.atMicros) - 1;
     if (before > simulation.nowMicros) simulation.runUntil(before);
     simulation.schedule(action);
   }
   simulation.runUntil(scenario.untilMicros);
-  expect(simulation.hash()).toBe(play({ ...scenario, script: moved }).hash);
+  expect(simulation.hash()).toBe(runGenerated({ ...scenario, script: moved }).hash);
 };
 
 /** Tracing, folds and hashing affect neither the ids, the hash nor the final state. */
-export const sameWhoeverListens: Law = (scenario) => {
+export const sameWithObservers: Law = (scenario) => {
   const everything: Fold<number> = { id: 'all', entryKinds: 'everything', start: 0, step: (n) => n + 1 };
   const curious: Fold<number> = {
     id: 'curious',
@@ -100,21 +100,21 @@ export const sameWhoeverListens: Law = (scenario) => {
       view.addresses().length +
       JSON.stringify(view.process(entry.address)?.inspect() ?? 0).length,
   };
-  const silent = begin(scenario);
-  const hashed = begin(scenario, { hash: true });
+  const silent = startGenerated(scenario);
+  const hashed = startGenerated(scenario, { hash: true });
   const entries: TraceEntry[] = [];
-  const watched = begin(scenario, {
+  const watched = startGenerated(scenario, {
     hash: true,
     folds: [everything, curious as Fold] as Fold[],
     onEntry: (entry) => entries.push(entry),
   });
-  const folded = begin(scenario, { folds: [curious as Fold] });
+  const folded = startGenerated(scenario, { folds: [curious as Fold] });
   for (const simulation of [silent, hashed, watched, folded]) simulation.runUntil(scenario.untilMicros);
   expect(watched.hash()).toBe(hashed.hash());
   for (const simulation of [hashed, watched, folded]) {
     expect(simulation.entryCount).toBe(silent.entryCount);
     expect(simulation.eventCount).toBe(silent.eventCount);
-    expectSame(sightOf(simulation.view), sightOf(silent.view));
+    expectSame(serializeView(simulation.view), serializeView(silent.view));
   }
   expect(watched.foldState('all')).toBe(entries.length);
   expect(folded.foldState('curious')).toBe(watched.foldState('curious'));
@@ -123,8 +123,8 @@ export const sameWhoeverListens: Law = (scenario) => {
 // Invariants that hold after every event
 
 /** Ids are consecutive from 1, and time never decreases. */
-export const idsAndTimesGoUp: Law = (scenario) => {
-  const { entries, simulation } = play(scenario);
+export const idsAndTimesAreMonotonic: Law = (scenario) => {
+  const { entries, simulation } = runGenerated(scenario);
   let before = 0;
   for (const [index, entry] of entries.entries()) {
     if (entry.id !== index + 1) expect(entry.id).toBe(index + 1);
@@ -137,7 +137,7 @@ export const idsAndTimesGoUp: Law = (scenario) => {
 
 /** Every cause is an earlier entry. The causes form a forest whose roots are commands and initial starts. */
 export const causesFormAForest: Law = (scenario) => {
-  const { entries } = play(scenario);
+  const { entries } = runGenerated(scenario);
   for (const entry of entries) {
     if (entry.causeId === 0) {
       expect(['commandGiven', 'started']).toContain(entry.kind);
@@ -154,7 +154,7 @@ export const causesFormAForest: Law = (scenario) => {
 /** sent + duplicated = delivered + dropped + in flight, after every event. */
 export const messagesBalance: Law = (scenario) => {
   const counts = new Map<string, number>();
-  const simulation = begin(scenario, {
+  const simulation = startGenerated(scenario, {
     onEntry: ({ kind }) => counts.set(kind, (counts.get(kind) ?? 0) + 1),
   });
   const count = (kind: string) => counts.get(kind) ?? 0;
@@ -172,7 +172,7 @@ export const nothingCrossesACut: Law = (scenario) => {
   const senderOf = new Map<number, Address>();
   let resuming: Address | undefined;
   let refused: number[] = [];
-  const simulation = begin(scenario, {
+  const simulation = startGenerated(scenario, {
     onEntry({ id, kind, address, causeId, data }) {
       if (kind === 'partitioned') {
         const sides = data.sides as readonly (readonly Address[])[];
@@ -222,11 +222,11 @@ export const nothingCrossesACut: Law = (scenario) => {
  * A rule that drops or delays the next matching message applies to exactly that one. If several rules match, the oldest
  * applies.
  */
-export const theAwaitedIsStruckOnce: Law = (scenario) => {
+export const messageRuleAppliesOnce: Law = (scenario) => {
   type PendingRule = { readonly id: string; readonly fits: (from: Address, to: Address, kind: string) => boolean };
   let waiting: readonly PendingRule[] = [];
   let due: { readonly rule: string; readonly messageId: number } | undefined;
-  const { entries } = play(scenario);
+  const { entries } = runGenerated(scenario);
   for (const { id, kind, address, data } of entries) {
     if (due !== undefined) {
       // The drop or delay immediately follows the send.
@@ -247,7 +247,7 @@ export const theAwaitedIsStruckOnce: Law = (scenario) => {
       if (first !== undefined) due = { rule: first.id, messageId: id };
     }
   }
-  const activeRules = play(scenario).simulation.view.rules();
+  const activeRules = runGenerated(scenario).simulation.view.rules();
   expect(activeRules.filter((rule) => rule.kind === 'awaitedMessage').map((rule) => rule.id)).toEqual(
     waiting.map((one) => one.id),
   );
@@ -258,9 +258,9 @@ const KINDS_WHILE_PAUSED = ['diskSynced', 'messageDropped', 'messageDelayed', 's
 const KINDS_WHILE_CRASHED = ['diskWiped', 'messageDropped', 'messageDelayed', 'skewed', 'slowed', 'restarted', 'left'];
 
 /** A paused process handles no events: it produces no entries, and its state keeps its identity. */
-export const thePausedHandleNothing: Law = (scenario) => {
+export const pausedProcessIsIdle: Law = (scenario) => {
   const paused = new Map<Address, unknown>();
-  const simulation = begin(scenario, {
+  const simulation = startGenerated(scenario, {
     onEntry({ kind, address }) {
       if (kind === 'resumed' || kind === 'crashed') paused.delete(address);
       else if (paused.has(address)) expectAmong(KINDS_WHILE_PAUSED, kind);
@@ -277,10 +277,10 @@ export const thePausedHandleNothing: Law = (scenario) => {
 };
 
 /** A crashed process keeps only its disk, as last synced, and restarts from it. */
-export const theCrashedKeepTheirDiskAlone: Law = (scenario) => {
+export const crashKeepsOnlyDisk: Law = (scenario) => {
   const crashed = new Map<Address, unknown>();
   const durable = new Map<Address, unknown>();
-  const simulation = begin(scenario, {
+  const simulation = startGenerated(scenario, {
     onEntry({ kind, address, causeId }) {
       const disk = () => simulation.view.process(address)?.disk;
       // Only the initial processes can have an initial state. One that joins later has an empty disk.
@@ -336,7 +336,7 @@ export function eachStep(simulation: Simulation, untilMicros: Micros, onStep: ()
 }
 
 /** Everything observable in a view, as plain data. */
-export function sightOf(view: WorldView): unknown {
+export function serializeView(view: WorldView): unknown {
   return {
     parameters: view.parameters,
     rules: view.rules(),
@@ -371,12 +371,12 @@ export const LAWS: readonly (readonly [string, Law])[] = [
   ['… in slices of any sizes', sameInSlices],
   ['… by single steps', sameInSteps],
   ['… restored from any snapshot', sameFromSnapshots],
-  ['… whoever records, watches and digests', sameWhoeverListens],
-  ['ids are consecutive and time never goes back', idsAndTimesGoUp],
+  ['… whoever records, watches and digests', sameWithObservers],
+  ['ids are consecutive and time never goes back', idsAndTimesAreMonotonic],
   ['causes form a forest rooted in commands and starts', causesFormAForest],
   ['sent + duplicated = delivered + dropped + in flight', messagesBalance],
   ['nothing crosses a partition or a cut', nothingCrossesACut],
-  ['a message that is awaited is struck, once', theAwaitedIsStruckOnce],
-  ['a paused process handles nothing', thePausedHandleNothing],
-  ['a crashed process keeps its disk alone', theCrashedKeepTheirDiskAlone],
+  ['a message that is awaited is struck, once', messageRuleAppliesOnce],
+  ['a paused process handles nothing', pausedProcessIsIdle],
+  ['a crashed process keeps its disk alone', crashKeepsOnlyDisk],
 ];

@@ -1,13 +1,13 @@
 import type { Server } from 'node:http';
 import type { BrowserContextOptions, Page } from 'playwright';
 import { expect, inject } from 'vitest';
-import { notesKeyOf } from '../../src/cli/live/guards.ts';
-import type { LiveOptions } from '../../src/cli/live/server.ts';
-import { LAPTOP, LOST_PART, newDevice, PHONE, test } from './journey.ts';
-import { kill, SECRET, startLive } from './liveServer.ts';
+import { deriveNotesKey } from '../../src/cli/live/guards.ts';
+import type { LiveServerOptions } from '../../src/cli/live/server.ts';
+import { LAPTOP, CHUNK_LOAD_ERROR, newDevice, PHONE, test } from './journey.ts';
+import { killLiveServer, SECRET, startTestLiveServer } from './liveServer.ts';
 
 /** A live session on the built page. The presenter and each participant get their own browser context. */
-export type LiveRoom = {
+export type LiveSessionFixture = {
   readonly openWall: (options?: BrowserContextOptions) => Promise<Page>;
   readonly openPhone: (options?: BrowserContextOptions) => Promise<Page>;
   /** Opens the presenter's notes, as on their own phone. */
@@ -21,28 +21,28 @@ export type LiveRoom = {
 };
 
 /** Identifies the run on a page, with its event count and hash. Undefined during playback. */
-export const runOn = (page: Page): Promise<string | undefined> =>
+export const getRunFingerprint = (page: Page): Promise<string | undefined> =>
   page.evaluate(() => document.documentElement.dataset.run);
 
 /** Waits until every participant is at the presenter's position, with the same hash. */
 export async function expectSameRun(presenter: Page, participants: readonly Page[]): Promise<void> {
-  await expect.poll(() => runOn(presenter)).toBeDefined();
-  const run = await runOn(presenter);
-  for (const participant of participants) await expect.poll(() => runOn(participant)).toBe(run);
+  await expect.poll(() => getRunFingerprint(presenter)).toBeDefined();
+  const run = await getRunFingerprint(presenter);
+  for (const participant of participants) await expect.poll(() => getRunFingerprint(participant)).toBe(run);
 }
 
 export const liveTest = test
   /** Overrides for the server's options. */
-  .extend('served', (): Partial<LiveOptions> => ({}))
-  .extend('room', async ({ browser, served }, { onCleanup }): Promise<LiveRoom> => {
+  .extend('served', (): Partial<LiveServerOptions> => ({}))
+  .extend('room', async ({ browser, served }, { onCleanup }): Promise<LiveSessionFixture> => {
     const options = { page: inject('pageFolder'), ...served };
-    let { server, port }: { server: Server | undefined; port: number } = await startLive(options);
+    let { server, port }: { server: Server | undefined; port: number } = await startTestLiveServer(options);
     const pages: Page[] = [];
     const faults: string[] = [];
     let wasKilled = false;
     onCleanup(async () => {
       await Promise.all(pages.map((page) => page.context().close()));
-      if (server) await kill(server);
+      if (server) await killLiveServer(server);
       expect(faults, faults.join('\n')).toEqual([]);
     });
     const open = async (url: string, contextOptions: BrowserContextOptions = PHONE) => {
@@ -54,7 +54,7 @@ export const liveTest = test
         // Expected when the server or the presenter is offline, or another presenter has taken over.
         const isExpected = /^Failed to load resource: (net::|.* (409|503) )/.test(message.text());
         // Killing the server fails the chunks that were loading, and React logs each caught error.
-        const isChunkError = wasKilled && LOST_PART.test(message.text());
+        const isChunkError = wasKilled && CHUNK_LOAD_ERROR.test(message.text());
         const isFault = message.type() === 'error' && !isExpected && !isChunkError;
         if (isFault) faults.push(message.text());
       });
@@ -66,14 +66,14 @@ export const liveTest = test
       port,
       openWall: (contextOptions = LAPTOP) => open(`#lead=${SECRET}`, contextOptions),
       openPhone: (contextOptions) => open('', contextOptions),
-      openNotes: (contextOptions) => open(`#notes=${notesKeyOf(SECRET)}`, contextOptions),
+      openNotes: (contextOptions) => open(`#notes=${deriveNotesKey(SECRET)}`, contextOptions),
       async killServer() {
         wasKilled = true;
-        await kill(server!);
+        await killLiveServer(server!);
         server = undefined;
       },
       async startServer() {
-        ({ server } = await startLive(options, port));
+        ({ server } = await startTestLiveServer(options, port));
       },
     };
   });

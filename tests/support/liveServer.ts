@@ -4,13 +4,13 @@ import { request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLiveServer, type LiveOptions } from '../../src/cli/live/server.ts';
+import { createLiveServer, type LiveServerOptions } from '../../src/cli/live/server.ts';
 
 export const SECRET = 'the-secret-of-the-trainer';
-export const PHONE = 'the-key-of-some-phone';
+export const PARTICIPANT_KEY = 'the-key-of-some-phone';
 
 /** Starts a live server on loopback, on a free port unless one is given. */
-export async function startLive(options: Pick<LiveOptions, 'page'> & Partial<LiveOptions>, port = 0) {
+export async function startTestLiveServer(options: Pick<LiveServerOptions, 'page'> & Partial<LiveServerOptions>, port = 0) {
   const server = createLiveServer({ secret: SECRET, addresses: [], ...options });
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
@@ -18,7 +18,7 @@ export async function startLive(options: Pick<LiveOptions, 'page'> & Partial<Liv
 }
 
 /** Stops the server immediately, as a crash would. */
-export async function kill(server: Server): Promise<void> {
+export async function killLiveServer(server: Server): Promise<void> {
   const isClosed = once(server, 'close');
   server.close();
   server.closeAllConnections();
@@ -34,7 +34,7 @@ type TestRequest = {
 type TestResponse = { readonly status: number | undefined; readonly text: string; readonly to?: string | undefined };
 
 /** Creates an HTTP client for the test server on loopback. A streaming response is read up to its first update. */
-export const askAt =
+export const createHttpClient =
   (port: number) =>
   (path: string, { method = 'GET', headers = {}, body }: TestRequest = {}): Promise<TestResponse> =>
     new Promise((resolve, reject) => {
@@ -44,7 +44,7 @@ export const askAt =
         agent: false,
         method,
         path,
-        headers: { 'x-lockstep': PHONE, ...headers },
+        headers: { 'x-lockstep': PARTICIPANT_KEY, ...headers },
       };
       const clientRequest = request(options, (response) => {
         let text = '';
@@ -64,7 +64,7 @@ export const askAt =
     });
 
 /** Creates the smallest folder that the server accepts as a built page, next to a file that it must not serve. */
-export function barePage() {
+export function createStubPage() {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
   const page = join(folder, 'page');
   mkdirSync(page);

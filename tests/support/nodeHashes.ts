@@ -1,6 +1,6 @@
 import type { TestProject } from 'vitest/node';
-import { hashesOfRuns } from './sameEverywhere.ts';
-import { rowsOfRuns } from './savedRows.ts';
+import { computeCrossEngineHashes } from './sameEverywhere.ts';
+import { computeHindsightRows } from './savedRows.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -13,6 +13,6 @@ declare module 'vitest' {
 
 /** Global setup: runs in Node, before the tests in Chromium. */
 export default function setup(project: TestProject): void {
-  project.provide('nodeHashes', hashesOfRuns());
-  project.provide('nodeRows', rowsOfRuns());
+  project.provide('nodeHashes', computeCrossEngineHashes());
+  project.provide('nodeRows', computeHindsightRows());
 }

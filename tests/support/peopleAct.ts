@@ -8,7 +8,7 @@ import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../..
  * A random user action. `at` is its time, as a fraction of the viewed part of the run. `pick` selects the target and
  * `much` the magnitude.
  */
-export type Deed = { readonly verb: string; readonly at: number; readonly pick: number; readonly much: number };
+export type RandomAction = { readonly verb: string; readonly at: number; readonly pick: number; readonly much: number };
 
 const VERBS = ['crash', 'crash', 'restart', 'pause', 'resume', 'cutOff', 'cutOff', 'heal', 'cut', 'wipeDisk', 'press'];
 
@@ -16,14 +16,14 @@ const VERBS = ['crash', 'crash', 'restart', 'pause', 'resume', 'cutOff', 'cutOff
 const fractions = fc.noBias(fc.integer({ min: 0, max: 9_999 })).map((share) => share / 10_000);
 
 /** A scenario, the user's actions on it, and the time at which the user asks "Why?". */
-export type Story = {
+export type UserStory = {
   readonly scenario: Scenario;
-  readonly deeds: readonly Deed[];
+  readonly deeds: readonly RandomAction[];
   /** The fraction of the run that has played when the question is asked. */
   readonly asked: number;
 };
 
-export const storiesOf = (presets: readonly Scenario[]): fc.Arbitrary<Story> =>
+export const arbitraryUserStory = (presets: readonly Scenario[]): fc.Arbitrary<UserStory> =>
   fc.record({
     scenario: fc
       .tuple(fc.constantFrom(...presets), fc.integer({ min: 1, max: 1_000 }))
@@ -38,7 +38,7 @@ export const storiesOf = (presets: readonly Scenario[]): fc.Arbitrary<Story> =>
 /**
  * Plays the actions, resolving each against the state at its time. Returns the scenario with them added to its script.
  */
-export function played({ scenario, deeds: actions, asked }: Story, world: World): Scenario {
+export function playUserStory({ scenario, deeds: actions, asked }: UserStory, world: World): Scenario {
   const simulation = startRun(scenario, world);
   const startMicros = (scenario.opensAtMs ?? 0) * 1_000;
   let script: readonly ScenarioEntry[] = scenario.script;
@@ -55,7 +55,7 @@ export function played({ scenario, deeds: actions, asked }: Story, world: World)
   return { ...scenario, script };
 }
 
-function toCommand({ verb, pick, much: position }: Deed, world: World, view: WorldView): Command | undefined {
+function toCommand({ verb, pick, much: position }: RandomAction, world: World, view: WorldView): Command | undefined {
   const pickFrom = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
   const withStatus = (status: string) => view.addresses().filter((one) => view.process(one)?.status === status);
   const commandFor = (target: string | undefined, more: Partial<Command> = {}): Command | undefined =>

@@ -16,7 +16,7 @@ export type RaftChaosOptions = {
 const WORLD = { ...replicatedQueue, measures: [] };
 
 /** Runs `chaos-raft` with a seed. Returns the time and reason of each violation, by invariant id. */
-export function brokenInChaos(
+export function findChaosViolations(
   seed: number,
   { parameters, untilMs }: RaftChaosOptions = {},
 ): ReadonlyMap<string, string> {
@@ -37,7 +37,7 @@ export function brokenInChaos(
 }
 
 /** Cluster parameters derived from a seed: any size, any network conditions, and any options that keep Raft safe. */
-export function variedCluster(seed: number): Readonly<Record<string, unknown>> {
+export function randomClusterParameters(seed: number): Readonly<Record<string, unknown>> {
   let counter = 0;
   const pick = <T>(...choices: readonly T[]): T =>
     choices[Math.floor(draw(seed, 'varied', counter++) * choices.length)]!;
@@ -72,7 +72,7 @@ export function variedCluster(seed: number): Readonly<Record<string, unknown>> {
 }
 
 /** The invariants that these parameters do not guarantee. */
-export function notPromised(parameters: Readonly<Record<string, unknown>>): readonly string[] {
+export function getUnguaranteedInvariants(parameters: Readonly<Record<string, unknown>>): readonly string[] {
   const { delivery, messageDuplicationProbability, preVote } = parameters;
   const mayDuplicate =
     delivery === 'atLeastOnce' || (delivery === 'atMostOnce' && (messageDuplicationProbability as number) > 0);

@@ -6,7 +6,7 @@ import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import type { RaftMessage, Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
-import { termsOf } from './raftServer.ts';
+import { formatLogTerms } from './raftServer.ts';
 
 export type RaftClusterOptions = {
   readonly parameters?: Readonly<Record<string, unknown>>;
@@ -162,7 +162,7 @@ export class RaftCluster {
   }
   /** The terms of each running server's log. */
   logs(): Readonly<Record<string, string>> {
-    return Object.fromEntries(this.up().map((address) => [address, termsOf(this.server(address).disk.log)]));
+    return Object.fromEntries(this.up().map((address) => [address, formatLogTerms(this.server(address).disk.log)]));
   }
   values(key = 'x'): readonly (number | undefined)[] {
     return this.up().map((address) => this.server(address).machine.values.get(key));

@@ -24,7 +24,7 @@ type ServerOutcome = ReturnType<typeof serverProcess.boot>;
  * the terms of their entries: "1 1 4".
  */
 
-export type Sent = { readonly to: Address; readonly message: RaftMessage };
+export type SentRaftMessage = { readonly to: Address; readonly message: RaftMessage };
 
 /** A message of one kind, with all other fields optional. */
 type PartialMessage<K extends RaftMessage['kind']> = Partial<Omit<RaftMessageOf<K>, 'from' | 'kind'>>;
@@ -39,22 +39,22 @@ export type RaftServerOptions = {
   /** Writes wait for `sync`. By default they are durable immediately. */
   readonly diskIsSlow?: boolean;
   /** Called for every message that the server sends. */
-  readonly onSend?: (sent: Sent) => void;
+  readonly onSend?: (sent: SentRaftMessage) => void;
 };
 
 /** A log of no-op entries with these terms. */
-export function logOf(terms: string): Log {
-  return entriesOf(terms).reduce(append, EMPTY_LOG);
+export function parseLogTerms(terms: string): Log {
+  return parseEntryTerms(terms).reduce(append, EMPTY_LOG);
 }
 
 /** No-op entries with these terms, starting at `fromIndex`. */
-export function entriesOf(terms: string, fromIndex = 1): readonly Entry[] {
+export function parseEntryTerms(terms: string, fromIndex = 1): readonly Entry[] {
   if (terms === '') return [];
   return terms.split(' ').map((term, k) => ({ index: fromIndex + k, term: Number(term), kind: 'noOp' }));
 }
 
 /** Formats a log as its entries' terms. A snapshot appears as `[lastIndex@lastTerm]`. */
-export function termsOf(log: Log): string {
+export function formatLogTerms(log: Log): string {
   const parts = log.snapshotIndex === 0 ? [] : [`[${log.snapshotIndex}@${log.snapshotTerm}]`];
   for (let index = log.snapshotIndex + 1; index <= log.lastIndex; index++)
     parts.push(String(entryAt(log, index)!.term));
@@ -66,7 +66,7 @@ export function voters(...numbers: readonly number[]): Configuration {
 }
 
 export const disk = (terms: string, extra: Partial<RaftDisk> = {}): RaftDisk => {
-  const log = logOf(terms);
+  const log = parseLogTerms(terms);
   return { currentTerm: log.lastTerm, votedFor: undefined, log, snapshot: undefined, ...extra };
 };
 
@@ -78,11 +78,11 @@ export function raftServer(options: RaftServerOptions = {}): RaftServer {
 /**
  * Turns off pre-vote (DISS 9.6), check-quorum (6.2) and leader stickiness (4.2.3), so that the test controls elections.
  */
-export const ELECTIONS_BY_HAND = { preVote: false, checkQuorum: false, leaderStickiness: false } as const;
+export const MANUAL_ELECTIONS = { preVote: false, checkQuorum: false, leaderStickiness: false } as const;
 
 /** A server with `MANUAL_ELECTIONS`. */
 export const plainServer = (options: RaftServerOptions = {}): RaftServer =>
-  raftServer({ ...options, parameters: { ...ELECTIONS_BY_HAND, ...options.parameters } });
+  raftServer({ ...options, parameters: { ...MANUAL_ELECTIONS, ...options.parameters } });
 
 /** A leader of term 2 with two log entries, both replicated to all followers and committed. */
 export function settledLeader(parameters: Record<string, unknown> = {}): RaftServer {
@@ -102,7 +102,7 @@ export class RaftServer {
   /** The value that `random` returns, 0 ≤ x < 1. */
   chance = 0.5;
   disk: RaftDisk | undefined;
-  sent: Sent[] = [];
+  sent: SentRaftMessage[] = [];
   facts: Fact[] = [];
   /** The active timers, with their durations in milliseconds. */
   readonly timers = new Map<string, number>();
@@ -114,7 +114,7 @@ export class RaftServer {
     this.parameters = { ...getDefaultParameters(replicatedQueue), servers: 3, ...options.parameters };
     if (options.disk !== undefined) this.disk = options.disk;
     else if (options.log !== undefined || options.term !== undefined || options.votedFor !== undefined) {
-      const log = logOf(options.log ?? '');
+      const log = parseLogTerms(options.log ?? '');
       const currentTerm = options.term ?? log.lastTerm;
       this.disk = { currentTerm, votedFor: options.votedFor, log, snapshot: undefined };
     }
@@ -180,7 +180,7 @@ export class RaftServer {
     leaderCommit = 0,
   ): this {
     const [prevLogIndex, prevLogTerm] = prev;
-    const entries = entriesOf(terms, prevLogIndex + 1);
+    const entries = parseEntryTerms(terms, prevLogIndex + 1);
     const extra = { round: 1, sentMicros: this.nowMicros };
     return this.hear(from, { kind: 'appendEntries', term, prevLogIndex, prevLogTerm, entries, leaderCommit, ...extra });
   }
@@ -251,7 +251,7 @@ export class RaftServer {
     return this.data.disk.votedFor;
   }
   get log(): string {
-    return termsOf(this.data.disk.log);
+    return formatLogTerms(this.data.disk.log);
   }
   get commitIndex(): number {
     return this.data.commitIndex;

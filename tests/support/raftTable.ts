@@ -1,6 +1,6 @@
 import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { RaftMessage, RaftMessageOf } from '../../src/worlds/replicated-queue/protocol/index.ts';
-import { ELECTIONS_BY_HAND, type RaftServer, type RaftServerOptions, raftServer } from './raftServer.ts';
+import { MANUAL_ELECTIONS, type RaftServer, type RaftServerOptions, raftServer } from './raftServer.ts';
 
 /*
  * Several Raft servers on a manually driven network: each message stays pending until the test delivers or drops it,
@@ -8,16 +8,16 @@ import { ELECTIONS_BY_HAND, type RaftServer, type RaftServerOptions, raftServer 
  */
 
 /** A message that has been sent, but not yet delivered or dropped. */
-export type Lying = { readonly from: Address; readonly to: Address; readonly message: RaftMessage };
+export type PendingRaftMessage = { readonly from: Address; readonly to: Address; readonly message: RaftMessage };
 
 /** Selects messages. An absent field matches everything. Servers are given by number. */
-export type Which = {
+export type RaftMessageFilter = {
   readonly from?: number;
   readonly to?: number;
   readonly kind?: RaftMessage['kind'];
 };
 
-export type RaftTableOptions = {
+export type ManualRaftNetworkOptions = {
   readonly servers: number;
   /** By server number. */
   readonly logs?: Readonly<Record<number, string>>;
@@ -28,21 +28,21 @@ export type RaftTableOptions = {
   readonly slowDisks?: readonly number[];
 };
 
-export function raftTable(options: RaftTableOptions): RaftTable {
-  return new RaftTable(options);
+export function createManualRaftNetwork(options: ManualRaftNetworkOptions): ManualRaftNetwork {
+  return new ManualRaftNetwork(options);
 }
 
-export class RaftTable {
-  lying: Lying[] = [];
+export class ManualRaftNetwork {
+  lying: PendingRaftMessage[] = [];
   private readonly servers = new Map<number, RaftServer>();
   private readonly cutOff = new Set<string>();
 
-  constructor(options: RaftTableOptions) {
+  constructor(options: ManualRaftNetworkOptions) {
     const { servers, logs = {}, terms, votedFor = {}, parameters, slowDisks = [] } = options;
     const spare = (parameters?.spareServers as number | undefined) ?? 0;
     for (let n = 1; n <= servers + spare; n++) {
       const log = logs[n] ?? '';
-      const self = addressOf(n);
+      const self = toServerAddress(n);
       const vote = votedFor[n];
       this.servers.set(
         n,
@@ -50,8 +50,8 @@ export class RaftTable {
           self,
           log,
           term: (typeof terms === 'number' ? terms : terms?.[n]) ?? Number(log.split(' ').at(-1)),
-          ...(vote !== undefined && { votedFor: addressOf(vote) }),
-          parameters: { ...ELECTIONS_BY_HAND, servers, ...parameters },
+          ...(vote !== undefined && { votedFor: toServerAddress(vote) }),
+          parameters: { ...MANUAL_ELECTIONS, servers, ...parameters },
           diskIsSlow: slowDisks.includes(n),
           onSend: ({ to, message }) => this.lay({ from: self, to, message }),
         }),
@@ -59,7 +59,7 @@ export class RaftTable {
     }
   }
 
-  private lay(one: Lying): void {
+  private lay(one: PendingRaftMessage): void {
     if (!one.to.startsWith('server-') || this.cutOff.has(toLinkKey(one.from, one.to))) return;
     this.lying.push(one);
   }
@@ -71,7 +71,7 @@ export class RaftTable {
   // Messages
 
   /** Delivers the matching pending messages, in order. Replies stay pending. */
-  deliver(filter: Which = {}): this {
+  deliver(filter: RaftMessageFilter = {}): this {
     const due = this.lying.filter((one) => matches(one, filter));
     this.lying = this.lying.filter((one) => !due.includes(one));
     for (const one of due) this.hand(one);
@@ -79,19 +79,19 @@ export class RaftTable {
   }
 
   /** Drops the matching pending messages. */
-  drop(filter: Which = {}): this {
+  drop(filter: RaftMessageFilter = {}): this {
     this.lying = this.lying.filter((one) => !matches(one, filter));
     return this;
   }
 
   /** Removes and returns the matching pending messages, for later delivery with `hand`. */
-  hold(filter: Which): readonly Lying[] {
+  hold(filter: RaftMessageFilter): readonly PendingRaftMessage[] {
     const held = this.lying.filter((one) => matches(one, filter));
     this.lying = this.lying.filter((one) => !held.includes(one));
     return held;
   }
 
-  hand({ from, to, message }: Lying): this {
+  hand({ from, to, message }: PendingRaftMessage): this {
     this.server(toServerNumber(to)).hear(from, message as never);
     return this;
   }
@@ -110,7 +110,7 @@ export class RaftTable {
 
   /** Drops all future messages between these two servers. */
   cut(a: number, b: number): this {
-    this.cutOff.add(toLinkKey(addressOf(a), addressOf(b))).add(toLinkKey(addressOf(b), addressOf(a)));
+    this.cutOff.add(toLinkKey(toServerAddress(a), toServerAddress(b))).add(toLinkKey(toServerAddress(b), toServerAddress(a)));
     return this;
   }
 
@@ -174,21 +174,21 @@ export class RaftTable {
     return [...this.servers].filter(([, one]) => one.role === 'leader').map(([n]) => n);
   }
 
-  on<K extends RaftMessage['kind']>(kind: K, filter: Omit<Which, 'kind'> = {}): readonly RaftMessageOf<K>[] {
+  on<K extends RaftMessage['kind']>(kind: K, filter: Omit<RaftMessageFilter, 'kind'> = {}): readonly RaftMessageOf<K>[] {
     return this.lying
       .filter((one) => matches(one, { ...filter, kind }))
       .map(({ from, message }) => ({ ...message, from }) as never);
   }
 }
 
-export const addressOf = (n: number): Address => `server-${n}`;
+export const toServerAddress = (n: number): Address => `server-${n}`;
 const toServerNumber = (address: Address): number => Number(address.slice('server-'.length));
 const toLinkKey = (from: Address, to: Address): string => `${from}>${to}`;
 
-function matches({ from, to, message }: Lying, filter: Which): boolean {
+function matches({ from, to, message }: PendingRaftMessage, filter: RaftMessageFilter): boolean {
   return (
-    (filter.from === undefined || from === addressOf(filter.from)) &&
-    (filter.to === undefined || to === addressOf(filter.to)) &&
+    (filter.from === undefined || from === toServerAddress(filter.from)) &&
+    (filter.to === undefined || to === toServerAddress(filter.to)) &&
     (filter.kind === undefined || message.kind === filter.kind)
   );
 }

@@ -14,7 +14,7 @@ import { raftServer } from './raftServer.ts';
 type ServerState = { readonly data: Server; readonly disk: RaftDisk | undefined };
 
 /** Feeds made-up server states to the checkers. Each server keeps the state that it was last given. */
-export class RaftWatching {
+export class RaftCheckerHarness {
   history: RaftHistory = EMPTY_RAFT_HISTORY;
   private readonly shown = new Map<string, ServerState & Pick<ProcessView, 'kind' | 'status'>>();
   private id = 0;

@@ -7,7 +7,7 @@ export function reachableFrom(value: unknown, found: Set<object> = new Set()): S
 }
 
 /** How many objects of `next` are not shared with `previous`. */
-export function objectsMade(previous: unknown, next: unknown): number {
+export function countNewObjects(previous: unknown, next: unknown): number {
   const old = reachableFrom(previous);
   let count = 0;
   for (const object of reachableFrom(next)) if (!old.has(object)) count += 1;

@@ -10,7 +10,7 @@ type Config = { readonly [key: string]: unknown };
 type Implementations = { readonly actions: Config; readonly guards: Config; readonly delays: Config };
 
 /** Describes the first unsupported feature of a machine, as the end of a sentence. Undefined if there is none. */
-export function refusalOf(machine: AnyStateMachine): string | undefined {
+export function findUnsupportedFeature(machine: AnyStateMachine): string | undefined {
   const root = machine.config as Config;
   if (root.initial !== 'off') return "must start in an inert state 'off'";
   const off = (root.states as Config).off as Config;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { COMMANDS } from '../../src/cli/main.ts';
 import type { Lesson } from '../../src/curriculum/lesson.ts';
 import { getLessonSections } from '../../src/curriculum/sections.ts';
-import { panelsOf } from '../../src/features/panels/registry.tsx';
+import { getWorldPanels } from '../../src/features/panels/registry.tsx';
 import { getCommands } from '../../src/simulation/scenarios/commands.ts';
 import { SCENARIO_KEYS } from '../../src/simulation/scenarios/keys.ts';
 import type { World } from '../../src/simulation/scenarios/types.ts';
@@ -19,10 +19,10 @@ export function readReleases<Content>(folder: string): readonly (readonly [strin
 }
 
 /** Public names, grouped by category. */
-export type Names = { readonly [category: string]: Names | readonly string[] };
+export type PublicNames = { readonly [category: string]: PublicNames | readonly string[] };
 
 /** All current names that files, links and command lines can refer to. */
-export const namesOfToday = async (): Promise<Names> => ({
+export const getCurrentNames = async (): Promise<PublicNames> => ({
   worlds: Object.fromEntries(catalogue.worlds.map((world) => [world.id, getWorldNames(world)])),
   scenarios: catalogue.presets.map(({ preset }) => preset!),
   fields: SCENARIO_KEYS,
@@ -34,7 +34,7 @@ export const namesOfToday = async (): Promise<Names> => ({
 });
 
 /** The ids by which custom lessons include parts of a workshop, and under which browsers store guesses. */
-async function getLessonNames(lesson: Lesson): Promise<Names> {
+async function getLessonNames(lesson: Lesson): Promise<PublicNames> {
   const { words } = await lesson.loadWords();
   const cards = Object.values(words.stages).flatMap(({ cards, deeper = [] }) => [
     ...cards,
@@ -46,7 +46,7 @@ async function getLessonNames(lesson: Lesson): Promise<Names> {
   };
 }
 
-function getWorldNames(world: World): Names {
+function getWorldNames(world: World): PublicNames {
   return {
     parameters: world.parameters.flatMap((one) =>
       one.kind === 'choice' ? [one.name, ...one.choices.map(({ value }) => `${one.name}=${value}`)] : [one.name],
@@ -56,20 +56,20 @@ function getWorldNames(world: World): Names {
     roles: world.roles.map(({ name }) => name),
     promises: world.watchers.map(({ id }) => id),
     figures: world.measures.flatMap((metric) => metric.figures(metric.start, 0).map(({ id }) => id)),
-    panels: panelsOf(world).map(({ id }) => id),
+    panels: getWorldPanels(world).map(({ id }) => id),
     actions: world.actions.map(({ id }) => id),
   };
 }
 
 /** The released names that no longer exist, each prefixed with its category path. */
-export function missingIn(
-  current: Names | readonly string[] | undefined,
-  released: Names | readonly string[],
+export function findMissingNames(
+  current: PublicNames | readonly string[] | undefined,
+  released: PublicNames | readonly string[],
 ): readonly string[] {
   if (isList(released)) return released.filter((name) => !(isList(current) && current.includes(name)));
   return Object.entries(released).flatMap(([category, names]) =>
-    missingIn(isList(current) ? undefined : current?.[category], names).map((name) => `${category}: ${name}`),
+    findMissingNames(isList(current) ? undefined : current?.[category], names).map((name) => `${category}: ${name}`),
   );
 }
 
-const isList = (names: Names | readonly string[] | undefined): names is readonly string[] => Array.isArray(names);
+const isList = (names: PublicNames | readonly string[] | undefined): names is readonly string[] => Array.isArray(names);

@@ -5,8 +5,8 @@ import { type RunResult, startRun } from '../../src/analysis/run.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
-import { terminal } from './terminal.ts';
+import { getWorld } from '../../src/worlds/index.ts';
+import { runCli } from './terminal.ts';
 
 /** Paths of JSON fields, such as `data.holding.itemId`, grouped by where they occur: `result`, `process worker`, `trace timerFired`. */
 export type FieldsByGroup = { readonly [group: string]: readonly string[] };
@@ -79,7 +79,7 @@ export async function runWithTrace<Output = RunResult>(input: object) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-trace-'));
   try {
     const file = join(folder, 'trace.ndjson');
-    const { status, stdout, stderr } = await terminal(['run', '-', '--hash', '--trace', file], JSON.stringify(input));
+    const { status, stdout, stderr } = await runCli(['run', '-', '--hash', '--trace', file], JSON.stringify(input));
     if (status !== 0) throw new Error(stderr);
     const lines = readFileSync(file, 'utf8').trim().split('\n');
     const output: Output = JSON.parse(stdout);
@@ -96,7 +96,7 @@ export async function runWithTrace<Output = RunResult>(input: object) {
 export function collectProcessFields(scenario: Scenario, collector: FieldCollector): ReadonlyMap<string, unknown> {
   const involved = new Set<string>();
   const lastJson = new Map<string, string>();
-  const simulation = startRun(scenario, worldOf(scenario.world)!, { onEntry: ({ address }) => involved.add(address) });
+  const simulation = startRun(scenario, getWorld(scenario.world)!, { onEntry: ({ address }) => involved.add(address) });
   do {
     for (const address of involved) {
       const process = simulation.view.process(address);

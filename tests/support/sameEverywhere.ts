@@ -1,5 +1,5 @@
 import type { Distribution, ProcessEvent } from '../../src/simulation/kernel/types.ts';
-import { puppet, stage } from './stage.ts';
+import { stubProcess, createKernelHarness } from './stage.ts';
 
 const LATENCIES: readonly Distribution[] = [
   { kind: 'uniform', minMicros: 1_000, maxMicros: 30_000 },
@@ -11,7 +11,7 @@ const LATENCIES: readonly Distribution[] = [
 
 /** A process that passes a ball on, writes to disk and rests for a random time. */
 const player = (other: string) =>
-  puppet({
+  stubProcess({
     onBoot: () => [{ kind: 'startTimer', name: 'serve', afterMicros: 1_000 }],
     on: (event: ProcessEvent, env) => {
       if (event.type === 'message')
@@ -33,7 +33,7 @@ const player = (other: string) =>
   });
 
 function hashGame(latency: Distribution, seed: number): string {
-  const { simulation } = stage({
+  const { simulation } = createKernelHarness({
     cast: { 'player-1': player('player-2'), 'player-2': player('player-1'), 'player-3': player('player-1') },
     seed,
     latency,
@@ -57,7 +57,7 @@ function hashGame(latency: Distribution, seed: number): string {
 }
 
 /** The hashes of a few runs, by name. Determinism requires them to be equal in every JavaScript engine. */
-export function hashesOfRuns(): { [name: string]: string } {
+export function computeCrossEngineHashes(): { [name: string]: string } {
   return Object.fromEntries(
     LATENCIES.flatMap((latency) =>
       [1, 2, 4_294_967_295].map((seed) => [`${latency.kind} ${seed}`, hashGame(latency, seed)]),

@@ -1,10 +1,10 @@
 import { findFixes } from '../../src/analysis/hindsight/findFixes.ts';
 import { createFixViewBuilder } from '../../src/analysis/hindsight/fixView.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /** The fixes that hindsight analysis finds for a few failing presets, as JSON by preset id. */
-export function rowsOfRuns(): { [preset: string]: string } {
+export function computeHindsightRows(): { [preset: string]: string } {
   const runs = [
     ['retry-at-once', 'noJobLost'],
     ['paused-zombie', 'noStaleWriteAccepted'],
@@ -13,7 +13,7 @@ export function rowsOfRuns(): { [preset: string]: string } {
   return Object.fromEntries(
     runs.map(([id, invariantId]) => {
       const scenario = catalogue.presets.find(({ preset }) => preset === id)!;
-      const world = worldOf(scenario.world)!;
+      const world = getWorld(scenario.world)!;
       return [
         id,
         JSON.stringify([...findFixes(scenario, world, invariantId)].map(createFixViewBuilder(scenario, world))),

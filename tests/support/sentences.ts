@@ -4,7 +4,7 @@ import { parseSync } from 'vite';
 import { type Node, walk } from './syntax.ts';
 
 /** A piece of text in the repository, with its `file:line`. */
-export type Text = { readonly where: string; readonly text: string; readonly isComment: boolean };
+export type SourceText = { readonly where: string; readonly text: string; readonly isComment: boolean };
 
 const listFiles = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -22,11 +22,11 @@ function getNodeText(node: Node): string | undefined {
   return (node.quasis as { value: { cooked: string } }[]).map(({ value }) => value.cooked).join('1');
 }
 
-function extractFromCode(file: string): readonly Text[] {
+function extractFromCode(file: string): readonly SourceText[] {
   const source = readFileSync(file, 'utf8');
   const { program, comments } = parseSync(file, source);
   const locate = (position: number) => `${file}:${source.slice(0, position).split('\n').length}`;
-  const texts: Text[] = [];
+  const texts: SourceText[] = [];
   for (const { node } of walk(program as unknown as Node)) {
     const text = getNodeText(node);
     if (text !== undefined && isProse(text))
@@ -43,7 +43,7 @@ function extractFromCode(file: string): readonly Text[] {
 }
 
 /** One text per Markdown paragraph, because sentences span lines. Inline code is left out. */
-const extractFromMarkdown = (file: string): readonly Text[] => {
+const extractFromMarkdown = (file: string): readonly SourceText[] => {
   let line = 1;
   return readFileSync(file, 'utf8')
     .split(/(?<=\n)\n/)
@@ -65,7 +65,7 @@ const extractFromMarkdown = (file: string): readonly Text[] => {
     });
 };
 
-function extractFromFolder(root: string): readonly Text[] {
+function extractFromFolder(root: string): readonly SourceText[] {
   return listFiles(root).flatMap((file) => {
     if (/\.tsx?$/.test(file)) return extractFromCode(file);
     return /\.md$/.test(file) ? extractFromMarkdown(file) : [];
@@ -73,10 +73,10 @@ function extractFromFolder(root: string): readonly Text[] {
 }
 
 /** Cached, because several tests read the same folders. */
-const cache = new Map<string, readonly Text[]>();
+const cache = new Map<string, readonly SourceText[]>();
 
 /** All prose below these folders: strings, JSX text, Markdown and comments. */
-export const everySentence = (...roots: readonly string[]): readonly Text[] =>
+export const collectProse = (...roots: readonly string[]): readonly SourceText[] =>
   roots.flatMap((root) => {
     const texts = cache.get(root) ?? extractFromFolder(root);
     cache.set(root, texts);

@@ -24,18 +24,18 @@ import type {
 } from '../../src/simulation/kernel/types.ts';
 
 /** The events that a stub process has received, and the time of each on its own clock. */
-export type PuppetState = { readonly heard: readonly string[]; readonly ownMs: readonly number[] };
+export type StubProcessState = { readonly heard: readonly string[]; readonly ownMs: readonly number[] };
 
 /** The effects with which a stub process responds to an event. */
-export type Reaction = (event: ProcessEvent, env: Env, state: PuppetState) => readonly Effect[];
+export type Reaction = (event: ProcessEvent, env: Env, state: StubProcessState) => readonly Effect[];
 
 /** Optional behaviour of a stub process. */
-export type PuppetOptions = {
+export type StubProcessOptions = {
   readonly onBoot?: (disk: unknown, env: Env) => readonly Effect[];
   readonly on?: Reaction;
   readonly hearsDiskSynced?: boolean;
   /** Defaults to `present`. */
-  readonly stateName?: (state: PuppetState) => string;
+  readonly stateName?: (state: StubProcessState) => string;
 };
 
 function describeEvent(event: ProcessEvent): string {
@@ -55,10 +55,10 @@ function describeEvent(event: ProcessEvent): string {
  * A stub process. It performs the effects passed to `tell`, records the events that it receives, and responds through
  * `options.on`.
  */
-export function puppet(options: PuppetOptions = {}): Process {
-  const process: Process<PuppetState> = {
+export function stubProcess(options: StubProcessOptions = {}): Process {
+  const process: Process<StubProcessState> = {
     boot: (disk, env) => ({ state: { heard: [], ownMs: [] }, effects: options.onBoot?.(disk, env) ?? [] }),
-    handle(state, event, env): Outcome<PuppetState, unknown> {
+    handle(state, event, env): Outcome<StubProcessState, unknown> {
       const next = { heard: [...state.heard, describeEvent(event)], ownMs: [...state.ownMs, env.nowMicros / 1000] };
       const commanded =
         event.type === 'commanded' ? (event.command.effects as readonly Effect[] | undefined) : undefined;
@@ -73,7 +73,7 @@ export function puppet(options: PuppetOptions = {}): Process {
 }
 
 /** The defaults are lossless links with 10 ms latency, and instant disk writes. */
-export type StageOptions = {
+export type KernelHarnessOptions = {
   readonly cast: { readonly [address: string]: Process };
   readonly seed?: number;
   readonly latency?: Distribution;
@@ -98,7 +98,7 @@ function getKind(address: Address): string {
   return address.replace(/-\d+$/, '');
 }
 
-function createWorld(options: StageOptions): KernelWorld {
+function createWorld(options: KernelHarnessOptions): KernelWorld {
   const addresses = Object.keys(options.cast);
   return {
     id: 'stage',
@@ -129,21 +129,21 @@ function createWorld(options: StageOptions): KernelWorld {
 }
 
 /** A trace entry flattened for assertions: the time is in milliseconds, and the `data` fields are at the top level. */
-export type Seen = { readonly atMs: number; readonly id: number; readonly causeId: number; readonly kind: string } & {
+export type FlatTraceEntry = { readonly atMs: number; readonly id: number; readonly causeId: number; readonly kind: string } & {
   readonly [field: string]: Json | undefined;
 };
 
 /** Creates a kernel test harness: a world of stub processes. Actions take effect at the current simulated time. */
-export function stage(options: StageOptions): Stage {
-  return new Stage(options);
+export function createKernelHarness(options: KernelHarnessOptions): KernelHarness {
+  return new KernelHarness(options);
 }
 
 /** A fluent test driver for the kernel: every action returns the harness. */
-export class Stage {
+export class KernelHarness {
   readonly entries: TraceEntry[] = [];
   readonly simulation: Simulation;
 
-  constructor(readonly options: StageOptions) {
+  constructor(readonly options: KernelHarnessOptions) {
     this.simulation = createSimulation({
       world: createWorld(options),
       parameters: options.parameters ?? {},
@@ -171,7 +171,7 @@ export class Stage {
 
   /** Makes a stub process perform these effects. */
   tell(target: Address, ...effects: readonly Effect[]): this {
-    return this.do(telling(target, ...effects));
+    return this.do(tellCommand(target, ...effects));
   }
   crash(target: string): this {
     return this.do({ do: 'crash', target });
@@ -241,7 +241,7 @@ export class Stage {
   }
   /** The events that a stub process has received since it booted. */
   heard(address: Address): readonly string[] {
-    return (this.see(address).data as PuppetState).heard;
+    return (this.see(address).data as StubProcessState).heard;
   }
   disk(address: Address): unknown {
     return this.see(address).disk;
@@ -253,7 +253,7 @@ export class Stage {
     return this.settled().simulation.view.rules();
   }
   /** The trace entries of these kinds (all by default), with times in milliseconds. */
-  trace(...kinds: readonly string[]): readonly Seen[] {
+  trace(...kinds: readonly string[]): readonly FlatTraceEntry[] {
     this.settled();
     return this.entries
       .filter((entry) => kinds.length === 0 || kinds.includes(entry.kind))
@@ -286,7 +286,7 @@ export class Stage {
 }
 
 /** The command form of `tell`, for use in a script. */
-export function telling(target: Address, ...effects: readonly Effect[]): Command {
+export function tellCommand(target: Address, ...effects: readonly Effect[]): Command {
   return { do: 'tell', target, effects: effects as readonly Json[] };
 }
 

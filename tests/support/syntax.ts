@@ -53,7 +53,7 @@ const IMPORT_NODE_TYPES = new Set([
 ]);
 
 /** Every import of a file, in any form. */
-export function importsOf({ program, lineOf }: Tree): Import[] {
+export function findImports({ program, lineOf }: Tree): Import[] {
   const found: Import[] = [];
   for (const { node } of walk(program)) {
     if (!IMPORT_NODE_TYPES.has(node.type) || !isNode(node.source)) continue;
@@ -141,7 +141,7 @@ function isLabel(node: Node, parent: Node | undefined, field: string): boolean {
 export type GlobalUse = { readonly name: string; readonly node: Node; readonly parent?: Node };
 
 /** Every reference to a global. Respects scopes: a parameter named `window` doesn't count. */
-export function globalsOf(program: Node): readonly GlobalUse[] {
+export function findGlobals(program: Node): readonly GlobalUse[] {
   const found: GlobalUse[] = [];
   const visit = ({ node, parent, field }: NodePath, scopes: readonly ReadonlySet<string>[]): void => {
     const declared = declaredIn(node);

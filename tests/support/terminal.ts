@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { main } from '../../src/cli/main.ts';
 
 /** Runs the CLI in-process, and returns its exit status and output. */
-export async function terminal(args: readonly string[], stdin = '') {
+export async function runCli(args: readonly string[], stdin = '') {
   const output = { stdout: '', stderr: '' };
   const sink = (name: keyof typeof output) => ({
     write(text: string) {

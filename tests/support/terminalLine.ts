@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { createLocalWorker } from '../../src/analysis/localWorker.ts';
 import { main } from '../../src/cli/main.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
 /** A command's exit status, and the field paths of the JSON that it printed. */
-export type Came = { readonly status: number; readonly names: readonly string[] };
+export type CommandOutcome = { readonly status: number; readonly names: readonly string[] };
 
 /** A program that answers every question with the same decision. */
 const PROGRAM = `import { createInterface } from 'node:readline';
@@ -18,10 +18,10 @@ createInterface({ input: process.stdin }).on('line', () => console.log('{"do":"g
  * Runs a command line in a temporary folder that holds a good rule, a bad rule and a program. `FILE` stands for an
  * output path, and `PROGRAM` for the command that starts the program.
  */
-export async function runLine(
+export async function runCommandLine(
   line: string,
   goodRule = afterFailure.solution.code,
-): Promise<Came & { readonly said: string }> {
+): Promise<CommandOutcome & { readonly said: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-line-'));
   writeFileSync(join(folder, 'good.ts'), goodRule);
   writeFileSync(join(folder, 'bad.ts'), afterFailure.starter.code);
@@ -41,7 +41,7 @@ export async function runLine(
       .split(' ')
       .map((arg) => (arg === 'FILE' ? file : arg === 'PROGRAM' ? `"${process.execPath}" program.mjs` : arg)),
     {
-      createWorker: () => createLocalWorker(worldOf),
+      createWorker: () => createLocalWorker(getWorld),
       stdin: Readable.from(['{"format":1,"preset":"naive"}']),
       stdout: sink((text) => {
         stdout += text;

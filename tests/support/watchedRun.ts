@@ -10,17 +10,17 @@ import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.t
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Expectation, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 
 /** A test run of any scenario, with all checkers and metrics of its world. Times are in milliseconds. */
-export class WatchedRun {
+export class CheckedRun {
   readonly simulation: Simulation;
   private readonly trace: TraceEntry[] = [];
   private readonly world;
   private readonly script;
 
   constructor(scenario: Scenario, seed = scenario.seed) {
-    this.world = worldOf(scenario.world)!;
+    this.world = getWorld(scenario.world)!;
     // For a comparison, run the first side.
     const { parameters: own } = getSideScenario(scenario, 'first');
     const parameters = { ...getDefaultParameters(this.world), ...own };
@@ -87,29 +87,29 @@ type MetricExpectation = Exclude<
 >;
 
 /** A callback to run at a simulated time. */
-export type Look = readonly [atMs: number, look: () => void];
+export type RunProbe = readonly [atMs: number, look: () => void];
 
 /**
  * Runs a scenario with a seed and returns a message for each unmet expectation (`expects`). `getProbes` adds callbacks
  * to the same run (to the first side of a comparison).
  */
-export function missed(
+export function findUnmetExpectations(
   scenario: Scenario,
   seed: number,
-  getProbes: (run: WatchedRun) => readonly Look[] = () => [],
+  getProbes: (run: CheckedRun) => readonly RunProbe[] = () => [],
 ): string[] {
   const sides = scenario.compare === undefined ? [scenario] : SIDES.map((side) => getSideScenario(scenario, side));
   const ratios = (scenario.expects ?? []).flatMap((one) => ('firstOverSecond' in one ? [one] : []));
   const failures: string[] = [];
   const compared = sides.map((side, index) => {
     const { expects = [] } = side;
-    const run = new WatchedRun(side, seed);
+    const run = new CheckedRun(side, seed);
     const values = new Map<string, number | undefined>();
     const probes = [
       ...expects.flatMap((one) =>
         'figure' in one && !('firstOverSecond' in one) ? [createMetricProbe(one, run, failures)] : [],
       ),
-      ...ratios.map((one): Look => [one.atMs, () => values.set(one.figure, run.figure(one.figure))]),
+      ...ratios.map((one): RunProbe => [one.atMs, () => values.set(one.figure, run.figure(one.figure))]),
       ...(index === 0 ? getProbes(run) : []),
     ];
     for (const [atMs, inspect] of probes.sort(([a], [b]) => a - b)) {
@@ -133,7 +133,7 @@ export function missed(
   return failures;
 }
 
-function createMetricProbe({ figure, atMs, min, max }: MetricExpectation, run: WatchedRun, failures: string[]): Look {
+function createMetricProbe({ figure, atMs, min, max }: MetricExpectation, run: CheckedRun, failures: string[]): RunProbe {
   const inspect = () => {
     const value = run.figure(figure);
     const holds = value !== undefined && value >= (min ?? value) && value <= (max ?? value);

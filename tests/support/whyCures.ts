@@ -4,7 +4,7 @@ import type { Address, Micros, TraceEntry, WorldView } from '../../src/simulatio
 import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/compare.ts';
 import { sideBySide } from '../../src/simulation/scenarios/sideBySide.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { raftLeader } from './whyReadings.ts';
+import { findRaftLeader } from './whyReadings.ts';
 
 /** The scenario that the page shows when the user accepts a remedy. */
 function applyRemedy(
@@ -20,7 +20,7 @@ function applyRemedy(
 }
 
 /** Whether a remedy prevents, delays or shortens the problem that was asked about. */
-export function helps(
+export function remedyHelps(
   remedy: NonNullable<Answer['remedy']>,
   about: Thing,
   scenario: Scenario,
@@ -85,7 +85,7 @@ function leaderlessMicros(
   let micros = 0;
   for (let at = from + step; at <= to; at += step) {
     simulation.runUntil(at);
-    if ((raftLeader(simulation) ?? findLeadingCoordinator(simulation.view)) === undefined) micros += step;
+    if ((findRaftLeader(simulation) ?? findLeadingCoordinator(simulation.view)) === undefined) micros += step;
     else if (stopAtFirstLeader) break;
   }
   return micros;

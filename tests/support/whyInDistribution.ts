@@ -1,17 +1,17 @@
 import type { Address, Message, Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { ClientsData, ResultsData, WorkerData } from '../../src/worlds/distribution/protocol/index.ts';
-import { submission } from './whyInWorkQueue.ts';
+import { submissionVerifiers } from './whyInWorkQueue.ts';
 import {
-  areJobs,
-  lasts,
-  mindOf,
-  noted,
-  numberOfJob,
-  type Said,
-  says,
-  type Told,
+  matchesJobs,
+  matchesDuration,
+  getProcessState,
+  findMatchingEntries,
+  getEntryJobId,
+  type PatternGroups,
+  templateVerifier,
+  type AnswerContext,
   type Vocabulary,
-  whoIn,
+  parseAddresses,
 } from './whyWords.ts';
 
 /* Verifiers for the sentences of "Why?" answers in the work distribution world. */
@@ -21,11 +21,11 @@ const UNFINISHED = '(?:no|(?<n>\\d+)) unfinished jobs?';
 
 const getCopyKey = ({ itemId, attempt = 1 }: TraceEntry['data'] | Message): string => `${itemId}:${attempt}`;
 const extractIds = (words: string | undefined): readonly number[] => (words!.match(/\d+/g) ?? []).map(Number);
-const setting = (name: string, { view }: Told) => view.parameters[name];
+const setting = (name: string, { view }: AnswerContext) => view.parameters[name];
 const isClose = (one: number, other: string | undefined): boolean => Math.abs(one - Number(other)) < 0.051;
 
 /** The workers' capacity in jobs per second, according to the parameters. */
-function getCapacity(context: Told): number {
+function getCapacity(context: AnswerContext): number {
   const [workers, ms, every, factor] = ['workers', 'processingMs', 'bigJobEvery', 'bigJobFactor'].map(
     (name) => setting(name, context) as number,
   ) as [number, number, number, number];
@@ -33,7 +33,7 @@ function getCapacity(context: Told): number {
 }
 
 /** The dispatcher's count of a worker's unfinished jobs just before an entry, rebuilt from the trace. */
-function unfinished(worker: Address, { id: now }: TraceEntry, { entries }: Told): number {
+function unfinished(worker: Address, { id: now }: TraceEntry, { entries }: AnswerContext): number {
   let open: [copy: string, worker: unknown][] = [];
   for (const { id, kind, address, data } of entries) {
     if (id >= now) break;
@@ -48,7 +48,7 @@ function unfinished(worker: Address, { id: now }: TraceEntry, { entries }: Told)
   return open.filter(([, one]) => one === worker).length;
 }
 
-const workersAt = ({ id: now }: TraceEntry, { entries }: Told): readonly Address[] => {
+const workersAt = ({ id: now }: TraceEntry, { entries }: AnswerContext): readonly Address[] => {
   const before = entries.filter(({ id, address }) => id < now && address.startsWith('worker-'));
   const all = [...new Set(before.map(({ address }) => address))];
   return all.filter((one) => !before.some(({ kind, address }) => address === one && /^lea|^left/.test(kind)));
@@ -56,11 +56,11 @@ const workersAt = ({ id: now }: TraceEntry, { entries }: Told): readonly Address
 
 /** Whether a job was dispatched to a worker with `n` unfinished jobs, such that `predicate` holds. */
 const wasDispatched = (
-  context: Told,
-  { who, n = '0' }: Said,
+  context: AnswerContext,
+  { who, n = '0' }: PatternGroups,
   predicate: (had: number, others: readonly number[]) => boolean,
 ) =>
-  noted('jobDispatched', context, { who }).some((entry) => {
+  findMatchingEntries('jobDispatched', context, { who }).some((entry) => {
     const had = unfinished(entry.data.to as Address, entry, context);
     const others = workersAt(entry, context).filter((one) => one !== entry.data.to);
     return (
@@ -73,7 +73,7 @@ const wasDispatched = (
   });
 
 /** The `workStarted` entry of the job that a worker was processing at a time. */
-const workAt = (worker: Address, at: Micros, { entries }: Told): TraceEntry | undefined => {
+const workAt = (worker: Address, at: Micros, { entries }: AnswerContext): TraceEntry | undefined => {
   const last = entries.findLast(
     ({ kind, address, atMicros }) =>
       address === worker && atMicros <= at && /^(work(Started|Finished|Failed)|crashed)$/.test(kind),
@@ -82,7 +82,7 @@ const workAt = (worker: Address, at: Micros, { entries }: Told): TraceEntry | un
 };
 
 /** The jobs that a worker had been sent by a time, but had not started. */
-function waitingFor(who: string | undefined, at: Micros, context: Told): readonly number[] {
+function waitingFor(who: string | undefined, at: Micros, context: AnswerContext): readonly number[] {
   const entries = context.entries.filter(({ atMicros }) => atMicros <= at);
   const holders = new Map<string, Address | undefined>();
   const arrived = new Set<string>();
@@ -100,29 +100,29 @@ function waitingFor(who: string | undefined, at: Micros, context: Told): readonl
     if (lost) holders.delete(getCopyKey({ itemId: lost.id, attempt: lost.attempt ?? 1 }));
   }
   return [...holders].flatMap(([copy, worker]) =>
-    whoIn(who!, context).includes(worker!) ? [Number.parseInt(copy, 10)] : [],
+    parseAddresses(who!, context).includes(worker!) ? [Number.parseInt(copy, 10)] : [],
   );
 }
 
-const isVideo = (job: string | number | undefined, { entries }: Told): boolean =>
-  entries.some((one) => one.kind === 'itemCreated' && numberOfJob(one) === Number(job) && one.data.isVideo === true);
+const isVideo = (job: string | number | undefined, { entries }: AnswerContext): boolean =>
+  entries.some((one) => one.kind === 'itemCreated' && getEntryJobId(one) === Number(job) && one.data.isVideo === true);
 
-const usesPolicy = (policy: string) => (context: Told) => setting('dispatchPolicy', context) === policy;
+const usesPolicy = (policy: string) => (context: AnswerContext) => setting('dispatchPolicy', context) === policy;
 
 /** The dropped messages to an address. */
-const getDroppedMessages = (to: Address, { entries }: Told, at?: string): readonly Message[] =>
+const getDroppedMessages = (to: Address, { entries }: AnswerContext, at?: string): readonly Message[] =>
   entries.flatMap(({ kind, address, data, atMicros }) =>
     kind === 'messageDropped' && address === to && (at === undefined || atMicros === Number(at))
       ? [data.message as Message]
       : [],
   );
 
-const isTakenOut = (worker: Address, { entries }: Told): boolean =>
+const isTakenOut = (worker: Address, { entries }: AnswerContext): boolean =>
   entries.some(({ kind, data }) => kind === 'workerTakenOut' && data.worker === worker);
 
 const readings: Vocabulary['readings'] = [
   // Overload.
-  says(
+  templateVerifier(
     `Clients ask again and again: (?<n>${RATE}) calls arrive each second, but the workers can do only (?<m>${RATE})`,
     (context, { n, m }) => {
       const recent = context.entries.filter(({ atMicros }) => atMicros > context.view.nowMicros - 4_000_000);
@@ -130,7 +130,7 @@ const readings: Vocabulary['readings'] = [
       return isClose(calls / 4, n) && isClose(getCapacity(context), m) && Number(n) > Number(m);
     },
   ),
-  says(
+  templateVerifier(
     `(?<n>${RATE}) jobs arrived? each second, but the workers can do only (?<m>${RATE})`,
     (context, { n, m }) =>
       isClose(setting('arrivalRatePerSecond', context) as number, n) &&
@@ -139,74 +139,74 @@ const readings: Vocabulary['readings'] = [
   ),
 
   // Why this worker was chosen.
-  says('Only {who} had no unfinished job', (context, groups) =>
+  templateVerifier('Only {who} had no unfinished job', (context, groups) =>
     wasDispatched(context, groups, (_, others) => others.every((n) => n > 0)),
   ),
-  says('{who} had no unfinished job, and was next in turn', (context, groups) =>
+  templateVerifier('{who} had no unfinished job, and was next in turn', (context, groups) =>
     wasDispatched(context, groups, () => true),
   ),
-  says(`{who} had ${UNFINISHED}, and no other worker that could get jobs had fewer`, (context, groups) =>
+  templateVerifier(`{who} had ${UNFINISHED}, and no other worker that could get jobs had fewer`, (context, groups) =>
     wasDispatched(context, groups, (had, others) => others.some((n) => n < had)),
   ),
-  says(`{who} had ${UNFINISHED}, and no other(?: worker)? had fewer`, (context, groups) =>
+  templateVerifier(`{who} had ${UNFINISHED}, and no other(?: worker)? had fewer`, (context, groups) =>
     wasDispatched(context, groups, (had, others) => others.every((n) => n >= had)),
   ),
-  says(`The dispatcher compared only two: {who} had ${UNFINISHED}, and so had {other}[.]`, (context, groups) =>
+  templateVerifier(`The dispatcher compared only two: {who} had ${UNFINISHED}, and so had {other}[.]`, (context, groups) =>
     wasDispatched(context, groups, (had, others) => others.includes(had)),
   ),
-  says(`The dispatcher compared only two: {who} had ${UNFINISHED}, {other} had {m}[.]`, (context, groups) =>
+  templateVerifier(`The dispatcher compared only two: {who} had ${UNFINISHED}, {other} had {m}[.]`, (context, groups) =>
     wasDispatched(context, groups, (had, others) => Number(groups.m) > had && others.includes(Number(groups.m))),
   ),
-  says('{who} was free {at}, and got the job that had waited longest', 'jobDispatched'),
-  says(`The rule of this run picked {who}, which had ${UNFINISHED}`, (context, groups) =>
+  templateVerifier('{who} was free {at}, and got the job that had waited longest', 'jobDispatched'),
+  templateVerifier(`The rule of this run picked {who}, which had ${UNFINISHED}`, (context, groups) =>
     wasDispatched(context, groups, () => true),
   ),
-  says('You gave {job} to {who} {at}', 'jobDispatched'),
-  says('{who} had nothing to do, but (?:the dispatcher picked|it was) {other}', (context, { who, other }) =>
-    noted('jobDispatched', context, { who: other }).some(
-      (one) => unfinished(whoIn(who!, context)[0]!, one, context) === 0,
+  templateVerifier('You gave {job} to {who} {at}', 'jobDispatched'),
+  templateVerifier('{who} had nothing to do, but (?:the dispatcher picked|it was) {other}', (context, { who, other }) =>
+    findMatchingEntries('jobDispatched', context, { who: other }).some(
+      (one) => unfinished(parseAddresses(who!, context)[0]!, one, context) === 0,
     ),
   ),
-  says('[Tt]he dispatcher picked {who} at random', (context, { who }) =>
-    noted('jobDispatched', context, { who }).some(({ data }) => data.policy === 'random'),
+  templateVerifier('[Tt]he dispatcher picked {who} at random', (context, { who }) =>
+    findMatchingEntries('jobDispatched', context, { who }).some(({ data }) => data.policy === 'random'),
   ),
-  says('[Ii]t was {who}’s turn', 'jobDispatched'),
-  says('{job} went to {who} {at}', 'jobDispatched'),
-  says('No worker was free until \\{(?<at>\\d+)\\}, when {who} got it', 'jobDispatched'),
-  says('The workers take turns, whatever they still have to do', usesPolicy('roundRobin')),
-  says('The dispatcher picks at random, whatever the workers still have to do', usesPolicy('random')),
-  says(
+  templateVerifier('[Ii]t was {who}’s turn', 'jobDispatched'),
+  templateVerifier('{job} went to {who} {at}', 'jobDispatched'),
+  templateVerifier('No worker was free until \\{(?<at>\\d+)\\}, when {who} got it', 'jobDispatched'),
+  templateVerifier('The workers take turns, whatever they still have to do', usesPolicy('roundRobin')),
+  templateVerifier('The dispatcher picks at random, whatever the workers still have to do', usesPolicy('random')),
+  templateVerifier(
     'The worker with the fewest unfinished jobs gets the next one, however long these take',
     usesPolicy('leastBusy'),
   ),
-  says('The dispatcher draws two workers for each job, and compares only those', usesPolicy('twoChoices')),
-  says('Jobs wait in one queue, and a worker gets the oldest one when it has nothing to do', usesPolicy('sharedQueue')),
-  says('The workers take turns, and one with nothing to do asks the others for jobs', usesPolicy('workStealing')),
-  says('You pick the worker for each job', usesPolicy('byHand')),
+  templateVerifier('The dispatcher draws two workers for each job, and compares only those', usesPolicy('twoChoices')),
+  templateVerifier('Jobs wait in one queue, and a worker gets the oldest one when it has nothing to do', usesPolicy('sharedQueue')),
+  templateVerifier('The workers take turns, and one with nothing to do asks the others for jobs', usesPolicy('workStealing')),
+  templateVerifier('You pick the worker for each job', usesPolicy('byHand')),
 
   // Why a job is waiting.
-  says('{who} has to do {jobs} first', (context, { who, jobs }) => {
+  templateVerifier('{who} has to do {jobs} first', (context, { who, jobs }) => {
     const { nowMicros } = context.view;
-    const inHand = whoIn(who!, context).flatMap((one) => workAt(one, nowMicros, context) ?? []);
-    const has = [...inHand.map(numberOfJob), ...waitingFor(who, nowMicros, context)];
+    const inHand = parseAddresses(who!, context).flatMap((one) => workAt(one, nowMicros, context) ?? []);
+    const has = [...inHand.map(getEntryJobId), ...waitingFor(who, nowMicros, context)];
     return /^\d/.test(jobs!) ? has.length >= extractIds(jobs)[0]! : extractIds(jobs).every((id) => has.includes(id));
   }),
-  says('{who} had to do {jobs} first', (context, { who, jobs }) => {
+  templateVerifier('{who} had to do {jobs} first', (context, { who, jobs }) => {
     const started = context.entries.filter(
-      ({ kind, address }) => kind === 'workStarted' && whoIn(who!, context).includes(address),
+      ({ kind, address }) => kind === 'workStarted' && parseAddresses(who!, context).includes(address),
     );
-    const did = started.map(numberOfJob);
+    const did = started.map(getEntryJobId);
     return /^\d/.test(jobs!) ? did.length > extractIds(jobs)[0]! : extractIds(jobs).every((id) => did.includes(id));
   }),
-  says(`has needed (?<n>${RATE}) times as long for everything {at}`, (context, { n, at }) =>
+  templateVerifier(`has needed (?<n>${RATE}) times as long for everything {at}`, (context, { n, at }) =>
     context.entries.some(
       (one) => one.kind === 'slowed' && one.atMicros === Number(at) && one.data.factor === Number(n),
     ),
   ),
-  says('job {n}(?: first)?, a video', (context, { n }) => isVideo(n, context)),
-  says('and job {n} is a video', (context, { n }) => isVideo(n, context)),
-  says('Health checks had taken {who} out, because a busy worker doesn’t answer in time', (context, { who }) =>
-    whoIn(who!, context).every((one) =>
+  templateVerifier('job {n}(?: first)?, a video', (context, { n }) => isVideo(n, context)),
+  templateVerifier('and job {n} is a video', (context, { n }) => isVideo(n, context)),
+  templateVerifier('Health checks had taken {who} out, because a busy worker doesn’t answer in time', (context, { who }) =>
+    parseAddresses(who!, context).every((one) =>
       context.entries.some(
         ({ kind, data, atMicros }) =>
           kind === 'workerTakenOut' &&
@@ -215,72 +215,72 @@ const readings: Vocabulary['readings'] = [
       ),
     ),
   ),
-  says('It got lost on its way to the dispatcher {at}', (context, { at }) =>
+  templateVerifier('It got lost on its way to the dispatcher {at}', (context, { at }) =>
     getDroppedMessages('dispatcher', context, at).some(({ job }) => context.jobs.includes((job as { id: number })?.id)),
   ),
-  says('It is on its way to the dispatcher, {at}', (context) =>
+  templateVerifier('It is on its way to the dispatcher, {at}', (context) =>
     context.view
       .inFlight()
       .some(({ to, message }) => to === 'dispatcher' && context.jobs.includes((message.job as { id: number })?.id)),
   ),
-  says('It has no worker yet: you pick one', (context) => noted('jobDispatched', context).length === 0),
-  says('No worker is free[.]', (context) => {
-    const { unfinished: counts = [] } = mindOf<{ unfinished?: readonly number[] }>('dispatcher', context);
+  templateVerifier('It has no worker yet: you pick one', (context) => findMatchingEntries('jobDispatched', context).length === 0),
+  templateVerifier('No worker is free[.]', (context) => {
+    const { unfinished: counts = [] } = getProcessState<{ unfinished?: readonly number[] }>('dispatcher', context);
     return counts.every((had, index) => had > 0 || isTakenOut(`worker-${index + 1}`, context));
   }),
 
   // Workers.
-  says('{who} had nothing to do, and asked the others for jobs', 'jobStolen'),
-  says('{who} was busy with {job}(?:, a video)?, and gave away half of the jobs that waited', 'workStarted'),
-  says('It had nothing to do, and took the job from {who}', 'jobStolen'),
-  says(
+  templateVerifier('{who} had nothing to do, and asked the others for jobs', 'jobStolen'),
+  templateVerifier('{who} was busy with {job}(?:, a video)?, and gave away half of the jobs that waited', 'workStarted'),
+  templateVerifier('It had nothing to do, and took the job from {who}', 'jobStolen'),
+  templateVerifier(
     '{who} had nothing to do {at}, while {jobs} waited for {other}',
     (context, { who, at, jobs, other }) =>
-      workAt(whoIn(who!, context)[0]!, Number(at), context) === undefined &&
-      areJobs(jobs, waitingFor(other, Number(at), context)),
+      workAt(parseAddresses(who!, context)[0]!, Number(at), context) === undefined &&
+      matchesJobs(jobs, waitingFor(other, Number(at), context)),
   ),
-  says('{who} has had no job yet', (context, { who }) =>
+  templateVerifier('{who} has had no job yet', (context, { who }) =>
     context.entries.every(
-      ({ kind, address }) => !/^work(Fin|Fai)/.test(kind) || !whoIn(who!, context).includes(address),
+      ({ kind, address }) => !/^work(Fin|Fai)/.test(kind) || !parseAddresses(who!, context).includes(address),
     ),
   ),
-  says('{who} has had nothing to do {at}', (context, { who, at }) => {
+  templateVerifier('{who} has had nothing to do {at}', (context, { who, at }) => {
     const mine = context.entries.filter(
-      ({ kind, address }) => /^(work[SF]|restarted)/.test(kind) && whoIn(who!, context).includes(address),
+      ({ kind, address }) => /^(work[SF]|restarted)/.test(kind) && parseAddresses(who!, context).includes(address),
     );
     return mine.at(-1)!.atMicros === Number(at) && mine.at(-1)!.kind !== 'workStarted';
   }),
-  says('while {jobs} waits? for {who}', (context, { jobs, who }) =>
-    areJobs(jobs, waitingFor(who, context.view.nowMicros, context)),
+  templateVerifier('while {jobs} waits? for {who}', (context, { jobs, who }) =>
+    matchesJobs(jobs, waitingFor(who, context.view.nowMicros, context)),
   ),
-  says('{jobs} (?:is|are) on the way to it', (context, { jobs }) =>
-    areJobs(
+  templateVerifier('{jobs} (?:is|are) on the way to it', (context, { jobs }) =>
+    matchesJobs(
       jobs,
       context.asked.flatMap((one) => waitingFor(one.replace('-', ' '), context.view.nowMicros, context)),
     ),
   ),
-  says('No job waits for a worker', (context) =>
+  templateVerifier('No job waits for a worker', (context) =>
     context.view
       .addresses()
-      .every((one) => !one.startsWith('worker-') || (mindOf<WorkerData>(one, context).queue?.size ?? 0) === 0),
+      .every((one) => !one.startsWith('worker-') || (getProcessState<WorkerData>(one, context).queue?.size ?? 0) === 0),
   ),
-  says('So {who} gets no jobs', (context, { who }) =>
-    whoIn(who!, context).every((one) => mindOf<WorkerData>(one, context).working === undefined),
+  templateVerifier('So {who} gets no jobs', (context, { who }) =>
+    parseAddresses(who!, context).every((one) => getProcessState<WorkerData>(one, context).working === undefined),
   ),
-  says(
+  templateVerifier(
     'It was ordered {at}, and needs {span} to start',
     (context, { at, span }) =>
       context.asked.some((who) =>
         context.entries.some(
           ({ kind, address, atMicros }) => /started$/.test(kind) && address === who && atMicros === Number(at),
         ),
-      ) && lasts(span, (setting('workerStartMs', context) as number) * 1_000),
+      ) && matchesDuration(span, (setting('workerStartMs', context) as number) * 1_000),
   ),
-  says(
+  templateVerifier(
     '{who} finishes what it has, and then it leaves',
     ({ view, asked }) => view.process(asked[0]!)!.state === 'leaving',
   ),
-  says('Only {n} workers are needed {at}', ({ entries }, { n, at }) =>
+  templateVerifier('Only {n} workers are needed {at}', ({ entries }, { n, at }) =>
     entries.some(
       ({ kind, data, atMicros }) =>
         kind === 'parameterChanged' && data.name === 'workers' && data.value === Number(n) && atMicros === Number(at),
@@ -288,25 +288,25 @@ const readings: Vocabulary['readings'] = [
   ),
 
   // Circuit breakers and health checks.
-  says('{who} failed {n} jobs in a row, and its circuit breaker opened {at}', (context, { who, n, at }) => {
-    const [worker] = whoIn(who!, context);
+  templateVerifier('{who} failed {n} jobs in a row, and its circuit breaker opened {at}', (context, { who, n, at }) => {
+    const [worker] = parseAddresses(who!, context);
     const ends = context.entries.filter(
       ({ kind, address, atMicros }) => /^work(Fin|Fai)/.test(kind) && address === worker && atMicros < Number(at),
     );
     return (
-      noted('breakerOpened', context, { who, at }).length > 0 &&
+      findMatchingEntries('breakerOpened', context, { who, at }).length > 0 &&
       ends.filter(({ kind }) => kind === 'workFailed').length >= Number(n)
     );
   }),
-  says('{who} failed the job that was sent as a test, and its circuit breaker opened {at}', 'breakerOpened'),
-  says('After {span}, one job is sent as a test', (context, { span }) =>
-    lasts(span, (setting('breakerOpenMs', context) as number) * 1_000),
+  templateVerifier('{who} failed the job that was sent as a test, and its circuit breaker opened {at}', 'breakerOpened'),
+  templateVerifier('After {span}, one job is sent as a test', (context, { span }) =>
+    matchesDuration(span, (setting('breakerOpenMs', context) as number) * 1_000),
   ),
-  says(
+  templateVerifier(
     'The circuit breaker opens only after {n} failures in a row',
     (context, { n }) => setting('breakerFailures', context) === Number(n),
   ),
-  says(
+  templateVerifier(
     'It did not answer (?:a health check|{n} health checks in a row) within {span}, and was taken out {at}',
     (context, { n = '1', span, at }) =>
       context.entries.some(
@@ -314,36 +314,36 @@ const readings: Vocabulary['readings'] = [
           kind === 'workerTakenOut' && context.asked.includes(data.worker as Address) && atMicros === Number(at),
       ) &&
       setting('unhealthyAfter', context) === Number(n) &&
-      lasts(span, (setting('healthTimeoutMs', context) as number) * 1_000),
+      matchesDuration(span, (setting('healthTimeoutMs', context) as number) * 1_000),
   ),
-  says('It was busy with {job}, and answers only when it has finished', (context, { job }) =>
-    noted('workStarted', context, { job }).some(({ address }) => context.asked.includes(address)),
+  templateVerifier('It was busy with {job}, and answers only when it has finished', (context, { job }) =>
+    findMatchingEntries('workStarted', context, { job }).some(({ address }) => context.asked.includes(address)),
   ),
 
   // Job outcomes.
-  says(
+  templateVerifier(
     '{n} jobs were unfinished {at}, and (?:the limit is {m}|the rule of this run turned the next one away)',
     (context, groups) =>
-      noted(['jobRefused', 'jobHeldBack'], context, { at: groups.at }).some(
+      findMatchingEntries(['jobRefused', 'jobHeldBack'], context, { at: groups.at }).some(
         ({ data }) => data.open === Number(groups.n) && (groups.m === undefined || data.limit === Number(groups.m)),
       ),
   ),
-  says('{job} was lost {at}', ({ entries }, { at }) =>
+  templateVerifier('{job} was lost {at}', ({ entries }, { at }) =>
     entries.some(({ kind, atMicros }) => /^(crashed|messageDropped)$/.test(kind) && atMicros === Number(at)),
   ),
-  says('{who} had (?:started on it only|worked on it) {at}', 'workStarted'),
-  says(
+  templateVerifier('{who} had (?:started on it only|worked on it) {at}', 'workStarted'),
+  templateVerifier(
     '{job} was still waiting for {who}(?:, behind (?:another one|{n} others))?[.]',
-    (context, groups) => noted(['jobDispatched', 'jobStolen'], context, groups).length > 0,
+    (context, groups) => findMatchingEntries(['jobDispatched', 'jobStolen'], context, groups).length > 0,
   ),
-  says(
+  templateVerifier(
     'The client of {job} had no answer after (?:{n} attempts of )?{span}',
     (context, { job, n = '1', span }) =>
-      noted('clientGaveUp', context, { job }).length > 0 &&
-      noted('retryPlanned', context, { job }).length === Number(n) - 1 &&
-      lasts(span, (setting('clientTimeoutMs', context) as number) * 1_000),
+      findMatchingEntries('clientGaveUp', context, { job }).length > 0 &&
+      findMatchingEntries('retryPlanned', context, { job }).length === Number(n) - 1 &&
+      matchesDuration(span, (setting('clientTimeoutMs', context) as number) * 1_000),
   ),
-  says('{who} was broken until \\{(?<at>\\d+)\\}, and failed every job', ({ entries }, { who, at }) =>
+  templateVerifier('{who} was broken until \\{(?<at>\\d+)\\}, and failed every job', ({ entries }, { who, at }) =>
     entries.some(
       ({ kind, data, atMicros }) =>
         kind === 'parameterChanged' &&
@@ -352,7 +352,7 @@ const readings: Vocabulary['readings'] = [
         !(data.value as readonly number[]).includes(extractIds(who)[0]!),
     ),
   ),
-  says('{who} (?:is|has been) broken(?: {at})?, and fails every job', (context, { who, at }) => {
+  templateVerifier('{who} (?:is|has been) broken(?: {at})?, and fails every job', (context, { who, at }) => {
     const changes = context.entries.filter(
       ({ kind, data }) => kind === 'parameterChanged' && data.name === 'brokenWorkers',
     );
@@ -364,42 +364,42 @@ const readings: Vocabulary['readings'] = [
       (at === undefined || (isBroken(changes[index]!.data.value) && !isBroken(changes[index - 1]?.data.value ?? [])))
     );
   }),
-  says('{job} was sent to {who}, and never arrived', (context, { who, job }) =>
-    getDroppedMessages(whoIn(who!, context)[0]!, context).some(
+  templateVerifier('{job} was sent to {who}, and never arrived', (context, { who, job }) =>
+    getDroppedMessages(parseAddresses(who!, context)[0]!, context).some(
       ({ job: one }) => (one as { id: number })?.id === Number(job),
     ),
   ),
-  says(
+  templateVerifier(
     '{who} did {job}, but its result got lost on the way to the album {at}',
     (context, { who, job, at }) =>
-      noted('workFinished', context, { who, job }).length > 0 &&
+      findMatchingEntries('workFinished', context, { who, job }).length > 0 &&
       getDroppedMessages('results', context, at).some(({ itemId }) => itemId === Number(job)),
   ),
-  says(
+  templateVerifier(
     '{who} had {job}, and nobody else has a copy',
     (context, { who, job }) =>
-      whoIn(who!, context).every((one) =>
+      parseAddresses(who!, context).every((one) =>
         context.entries.some(({ kind, address }) => kind === 'crashed' && address === one),
-      ) && noted('workFinished', context, { job }).length === 0,
+      ) && findMatchingEntries('workFinished', context, { job }).length === 0,
   ),
-  says(
+  templateVerifier(
     'The dispatcher doesn’t notice a crash, and goes on sending jobs there',
     (context) => setting('healthCheckMs', context) === 0,
   ),
 
   // The clients and the album.
-  says('(?:No client waits|One client waits|{n} clients wait) for an answer', (context, { n }) => {
-    const { size } = mindOf<ClientsData>('clients', context).waiting ?? { size: 0 };
+  templateVerifier('(?:No client waits|One client waits|{n} clients wait) for an answer', (context, { n }) => {
+    const { size } = getProcessState<ClientsData>('clients', context).waiting ?? { size: 0 };
     return n === undefined ? size < 2 : size === Number(n);
   }),
-  says('The last job came {at}: {job}', ({ entries }, { at, job }) => {
+  templateVerifier('The last job came {at}: {job}', ({ entries }, { at, job }) => {
     const last = entries.findLast(({ kind }) => kind === 'itemCreated')!;
-    return last.atMicros === Number(at) && numberOfJob(last) === Number(job);
+    return last.atMicros === Number(at) && getEntryJobId(last) === Number(job);
   }),
-  says('It is empty', (context) => (mindOf<ResultsData>('results', context).stored ?? 0) === 0),
-  says(
+  templateVerifier('It is empty', (context) => (getProcessState<ResultsData>('results', context).stored ?? 0) === 0),
+  templateVerifier(
     'It has (?:one photo|{n} photos)',
-    (context, { n = '1' }) => mindOf<ResultsData>('results', context).stored === Number(n),
+    (context, { n = '1' }) => getProcessState<ResultsData>('results', context).stored === Number(n),
   ),
 ];
 
@@ -412,4 +412,4 @@ const general: Vocabulary['general'] = [
   /An open breaker lets nothing through/g,
 ];
 
-export const distribution: Vocabulary = { readings: [...submission, ...readings], general };
+export const distribution: Vocabulary = { readings: [...submissionVerifiers, ...readings], general };

@@ -1,281 +1,281 @@
 import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { Coordinator, JobBoard, LockService, Storage } from '../../src/worlds/leader-election/protocol/index.ts';
-import { submission } from './whyInWorkQueue.ts';
-import { lasts, mindOf, noted, says, type Told, type Vocabulary, whoIn } from './whyWords.ts';
+import { submissionVerifiers } from './whyInWorkQueue.ts';
+import { matchesDuration, getProcessState, findMatchingEntries, templateVerifier, type AnswerContext, type Vocabulary, parseAddresses } from './whyWords.ts';
 
 /* Verifiers for the sentences of "Why?" answers in the leader election world. */
 
-const leads = (who: Address, context: Told): boolean =>
-  context.view.process(who)!.status === 'up' && mindOf<Coordinator>(who, context).isLeading;
-const setting = (name: string, { view }: Told): number => (view.parameters[name] as number) * 1_000;
+const leads = (who: Address, context: AnswerContext): boolean =>
+  context.view.process(who)!.status === 'up' && getProcessState<Coordinator>(who, context).isLeading;
+const setting = (name: string, { view }: AnswerContext): number => (view.parameters[name] as number) * 1_000;
 /** Whether a stated duration equals one of these parameters. */
-const matchesParameter = (span: string | undefined, names: readonly string[], context: Told): boolean =>
-  names.some((name) => lasts(span, setting(name, context)));
+const matchesParameter = (span: string | undefined, names: readonly string[], context: AnswerContext): boolean =>
+  names.some((name) => matchesDuration(span, setting(name, context)));
 /** Whether a stated duration separates an entry of the kinds `from` and one of the kinds `to`. */
 const isBetween = (
   span: string | undefined,
   from: readonly string[],
   to: readonly string[],
-  context: Told,
+  context: AnswerContext,
 ): boolean => {
   const ends = context.entries.filter(({ kind }) => to.includes(kind));
   return context.entries.some(
-    ({ kind, atMicros }) => from.includes(kind) && ends.some((end) => lasts(span, end.atMicros - atMicros)),
+    ({ kind, atMicros }) => from.includes(kind) && ends.some((end) => matchesDuration(span, end.atMicros - atMicros)),
   );
 };
-const getDeliveries = (to: string | undefined, from: string | undefined, context: Told) =>
-  noted('messageDelivered', { ...context, jobs: [] }, { who: to, other: from });
-const token = (who: string | undefined, number: string | undefined, context: Told): boolean =>
-  noted(['leadershipBegan', 'leaseGranted'], context, { who }).some(({ data }) => data.token === Number(number));
+const getDeliveries = (to: string | undefined, from: string | undefined, context: AnswerContext) =>
+  findMatchingEntries('messageDelivered', { ...context, jobs: [] }, { who: to, other: from });
+const token = (who: string | undefined, number: string | undefined, context: AnswerContext): boolean =>
+  findMatchingEntries(['leadershipBegan', 'leaseGranted'], context, { who }).some(({ data }) => data.token === Number(number));
 
 const STARTS = ['leadershipBegan', 'resumed', 'started', 'restarted'];
 const ENDS = ['leadershipEnded', 'crashed', 'paused'];
 
 const readings: Vocabulary['readings'] = [
-  ...submission,
+  ...submissionVerifiers,
   // Jobs.
-  says('{who} assigned {job} to {other} {at}', 'writeAccepted'),
-  says('{who} assigned {job} to it', 'writeAccepted'),
-  says('{who} had sent it {at}', 'messageSent'),
-  says('it arrived only {at}', ['writeAccepted', 'writeRefused']),
-  says('It (?:accepted|refused) {job} from {who} {at}', ['writeAccepted', 'writeRefused']),
-  says('{who} finished it, and its result was stored {at}', 'effectApplied'),
-  says('{who} (?:began to work on it|was done with it) {at}', ['workStarted', 'workSucceeded']),
-  says(
+  templateVerifier('{who} assigned {job} to {other} {at}', 'writeAccepted'),
+  templateVerifier('{who} assigned {job} to it', 'writeAccepted'),
+  templateVerifier('{who} had sent it {at}', 'messageSent'),
+  templateVerifier('it arrived only {at}', ['writeAccepted', 'writeRefused']),
+  templateVerifier('It (?:accepted|refused) {job} from {who} {at}', ['writeAccepted', 'writeRefused']),
+  templateVerifier('{who} finished it, and its result was stored {at}', 'effectApplied'),
+  templateVerifier('{who} (?:began to work on it|was done with it) {at}', ['workStarted', 'workSucceeded']),
+  templateVerifier(
     '{who} is still busy with {job}',
-    (context, { who, job }) => noted('workStarted', context, { who, job }).length > 0,
+    (context, { who, job }) => findMatchingEntries('workStarted', context, { who, job }).length > 0,
   ),
-  says('It is on its way to {who}', (context) => noted('writeAccepted', context).length > 0),
-  says('{job} is on the job board', (context, { job }) =>
-    mindOf<JobBoard>('broker', context).waiting.includes(Number(job)),
+  templateVerifier('It is on its way to {who}', (context) => findMatchingEntries('writeAccepted', context).length > 0),
+  templateVerifier('{job} is on the job board', (context, { job }) =>
+    getProcessState<JobBoard>('broker', context).waiting.includes(Number(job)),
   ),
-  says('Only the job board has it, so nobody can assign it', (context) =>
-    mindOf<JobBoard>('broker', context).waiting.some((id) => context.jobs.includes(id)),
+  templateVerifier('Only the job board has it, so nobody can assign it', (context) =>
+    getProcessState<JobBoard>('broker', context).waiting.some((id) => context.jobs.includes(id)),
   ),
-  says('So {who}, which leads, can’t assign {job}', (context, { who }) =>
-    whoIn(who!, context).every((one) => leads(one, context)),
+  templateVerifier('So {who}, which leads, can’t assign {job}', (context, { who }) =>
+    parseAddresses(who!, context).every((one) => leads(one, context)),
   ),
-  says(
+  templateVerifier(
     'So {who} gets no jobs',
     ({ view }) => view.rules().length > 0 || view.addresses().some((one) => view.process(one)!.status !== 'up'),
   ),
-  says(
+  templateVerifier(
     '{who} waits until the leader assigns it a job',
     (context, { who }) =>
-      noted(['workStarted', 'workSucceeded'], { ...context, jobs: [] }, { who }).at(-1)?.kind !== 'workStarted',
+      findMatchingEntries(['workStarted', 'workSucceeded'], { ...context, jobs: [] }, { who }).at(-1)?.kind !== 'workStarted',
   ),
   // Storage accepts a job shortly before the job board learns of it.
-  says('Now there are none', (context) =>
-    mindOf<JobBoard>('broker', context).waiting.every((id) =>
+  templateVerifier('Now there are none', (context) =>
+    getProcessState<JobBoard>('broker', context).waiting.every((id) =>
       context.entries.some(({ kind, data }) => kind === 'writeAccepted' && data.jobId === id),
     ),
   ),
-  says(
+  templateVerifier(
     'Nobody led for {span} while {job} waited on the job board',
     (context, { span, job }) =>
       isBetween(span, [...ENDS, 'jobAdded', 'started'], [...STARTS, 'writeAccepted'], context) &&
-      noted('jobAdded', context, { job }).length > 0,
+      findMatchingEntries('jobAdded', context, { job }).length > 0,
   ),
-  says('{who} both assigned {job}', (context, { who, job }) =>
-    whoIn(who!, context).every((one) => noted('writeAccepted', context, { job }).some(({ data }) => data.from === one)),
+  templateVerifier('{who} both assigned {job}', (context, { who, job }) =>
+    parseAddresses(who!, context).every((one) => findMatchingEntries('writeAccepted', context, { job }).some(({ data }) => data.from === one)),
   ),
-  says(
+  templateVerifier(
     '{who} stored its result again, because no confirmation came',
-    (context) => noted('effectApplied', context).length > 1,
+    (context) => findMatchingEntries('effectApplied', context).length > 1,
   ),
-  says(
+  templateVerifier(
     '{who} crashed, and nothing else had {job}',
-    (context, { who }) => noted('crashed', context, { who }).length > 0,
+    (context, { who }) => findMatchingEntries('crashed', context, { who }).length > 0,
   ),
 
   // The current leader.
-  says('{who} has led {at}, with token {n}, and assigns the jobs', (context, groups) =>
-    noted('leadershipBegan', context, groups).some(({ data }) => data.token === Number(groups.n)),
+  templateVerifier('{who} has led {at}, with token {n}, and assigns the jobs', (context, groups) =>
+    findMatchingEntries('leadershipBegan', context, groups).some(({ data }) => data.token === Number(groups.n)),
   ),
-  says('{who} leads[.]', (context, { who }) => whoIn(who!, context).every((one) => leads(one, context))),
-  says('Nobody leads, so nobody assigns jobs', (context) =>
+  templateVerifier('{who} leads[.]', (context, { who }) => parseAddresses(who!, context).every((one) => leads(one, context))),
+  templateVerifier('Nobody leads, so nobody assigns jobs', (context) =>
     context.view.addresses().every((one) => !one.startsWith('coordinator-') || !leads(one, context)),
   ),
-  says(
+  templateVerifier(
     '{who} holds the (?:lease|lock), and last renewed (?:it|its session) (?:{at}|{span} ago)',
     (context, { who, at, span }) => {
-      const [holder] = whoIn(who!, context);
-      const renewed = noted(['leaseGranted', 'leaseRenewed'], context, { who, at }).at(-1)!;
+      const [holder] = parseAddresses(who!, context);
+      const renewed = findMatchingEntries(['leaseGranted', 'leaseRenewed'], context, { who, at }).at(-1)!;
       return (
-        mindOf<LockService>('lock-service', context).grant?.holder === holder &&
-        (span === undefined || lasts(span, context.view.nowMicros - renewed.atMicros))
+        getProcessState<LockService>('lock-service', context).grant?.holder === holder &&
+        (span === undefined || matchesDuration(span, context.view.nowMicros - renewed.atMicros))
       );
     },
   ),
-  says('{who} has the lowest number, and last renewed its session {at}', ['leaseGranted', 'leaseRenewed']),
-  says(
+  templateVerifier('{who} has the lowest number, and last renewed its session {at}', ['leaseGranted', 'leaseRenewed']),
+  templateVerifier(
     '{who} has number {n}[.] The lowest number leads: that of {other}',
-    (context, { who, n }) => mindOf<Coordinator>(whoIn(who!, context)[0], context).node === Number(n),
+    (context, { who, n }) => getProcessState<Coordinator>(parseAddresses(who!, context)[0], context).node === Number(n),
   ),
-  says('The (?:lease|lock) is free[.] {who} asks for it, and leads if it is the first', (context, { who }) => {
-    const { grant } = mindOf<LockService>('lock-service', context);
+  templateVerifier('The (?:lease|lock) is free[.] {who} asks for it, and leads if it is the first', (context, { who }) => {
+    const { grant } = getProcessState<LockService>('lock-service', context);
     return (
-      grant === undefined || grant.holder === whoIn(who!, context)[0] || grant.expiryMicros <= context.view.nowMicros
+      grant === undefined || grant.holder === parseAddresses(who!, context)[0] || grant.expiryMicros <= context.view.nowMicros
     );
   }),
-  says('{who} last heard from the leader, {other}, {span} ago', (context, { who, other, span }) =>
-    getDeliveries(who, other, context).some(({ atMicros }) => lasts(span, context.view.nowMicros - atMicros)),
+  templateVerifier('{who} last heard from the leader, {other}, {span} ago', (context, { who, other, span }) =>
+    getDeliveries(who, other, context).some(({ atMicros }) => matchesDuration(span, context.view.nowMicros - atMicros)),
   ),
-  says('{who} has not heard from a leader yet', (context, { who }) =>
+  templateVerifier('{who} has not heard from a leader yet', (context, { who }) =>
     getDeliveries(who, undefined, context).every(
-      ({ data }) => data.from === whoIn(who!, context)[0] || (data.message as { kind: string }).kind !== 'heartbeat',
+      ({ data }) => data.from === parseAddresses(who!, context)[0] || (data.message as { kind: string }).kind !== 'heartbeat',
     ),
   ),
-  says('Without the lock service, {who} can’t lead', (context, { who }) =>
-    whoIn(who!, context).every((one) => !leads(one, context)),
+  templateVerifier('Without the lock service, {who} can’t lead', (context, { who }) =>
+    parseAddresses(who!, context).every((one) => !leads(one, context)),
   ),
 
   // From the lock service's point of view: the last leader may not have noticed yet.
-  says(
+  templateVerifier(
     'Nobody leads now',
     ({ entries }) => !/Granted|Renewed/.test(entries.findLast(({ kind }) => /^lease/.test(kind))?.kind ?? ''),
   ),
-  says('There is no other coordinator', ({ view }) => view.parameters.coordinators === 1),
-  says('It asked those with higher numbers {at}', 'stateEntered'),
+  templateVerifier('There is no other coordinator', ({ view }) => view.parameters.coordinators === 1),
+  templateVerifier('It asked those with higher numbers {at}', 'stateEntered'),
 
   // Durations from the parameters.
-  says('It tells the others that it is there, every (?:second|{span})', (context, { span = '1 second' }) =>
+  templateVerifier('It tells the others that it is there, every (?:second|{span})', (context, { span = '1 second' }) =>
     matchesParameter(span, ['heartbeatIntervalMs'], context),
   ),
-  says('It renews its (?:lease|session) every (?:second|{span})', (context, { span = '1 second' }) =>
+  templateVerifier('It renews its (?:lease|session) every (?:second|{span})', (context, { span = '1 second' }) =>
     Object.values(context.view.parameters).some(
-      (one) => typeof one === 'number' && [1, 2, 3].some((part) => lasts(span, (one * 1_000) / part)),
+      (one) => typeof one === 'number' && [1, 2, 3].some((part) => matchesDuration(span, (one * 1_000) / part)),
     ),
   ),
-  says('It looks at its list every (?:second|{span})', (context, { span = '1 second' }) =>
+  templateVerifier('It looks at its list every (?:second|{span})', (context, { span = '1 second' }) =>
     matchesParameter(span, ['assignIntervalMs'], context),
   ),
-  says(
+  templateVerifier(
     'If it gets no answer for {span}(?: by its own clock)?, it steps down',
     (context, { span }) =>
       matchesParameter(span, ['renewDeadlineMs', 'sessionTimeoutMs'], context) ||
-      lasts(span, (setting('sessionTimeoutMs', context) * 2) / 3),
+      matchesDuration(span, (setting('sessionTimeoutMs', context) * 2) / 3),
   ),
-  says('If {who} sees no renewal for {span}, it asks for the lease itself', (context, { span }) =>
+  templateVerifier('If {who} sees no renewal for {span}, it asks for the lease itself', (context, { span }) =>
     matchesParameter(span, ['leaseDurationMs'], context),
   ),
-  says(
+  templateVerifier(
     'If no renewal comes for {span}, the lock service ends its session',
     (context, { span }) =>
       matchesParameter(span, ['sessionTimeoutMs', 'leaseDurationMs'], context) ||
-      lasts(span, 2 * setting('sessionTimeoutMs', context)),
+      matchesDuration(span, 2 * setting('sessionTimeoutMs', context)),
   ),
-  says(
+  templateVerifier(
     'If no heartbeat comes for {span}, (?:it holds an election|it takes over|one of the standbys takes over)',
     (context, { span }) => matchesParameter(span, ['failureTimeoutMs'], context),
   ),
 
   // Leader changes.
-  says('{who} couldn’t renew its (?:lease|session), and stepped down {at}', 'leadershipEnded'),
-  says(
+  templateVerifier('{who} couldn’t renew its (?:lease|session), and stepped down {at}', 'leadershipEnded'),
+  templateVerifier(
     'The others can’t see that: only when its (?:lease|session) had run out, {span} later, could (?:one of them|{who}) take over',
     (context, { span }) => isBetween(span, ENDS, ['leaseExpired'], context),
   ),
-  says(
+  templateVerifier(
     'Its session ran out {span} later, and then the lock delay (?:keeps|kept) the lock closed for {length}',
     (context, { span, length }) =>
       isBetween(span, ENDS, ['leaseExpired'], context) &&
       context.entries.some(
-        ({ kind, data }) => kind === 'lockDelayBegan' && lasts(length, (data.forMs as number) * 1_000),
+        ({ kind, data }) => kind === 'lockDelayBegan' && matchesDuration(length, (data.forMs as number) * 1_000),
       ),
   ),
-  says(
+  templateVerifier(
     'The others can’t see that: {who} (?:held an election|took over) after {span} without a heartbeat',
     'leaderSuspected',
   ),
-  says('The lock service chose {who} {at}, but (?:it had crashed|it was paused|couldn’t reach it)', 'leaseGranted'),
-  says('The lock service tells it when {who} is gone', (context, { who }) => whoIn(who!, context).length === 1),
-  says('Meanwhile {who} took the lead {at}(?:, with token {n})?', (context, groups) =>
-    noted('leadershipBegan', context, groups).some(
+  templateVerifier('The lock service chose {who} {at}, but (?:it had crashed|it was paused|couldn’t reach it)', 'leaseGranted'),
+  templateVerifier('The lock service tells it when {who} is gone', (context, { who }) => parseAddresses(who!, context).length === 1),
+  templateVerifier('Meanwhile {who} took the lead {at}(?:, with token {n})?', (context, groups) =>
+    findMatchingEntries('leadershipBegan', context, groups).some(
       ({ data }) => groups.n === undefined || data.token === Number(groups.n),
     ),
   ),
-  says('Meanwhile the lock service gave the lease to {who} {at}', 'leaseGranted'),
-  says('{who} took the lead {at}', 'leadershipBegan'),
-  says('Nobody had taken over yet, and it led again {at}', STARTS),
-  says(
+  templateVerifier('Meanwhile the lock service gave the lease to {who} {at}', 'leaseGranted'),
+  templateVerifier('{who} took the lead {at}', 'leadershipBegan'),
+  templateVerifier('Nobody had taken over yet, and it led again {at}', STARTS),
+  templateVerifier(
     '{who} was up, but {other} heard nothing from it for {span}(?:, and took over)?',
-    (context, { who, other }) => noted('leaderSuspected', context, { who, other }).length > 0,
+    (context, { who, other }) => findMatchingEntries('leaderSuspected', context, { who, other }).length > 0,
   ),
-  says(
+  templateVerifier(
     '{who} has a higher number than {other}, so it took over {at}',
-    (context, { who, at }) => noted('leadershipBegan', context, { who, at }).length > 0,
+    (context, { who, at }) => findMatchingEntries('leadershipBegan', context, { who, at }).length > 0,
   ),
-  says(
+  templateVerifier(
     '(?:The lock is free, but {at} nobody may take it: the lock delay runs|The session of the last leader ran out at \\{\\d+\\})',
     (context) => context.entries.some(({ kind }) => kind === 'lockDelayBegan'),
   ),
-  says(
+  templateVerifier(
     '(?:It lasts|Since then nobody gets the lock, for) {span}, so that late writes can finish',
     (context, { span }) => matchesParameter(span, ['lockDelayMs'], context),
   ),
-  says(
+  templateVerifier(
     '{who} assigned {job} twice, because it had no answer to its first write',
-    (context, { who, job }) => noted('writeAccepted', context, { who, job }).length > 1,
+    (context, { who, job }) => findMatchingEntries('writeAccepted', context, { who, job }).length > 1,
   ),
-  says('It accepts only writes under the latest grant', ({ view }) => view.parameters.storageComparesRevision === true),
-  says(
+  templateVerifier('It accepts only writes under the latest grant', ({ view }) => view.parameters.storageComparesRevision === true),
+  templateVerifier(
     '{who} didn’t know that, and went on leading',
-    (context, { who }) => noted('leadershipBegan', context, { who }).length > 0,
+    (context, { who }) => findMatchingEntries('leadershipBegan', context, { who }).length > 0,
   ),
-  says('{who} didn’t know that {other} led', (context, { who, other }) =>
-    [who, other].every((one) => noted('leadershipBegan', context, { who: one }).length > 0),
+  templateVerifier('{who} didn’t know that {other} led', (context, { who, other }) =>
+    [who, other].every((one) => findMatchingEntries('leadershipBegan', context, { who: one }).length > 0),
   ),
-  says(
+  templateVerifier(
     'When {who} continued, it still thought that it led',
-    (context, { who }) => noted('resumed', context, { who }).length > 0,
+    (context, { who }) => findMatchingEntries('resumed', context, { who }).length > 0,
   ),
-  says(
+  templateVerifier(
     '{who} still acts as leader with token {n}, but the lock service has granted the lease to {other} with token {m}',
     (context, { who, n, other, m }) => token(who, n, context) && token(other, m, context),
   ),
-  says('By the clock of {who}, the old lease had run out', (context) =>
+  templateVerifier('By the clock of {who}, the old lease had run out', (context) =>
     context.entries.some(({ kind }) => kind === 'leaseExpired'),
   ),
-  says('{who} continues as if nothing had happened [(]{at}[)]', 'resumed'),
+  templateVerifier('{who} continues as if nothing had happened [(]{at}[)]', 'resumed'),
 
-  says(
+  templateVerifier(
     'But its renewals still arrive: the lock service keeps the lease for it, and nobody else can lead',
     'leaseRenewed',
   ),
-  says(
+  templateVerifier(
     '{at} on, {who} couldn’t renew its lease(?:, but it didn’t step down at the deadline)?',
     (context, { at }) =>
-      noted(['partitioned', 'linkCut', 'crashed', 'paused', 'messageDropped'], { ...context, jobs: [] }, { at })
+      findMatchingEntries(['partitioned', 'linkCut', 'crashed', 'paused', 'messageDropped'], { ...context, jobs: [] }, { at })
         .length > 0,
   ),
-  says('By its own clock, at {n}% speed, it was still valid', ({ entries }, { n }) =>
+  templateVerifier('By its own clock, at {n}% speed, it was still valid', ({ entries }, { n }) =>
     entries.some(({ kind, data }) => kind === 'skewed' && Math.round((data.ratePpm as number) / 10_000) === Number(n)),
   ),
-  says(
+  templateVerifier(
     '{job} was still on the list of {who}, which didn’t know that it was assigned',
-    (context, { job, who }) => noted('writeAccepted', context, { job, who }).length > 0,
+    (context, { job, who }) => findMatchingEntries('writeAccepted', context, { job, who }).length > 0,
   ),
-  says(
+  templateVerifier(
     'Nobody led for {n} s, although a coordinator was up and no fault kept it from leading',
     ({ view }, { n }) => view.nowMicros >= Number(n) * 1_000_000,
   ),
-  says('{who} and the storage cannot reach each other [(]{at}[)]', ['partitioned', 'linkCut']),
+  templateVerifier('{who} and the storage cannot reach each other [(]{at}[)]', ['partitioned', 'linkCut']),
 
   // Storage.
-  says(
+  templateVerifier(
     'It has seen token {n}, and refuses every write with a lower one',
-    (context, { n }) => mindOf<Storage>('storage', context).highestToken === Number(n),
+    (context, { n }) => getProcessState<Storage>('storage', context).highestToken === Number(n),
   ),
-  says(
+  templateVerifier(
     'It compares no tokens, so it accepts the writes of every coordinator',
     ({ view }) => view.parameters.storageChecksTokens !== true,
   ),
-  says('It waits for the first write of a leader', (context) => mindOf<Storage>('storage', context).written === 0),
-  says('Storage accepted a write with the old token {n}', ({ entries }, { n }) =>
+  templateVerifier('It waits for the first write of a leader', (context) => getProcessState<Storage>('storage', context).written === 0),
+  templateVerifier('Storage accepted a write with the old token {n}', ({ entries }, { n }) =>
     entries.some(({ kind, data }) => kind === 'writeAccepted' && data.token === Number(n)),
   ),
-  says('Storage had restarted, and forgotten it', ({ entries }) =>
+  templateVerifier('Storage had restarted, and forgotten it', ({ entries }) =>
     entries.some(({ kind, address }) => kind === 'restarted' && address === 'storage'),
   ),
 ];

@@ -2,19 +2,19 @@ import { explain } from '../../src/analysis/explain.ts';
 import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
 import type { Thing } from '../../src/narration/why.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { played, type Story } from './peopleAct.ts';
-import { helps } from './whyCures.ts';
-import { falseIn, leftOut } from './whyReadings.ts';
-import { type Now, runTo } from './whyWords.ts';
+import { playUserStory, type UserStory } from './peopleAct.ts';
+import { remedyHelps } from './whyCures.ts';
+import { findFalseClaims, findOmissions } from './whyReadings.ts';
+import { type RunSoFar, runUpTo } from './whyWords.ts';
 
 /**
  * The subjects that a user can ask about at one instant. `isDear` marks those for which the expensive remedy search
  * runs too.
  */
-export function thingsIn(
+export function getWhySubjects(
   scenario: Scenario,
   world: World,
-  { view, entries }: Now,
+  { view, entries }: RunSoFar,
 ): readonly (Thing & { isDear?: true })[] {
   const { broken, bands } = recordRunCached(scenario, world);
   const isLeaderless = bands.some(({ kind, toMicros }) => kind === 'nobody' && toMicros === undefined);
@@ -34,19 +34,19 @@ export function thingsIn(
 }
 
 /** Every problem with the "Why?" answers at the end of a user story. */
-export function wrongIn(story: Story, world: World): readonly string[] {
-  const fullScenario = played(story, world);
+export function findWhyProblems(story: UserStory, world: World): readonly string[] {
+  const fullScenario = playUserStory(story, world);
   const untilMs = Math.round(fullScenario.untilMs * story.asked);
   const [scenario, atMicros] = [{ ...fullScenario, untilMs }, untilMs * 1_000];
-  const now = runTo(scenario, world, atMicros);
-  return thingsIn(scenario, world, now).flatMap(({ isDear, ...about }) => {
+  const now = runUpTo(scenario, world, atMicros);
+  return getWhySubjects(scenario, world, now).flatMap(({ isDear, ...about }) => {
     const answers = explain(fullScenario, world, { about, atMicros, knownMicros: atMicros });
     const { value: first } = answers.next();
     const asked = `${about.kind} ${'id' in about ? about.id : ''}`;
     if (first === undefined) return [`${asked}: no answer`];
     const last = (isDear && answers.next().value) || first;
-    const problems = [...falseIn(first, now), ...leftOut(about, first, now)];
-    if (last.remedy !== undefined && !helps(last.remedy, about, fullScenario, world, atMicros))
+    const problems = [...findFalseClaims(first, now), ...findOmissions(about, first, now)];
+    if (last.remedy !== undefined && !remedyHelps(last.remedy, about, fullScenario, world, atMicros))
       problems.push(`does not help: ${last.remedy.text}`);
     return problems.map((problem) => `${asked}: ${problem}`);
   });

@@ -8,17 +8,17 @@ import { workQueue } from './whyInWorkQueue.ts';
 import {
   AT,
   canTalk,
-  everyone,
-  lasts,
-  type Now,
-  numberOfJob,
-  type Reading,
-  reading,
-  says,
-  toldOf,
+  everyMentioned,
+  matchesDuration,
+  type RunSoFar,
+  getEntryJobId,
+  type SentenceVerifier,
+  regexVerifier,
+  templateVerifier,
+  createAnswerContext,
   type Vocabulary,
   WHO,
-  whoIn,
+  parseAddresses,
 } from './whyWords.ts';
 
 /*
@@ -27,81 +27,81 @@ import {
  */
 
 /** Whether an answer mentions a process, in any form. */
-export const isNamed = ({ steps }: Answer, address: Address, run: Now): boolean =>
-  steps.some(({ text }) => whoIn(text, run).includes(address));
+export const isNamed = ({ steps }: Answer, address: Address, run: RunSoFar): boolean =>
+  steps.some(({ text }) => parseAddresses(text, run).includes(address));
 
-const happened = (kinds: readonly string[], at: string, run: Now) => (who: Address) =>
+const happened = (kinds: readonly string[], at: string, run: RunSoFar) => (who: Address) =>
   run.entries.some(({ kind, address, atMicros }) => kinds.includes(kind) && address === who && atMicros === Number(at));
 
-const isBusy = (worker: Address, { view }: Now): boolean =>
+const isBusy = (worker: Address, { view }: RunSoFar): boolean =>
   /^working/.test(view.process(worker)!.state) && view.process(worker)!.status === 'up';
 
-const getWorkers = ({ view }: Now): readonly Address[] => view.addresses().filter((one) => one.startsWith('worker-'));
+const getWorkers = ({ view }: RunSoFar): readonly Address[] => view.addresses().filter((one) => one.startsWith('worker-'));
 
-const COMMON_VERIFIERS: readonly Reading[] = [
-  reading(`${WHO}(?:, [a-z][^,.]*,)? (?:had )?(?:crashed|shut down) ${AT}`, (run, who, at) =>
-    everyone(who!, run, happened(['crashed', 'leadershipEnded'], at!, run)),
+const COMMON_VERIFIERS: readonly SentenceVerifier[] = [
+  regexVerifier(`${WHO}(?:, [a-z][^,.]*,)? (?:had )?(?:crashed|shut down) ${AT}`, (run, who, at) =>
+    everyMentioned(who!, run, happened(['crashed', 'leadershipEnded'], at!, run)),
   ),
-  reading(`went to ${WHO}, which had crashed ${AT}`, (run, who, at) =>
-    everyone(who!, run, happened(['crashed'], at!, run)),
+  regexVerifier(`went to ${WHO}, which had crashed ${AT}`, (run, who, at) =>
+    everyMentioned(who!, run, happened(['crashed'], at!, run)),
   ),
-  reading(`[Yy]ou (?:crashed|shut down) ${WHO}(?:, [a-z][^,.]*,)? ${AT}`, (run, who, at) =>
-    everyone(who!, run, happened(['crashed', 'leadershipEnded'], at!, run)),
+  regexVerifier(`[Yy]ou (?:crashed|shut down) ${WHO}(?:, [a-z][^,.]*,)? ${AT}`, (run, who, at) =>
+    everyMentioned(who!, run, happened(['crashed', 'leadershipEnded'], at!, run)),
   ),
-  reading(`${WHO}(?:, [a-z][^,.]*,)? was paused ${AT}`, (run, who, at) =>
-    everyone(who!, run, happened(['paused'], at!, run)),
+  regexVerifier(`${WHO}(?:, [a-z][^,.]*,)? was paused ${AT}`, (run, who, at) =>
+    everyMentioned(who!, run, happened(['paused'], at!, run)),
   ),
-  says('paused {at}, for {span}', ({ entries }, { at, span }) =>
-    entries.some(({ kind, atMicros }) => kind === 'resumed' && lasts(span, atMicros - Number(at))),
+  templateVerifier('paused {at}, for {span}', ({ entries }, { at, span }) =>
+    entries.some(({ kind, atMicros }) => kind === 'resumed' && matchesDuration(span, atMicros - Number(at))),
   ),
-  says('A message from {who} to {other} got lost {at}', 'messageDropped'),
-  says('The next message from {who} was still on its way', 'messageSent'),
-  says('{who} had sent nothing in the meantime', (context, { who }) => whoIn(who!, context).length === 1),
-  reading(`[Dd]isk of ${WHO} was wiped ${AT}`, (run, who, at) =>
-    everyone(who!, run, happened(['diskWiped'], at!, run)),
+  templateVerifier('A message from {who} to {other} got lost {at}', 'messageDropped'),
+  templateVerifier('The next message from {who} was still on its way', 'messageSent'),
+  templateVerifier('{who} had sent nothing in the meantime', (context, { who }) => parseAddresses(who!, context).length === 1),
+  regexVerifier(`[Dd]isk of ${WHO} was wiped ${AT}`, (run, who, at) =>
+    everyMentioned(who!, run, happened(['diskWiped'], at!, run)),
   ),
-  reading(`network (?:split )?${AT}`, ({ entries }, at) =>
+  regexVerifier(`network (?:split )?${AT}`, ({ entries }, at) =>
     entries.some(({ kind, atMicros }) => kind === 'partitioned' && atMicros === Number(at)),
   ),
-  reading(`network split ${AT}: (.*?) could no longer reach the others`, (run, at, who) => {
-    const away = whoIn(who!, run);
+  regexVerifier(`network split ${AT}: (.*?) could no longer reach the others`, (run, at, who) => {
+    const away = parseAddresses(who!, run);
     const splits = run.entries.filter(({ kind, atMicros }) => kind === 'partitioned' && atMicros === Number(at));
     const isAway = (side: readonly Address[]) =>
       away.every((one) => side.includes(one)) && side.every((one) => away.includes(one) || /^(client|prod)/.test(one));
     return splits.some(({ data }) => (data.sides as Address[][]).some(isAway));
   }),
-  reading(`[Ll]inks? (?:between .*? |from .*? )?broke ${AT}`, ({ entries }, at) =>
+  regexVerifier(`[Ll]inks? (?:between .*? |from .*? )?broke ${AT}`, ({ entries }, at) =>
     entries.some(({ kind, atMicros }) => kind === 'linkCut' && atMicros === Number(at)),
   ),
-  reading(`${WHO} (?:is|are) (down|paused)(?=[.,]| and (?!does not know))`, (run, who, state) =>
-    everyone(who!, run, (one) => run.view.process(one)?.status === (state === 'down' ? 'crashed' : 'paused')),
+  regexVerifier(`${WHO} (?:is|are) (down|paused)(?=[.,]| and (?!does not know))`, (run, who, state) =>
+    everyMentioned(who!, run, (one) => run.view.process(one)?.status === (state === 'down' ? 'crashed' : 'paused')),
   ),
-  reading(String.raw`(\d+) of (\d+) workers are busy`, (run, busy, all) => {
+  regexVerifier(String.raw`(\d+) of (\d+) workers are busy`, (run, busy, all) => {
     const workers = getWorkers(run);
     return workers.length === Number(all) && workers.filter((one) => isBusy(one, run)).length === Number(busy);
   }),
-  reading(String.raw`(?:All (\d+)|Both) workers are busy`, (run, all = '2') => {
+  regexVerifier(String.raw`(?:All (\d+)|Both) workers are busy`, (run, all = '2') => {
     const workers = getWorkers(run);
     return workers.length === Number(all) && workers.every((one) => isBusy(one, run));
   }),
-  reading(String.raw`${WHO} has worked on (?:job (\d+)|it) since \{(\d+)\}`, (run, who, job, at) =>
+  regexVerifier(String.raw`${WHO} has worked on (?:job (\d+)|it) since \{(\d+)\}`, (run, who, job, at) =>
     run.entries.some(
       (one) =>
         one.kind === 'workStarted' &&
         one.atMicros === Number(at) &&
-        (who === 'It' || whoIn(who!, run).includes(one.address)) &&
-        (job === undefined || numberOfJob(one) === Number(job)),
+        (who === 'It' || parseAddresses(who!, run).includes(one.address)) &&
+        (job === undefined || getEntryJobId(one) === Number(job)),
     ),
   ),
-  reading(
+  regexVerifier(
     String.raw`Only (\d+) of (\d+) servers can reach each other, and (\d+) are needed`,
     (run, reach, all, needed) => {
-      const { most, of } = bestConnected(run);
+      const { most, of } = getBestConnectivity(run);
       return most === Number(reach) && of === Number(all) && Number(needed) === Math.floor(of / 2) + 1;
     },
   ),
-  reading(String.raw`${WHO} leads the newer term (\d+)`, (run, who, term) =>
-    everyone(
+  regexVerifier(String.raw`${WHO} leads the newer term (\d+)`, (run, who, term) =>
+    everyMentioned(
       who!,
       run,
       (one) => (run.view.process(one)?.data as Server | undefined)?.disk.currentTerm === Number(term),
@@ -118,22 +118,22 @@ const VOCABULARIES: { readonly [world: string]: Vocabulary } = {
 };
 
 /** The sentences that the verifiers don't cover: nothing matched, or a name or number was left unmatched. */
-export function unread(text: string, run: Now): readonly string[] {
+export function findUnverifiedSentences(text: string, run: RunSoFar): readonly string[] {
   const { readings, general } = VOCABULARIES[run.world] ?? { readings: [], general: [] };
   const isRead = Array.from(text, () => false);
   for (const pattern of [...COMMON_VERIFIERS, ...readings].map(([one]) => one).concat(general))
     for (const { 0: found, index } of text.matchAll(pattern)) isRead.fill(true, index, index + found.length);
   return [...text.matchAll(/\S.*?[.](?= |$)/g)].flatMap(({ 0: sentence, index }) => {
     const left = Array.from(sentence, (char, offset) => (isRead[index + offset] ? '|' : char)).join('');
-    return left === sentence || /\d/.test(left) || whoIn(left, run).length > 0 ? [sentence] : [];
+    return left === sentence || /\d/.test(left) || parseAddresses(left, run).length > 0 ? [sentence] : [];
   });
 }
 
 /** Everything in an answer that is false or has no verifier. */
-export function falseIn({ question, steps }: Answer, run: Now): readonly string[] {
+export function findFalseClaims({ question, steps }: Answer, run: RunSoFar): readonly string[] {
   const faults: string[] = [];
   const texts = steps.map(({ text }) => text);
-  const context = toldOf(question, texts, run);
+  const context = createAnswerContext(question, texts, run);
   for (const text of texts) {
     // No trace entry marks the instant at which a worker has been idle for too long.
     for (const [, at] of text.replace(/had nothing to do at \{\d+\}/, '').matchAll(/\{(\d+)\}/g))
@@ -141,14 +141,14 @@ export function falseIn({ question, steps }: Answer, run: Now): readonly string[
     for (const [pattern, verify] of [...COMMON_VERIFIERS, ...(VOCABULARIES[run.world]?.readings ?? [])])
       for (const found of text.matchAll(pattern))
         if (!verify(context, ...found.slice(1), found.groups as never)) faults.push(`not so: ${text}`);
-    if (run.world in VOCABULARIES) faults.push(...unread(text, run).map((sentence) => `no reading for: ${sentence}`));
+    if (run.world in VOCABULARIES) faults.push(...findUnverifiedSentences(text, run).map((sentence) => `no reading for: ${sentence}`));
     if (/undefined|NaN|\[object/.test(text)) faults.push(`no sentence: ${text}`);
   }
   return faults.map((fault) => `${question} ${fault}`);
 }
 
 /** How many voters the best-connected server reaches, including itself, and whether any server reaches a majority. */
-export function bestConnected({ view }: Now) {
+export function getBestConnectivity({ view }: RunSoFar) {
   const up = view.addresses().filter((one) => one.startsWith('server-') && view.process(one)!.status === 'up');
   let found = { most: 0, of: 0, canDecide: false, voters: [] as readonly Address[] };
   for (const one of up) {
@@ -164,7 +164,7 @@ export function bestConnected({ view }: Now) {
 }
 
 /** A leader that can exchange messages with a majority. */
-export const raftLeader = (run: Pick<Now, 'view'>): Address | undefined =>
+export const findRaftLeader = (run: Pick<RunSoFar, 'view'>): Address | undefined =>
   run.view.addresses().find((one) => {
     const { kind, status, state, data } = run.view.process(one)!;
     if (kind !== 'server' || status !== 'up' || state !== 'leader') return false;
@@ -184,20 +184,20 @@ type WorkerJobs = {
   readonly queue?: Iterable<{ readonly id: number }>;
 };
 
-const isWithWorker = (job: number, run: Now): boolean =>
+const isWithWorker = (job: number, run: RunSoFar): boolean =>
   getWorkers(run).some((worker) => {
     const { holding, working, task, queue = [] } = (run.view.process(worker)!.data ?? {}) as WorkerJobs;
     return [holding?.item.id, working?.id, task?.jobId, ...[...queue].map(({ id }) => id)].includes(job);
   });
 
 /** The relevant crashed or paused processes that an answer fails to mention. */
-export function leftOut(about: Thing, answer: Answer, run: Now): readonly string[] {
+export function findOmissions(about: Thing, answer: Answer, run: RunSoFar): readonly string[] {
   const { view } = run;
   const isOut = (one: Address) => ['crashed', 'paused'].includes(view.process(one)?.status ?? '');
   const missing = (who: readonly Address[]) =>
     who.filter((one) => isOut(one) && !isNamed(answer, one, run)).map((one) => `${answer.question} leaves out ${one}`);
   if (about.kind === 'noLeader') {
-    const { canDecide, voters } = bestConnected(run);
+    const { canDecide, voters } = getBestConnectivity(run);
     const isRaft = view.addresses().includes('server-1');
     const others = view.addresses().filter((one) => one === 'lock-service');
     return isRaft ? (canDecide ? [] : missing(voters)) : missing(others);

@@ -15,7 +15,7 @@ import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 /* Helpers for parsing the text of a "Why?" answer and verifying it against the processes and the trace. */
 
 /** The kernel's state and trace of a run, up to one instant. */
-export type Now = {
+export type RunSoFar = {
   readonly view: WorldView;
   readonly entries: readonly TraceEntry[];
   readonly simulation: Simulation;
@@ -24,7 +24,7 @@ export type Now = {
   readonly byName: ReadonlyMap<string, Address>;
 };
 
-export function runTo(scenario: Scenario, world: World, atMicros: Micros): Now {
+export function runUpTo(scenario: Scenario, world: World, atMicros: Micros): RunSoFar {
   const entries: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
   simulation.runUntil(atMicros);
@@ -34,7 +34,7 @@ export function runTo(scenario: Scenario, world: World, atMicros: Micros): Now {
 }
 
 /** The addresses mentioned in a text such as "Servers 2 and 3 and the queue". */
-export function whoIn(words: string, { byName }: Now): readonly Address[] {
+export function parseAddresses(words: string, { byName }: RunSoFar): readonly Address[] {
   const found: Address[] = [];
   const rest = words
     .toLowerCase()
@@ -46,15 +46,15 @@ export function whoIn(words: string, { byName }: Now): readonly Address[] {
   return found;
 }
 
-export const everyone = (who: string, run: Now, condition: (address: Address) => boolean): boolean => {
-  const all = whoIn(who, run);
+export const everyMentioned = (who: string, run: RunSoFar, condition: (address: Address) => boolean): boolean => {
+  const all = parseAddresses(who, run);
   return all.length > 0 && all.every(condition);
 };
 
-export const numberOfJob = ({ data }: TraceEntry): number => (data.itemId ?? data.jobId) as number;
+export const getEntryJobId = ({ data }: TraceEntry): number => (data.itemId ?? data.jobId) as number;
 
 /** A run, plus what is needed to resolve "it" in an answer. */
-export type Told = Now & {
+export type AnswerContext = RunSoFar & {
   /** The processes that the question mentions. */
   readonly asked: readonly Address[];
   /** All jobs that the question or the answer mentions. */
@@ -63,24 +63,24 @@ export type Told = Now & {
 
 const extractNumbers = (words: string): readonly number[] => (words.match(/\d+/g) ?? []).map(Number);
 
-export const toldOf = (question: string, texts: readonly string[], run: Now): Told => ({
+export const createAnswerContext = (question: string, texts: readonly string[], run: RunSoFar): AnswerContext => ({
   ...run,
-  asked: whoIn(question, run),
+  asked: parseAddresses(question, run),
   jobs: [question, ...texts].flatMap((text) =>
     [...text.matchAll(/\bjobs? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, list]) => extractNumbers(list!)),
   ),
 });
 
 /** The values captured by a pattern's placeholders. */
-export type Said = { readonly [placeholder: string]: string | undefined };
-export type Reading = readonly [words: RegExp, isSo: (context: Told, ...groups: string[]) => boolean];
+export type PatternGroups = { readonly [placeholder: string]: string | undefined };
+export type SentenceVerifier = readonly [words: RegExp, isSo: (context: AnswerContext, ...groups: string[]) => boolean];
 
 /** The sentences of a world's answers. `general` ones explain how the world works, regardless of the run. */
-export type Vocabulary = { readonly readings: readonly Reading[]; readonly general: readonly RegExp[] };
+export type Vocabulary = { readonly readings: readonly SentenceVerifier[]; readonly general: readonly RegExp[] };
 
 export const WHO = String.raw`\b((?!which|had)(?:[Tt]he )?(?:[A-Z]?[a-z-]+ )*?[A-Z]?[a-z-]+(?: \d+(?:(?:, | and )\d+)*)?)`;
 export const AT = String.raw`at \{(\d+)\}`;
-export const reading = (words: string, condition: Reading[1]): Reading => [new RegExp(words, 'g'), condition];
+export const regexVerifier = (words: string, condition: SentenceVerifier[1]): SentenceVerifier => [new RegExp(words, 'g'), condition];
 
 const LIST = String.raw`\d+(?:(?:, | and )\d+)*`;
 const PROCESS_NAME = `(?:[A-Z]?[a-z]+ ${LIST}(?: and [a-z]+ ${LIST})*|[Tt]he (?:queue|dead-letter queue|result store|photo store|job board|lock service|dispatcher|clients|album)|[Ss]torage)`;
@@ -103,26 +103,26 @@ const PLACEHOLDERS: { readonly [placeholder: string]: string } = {
  * Creates a verifier from a pattern with placeholders, such as `{who} created {job} {at}`. `condition` is a predicate,
  * or entry kinds of which the trace must have a matching entry.
  */
-export function says(
+export function templateVerifier(
   pattern: string,
-  condition: string | readonly string[] | ((context: Told, captured: Said) => unknown),
-): Reading {
+  condition: string | readonly string[] | ((context: AnswerContext, captured: PatternGroups) => unknown),
+): SentenceVerifier {
   const words = pattern.replace(/\{([a-z]+)\}/g, (_, placeholder: string) => PLACEHOLDERS[placeholder]!);
   const check =
     typeof condition === 'function'
       ? condition
-      : (context: Told, captured: Said) => noted(condition, context, captured).length > 0;
+      : (context: AnswerContext, captured: PatternGroups) => findMatchingEntries(condition, context, captured).length > 0;
   return [new RegExp(words, 'g'), (context, ...groups) => Boolean(check(context, groups.at(-1) as never))];
 }
 
 /** The entries of these kinds that match the captured process, job, time and text. */
-export function noted(kinds: string | readonly string[], context: Told, captured: Said = {}): readonly TraceEntry[] {
+export function findMatchingEntries(kinds: string | readonly string[], context: AnswerContext, captured: PatternGroups = {}): readonly TraceEntry[] {
   const { who, other, job, at, words } = captured;
-  const named = [who, other].flatMap((one) => (one === undefined ? [] : whoIn(one, context)));
+  const named = [who, other].flatMap((one) => (one === undefined ? [] : parseAddresses(one, context)));
   const isAbout = (entry: TraceEntry) =>
     job !== undefined
-      ? numberOfJob(entry) === Number(job)
-      : context.jobs.length === 0 || numberOfJob(entry) === undefined || context.jobs.includes(numberOfJob(entry));
+      ? getEntryJobId(entry) === Number(job)
+      : context.jobs.length === 0 || getEntryJobId(entry) === undefined || context.jobs.includes(getEntryJobId(entry));
   return context.entries.filter(
     (one) =>
       kinds.includes(one.kind) &&
@@ -134,25 +134,25 @@ export function noted(kinds: string | readonly string[], context: Told, captured
 }
 
 /** Whether a duration such as "4.8 seconds" equals `micros`, allowing for rounding. */
-export function lasts(span: string | undefined, micros: Micros): boolean {
+export function matchesDuration(span: string | undefined, micros: Micros): boolean {
   const [, number, unit] = /([\d.]+) (ms|second|hour)/.exec(span!)!;
   const unitMicros = { ms: 1_000, second: 1_000_000, hour: 3_600_000_000 }[unit!]!;
   return Math.abs(Number(number) * unitMicros - micros) <= (unit === 'second' ? 0.051 : 0.51) * unitMicros;
 }
 
 /** Whether a phrase such as "Jobs 2 and 3" or "7 jobs" describes exactly these ids. */
-export function areJobs(words: string | undefined, ids: Iterable<number>): boolean {
+export function matchesJobs(words: string | undefined, ids: Iterable<number>): boolean {
   const all = new Set(ids);
   const numbers = extractNumbers(words!);
   if (/^\d/.test(words!)) return all.size === numbers[0];
   return all.size === numbers.length && numbers.every((one) => all.has(one));
 }
 
-export const count = (times: string | undefined): number =>
+export const parseTimes = (times: string | undefined): number =>
   times === 'once' ? 1 : times === 'twice' ? 2 : Number.parseInt(times!, 10);
 
 /** A process's in-memory state, or its disk if it is down. */
-export function mindOf<T>(address: Address | undefined, { view }: Now): T {
+export function getProcessState<T>(address: Address | undefined, { view }: RunSoFar): T {
   const { data, disk } = view.process(address!) ?? ({} as Partial<ProcessView>);
   return (data ?? disk ?? {}) as T;
 }

@@ -2,14 +2,14 @@ import { draw } from '../../src/simulation/kernel/random.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 
 /** Random parameters and a script of random faults, derived from a seed. */
-export type Chaos = {
+export type ChaosScenario = {
   readonly seed: number;
   readonly parameters: Record<string, unknown>;
   readonly script: readonly ScenarioEntry[];
 };
 
 /** The faults end at this time: processes are restarted and the network is healed. */
-export const CALM_MS = 16_000;
+export const FAULTS_END_MS = 16_000;
 
 export type ChaosOptions = {
   /** Parameters that override the random ones. */
@@ -20,7 +20,7 @@ export type ChaosOptions = {
 };
 
 /** Generates a run's parameters and about twenty actions. These draws are independent of the run's own. */
-export function chaos(seed: number, { fixed = {}, wipes = false, actions = 22 }: ChaosOptions = {}): Chaos {
+export function createChaosScenario(seed: number, { fixed = {}, wipes = false, actions = 22 }: ChaosOptions = {}): ChaosScenario {
   let counter = 0;
   const random = () => draw(seed, 'chaos', counter++);
   const pick = <T>(...choices: readonly T[]): T => choices[Math.floor(random() * choices.length)]!;
@@ -68,7 +68,7 @@ export function chaos(seed: number, { fixed = {}, wipes = false, actions = 22 }:
   const addresses = ['broker', 'broker', 'worker-1', 'worker-2', 'dead-letter-queue', 'result-store', 'producer-1'];
   const script: ScenarioEntry[] = [];
   for (let n = 0; n < actions; n++) {
-    const atMs = Math.round(500 + random() * (CALM_MS - 1_000));
+    const atMs = Math.round(500 + random() * (FAULTS_END_MS - 1_000));
     const target = pick(...addresses, 'busy-worker', 'any-worker');
     const action = pick(
       'crash',
@@ -151,12 +151,12 @@ export function chaos(seed: number, { fixed = {}, wipes = false, actions = 22 }:
     'worker-1',
     'worker-2',
   ]) {
-    script.push({ atMs: CALM_MS, do: 'restart', target }, { atMs: CALM_MS, do: 'resume', target });
+    script.push({ atMs: FAULTS_END_MS, do: 'restart', target }, { atMs: FAULTS_END_MS, do: 'resume', target });
   }
-  script.push({ atMs: CALM_MS, do: 'heal' }, { atMs: CALM_MS, do: 'mend', from: 'worker-1', to: 'broker' });
-  script.push({ atMs: CALM_MS, do: 'mend', from: 'worker-1', to: 'result-store' });
+  script.push({ atMs: FAULTS_END_MS, do: 'heal' }, { atMs: FAULTS_END_MS, do: 'mend', from: 'worker-1', to: 'broker' });
+  script.push({ atMs: FAULTS_END_MS, do: 'mend', from: 'worker-1', to: 'result-store' });
   for (const parameter of ['messageLossProbability', 'messageDuplicationProbability', 'failureProbability'])
-    script.push({ atMs: CALM_MS, do: 'set', parameter, value: 0 });
-  script.push({ atMs: CALM_MS, do: 'set', parameter: 'workers', value: 3 });
+    script.push({ atMs: FAULTS_END_MS, do: 'set', parameter, value: 0 });
+  script.push({ atMs: FAULTS_END_MS, do: 'set', parameter: 'workers', value: 3 });
   return { seed, parameters, script: script.sort((a, b) => a.atMs - b.atMs) };
 }

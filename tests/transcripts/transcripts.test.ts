@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { startRun } from '../../src/analysis/run.ts';
 import { msToMicros } from '../../src/simulation/kernel/index.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /** Scenarios whose whole story stands in a text file beside this test, and reads as the lesson's own. */
@@ -17,7 +17,7 @@ const writes = process.env.TELL === 'again';
 
 function story(id: string): string {
   const scenario = catalogue.presets.find((one) => one.preset === id)!;
-  const world = worldOf(scenario.world)!;
+  const world = getWorld(scenario.world)!;
   const entries: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
   simulation.runUntil(msToMicros(scenario.untilMs));

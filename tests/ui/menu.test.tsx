@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { MenuButton, placeAtThumb, placeBeside, type Side } from '../../src/ui/index.ts';
+import { MenuButton, placeDocked, placeBeside, type Side } from '../../src/ui/index.ts';
 
 function items(onSelect = vi.fn()) {
   return [
@@ -113,10 +113,10 @@ describe('popover placement', () => {
 
   it('on a phone, docks at the bottom in portrait and at the right in landscape, clear of its anchor', () => {
     const anchor = { left: 200, top: 380, width: 60, height: 60 };
-    const portrait = placeAtThumb(anchor, { width: 384, height: 260 }, window);
+    const portrait = placeDocked(anchor, { width: 384, height: 260 }, window);
     expect(portrait.top).toBeGreaterThanOrEqual(440);
     expect(portrait.top + portrait.maxHeight).toBeLessThanOrEqual(600);
-    const landscape = placeAtThumb(anchor, { width: 256, height: 260 }, { width: 844, height: 390 });
+    const landscape = placeDocked(anchor, { width: 256, height: 260 }, { width: 844, height: 390 });
     expect(landscape).toMatchObject({ left: 580, top: 122 });
   });
 

@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Button, Dialog, Lamp, lazyComponent, Panel, Segmented, Select, Switch } from '../../src/ui/index.ts';
+import { Button, Dialog, StatusIndicator, lazyComponent, Panel, Segmented, Select, Switch } from '../../src/ui/index.ts';
 import { lazyModule, preloadModules } from '../../src/ui/lazyModule.ts';
 import { useNewVersion } from '../../src/ui/newVersion.ts';
 
@@ -57,10 +57,10 @@ describe('small components', () => {
   it('Lamp: each state has text, not only a colour', () => {
     render(
       <>
-        <Lamp state="kept" label="A" />
-        <Lamp state="broken" label="B" onPress={() => {}} />
-        <Lamp state="pending" label="C" />
-        <Lamp state="unknown" label="D" />
+        <StatusIndicator state="kept" label="A" />
+        <StatusIndicator state="broken" label="B" onPress={() => {}} />
+        <StatusIndicator state="pending" label="C" />
+        <StatusIndicator state="unknown" label="D" />
       </>,
     );
     expect(screen.getByRole('button')).toHaveAccessibleName(/B.*Broken/);

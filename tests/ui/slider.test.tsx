@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NumberField, Slider, type SliderProps } from '../../src/ui/index.ts';
-import { positionOf, type Range, SLIDER_POSITIONS, stepFrom, valueAt } from '../../src/ui/sliderScale.ts';
+import { valueToPosition, type Range, SLIDER_POSITIONS, stepFrom, positionToValue } from '../../src/ui/sliderScale.ts';
 
 /** A parent that updates only on commit, as the panels do. */
 function ControlledSlider(props: Partial<SliderProps> & { readonly onCommit?: (value: number) => void }) {
@@ -161,11 +161,11 @@ describe('the logarithmic track', () => {
   ];
 
   it.each(ranges)('reaches both ends and is monotonic (%o)', (one) => {
-    expect(valueAt(0, one)).toBe(one.min);
-    expect(valueAt(SLIDER_POSITIONS, one)).toBe(one.max);
+    expect(positionToValue(0, one)).toBe(one.min);
+    expect(positionToValue(SLIDER_POSITIONS, one)).toBe(one.max);
     let before = Number.NEGATIVE_INFINITY;
     for (let position = 0; position <= SLIDER_POSITIONS; position += 1) {
-      const value = valueAt(position, one);
+      const value = positionToValue(position, one);
       expect(value).toBeGreaterThanOrEqual(before);
       before = value;
     }
@@ -184,6 +184,6 @@ describe('the logarithmic track', () => {
 
   it('gives each order of magnitude the same space', () => {
     const one: Range = { min: 1, max: 10_000, step: 1, scale: 'log' };
-    expect(positionOf(100, one)).toBeCloseTo(SLIDER_POSITIONS / 2, 6);
+    expect(valueToPosition(100, one)).toBeCloseTo(SLIDER_POSITIONS / 2, 6);
   });
 });

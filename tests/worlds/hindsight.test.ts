@@ -3,7 +3,7 @@ import { getFaultDurationMs } from '../../src/analysis/hindsight/singleFault.ts'
 import { getMetricValues, startRun } from '../../src/analysis/run.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { checkParameter } from '../../src/simulation/scenarios/parameters.ts';
-import { hindsightOf } from '../../src/worlds/hindsight.ts';
+import { hindsightByWorld } from '../../src/worlds/hindsight.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -27,7 +27,7 @@ const GIVEN: { readonly [what: string]: readonly string[] } = {
 };
 
 describe.each(worlds)('the hindsight configuration of $id', (world) => {
-  const { choices, rules = [], prices, replaceable, repairs = [], exposed, breakCounts } = hindsightOf[world.id]!;
+  const { choices, rules = [], prices, replaceable, repairs = [], exposed, breakCounts } = hindsightByWorld[world.id]!;
   const chosen = choices.flatMap(({ setting, together = [] }) => [setting, ...together]);
   const names = world.parameters.map(({ name }) => name);
 
@@ -48,7 +48,7 @@ describe.each(worlds)('the hindsight configuration of $id', (world) => {
 
   test('defines a fault duration for any timeout settings', () => {
     for (const scenario of catalogue.presets.filter((one) => one.world === world.id))
-      expect(getFaultDurationMs(scenario, hindsightOf[world.id]!)).toBeGreaterThan(0);
+      expect(getFaultDurationMs(scenario, hindsightByWorld[world.id]!)).toBeGreaterThan(0);
   });
 
   test('offers only valid parameter values', () => {

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { findFixes } from '../../src/analysis/hindsight/findFixes.ts';
 import { getInterventionCommands } from '../../src/analysis/hindsight/intervention.ts';
 import { runScenario, startRun } from '../../src/analysis/run.ts';
-import { actionsOf } from '../../src/features/panels/actions.ts';
+import { getStageActions } from '../../src/features/panels/actions.ts';
 import { isOnCall, MAX_ON_CALL_ACTIONS } from '../../src/simulation/scenarios/onCall.ts';
 import type { StageAction } from '../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../src/worlds/index.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const rounds = catalogue.presets.filter(isOnCall);
@@ -15,7 +15,7 @@ test('each world has an on-call round', () => {
 });
 
 describe.each(rounds.map((round) => [round.preset!, round] as const))('%s', (_, round) => {
-  const world = worldOf(round.world)!;
+  const world = getWorld(round.world)!;
   const { promise } = round.shownWhen as { readonly promise: string };
   const breaksMs = runScenario(round, world).promises.find(({ id }) => id === promise)!.brokenAtMs!;
 
@@ -37,7 +37,7 @@ describe.each(rounds.map((round) => [round.preset!, round] as const))('%s', (_, 
     const winning = [...findFixes(round, world, promise)].filter(
       ({ change, untilMicros }) =>
         untilMicros > beganMs * 1_000 &&
-        getInterventionCommands(change).every((command) => actionsOf(world, round).some(isOffered(command))),
+        getInterventionCommands(change).every((command) => getStageActions(world, round).some(isOffered(command))),
     );
     expect(winning.length).toBeGreaterThan(0);
   });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { findFixes } from '../../src/analysis/hindsight/findFixes.ts';
 import { runScenario } from '../../src/analysis/run.ts';
-import { worldOf } from '../../src/worlds/index.ts';
-import { outageOf, outages } from '../../src/worlds/outages.ts';
+import { getWorld } from '../../src/worlds/index.ts';
+import { findOutage, outages } from '../../src/worlds/outages.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 test('every scenario named after an outage’s year links to that outage', () => {
@@ -23,7 +23,7 @@ describe.each(outages)('$preset', ({ preset, date, report, different }) => {
   });
 
   test('violates an invariant within a minute of playback, and a single change prevents that', () => {
-    const world = worldOf(scenario.world)!;
+    const world = getWorld(scenario.world)!;
     const broken = runScenario(scenario, world).promises.filter(({ kept }) => kept === false);
     expect(Math.min(...broken.map(({ brokenAtMs }) => brokenAtMs!)) / scenario.speed).toBeLessThan(60_000);
     expect(broken.some(({ id }) => findFixes(scenario, world, id).next().done === false)).toBe(true);
@@ -31,6 +31,6 @@ describe.each(outages)('$preset', ({ preset, date, report, different }) => {
 });
 
 test('other scenarios link to no outage', () => {
-  expect(outageOf('naive')).toBeUndefined();
-  expect(outageOf(undefined)).toBeUndefined();
+  expect(findOutage('naive')).toBeUndefined();
+  expect(findOutage(undefined)).toBeUndefined();
 });

@@ -4,7 +4,7 @@ import type { ScenarioEntry, SideName } from '../../src/simulation/scenarios/typ
 import { failoverRangesSeconds } from '../../src/worlds/leader-election/library/defaults.ts';
 import { library } from '../../src/worlds/released.ts';
 import { DistributionRun, set } from '../support/distribution.ts';
-import { WatchedRun } from '../support/watchedRun.ts';
+import { CheckedRun } from '../support/watchedRun.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 
 describe('outcomes quoted in questions and answers', () => {
@@ -35,7 +35,7 @@ describe('leaderless time, over all crash times', () => {
     const seconds = Array.from({ length: 24 }, (_, index) => {
       const script = [{ ...crash!, atMs: 5_000 + 870 * index }];
       return (
-        new WatchedRun({ ...scenario, parameters, script }, index + 1).runUntil(95_000).figure('leaderlessLastMs')! /
+        new CheckedRun({ ...scenario, parameters, script }, index + 1).runUntil(95_000).figure('leaderlessLastMs')! /
         1_000
       );
     });

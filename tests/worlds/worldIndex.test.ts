@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { findPreset, findWorld } from '../../src/simulation/scenarios/catalogue.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { worldOfInput } from '../../src/worlds/inputWorld.ts';
-import { worldNamedBy } from '../../src/worlds/namedWorld.ts';
+import { getWorldIdFromInput } from '../../src/worlds/inputWorld.ts';
+import { resolveWorldId } from '../../src/worlds/namedWorld.ts';
 import { catalogueLoaders } from '../../src/worlds/parts.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { worldIndex, worldOfPreset } from '../../src/worlds/worldIndex.ts';
+import { worldIndex, getWorldIdOfPreset } from '../../src/worlds/worldIndex.ts';
 
 describe('before a world is loaded', () => {
   test('its title and the ids of its scenarios are known, in the order of the library', () => {
@@ -20,18 +20,18 @@ describe('before a world is loaded', () => {
 
   test('a library scenario resolves to its world', () => {
     for (const { preset, world } of catalogue.presets) {
-      expect(worldOfPreset(preset)).toBe(world);
-      expect(worldNamedBy({ preset })).toEqual({ ok: true, value: world });
+      expect(getWorldIdOfPreset(preset)).toBe(world);
+      expect(resolveWorldId({ preset })).toEqual({ ok: true, value: world });
     }
   });
 
   test('a world is found by its id', () => {
-    for (const { id } of catalogue.worlds) expect(worldNamedBy({ world: id })).toEqual({ ok: true, value: id });
+    for (const { id } of catalogue.worlds) expect(resolveWorldId({ world: id })).toEqual({ ok: true, value: id });
   });
 
   test.each(['naiv', 'NAIVE', '', 7, {}])('%o is rejected with the same error as from the full catalogue', (name) => {
-    expect(worldNamedBy({ preset: name })).toEqual(findPreset(catalogue, name));
-    expect(worldNamedBy({ world: name })).toEqual(findWorld(catalogue, name));
+    expect(resolveWorldId({ preset: name })).toEqual(findPreset(catalogue, name));
+    expect(resolveWorldId({ world: name })).toEqual(findWorld(catalogue, name));
   });
 });
 
@@ -56,11 +56,11 @@ describe('arbitrary input', () => {
     { format: 1, world: 'work-queu', seed: 1, untilMs: 1, sript: [] },
     { format: 1, world: 'work-queu', untilMs: 1 },
   ])('%j is rejected with the same error as from the full catalogue', (input) => {
-    expect(worldOfInput(input)).toEqual(checkScenario(input, catalogue));
+    expect(getWorldIdFromInput(input)).toEqual(checkScenario(input, catalogue));
   });
 
   test('a scenario resolves to its world even if it is otherwise invalid', () => {
-    expect(worldOfInput({ format: 1, preset: 'naive', untilMs: -1 })).toEqual({ ok: true, value: 'work-queue' });
-    expect(worldOfInput({ format: 1, world: 'work-queue', seed: 1, untilMs: 1 }).ok).toBe(true);
+    expect(getWorldIdFromInput({ format: 1, preset: 'naive', untilMs: -1 })).toEqual({ ok: true, value: 'work-queue' });
+    expect(getWorldIdFromInput({ format: 1, world: 'work-queue', seed: 1, untilMs: 1 }).ok).toBe(true);
   });
 });

@@ -2,7 +2,7 @@ import { formatDuration, formatNumber } from '../../format/format.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { MetricValue } from '../../simulation/metrics/metric.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { hindsightOf } from '../../worlds/hindsight.ts';
+import { hindsightByWorld } from '../../worlds/hindsight.ts';
 import { getMetricValues, startRun } from '../run.ts';
 import { applyFix, type Fix, getFixTimeMicros } from './fix.ts';
 
@@ -14,7 +14,7 @@ const COST_THRESHOLD_FACTOR = 1.25;
  * cost.
  */
 export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
-  const ids = hindsightOf[world.id]?.prices ?? [];
+  const ids = hindsightByWorld[world.id]?.prices ?? [];
   const metrics = world.measures.filter((metric) => metric.figures(metric.start, 0).some(({ id }) => ids.includes(id)));
   const counted = { ...world, watchers: [], measures: metrics };
   const getFinalMetrics = (played: Scenario): readonly MetricValue[] => {

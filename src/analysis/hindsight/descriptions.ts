@@ -3,7 +3,7 @@ import { isKernelCommand } from '../../simulation/kernel/kernelCommand.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { formatCommand } from '../../simulation/scenarios/formatCommand.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
-import { hindsightOf } from '../../worlds/hindsight.ts';
+import { hindsightByWorld } from '../../worlds/hindsight.ts';
 import type { Fix } from './fix.ts';
 import { getInterventionCommands } from './intervention.ts';
 import type { LateChange, PartialFix } from './lateChanges.ts';
@@ -15,7 +15,7 @@ const REACTION_TIME_MICROS = 1_000_000;
 export const describeFix = ({ change }: Fix, world: World): string => {
   const getCustomLabel = (command: Command) =>
     isKernelCommand(command) && command.do === 'set'
-      ? hindsightOf[world.id]?.choices.find(({ setting }) => setting === command.parameter)?.words?.(command.value)
+      ? hindsightByWorld[world.id]?.choices.find(({ setting }) => setting === command.parameter)?.words?.(command.value)
       : undefined;
   return change.kind === 'action'
     ? change.words

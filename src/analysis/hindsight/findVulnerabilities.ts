@@ -1,6 +1,6 @@
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { hindsightOf } from '../../worlds/hindsight.ts';
+import { hindsightByWorld } from '../../worlds/hindsight.ts';
 import { type FaultInterval, getFaultIntervals, getIntervalMidpoint } from './faultIntervals.ts';
 import { createFaultTrial } from './faultTrial.ts';
 import { selectInitialIntervals, selectNextIntervals } from './intervalSelection.ts';
@@ -28,7 +28,7 @@ export function* findVulnerabilities(
   fault: SingleFault,
   maxTrials = MAX_TRIALS,
 ): Generator<VulnerabilityReport> {
-  const hindsight = hindsightOf[world.id];
+  const hindsight = hindsightByWorld[world.id];
   // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
   if (hindsight === undefined || scenario.rule !== undefined) return;
   const forMs = getFaultDurationMs(scenario, hindsight);

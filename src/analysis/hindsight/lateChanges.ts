@@ -3,7 +3,7 @@ import type { Micros } from '../../simulation/kernel/types.ts';
 import type { MetricValue } from '../../simulation/metrics/metric.ts';
 import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { hindsightOf } from '../../worlds/hindsight.ts';
+import { hindsightByWorld } from '../../worlds/hindsight.ts';
 import { startRun } from '../run.ts';
 import type { Fix } from './fix.ts';
 import { applyInterventionAt, type Intervention } from './intervention.ts';
@@ -42,7 +42,7 @@ export function createPartialFixFinder(
   world: World,
   invariantId: string,
 ): (row: FixDeadline) => PartialFix | undefined {
-  const metricId = hindsightOf[world.id]?.breakCounts[invariantId];
+  const metricId = hindsightByWorld[world.id]?.breakCounts[invariantId];
   let counter: ViolationCounter | undefined;
   return ({ change, untilMicros }) => {
     if (metricId === undefined || change.kind === 'action' || untilMicros === 0) return undefined;

@@ -1,6 +1,6 @@
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { hindsightOf } from '../../worlds/hindsight.ts';
+import { hindsightByWorld } from '../../worlds/hindsight.ts';
 import type { Fix } from './fix.ts';
 import { withSettings } from './intervention.ts';
 import { findLatestHelpfulTime } from './latestHelpfulTime.ts';
@@ -24,7 +24,7 @@ function getCandidateSettings(
   { parameters, rule }: Scenario,
   world: World,
 ): readonly SettingAlternatives[] | undefined {
-  const hindsight = hindsightOf[world.id];
+  const hindsight = hindsightByWorld[world.id];
   // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
   if (hindsight === undefined || rule !== undefined) return undefined;
   return getSettingAlternatives(parameters, world, hindsight).filter(({ lists }) =>
@@ -49,7 +49,7 @@ function failsWithoutReplay(query: FixQuery, scenario: Scenario): boolean {
 
 export function createSearchPartRunner(scenario: Scenario, world: World, invariantId: string): SearchPartRunner {
   const settings = getCandidateSettings(scenario, world) ?? [];
-  const query = { world, hindsight: hindsightOf[world.id]!, promise: invariantId };
+  const query = { world, hindsight: hindsightByWorld[world.id]!, promise: invariantId };
   const failing = runFailingScenario(query, scenario, RUN_LENGTH_FACTOR);
   if (failing === undefined || !failsWithoutReplay(query, scenario)) return () => ({ isRule: false, rows: [] });
   let search: FixSearch | undefined;

@@ -1,19 +1,19 @@
 import type { MouseEvent } from 'react';
-import { useSession, useTheSession } from '../../features/panels/useSession.ts';
+import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import { microsToMs } from '../../simulation/kernel/time.ts';
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
 import styles from './StageRoom.module.css';
 
 /** Link from an embed to the full playground, with the current run, playback time and user actions. */
-export function OpenWhole() {
-  const session = useTheSession();
+export function OpenInPlaygroundLink() {
+  const session = useSessionStore();
   const title = useSession(({ scenario }) => scenario.title);
   const updateHref = (event: MouseEvent<HTMLAnchorElement>) => {
     const state = session.getState();
     const { scenario, viewMicros } = state;
     const viewMs = microsToMs(viewMicros);
-    const href = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
+    const href = createLink(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
     if (href !== undefined) event.currentTarget.href = href;
   };
   return (

@@ -1,29 +1,29 @@
 import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
-import { AnswersContext } from '../../features/panels/opening.ts';
+import { CanRevealAnswersContext } from '../../features/panels/opening.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
-import type { Show } from '../../features/panels/Stage/index.ts';
+import type { SceneController } from '../../features/panels/Stage/index.ts';
 import { Transport } from '../../features/panels/Transport/index.ts';
-import { useSecondSide } from '../../features/panels/useSecondSide.ts';
+import { useSecondSession } from '../../features/panels/useSecondSide.ts';
 import { useSession } from '../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../features/panels/whyStore.ts';
-import { comparisonOf } from '../../playback/comparison.ts';
+import { getComparison } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { hasBegun } from '../../state/isShown.ts';
 import { cx, lazyComponent, useMediaQuery } from '../../ui/index.ts';
-import type { SidesProps } from '../playground/compare/Sides.tsx';
+import type { ComparisonViewProps } from '../playground/compare/Sides.tsx';
 import { ActionRow } from '../playground/overlay/ActionRow.tsx';
 import { Caption } from '../playground/overlay/Caption.tsx';
 import { Why } from '../playground/overlay/Why.tsx';
 import type { PlaygroundLayoutProps } from '../playground/PlaygroundLayout.tsx';
-import { useUnit } from '../playground/size.ts';
+import { useFontScale } from '../playground/size.ts';
 import { STAGE_COMPONENTS } from '../playground/stageViews.ts';
-import { useKeys } from '../playground/useKeys.ts';
-import { OpenWhole } from './OpenWhole.tsx';
+import { useKeyboardShortcuts } from '../playground/useKeys.ts';
+import { OpenInPlaygroundLink } from './OpenWhole.tsx';
 import styles from './StageRoom.module.css';
 
-const Sides = lazyComponent<SidesProps>('both stages', () => import('../playground/compare/Sides.tsx'));
+const Sides = lazyComponent<ComparisonViewProps>('both stages', () => import('../playground/compare/Sides.tsx'));
 
 /** Heights of the overlay's rows, before scaling by `unit`. */
 const ACTIONS_PX = 52;
@@ -43,14 +43,14 @@ const NO_OP_COMMANDS = {
 const neverRevealAnswers = () => false;
 
 /** Layout of an iframe embed: actions, stage, caption and timeline. It persists nothing. */
-export function StageRoom({ session, link }: PlaygroundLayoutProps) {
-  const unit = useUnit();
+export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
+  const unit = useFontScale();
   const isNarrow = useMediaQuery('(max-width: 46rem)');
   const isShort = useMediaQuery('(max-height: 22rem)');
   const isSmall = isNarrow || isShort;
   const whyQuery = useWhyQuery();
-  const comparison = comparisonOf(session);
-  const second = useSecondSide(session);
+  const comparison = getComparison(session);
+  const second = useSecondSession(session);
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
   // An embed has no switch: its author chose the view.
   const stageView = useSession((state) => (second === undefined ? state.stageView : 'picture'));
@@ -58,19 +58,19 @@ export function StageRoom({ session, link }: PlaygroundLayoutProps) {
   // Load the caption chunk only when there is something to show.
   const needsCaption =
     useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
-  const [show, setShow] = useState<Pick<Show, 'quietPlace'>>();
+  const [show, setShow] = useState<Pick<SceneController, 'quietPlace'>>();
 
   useEffect(() => {
     const player = createPlayer(comparison.playable);
     return () => player.destroy();
   }, [comparison]);
 
-  useKeys(session, NO_OP_COMMANDS);
+  useKeyboardShortcuts(session, NO_OP_COMMANDS);
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(
     (scenario: Scenario, viewMicros?: number) => {
-      const href = linkOf(scenario, { theme, ui, stageView });
+      const href = createLink(scenario, { theme, ui, stageView });
       if (href === undefined) return;
       session.getState().open(scenario, { viewMicros, stageView });
       session.getState().play();
@@ -82,7 +82,7 @@ export function StageRoom({ session, link }: PlaygroundLayoutProps) {
   const insets = useMemo(() => ({ top: isShort ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isShort, unit]);
 
   return (
-    <AnswersContext value={neverRevealAnswers}>
+    <CanRevealAnswersContext value={neverRevealAnswers}>
       <div className={styles.room} style={{ '--unit': unit } as CSSProperties}>
         <div className={cx(styles.stage, second && styles.sides)}>
           <PanelBoundary name="the stage">
@@ -107,8 +107,8 @@ export function StageRoom({ session, link }: PlaygroundLayoutProps) {
             <Transport />
           </PanelBoundary>
         </div>
-        <OpenWhole />
+        <OpenInPlaygroundLink />
       </div>
-    </AnswersContext>
+    </CanRevealAnswersContext>
   );
 }

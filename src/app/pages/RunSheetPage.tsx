@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { commonContingencies, offlineTips, preparationSteps } from '../../curriculum/facilitating.ts';
 import type { DiscussionQuestion, Lesson, RunSheet, RunSheetRow } from '../../curriculum/lesson.ts';
-import { RoomCode } from '../../features/share/RoomCode.tsx';
+import { LessonQrDialog } from '../../features/share/RoomCode.tsx';
 import { usePreset } from '../../state/useCatalogue.ts';
 import { Button, cx, Lazy, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
@@ -88,7 +88,7 @@ function QrCodeButton({ lesson }: { readonly lesson: Lesson }) {
       <Button size="small" onClick={() => setOpen(true)}>
         QR code for the room
       </Button>
-      {isOpen && <RoomCode lesson={lesson} onClose={() => setOpen(false)} />}
+      {isOpen && <LessonQrDialog lesson={lesson} onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -2,13 +2,13 @@ import { type ReactNode, useState } from 'react';
 import { CSHARP_SERIES_URL } from '../../curriculum/reference/csharp.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { Button, DownloadIcon } from '../../ui/index.ts';
-import { recorder } from './csharpCode.prepared.ts';
+import { recorderSource } from './csharpCode.prepared.ts';
 import styles from './SeriesSteps.module.css';
 
 const FOLDER = CSHARP_SERIES_URL.split('/').at(-1);
 
 /** The usage example from the comment in `Recording.cs`. */
-const USAGE_LINES = [...recorder.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line);
+const USAGE_LINES = [...recorderSource.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line);
 
 /** Step-by-step instructions for replaying a test of the C# workshop series on the stage. */
 export function SeriesSteps() {
@@ -60,13 +60,13 @@ function Step({
 function RecorderButtons() {
   const [isCopied, setCopied] = useState(false);
   const copy = () =>
-    navigator.clipboard.writeText(recorder).then(
+    navigator.clipboard.writeText(recorderSource).then(
       () => setCopied(true),
       () => setCopied(false),
     );
   return (
     <span className={styles.buttons}>
-      <Button size="small" icon={<DownloadIcon />} onClick={() => saveFile('Recording.cs', recorder, 'text/plain')}>
+      <Button size="small" icon={<DownloadIcon />} onClick={() => saveFile('Recording.cs', recorderSource, 'text/plain')}>
         Save Recording.cs
       </Button>
       <Button size="small" onClick={copy}>

@@ -39,4 +39,4 @@ export const csharpCode: { readonly [name: string]: { readonly csharp: string; r
   );
 
 /** The source of the test recorder for the C# series. */
-export const recorder: string = csharpSources['../../../docs/csharp/Recording.cs'] ?? '';
+export const recorderSource: string = csharpSources['../../../docs/csharp/Recording.cs'] ?? '';

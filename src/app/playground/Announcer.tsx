@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { scrubbing } from '../../features/panels/scrubbing.ts';
 import { isMoving, subscribeThrottled } from '../../features/panels/sessionThrottle.ts';
-import { useTheSession } from '../../features/panels/useSession.ts';
+import { useSessionStore } from '../../features/panels/useSession.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { formatDuration, VisuallyHidden } from '../../ui/index.ts';
 
@@ -14,7 +14,7 @@ const DEBOUNCE_MS = 300;
  * Live region for screen readers: at most one sentence every two seconds, and none while the user scrubs the timeline.
  */
 export function Announcer() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const [text, setText] = useState('');
   useEffect(() => {
     let announcedAtMs = Number.NEGATIVE_INFINITY;

@@ -1,8 +1,8 @@
 import { memo, type ReactNode, useMemo, useState } from 'react';
-import { Ask } from '../../features/authoring/Ask.tsx';
-import { Signed } from '../../features/authoring/Signed.tsx';
-import { useSecondSide } from '../../features/panels/useSecondSide.ts';
-import { useFrame, useSession, useTheSession } from '../../features/panels/useSession.ts';
+import { QuestionDialog } from '../../features/authoring/Ask.tsx';
+import { ScenarioByline } from '../../features/authoring/Signed.tsx';
+import { useSecondSession } from '../../features/panels/useSecondSide.ts';
+import { useFrame, useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isChangedRun } from '../../state/changed.ts';
@@ -11,11 +11,11 @@ import { hasBegun } from '../../state/isShown.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { Button, FullScreenIcon, IconButton, MenuButton, MoreIcon, ShareIcon } from '../../ui/index.ts';
 import styles from './Bar.module.css';
-import { Common } from './compare/Common.tsx';
+import { ComparisonHeadline } from './compare/Common.tsx';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 import { ViewSwitch } from './ViewSwitch.tsx';
 
-export type BarProps = {
+export type TopBarProps = {
   readonly isPhone: boolean;
   readonly siteMenu: ReactNode;
   readonly onOpen: (scenario: Scenario) => void;
@@ -27,14 +27,14 @@ export type BarProps = {
 };
 
 /** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. It never wraps. */
-export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: BarProps) {
+export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: TopBarProps) {
   const live = useLiveSession();
   return (
     <header className={styles.bar}>
       {siteMenu}
       <div className={styles.left}>
         <ScenarioName {...menu} />
-        {!menu.isPhone && <Signed />}
+        {!menu.isPhone && <ScenarioByline />}
       </div>
       <Headline isShort={menu.isPhone} />
       <div className={styles.tools}>
@@ -60,10 +60,10 @@ export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view,
 
 /** The headline metric. In a comparison each side shows its own, so this shows what the sides have in common. */
 function Headline({ isShort }: { readonly isShort: boolean }) {
-  if (useSecondSide(useTheSession()) === undefined) return <HeadlineMetric isShort={isShort} />;
+  if (useSecondSession(useSessionStore()) === undefined) return <HeadlineMetric isShort={isShort} />;
   return (
     <p className={styles.headline}>
-      <Common isShort={isShort} />
+      <ComparisonHeadline isShort={isShort} />
     </p>
   );
 }
@@ -84,7 +84,7 @@ function HeadlineMetric({ isShort }: { readonly isShort: boolean }) {
 }
 
 /** The scenario's name, which opens the scenario menu. */
-function ScenarioName({ isPhone, onOpen }: Pick<BarProps, 'isPhone' | 'onOpen'>) {
+function ScenarioName({ isPhone, onOpen }: Pick<TopBarProps, 'isPhone' | 'onOpen'>) {
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
   const isChanged = useMemo(() => !isRound(scenario) && isChangedRun(opened, scenario), [opened, scenario]);
@@ -98,7 +98,7 @@ function ScenarioName({ isPhone, onOpen }: Pick<BarProps, 'isPhone' | 'onOpen'>)
         icon={isPhone && <MoreIcon size={20} />}
         menu={(menu) => <ScenarioMenu {...{ menu, onOpen }} onAsk={() => setAsking(true)} />}
       />
-      {isAsking && <Ask onClose={() => setAsking(false)} />}
+      {isAsking && <QuestionDialog onClose={() => setAsking(false)} />}
     </h1>
   );
 }

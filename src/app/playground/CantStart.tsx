@@ -1,15 +1,15 @@
 import { useEffect, useRef } from 'react';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { linkOf } from '../../state/address.ts';
-import { lessonOf } from '../../state/lessonOf.ts';
+import { createLink } from '../../state/address.ts';
+import { parseLessonQuery } from '../../state/lessonOf.ts';
 import { openLink } from '../../state/opening.ts';
-import { linkTextOf } from '../../state/queryLink.ts';
+import { queryToLink } from '../../state/queryLink.ts';
 import { getRepositoryLinks } from '../../state/repository.ts';
-import { LinkButton, Trouble } from '../../ui/index.ts';
+import { LinkButton, ErrorMessage } from '../../ui/index.ts';
 
 /** Error boundary fallback for a run that threw on startup. Calls `onLeft` when the URL changes. */
-export function CantStart({
+export function StartupError({
   error,
   query,
   had,
@@ -25,12 +25,12 @@ export function CantStart({
   useEffect(() => {
     if (query !== failedQuery.current) onLeft();
   }, [query, onLeft]);
-  const requested = openLink(linkTextOf(query, lessonOf(query)?.startsWith));
+  const requested = openLink(queryToLink(query, parseLessonQuery(query)?.startsWith));
   const isDifferentScenario = had && !(requested.ok && isSameScenario(requested.value.scenario, had));
-  const backHref = isDifferentScenario && linkOf(had);
+  const backHref = isDifferentScenario && createLink(had);
   const repository = getRepositoryLinks();
   return (
-    <Trouble
+    <ErrorMessage
       title="This run can’t start, because of a mistake in Lockstep."
       details={error.message}
       actions={
@@ -46,6 +46,6 @@ export function CantStart({
       }
     >
       <p>Your own runs have not changed.</p>
-    </Trouble>
+    </ErrorMessage>
   );
 }

@@ -1,11 +1,11 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { OpenDrawer } from '../../features/panels/drawerStore.ts';
-import { type Drawer, drawersOf } from '../../features/panels/drawers.ts';
+import { type Drawer, getDrawers } from '../../features/panels/drawers.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { DrawerId } from '../../features/panels/registry.tsx';
 import { useSession } from '../../features/panels/useSession.ts';
-import { CheckIcon, cx, isFreeEscape, isTyping } from '../../ui/index.ts';
+import { CheckIcon, cx, isUnhandledEscape, isTyping } from '../../ui/index.ts';
 import styles from './Drawers.module.css';
 import { BookIcon, ChartIcon, ListIcon, SlidersIcon, StackIcon } from './drawerIcons.tsx';
 
@@ -33,7 +33,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   const isBroken = useSession((state) => state.frontier.promises.some(({ verdict }) => verdict.kind === 'broken'));
   const sheet = useRef<HTMLDivElement>(null);
   const [isExpanded, setExpanded] = useState(false);
-  const drawers = drawersOf(world);
+  const drawers = getDrawers(world);
   const current = drawers.find(({ id }) => id === opened?.drawer);
   const drawer = useRef<HTMLElement>(null);
   const more = useRef<HTMLButtonElement>(null);
@@ -110,7 +110,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
           onScroll={({ currentTarget }) => scrollPositions.current.set(current.id, currentTarget.scrollTop)}
           onKeyDown={(event) => {
             // In a text field, Esc closes the suggestions instead.
-            if (!isFreeEscape(event) || isTyping(event.target)) return;
+            if (!isUnhandledEscape(event) || isTyping(event.target)) return;
             event.preventDefault();
             const entry = sheet.current?.querySelector<HTMLElement>('nav [aria-expanded="true"]');
             flushSync(() => onOpen(undefined));

@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { Lesson, Stage, StageId } from '../../curriculum/lesson.ts';
-import { OwnColumn } from '../../features/authoring/lessons/OwnColumn.tsx';
+import { CustomLessonSidebar } from '../../features/authoring/lessons/OwnColumn.tsx';
 import { lessonParts } from '../../features/exercises/lessonParts.ts';
 import { NextWorkshop } from '../../features/lessons/NextWorkshop.tsx';
 import { StageCards } from '../../features/lessons/parts/Cards.tsx';
-import { LessonRoom, type LessonRoomValue } from '../../features/lessons/room.ts';
-import { WithWords } from '../../features/lessons/WithWords.tsx';
+import { LessonHostContext, type LessonHost } from '../../features/lessons/room.ts';
+import { LessonContentLoader } from '../../features/lessons/WithWords.tsx';
 import { useSession } from '../../features/panels/useSession.ts';
-import { OwnOnWall } from '../../features/presenter/OwnOnWall.tsx';
-import { Projected } from '../../features/presenter/Projected.tsx';
+import { ProjectedCustomLesson } from '../../features/presenter/OwnOnWall.tsx';
+import { ProjectedLesson } from '../../features/presenter/Projected.tsx';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { readLessons } from '../../state/kept.ts';
@@ -17,14 +17,14 @@ import { getLessonPosition, setLessonPosition, useLessonPosition } from '../../s
 import { useParticipant } from '../../state/liveSession.ts';
 import { useStored } from '../../state/storage.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx } from '../../ui/index.ts';
-import { lessonAbout, lessons } from '../../worlds/lessons.ts';
+import { findLessonForWorld, lessons } from '../../worlds/lessons.ts';
 import styles from './LessonColumn.module.css';
 
 export type LessonColumnProps = {
   /** The lesson and stage from the URL. Without it, the column opens at the first stage. */
   readonly open: OpenLesson | undefined;
   /** Opens a scenario on the stage. */
-  readonly onOpen: LessonRoomValue['onOpen'];
+  readonly onOpen: LessonHost['onOpen'];
   /** Called when the projected card refers to a different scenario. */
   readonly onCard: (scenario: Scenario, stageView?: StageView) => void;
   /** Called when the lesson stage changes, to update the URL. */
@@ -48,12 +48,12 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
   const isProjected = useIsProjected();
   const participant = useParticipant();
   const world = useSession((state) => state.world.id);
-  const lesson = lessons.find(({ id }) => id === open?.id) ?? lessonAbout(world) ?? lessons[0];
+  const lesson = lessons.find(({ id }) => id === open?.id) ?? findLessonForWorld(world) ?? lessons[0];
   const [selectedStage, setSelectedStage] = useState<StageId>();
   const stageId = open?.stage ?? selectedStage ?? 'context';
   const top = useRef<HTMLDivElement>(null);
   const title = useRef<HTMLHeadingElement>(null);
-  const context = useMemo<LessonRoomValue>(
+  const context = useMemo<LessonHost>(
     () => ({
       notes: false,
       // Keep a custom lesson open when one of its cards opens a scenario.
@@ -81,20 +81,20 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
   const savedLesson = useStored(readLessons).find(({ key }) => key === customPosition?.key);
   if (showsCustomLesson && isProjected && savedLesson)
     return (
-      <LessonRoom value={context}>
-        <OwnOnWall kept={savedLesson} />
-      </LessonRoom>
+      <LessonHostContext value={context}>
+        <ProjectedCustomLesson kept={savedLesson} />
+      </LessonHostContext>
     );
   if (showsCustomLesson)
     return (
-      <LessonRoom value={context}>
-        <OwnColumn
+      <LessonHostContext value={context}>
+        <CustomLessonSidebar
           onClose={() => {
             setCustomOpenedAt(undefined);
             setLessonPosition(undefined);
           }}
         />
-      </LessonRoom>
+      </LessonHostContext>
     );
   if (lesson === undefined) return null;
   const place = Math.max(
@@ -109,18 +109,18 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
   };
   if (isProjected)
     return (
-      <LessonRoom value={context}>
-        <Projected
+      <LessonHostContext value={context}>
+        <ProjectedLesson
           lesson={lesson}
           stage={stage}
           onCard={onCard}
           onOwn={() => setCustomOpenedAt(stageKey)}
           onStage={(id) => goToStage(lesson.stages.find((candidate) => candidate.id === id))}
         />
-      </LessonRoom>
+      </LessonHostContext>
     );
   return (
-    <LessonRoom value={context}>
+    <LessonHostContext value={context}>
       <div ref={top} className={styles.lesson}>
         <header className={styles.head}>
           <p className={styles.name}>
@@ -138,9 +138,9 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
           </h2>
           <p className={styles.aim}>{`${stage.aim} ${stage.minutes} minutes.`}</p>
           {stage.id === 'reflect' && participant && <participant.TakeHome />}
-          <WithWords lesson={lesson} parts={lessonParts}>
+          <LessonContentLoader lesson={lesson} parts={lessonParts}>
             {({ stages }) => <StageCards key={stage.id} stage={stages[stage.id]} />}
-          </WithWords>
+          </LessonContentLoader>
         </article>
         <nav className={styles.ways} aria-label="Previous and next stage">
           {place > 0 ? (
@@ -160,7 +160,7 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
           )}
         </nav>
       </div>
-    </LessonRoom>
+    </LessonHostContext>
   );
 }
 

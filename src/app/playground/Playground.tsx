@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react';
 import { SessionContext } from '../../features/panels/useSession.ts';
-import { createSession, type Session, whenThere } from '../../playback/session.ts';
+import { createSession, type Session, afterSeek } from '../../playback/session.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
@@ -18,23 +18,23 @@ import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
-import { inLesson } from '../../state/address.ts';
+import { toLessonLink } from '../../state/address.ts';
 import { isUnanswered } from '../../state/bets.ts';
-import { presetHere, worldOf } from '../../state/catalogues.ts';
-import { entryHere, savedMomentMs } from '../../state/entries.ts';
-import type { Surroundings } from '../../state/keeping.ts';
-import { lessonOf, lessonProblemOf, type OpenLesson } from '../../state/lessonOf.ts';
+import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
+import { getHistoryEntryId, getSavedViewMs } from '../../state/entries.ts';
+import type { UrlContext } from '../../state/keeping.ts';
+import { parseLessonQuery, validateLessonQuery, type OpenLesson } from '../../state/lessonOf.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { notOnStage } from '../../state/notOnStage.ts';
+import { getMissingSelectionNotice } from '../../state/notOnStage.ts';
 import { openLink } from '../../state/opening.ts';
-import { linkTextOf } from '../../state/queryLink.ts';
-import { starting } from '../../state/starting.ts';
-import { keptSteps } from '../../state/steps.ts';
+import { queryToLink } from '../../state/queryLink.ts';
+import { autoplayRequest } from '../../state/starting.ts';
+import { loadUndoHistory } from '../../state/steps.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { Boundary, Lazy, lazyComponent } from '../../ui/index.ts';
-import { openings } from '../../worlds/openings.prepared.ts';
-import { CantStart } from './CantStart.tsx';
+import { ErrorBoundary, Lazy, lazyComponent } from '../../ui/index.ts';
+import { lessonDefaults } from '../../worlds/openings.prepared.ts';
+import { StartupError } from './CantStart.tsx';
 import { PlaygroundLayout, type PlaygroundLayoutProps } from './PlaygroundLayout.tsx';
 
 // Lazy, because it imports every world to suggest a scenario.
@@ -52,13 +52,13 @@ export type PlaygroundProps = {
 export default function Playground(props: PlaygroundProps) {
   const session = useRef<Session>(undefined);
   return (
-    <Boundary
+    <ErrorBoundary
       fallback={(error, retry) => (
-        <CantStart error={error} query={props.query} had={session.current?.getState().scenario} onLeft={retry} />
+        <StartupError error={error} query={props.query} had={session.current?.getState().scenario} onLeft={retry} />
       )}
     >
       <PlaygroundContent {...props} session={session} />
-    </Boundary>
+    </ErrorBoundary>
   );
 }
 
@@ -73,31 +73,31 @@ function PlaygroundContent({
 }) {
   const live = useLiveSession();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new query signals a navigation, after which `history.state` must be read again.
-  const entry = useMemo(entryHere, [query]);
-  const lesson = useMemo(() => lessonOf(query), [query]);
-  const text = linkTextOf(query, lesson?.startsWith);
+  const entry = useMemo(getHistoryEntryId, [query]);
+  const lesson = useMemo(() => parseLessonQuery(query), [query]);
+  const text = queryToLink(query, lesson?.startsWith);
   const [visit, setVisit] = useState<Visit>();
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   // Within one history entry, URL changes come from the playground itself and need no reopening.
   const opening = entry === visit?.entry ? undefined : openLink(text);
   if (opening?.ok !== undefined)
     setVisit({ text, entry, lesson, opened: withPendingLongRun(opening), viewMicros: getInitialViewMicros(opening) });
-  const urlContext = useRef<Surroundings>({ entry, lesson, looks: {} });
+  const urlContext = useRef<UrlContext>({ entry, lesson, displayOptions: {} });
 
   const opened = visit?.opened;
   const viewMicros = visit?.viewMicros;
   const activeSession = useMemo(() => {
     if (!opened?.ok) return undefined;
     const { scenario } = opened.value;
-    const world = worldOf(scenario.world);
+    const world = getLoadedWorld(scenario.world);
     if (world === undefined) return undefined;
     session.current ??= createSession({
       world,
       scenario,
-      worldOf,
-      presetOf: presetHere,
+      worldOf: getLoadedWorld,
+      presetOf: getLoadedPreset,
       viewMicros,
-      steps: keptSteps(world, scenario),
+      steps: loadUndoHistory(world, scenario),
       hash: live !== undefined,
     });
     return session.current;
@@ -126,8 +126,8 @@ function PlaygroundContent({
         session.current = createSession({
           world,
           scenario: before,
-          worldOf,
-          presetOf: presetHere,
+          worldOf: getLoadedWorld,
+          presetOf: getLoadedPreset,
           viewMicros: state.viewMicros,
           steps,
           hash: live !== undefined,
@@ -137,26 +137,26 @@ function PlaygroundContent({
     } else if (viewMicros !== undefined && viewMicros !== (state.goingMicros ?? state.viewMicros))
       state.seek(viewMicros);
     const { theme, ui } = view;
-    urlContext.current = { entry: visit.entry, lesson: visit.lesson, looks: { theme, ui } };
+    urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui } };
     showView(activeSession, view.stageView);
-    if (starting.take() && !isUnanswered(scenario, live)) activeSession.getState().play();
+    if (autoplayRequest.take() && !isUnanswered(scenario, live)) activeSession.getState().play();
     const { selection } = view;
     if (selection === undefined) return;
     // Wait for the seek to finish: the selected item may not exist before then.
-    return whenThere(activeSession, () => {
-      const notice = notOnStage(activeSession.getState(), selection);
+    return afterSeek(activeSession, () => {
+      const notice = getMissingSelectionNotice(activeSession.getState(), selection);
       if (notice === undefined) activeSession.getState().select(selection);
       else activeSession.setState({ notice });
     });
   }, [visit, activeSession, session, live]);
 
-  const lessonProblem = lessonProblemOf(query);
+  const lessonProblem = validateLessonQuery(query);
   if (lessonProblem)
     return (
       <BadLink
-        text={inLesson(text, query.get('lesson') ?? undefined, query.get('stage') ?? undefined)}
+        text={toLessonLink(text, query.get('lesson') ?? undefined, query.get('stage') ?? undefined)}
         problem={lessonProblem}
-        lessonId={lesson?.id ?? openings[0]?.id}
+        lessonId={lesson?.id ?? lessonDefaults[0]?.id}
       />
     );
   if (opening !== undefined && opening.ok === undefined)
@@ -205,6 +205,6 @@ const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
 
 /** Returns the time saved in the history entry (after a reload or Back), or else the link's. */
 function getInitialViewMicros(opened: Checked<OpenedLink>): Micros | undefined {
-  const viewMs = opened.ok ? (savedMomentMs() ?? opened.value.view.viewMs) : undefined;
+  const viewMs = opened.ok ? (getSavedViewMs() ?? opened.value.view.viewMs) : undefined;
   return viewMs === undefined ? undefined : msToMicros(viewMs);
 }

@@ -10,12 +10,12 @@ import {
   useState,
 } from 'react';
 import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
-import { AnswersContext, OpeningContext } from '../../features/panels/opening.ts';
-import type { Show } from '../../features/panels/Stage/index.ts';
-import { useSecondSide } from '../../features/panels/useSecondSide.ts';
+import { CanRevealAnswersContext, OpenScenarioContext } from '../../features/panels/opening.ts';
+import type { SceneController } from '../../features/panels/Stage/index.ts';
+import { useSecondSession } from '../../features/panels/useSecondSide.ts';
 import { SessionContext, useSession } from '../../features/panels/useSession.ts';
-import { DroppedFile } from '../../features/share/DroppedFile.tsx';
-import { comparisonOf } from '../../playback/comparison.ts';
+import { FileDropHandler } from '../../features/share/DroppedFile.tsx';
+import { getComparison } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
@@ -26,9 +26,9 @@ import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
 import { hasBet, isUnanswered } from '../../state/bets.ts';
-import { isOver } from '../../state/isRound.ts';
-import { isShown } from '../../state/isShown.ts';
-import { followVisit, type Surroundings } from '../../state/keeping.ts';
+import { isRoundOver } from '../../state/isRound.ts';
+import { isAnswerRevealed } from '../../state/isShown.ts';
+import { startUrlSync, type UrlContext } from '../../state/keeping.ts';
 import type { OpenLesson } from '../../state/lessonOf.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { afterPaint } from '../../ui/afterPaint.ts';
@@ -43,7 +43,7 @@ import { OnStage } from './overlay/OnStage.tsx';
 import styles from './PlaygroundLayout.module.css';
 import { type ShareDialogHandle, ShareDialogHost } from './ShareDialogHost.tsx';
 import { StageContent, useStageView } from './StageContent.tsx';
-import { useUnit } from './size.ts';
+import { useFontScale } from './size.ts';
 import { useCommands } from './useCommands.ts';
 import { useDrawer } from './useDrawer.ts';
 import { useFocusManagement } from './useFocusManagement.ts';
@@ -58,7 +58,7 @@ export type PlaygroundLayoutProps = {
   readonly lesson: OpenLesson | undefined;
   readonly siteMenu: ReactNode;
   /** The browser history entry that the current run belongs to. */
-  readonly place: RefObject<Surroundings>;
+  readonly place: RefObject<UrlContext>;
 };
 
 /**
@@ -71,7 +71,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
   const root = useRef<HTMLDivElement>(null);
   const shareDialog = useRef<ShareDialogHandle>(null);
   const isPhone = useIsPhone();
-  const unit = useUnit();
+  const unit = useFontScale();
   const live = useLiveSession();
   const { isFollowing, canAct } = useFollowing();
   const hasPainted = useHasPainted();
@@ -80,20 +80,20 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
   const isSheetOpen = isPhone && drawer !== undefined;
   const { mode, isGameDismissed, dismiss, resume } = useMode(isSheetOpen);
   const isGame = mode === 'game';
-  const isScoreShown = useSession((state) => isGame && isOver(state));
+  const isScoreShown = useSession((state) => isGame && isRoundOver(state));
   const openedScenario = useSession((state) => state.opened);
   const openLesson = drawer?.drawer === 'lesson' ? lesson : undefined;
 
-  const secondSession = useSecondSide(session);
+  const secondSession = useSecondSession(session);
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
   const view = useStageView(secondSession === undefined && !isGame);
-  const [picture, setPicture] = useState<Pick<Show, 'quietPlace'>>();
+  const [picture, setPicture] = useState<Pick<SceneController, 'quietPlace'>>();
   const [questionSlot, setQuestionSlot] = useState<HTMLElement | null>(null);
 
   usePlayback(session);
   // Sync the URL and the drafts. The presenter's run is not a participant's draft.
   useEffect(() => {
-    if (hasPainted && !isFollowing) return followVisit(session, () => place.current);
+    if (hasPainted && !isFollowing) return startUrlSync(session, () => place.current);
   }, [hasPainted, isFollowing, session, place]);
 
   const { focusNext, toggleDrawerFocus } = useFocusManagement(root);
@@ -112,7 +112,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
   const gameProps = { onOpen: openScenario, onShare: commands.showQrCode, onClose: dismiss };
 
   return (
-    <AnswersContext value={canRevealAnswers}>
+    <CanRevealAnswersContext value={canRevealAnswers}>
       <div
         ref={root}
         className={cx(styles.layout, isPhone && styles.phone, isGame && styles.game, isScoreShown && styles.scored)}
@@ -169,7 +169,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
             )}
             {(!isPhone || !isGame || isScoreShown) && (
               <SessionContext value={(selectedSide === 'second' && secondSession) || session}>
-                <OpeningContext value={openFromDrawer}>
+                <OpenScenarioContext value={openFromDrawer}>
                   <Drawers
                     isPhone={isPhone}
                     opened={drawer}
@@ -179,7 +179,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
                       <LessonColumn open={lesson} onOpen={openFromDrawer} onCard={openPaused} onStage={goToStage} />
                     }
                   />
-                </OpeningContext>
+                </OpenScenarioContext>
               </SessionContext>
             )}
           </>
@@ -187,10 +187,10 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
 
         {isPhone && <WhySheet onOpen={openScenario} />}
         {hasPainted && <Announcer />}
-        {hasPainted && <DroppedFile />}
+        {hasPainted && <FileDropHandler />}
         <ShareDialogHost ref={shareDialog} session={session} />
       </div>
-    </AnswersContext>
+    </CanRevealAnswersContext>
   );
 }
 
@@ -206,7 +206,7 @@ function usePlayback(session: Session): void {
   const live = useLiveSession();
   useEffect(() => {
     if (live) return live.attach(session);
-    const player = createPlayer(comparisonOf(session).playable);
+    const player = createPlayer(getComparison(session).playable);
     return () => player.destroy();
   }, [session, live]);
 }
@@ -214,8 +214,8 @@ function usePlayback(session: Session): void {
 /** False while an explanation would give away the answer to a bet or to an on-call round. */
 function isOutcomeKnown(state: SessionState): boolean {
   const { opened, scenario, viewMicros, untilMicros } = state;
-  if (isOnCall(opened)) return viewMicros >= untilMicros || isShown(opened, state);
-  return !hasBet(opened, scenario) || isShown(opened, state);
+  if (isOnCall(opened)) return viewMicros >= untilMicros || isAnswerRevealed(opened, state);
+  return !hasBet(opened, scenario) || isAnswerRevealed(opened, state);
 }
 
 /** These stages of a lesson start with the learner's own rule or with a table, and come to their run later. */

@@ -1,20 +1,20 @@
 import { useState } from 'react';
-import { startWriting } from '../../features/authoring/writing.ts';
-import { useSession, useTheSession } from '../../features/panels/useSession.ts';
+import { openRemarkEditor } from '../../features/authoring/writing.ts';
+import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import { areComparable, sideBySide } from '../../simulation/scenarios/sideBySide.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { linkOf } from '../../state/address.ts';
-import { catalogueOf, presetHere } from '../../state/catalogues.ts';
+import { createLink } from '../../state/address.ts';
+import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/isRound.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { getRepositoryLinks } from '../../state/repository.ts';
-import { twinsOf } from '../../state/twins.ts';
+import { getPairedScenarios } from '../../state/twins.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { addressToKeep, type LiveHost } from '../../state/wholeAddress.ts';
+import { getPermanentUrl, type LiveHost } from '../../state/wholeAddress.ts';
 import { Menu, type MenuItem, type MenuProps } from '../../ui/index.ts';
 import { isListed } from '../../worlds/worldIndex.ts';
-import { hasSingleKeys, keepSingleKeys } from './useKeys.ts';
+import { areSingleKeysEnabled, setSingleKeysEnabled } from './useKeys.ts';
 
 export type ScenarioMenuProps = {
   readonly menu: Omit<MenuProps, 'items'>;
@@ -25,22 +25,22 @@ export type ScenarioMenuProps = {
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
 function getCurrentRunUrl(session: Session, live: LiveHost): string {
   const state = session.getState();
-  const link = linkOf(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
-  return link === undefined ? location.href : addressToKeep(link, live);
+  const link = createLink(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
+  return link === undefined ? location.href : getPermanentUrl(link, live);
 }
 
 /** Lists the world's other scenarios, paired ones first, and rarely used commands. */
 export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
-  const [areKeysOn, setKeysOn] = useState(hasSingleKeys);
+  const [areKeysOn, setKeysOn] = useState(areSingleKeysEnabled);
   // A following participant can't annotate the presenter's run.
   const live = useLiveSession();
   const { isFollowing } = useFollowing();
-  const libraryPreset = presetHere(opened.preset);
-  const twins = twinsOf(opened);
-  const others = catalogueOf(opened.world).presets.filter(
+  const libraryPreset = getLoadedPreset(opened.preset);
+  const twins = getPairedScenarios(opened);
+  const others = getCatalogue(opened.world).presets.filter(
     ({ preset }) => isListed(preset) && !twins.some((twin) => twin.preset === preset),
   );
   const toMenuItem = (candidate: Scenario, open: (one: Scenario) => void): MenuItem => ({
@@ -57,7 +57,7 @@ export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
             id: 'remark',
             label: 'Add a remark',
             sentence: 'At the moment in view.',
-            onSelect: () => startWriting(session),
+            onSelect: () => openRemarkEditor(session),
           },
           { id: 'ask', label: 'Title and question …', onSelect: onAsk },
           'line' as const,
@@ -85,7 +85,7 @@ export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
       sentence: areKeysOn ? 'Space, arrows, R, L … Press ? to see them all.' : 'Off. Alt+K still plays and pauses.',
       checked: areKeysOn,
       onSelect: () => {
-        keepSingleKeys(!areKeysOn);
+        setSingleKeysEnabled(!areKeysOn);
         setKeysOn(!areKeysOn);
       },
     },

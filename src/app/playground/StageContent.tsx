@@ -1,19 +1,19 @@
 import { useCallback, useMemo } from 'react';
 import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
-import type { Show } from '../../features/panels/Stage/index.ts';
-import { useSession, useTheSession } from '../../features/panels/useSession.ts';
+import type { SceneController } from '../../features/panels/Stage/index.ts';
+import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import { CanSwitchViewContext } from '../../features/panels/viewSwitching.ts';
 import type { Session } from '../../playback/session.ts';
 import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
 import type { SideName } from '../../simulation/scenarios/types.ts';
 import { lazyComponent, useIsPhone } from '../../ui/index.ts';
-import type { SidesProps } from './compare/Sides.tsx';
-import { useUnit } from './size.ts';
+import type { ComparisonViewProps } from './compare/Sides.tsx';
+import { useFontScale } from './size.ts';
 import { STAGE_COMPONENTS } from './stageViews.ts';
 import type { Mode } from './useMode.ts';
 
-const Sides = lazyComponent<SidesProps>('both stages', () => import('./compare/Sides.tsx'));
+const Sides = lazyComponent<ComparisonViewProps>('both stages', () => import('./compare/Sides.tsx'));
 
 /** The heights of the overlay's top and bottom rows before scaling. The picture stays clear of them. */
 const ACTIONS_HEIGHT_PX = 52;
@@ -29,7 +29,7 @@ type StageViewState = {
 
 /** The view that the stage shows: always the picture if the user can't switch. */
 export function useStageView(canSwitch: boolean): StageViewState {
-  const session = useTheSession();
+  const session = useSessionStore();
   const isPhone = useIsPhone();
   const current = useSession((state) => (canSwitch ? state.stageView : 'picture'));
   const select = useCallback(
@@ -53,13 +53,13 @@ type StageContentProps = {
   readonly secondSession: Session | undefined;
   readonly selectedSide: SideName;
   readonly onSelectSide: (side: SideName) => void;
-  readonly onPicture: (picture: Pick<Show, 'quietPlace'> | undefined) => void;
+  readonly onPicture: (picture: Pick<SceneController, 'quietPlace'> | undefined) => void;
 };
 
 /** The run in its current view, or both runs of a comparison. */
 export function StageContent({ mode, view, secondSession, selectedSide, onSelectSide, onPicture }: StageContentProps) {
   const isPhone = useIsPhone();
-  const unit = useUnit();
+  const unit = useFontScale();
   const isGame = mode === 'game';
   const insets = useMemo(
     () => (isGame ? NO_INSETS : { top: isPhone ? 0 : ACTIONS_HEIGHT_PX * unit, bottom: CAPTION_HEIGHT_PX * unit }),

@@ -1,13 +1,13 @@
-import { tapNth } from '../../features/panels/actions.ts';
+import { tapNthNode } from '../../features/panels/actions.ts';
 import { isEditingRemark } from '../../features/panels/remarkStore.ts';
-import { shortcutOf } from '../../features/panels/shortcuts.ts';
-import { thingNow } from '../../features/panels/thingNow.ts';
-import { performTransport } from '../../features/panels/transportKeys.ts';
+import { matchShortcut } from '../../features/panels/shortcuts.ts';
+import { getDefaultWhySubject } from '../../features/panels/thingNow.ts';
+import { runTransportShortcut } from '../../features/panels/transportKeys.ts';
 import { askWhy } from '../../features/panels/whyStore.ts';
 import type { Session } from '../../playback/session.ts';
 
 /** The playground's keyboard commands other than the transport's. */
-export type RoomActions = {
+export type KeyboardCommands = {
   readonly share: () => void;
   readonly qr: () => void;
   readonly drawer: () => void;
@@ -22,9 +22,9 @@ export type RoomActions = {
 const NOTHING_TO_EXPLAIN = 'Nothing is wrong here. Select a worker, a server or a job to ask about it.';
 
 /** Runs the shortcut for a key event, and prevents the browser's default action. */
-export function hearKey(event: KeyboardEvent, session: Session, commands: RoomActions, singleKeys: boolean): void {
+export function handleShortcut(event: KeyboardEvent, session: Session, commands: KeyboardCommands, singleKeys: boolean): void {
   if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
-  const id = shortcutOf(event, singleKeys);
+  const id = matchShortcut(event, singleKeys);
   // While the user edits a remark, letter keys must not act on the run.
   if (id === undefined || (isEditingRemark() && id !== 'tap')) return;
   event.preventDefault();
@@ -33,16 +33,16 @@ export function hearKey(event: KeyboardEvent, session: Session, commands: RoomAc
     const answers = document.querySelectorAll<HTMLElement>('[data-answers] > button');
     if (event.repeat) return;
     if (answers.length > 0) answers[digit - 1]?.click();
-    else tapNth(session, digit);
+    else tapNthNode(session, digit);
     return;
   }
   if (id === 'mainAction' ? commands.isGame : commands.isTimed) return;
   if (id === 'why') {
-    const about = thingNow(session);
+    const about = getDefaultWhySubject(session);
     if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });
     else askWhy(session, about);
     return;
   }
-  if (performTransport(session, id)) return;
+  if (runTransportShortcut(session, id)) return;
   if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') commands[id]();
 }

@@ -3,7 +3,7 @@ import type { GameProps } from '../../features/game/Game.tsx';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import { Transport } from '../../features/panels/Transport/index.ts';
 import { useSession } from '../../features/panels/useSession.ts';
-import { isOver } from '../../state/isRound.ts';
+import { isRoundOver } from '../../state/isRound.ts';
 import { useFollowing, useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, lazyComponent } from '../../ui/index.ts';
 import styles from './PlaygroundLayout.module.css';
@@ -45,7 +45,7 @@ export function GameMode(props: GameProps) {
 }
 
 export function BackToGameButton({ onClick }: { readonly onClick: () => void }) {
-  const isGameOver = useSession(isOver);
+  const isGameOver = useSession(isRoundOver);
   return (
     <Button className={styles.back} onClick={onClick}>
       {isGameOver ? 'Back to the score' : 'Back to the game'}

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 
 /** The root font size as a multiple of 16 px. `tokens.css` scales it with the window's height, for projectors. */
-export function useUnit(): number {
+export function useFontScale(): number {
   return useSyncExternalStore(subscribe, getSnapshot);
 }
 

@@ -2,7 +2,7 @@ import { type RefObject, useCallback, useMemo } from 'react';
 import { useSession } from '../../features/panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import type { ShareDialogHandle } from './ShareDialogHost.tsx';
-import { useKeys } from './useKeys.ts';
+import { useKeyboardShortcuts } from './useKeys.ts';
 import type { Mode } from './useMode.ts';
 
 type CommandOptions = {
@@ -37,7 +37,7 @@ export function useCommands({ session, mode, root, shareDialog, nextView, toggle
     }),
     [share, showQrCode, toggleDrawerFocus, toggleFullscreen, nextView, isTimed, isGame],
   );
-  useKeys(session, keys);
+  useKeyboardShortcuts(session, keys);
 
   return { share, showQrCode, toggleFullscreen };
 }

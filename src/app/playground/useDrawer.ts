@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import { setOpenDrawer, useOpenDrawer } from '../../features/panels/drawerStore.ts';
-import { drawerWith } from '../../features/panels/drawers.ts';
+import { findDrawerOfPanel } from '../../features/panels/drawers.ts';
 import { useHindsightQuery } from '../../features/panels/Hindsight/hindsightStore.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import type { OpenLesson } from '../../state/lessonOf.ts';
@@ -21,7 +21,7 @@ export function useDrawer({ view }: OpenedLink, lesson: OpenLesson | undefined) 
   const requested = view.panel ?? (showsLesson ? lesson.id : customLessonKey);
 
   const openRequested = useEffectEvent((request: string | undefined) => {
-    const drawer = view.panel === undefined ? undefined : drawerWith(view.panel);
+    const drawer = view.panel === undefined ? undefined : findDrawerOfPanel(view.panel);
     if (drawer !== undefined) setOpenDrawer({ drawer, panel: view.panel });
     else if (request !== undefined && (showsLesson || customLessonKey)) setOpenDrawer({ drawer: 'lesson' });
     else if (isFollowing) setOpenDrawer(undefined);

@@ -5,10 +5,10 @@ import type { Micros } from '../../simulation/kernel/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { inLesson, linkOf } from '../../state/address.ts';
+import { toLessonLink, createLink } from '../../state/address.ts';
 import { isUnanswered } from '../../state/bets.ts';
-import { entryHere } from '../../state/entries.ts';
-import type { Surroundings } from '../../state/keeping.ts';
+import { getHistoryEntryId } from '../../state/entries.ts';
+import type { UrlContext } from '../../state/keeping.ts';
 import type { OpenLesson } from '../../state/lessonOf.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 
@@ -17,7 +17,7 @@ export function useNavigation(
   session: Session,
   link: OpenedLink,
   lesson: OpenLesson | undefined,
-  urlContext: RefObject<Surroundings>,
+  urlContext: RefObject<UrlContext>,
 ) {
   const live = useLiveSession();
   const { theme } = link.view;
@@ -26,13 +26,13 @@ export function useNavigation(
 
   const navigate = useCallback(
     (scenario: Scenario, autoplay: boolean, viewMicros?: Micros, stageView?: StageView) => {
-      const fragment = linkOf(scenario, { theme, stageView });
+      const fragment = createLink(scenario, { theme, stageView });
       if (fragment === undefined) return;
       const { open, play } = session.getState();
       open(scenario, { viewMicros, stageView });
       if (autoplay) play();
-      location.hash = inLesson(fragment, lessonId, stageId);
-      urlContext.current = { ...urlContext.current, entry: entryHere() };
+      location.hash = toLessonLink(fragment, lessonId, stageId);
+      urlContext.current = { ...urlContext.current, entry: getHistoryEntryId() };
     },
     [session, lessonId, stageId, theme, urlContext],
   );
@@ -55,8 +55,8 @@ export function useNavigation(
       const { edited, scenario } = session.getState();
       // A stage normally opens its own scenario. An edited run is kept, and so is the run that is about to be discussed.
       if (edited || nextStage === 'discuss') {
-        const fragment = linkOf(scenario, { theme });
-        if (fragment !== undefined) location.hash = inLesson(fragment, lessonId, nextStage);
+        const fragment = createLink(scenario, { theme });
+        if (fragment !== undefined) location.hash = toLessonLink(fragment, lessonId, nextStage);
       } else location.hash = `#/learn/${lessonId}?stage=${nextStage}${theme ? `&theme=${theme}` : ''}`;
     },
     [session, lessonId, theme],

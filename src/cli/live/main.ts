@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { networkInterfaces, release } from 'node:os';
 import process from 'node:process';
 import { renderUnicodeCompact } from 'uqr';
-import { readWhole, readWords } from '../options.ts';
+import { parseIntegerOption, parseCommandArgs } from '../options.ts';
 import { rankAddresses } from './addresses.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
-import { createLiveServer, type LiveOptions } from './server.ts';
+import { createLiveServer, type LiveServerOptions } from './server.ts';
 import { toSiteBaseUrl } from './site.ts';
 
 const formatHelp = (
@@ -25,7 +25,7 @@ For example: ${call} --port 8080
 
 const EXIT_BAD_INPUT = 2;
 
-export type Surroundings = {
+export type LiveCommandEnvironment = {
   /** Folder of the built page. */
   readonly page: string;
   /** Builds the page if it is missing. */
@@ -37,13 +37,13 @@ export type Surroundings = {
 };
 
 /** Starts the live server, which runs until terminated. Returns an exit status if it did not start. */
-export async function main(argv: readonly string[], environment: Surroundings): Promise<number | undefined> {
+export async function main(argv: readonly string[], environment: LiveCommandEnvironment): Promise<number | undefined> {
   const { page, build, call, homepage } = environment;
   const fail = (message: string) => {
     process.stderr.write(`${message}\n`);
     return EXIT_BAD_INPUT;
   };
-  const args = readWords(argv, 'live', ['--port', '--host', '--url', '--site', '--many', '--help']);
+  const args = parseCommandArgs(argv, 'live', ['--port', '--host', '--url', '--site', '--many', '--help']);
   if (!args.ok) return fail(args.problem.sentence);
   const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
@@ -51,7 +51,7 @@ export async function main(argv: readonly string[], environment: Surroundings): 
     return 0;
   }
   if (operands.length > 0) return fail(`live got ${JSON.stringify(operands[0])}: expected only options`);
-  const port = readWhole('--port', values.get('--port') ?? '4321', 1, 65_535);
+  const port = parseIntegerOption('--port', values.get('--port') ?? '4321', 1, 65_535);
   if (!port.ok) return fail(port.problem.sentence);
   const url = values.get('--url');
   if (url !== undefined && !(/^https?:\/\//.test(url) && URL.canParse(url)))
@@ -66,7 +66,7 @@ export async function main(argv: readonly string[], environment: Surroundings): 
   build?.();
   const host = values.get('--host') ?? '0.0.0.0';
   const publicHost = url === undefined ? undefined : new URL(url).host;
-  const serve = (options: Pick<LiveOptions, 'secret' | 'addresses'>) =>
+  const serve = (options: Pick<LiveServerOptions, 'secret' | 'addresses'>) =>
     listen(createLiveServer({ page, publicHost, site, ...options }), port.value, host);
   if (isMultiSession) {
     const address = toSiteBaseUrl(url)!;

@@ -16,7 +16,7 @@ type StreamOptions = {
 };
 
 /** Streams a live session's updates as NDJSON. */
-export function answerNews(
+export function streamUpdates(
   session: LiveSession,
   request: IncomingMessage,
   response: ServerResponse,

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import process from 'node:process';
 import sirv from 'sirv';
-import { readWhole, readWords } from '../options.ts';
+import { parseIntegerOption, parseCommandArgs } from '../options.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
 import { toSiteBaseUrl } from './site.ts';
@@ -28,7 +28,7 @@ export async function main(
     process.stderr.write(`${message}\n`);
     return 2;
   };
-  const args = readWords(argv, 'lockstep', ['--port', '--help']);
+  const args = parseCommandArgs(argv, 'lockstep', ['--port', '--help']);
   if (!args.ok) return fail(args.problem.sentence);
   const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
@@ -36,7 +36,7 @@ export async function main(
     return 0;
   }
   if (operands.length > 0) return fail(`lockstep got ${JSON.stringify(operands[0])}: expected a command first`);
-  const port = readWhole('--port', values.get('--port') ?? '4321', 0, 65_535);
+  const port = parseIntegerOption('--port', values.get('--port') ?? '4321', 0, 65_535);
   if (!port.ok) return fail(port.problem.sentence);
 
   const site = toSiteBaseUrl(homepage) ?? '';

@@ -4,14 +4,14 @@ import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import type { LiveSession, Role } from '../../live-protocol/liveSession.ts';
 import { LiveSessionRegistry } from '../../live-protocol/liveSessionRegistry.ts';
 import { parseParticipantUpdate, parsePresenterUpdate, parseRemoteAction } from '../../live-protocol/messages.ts';
-import { FULL, filesForMany, filesForOne } from './files.ts';
-import { isOurHost, keyOf, nameOf, notesKeyOf, printOf, roleOf } from './guards.ts';
-import { answerNews } from './news.ts';
-import { answerWith, refuse, textOf } from './replies.ts';
+import { SERVER_FULL_MESSAGE, createMultiSessionFileHandler, createSingleSessionFileHandler } from './files.ts';
+import { isAllowedHost, getRequestKey, deriveSessionName, deriveNotesKey, getKeyFingerprint, getRoleForKey } from './guards.ts';
+import { streamUpdates } from './news.ts';
+import { sendJson, sendError, readRequestBody } from './replies.ts';
 
 const TICK_INTERVAL_MS = 200;
 
-export type LiveOptions = {
+export type LiveServerOptions = {
   /** Folder of the built page. */
   readonly page: string;
   /** The presenter's secret for a single-session server. Without it, each presenter creates their own session. */
@@ -25,13 +25,13 @@ export type LiveOptions = {
 };
 
 /** Serves the page and relays messages between the presenter and the participants. */
-export function createLiveServer({ page, secret, addresses, publicHost, site = '' }: LiveOptions): Server {
-  const singleSessionName = secret === undefined ? undefined : nameOf(secret);
+export function createLiveServer({ page, secret, addresses, publicHost, site = '' }: LiveServerOptions): Server {
+  const singleSessionName = secret === undefined ? undefined : deriveSessionName(secret);
   const sessions = new LiveSessionRegistry();
   const handleFile =
     singleSessionName === undefined
-      ? filesForMany(page, site, () => sessions.hasCapacity())
-      : filesForOne(page, site, singleSessionName);
+      ? createMultiSessionFileHandler(page, site, () => sessions.hasCapacity())
+      : createSingleSessionFileHandler(page, site, singleSessionName);
   let joinUrls = addresses;
   let hasFirstParticipant = false;
 
@@ -41,7 +41,7 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     if (existing !== undefined || (role !== 'wall' && name !== singleSessionName)) return existing;
     const created = sessions.create(name, randomBytes(4).toString('hex'), Date.now());
     const sessionUrls = singleSessionName === undefined ? joinUrls.map((joinUrl) => joinUrl + name) : joinUrls;
-    created?.setJoinAddresses({ addresses: sessionUrls, notesKey: notesKeyOf(secret ?? key) });
+    created?.setJoinAddresses({ addresses: sessionUrls, notesKey: deriveNotesKey(secret ?? key) });
     return created;
   }
 
@@ -49,41 +49,41 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
 
   async function handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { headers, method, url = '/' } = request;
-    if (!isOurHost(headers.host, publicHost))
-      return refuse(response, 421, 'This server is not known by that name. Start it with --url.');
+    if (!isAllowedHost(headers.host, publicHost))
+      return sendError(response, 421, 'This server is not known by that name. Start it with --url.');
     const { pathname, searchParams } = new URL(url.replace(/^\/+/, '/'), 'http://here');
     const [, name, verb] = /^\/live\/(\w+)\/(news|say|act|steer|lead)$/.exec(pathname) ?? [];
     if (name === undefined) return handleFile(pathname, request, response);
 
-    const key = keyOf(headers, publicHost);
-    if (key === undefined) return refuse(response, 403, 'Only the page of this workshop may ask.');
+    const key = getRequestKey(headers, publicHost);
+    if (key === undefined) return sendError(response, 403, 'Only the page of this workshop may ask.');
     if (singleSessionName !== undefined && name !== singleSessionName)
-      return refuse(response, 410, 'This workshop is over, and another one is here.');
+      return sendError(response, 410, 'This workshop is over, and another one is here.');
     const expected = verb === 'news' ? 'GET' : 'POST';
-    if (method !== expected) return refuse(response, 405, `Expected ${expected}.`);
-    const role = roleOf(key, name);
+    if (method !== expected) return sendError(response, 405, `Expected ${expected}.`);
+    const role = getRoleForKey(key, name);
     const session = findOrCreateSession(name, role, key);
-    if (session === undefined) return refuse(response, 503, role === 'wall' ? FULL : 'Its wall is not here now.');
+    if (session === undefined) return sendError(response, 503, role === 'wall' ? SERVER_FULL_MESSAGE : 'Its wall is not here now.');
     if (verb === 'news') {
       if (role !== 'wall' && !hasFirstParticipant) promoteWorkingUrl(session, headers.host!);
       const isKnown = () => sessions.find(name) === session;
-      return answerNews(session, request, response, { role, id: printOf(key), query: searchParams, isKnown });
+      return streamUpdates(session, request, response, { role, id: getKeyFingerprint(key), query: searchParams, isKnown });
     }
-    if (verb === 'lead' && role !== 'wall') return refuse(response, 403, 'Only the trainer can lead.');
-    if (verb === 'steer' && role !== 'notes') return refuse(response, 403, 'Only the trainer’s phone can do that.');
-    const text = await textOf(request, role === 'wall' ? LIVE_LIMITS.lead : LIVE_LIMITS.say);
-    if (text === undefined) return refuse(response, 413, 'That is too long.');
+    if (verb === 'lead' && role !== 'wall') return sendError(response, 403, 'Only the trainer can lead.');
+    if (verb === 'steer' && role !== 'notes') return sendError(response, 403, 'Only the trainer’s phone can do that.');
+    const text = await readRequestBody(request, role === 'wall' ? LIVE_LIMITS.lead : LIVE_LIMITS.say);
+    if (text === undefined) return sendError(response, 413, 'That is too long.');
     if (verb === 'lead') return handlePresenterUpdate(session, response, text);
-    if (verb === 'say') return handleParticipantUpdate(session, response, printOf(key), text);
-    handleRemoteAction(session, response, role, printOf(key), text);
+    if (verb === 'say') return handleParticipantUpdate(session, response, getKeyFingerprint(key), text);
+    handleRemoteAction(session, response, role, getKeyFingerprint(key), text);
   }
 
-  const sendBadRequest = (response: ServerResponse) => refuse(response, 400, 'That is no message of the page.');
+  const sendBadRequest = (response: ServerResponse) => sendError(response, 400, 'That is no message of the page.');
 
   function handlePresenterUpdate(session: LiveSession, response: ServerResponse, text: string): void {
     const update = parsePresenterUpdate(text);
     if (update === undefined) return sendBadRequest(response);
-    if (!session.updateFromPresenter(update)) return refuse(response, 409, 'Another window leads.');
+    if (!session.updateFromPresenter(update)) return sendError(response, 409, 'Another window leads.');
     response.writeHead(204).end();
   }
 
@@ -91,8 +91,8 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     const update = parseParticipantUpdate(text);
     if (update === undefined) return sendBadRequest(response);
     const result = session.updateParticipant(id, update, Date.now());
-    if (result === undefined) return refuse(response, 429, 'That was too much at once.');
-    answerWith(response, 200, result);
+    if (result === undefined) return sendError(response, 429, 'That was too much at once.');
+    sendJson(response, 200, result);
   }
 
   function handleRemoteAction(
@@ -111,12 +111,12 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     }
     if (action.do === 'vote') {
       const voted = session.vote(id, action, Date.now());
-      return voted ? answerWith(response, 200, voted) : refuse(response, 403, 'Another server is asked now.');
+      return voted ? sendJson(response, 200, voted) : sendError(response, 403, 'Another server is asked now.');
     }
     const result = session.act(id, action, Date.now());
-    if (result === undefined) return refuse(response, 403, 'Nobody may act on the wall’s run now.');
+    if (result === undefined) return sendError(response, 403, 'Nobody may act on the wall’s run now.');
     const { isTaken, ...body } = result;
-    answerWith(response, isTaken ? 200 : 429, body);
+    sendJson(response, isTaken ? 200 : 429, body);
   }
 
   /** Moves the URL that the first participant used to the front, since it is known to work. */
@@ -126,14 +126,14 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     const workingUrl = `http://${host}`;
     if (!addresses.includes(workingUrl)) return;
     joinUrls = [workingUrl, ...addresses.filter((one) => one !== workingUrl)];
-    session.setJoinAddresses({ addresses: joinUrls, notesKey: notesKeyOf(secret) });
+    session.setJoinAddresses({ addresses: joinUrls, notesKey: deriveNotesKey(secret) });
   }
 
   const server = createServer((request, response) => {
     // A malformed request must never crash the server.
     handleRequest(request, response).catch(() => {
       if (response.headersSent) response.destroy();
-      else refuse(response, 500, 'Something went wrong here.');
+      else sendError(response, 500, 'Something went wrong here.');
     });
   });
   server.keepAliveTimeout = 30_000;

@@ -1,8 +1,8 @@
 import { relative, resolve } from 'node:path';
 import process from 'node:process';
-import { type FoundLog, readFound } from '../foundLog.ts';
+import { type LogFileResult, readWatchedFile } from '../foundLog.ts';
 import { LogFolder } from '../logFolder.ts';
-import { readWhole, readWords } from '../options.ts';
+import { parseIntegerOption, parseCommandArgs } from '../options.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
 import { toSiteBaseUrl } from './site.ts';
@@ -24,7 +24,7 @@ const POLL_INTERVAL_MS = 300;
 /** Scanning a large folder is slow, so wait at least this many times the last scan's duration. */
 const POLL_BACKOFF_FACTOR = 10;
 
-export type Surroundings = {
+export type WatchCommandEnvironment = {
   /** Folder of the built page. */
   readonly page: string;
   /** Builds the page if it is missing. */
@@ -36,13 +36,13 @@ export type Surroundings = {
 };
 
 /** Watches a folder and plays each new log, until terminated. Returns an exit status if it did not start. */
-export async function main(argv: readonly string[], environment: Surroundings): Promise<number | undefined> {
+export async function main(argv: readonly string[], environment: WatchCommandEnvironment): Promise<number | undefined> {
   const { page, build, call, homepage, folder: cwd = process.cwd() } = environment;
   const fail = (sentence: string) => {
     process.stderr.write(`${sentence}\n`);
     return EXIT_BAD_INPUT;
   };
-  const args = readWords(argv, 'watch', ['--port', '--keep-names', '--help']);
+  const args = parseCommandArgs(argv, 'watch', ['--port', '--keep-names', '--help']);
   if (!args.ok) return fail(args.problem.sentence);
   const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
@@ -51,11 +51,11 @@ export async function main(argv: readonly string[], environment: Surroundings): 
   }
   const [name, ...more] = operands;
   if (name === undefined || more.length > 0) return fail('watch expects one folder, such as the one of your tests');
-  const port = readWhole('--port', values.get('--port') ?? '4322', 0, 65_535);
+  const port = parseIntegerOption('--port', values.get('--port') ?? '4322', 0, 65_535);
   if (!port.ok) return fail(port.problem.sentence);
   const path = resolve(cwd, name);
   const folder = new LogFolder(path);
-  const existingFiles = folder.look(Date.now());
+  const existingFiles = folder.scan(Date.now());
   if (existingFiles === undefined) return fail(`${JSON.stringify(name)} is no folder that can be read`);
 
   build?.();
@@ -69,27 +69,27 @@ export async function main(argv: readonly string[], environment: Surroundings): 
   const url = `http://localhost:${listening.value}/`;
   process.stdout.write(`Each new log in ${name} plays at ${url} until you press Ctrl+C.\n`);
 
-  const report = (file: string, { log, sentence }: FoundLog) => {
+  const report = (file: string, { log, sentence }: LogFileResult) => {
     if (sentence !== undefined) process.stdout.write(`${relative(path, file)}: ${sentence}\n`);
     if (log !== undefined) show(log);
   };
   reportLatest(existingFiles, report);
   openInBrowser(url, () => {});
-  pollFolder(folder, name, (file) => report(file, readFound(file)));
+  pollFolder(folder, name, (file) => report(file, readWatchedFile(file)));
   return undefined;
 }
 
 /** Of the files that existed at startup, only the latest log is reported. */
-function reportLatest(files: readonly string[], report: (file: string, result: FoundLog) => void): void {
+function reportLatest(files: readonly string[], report: (file: string, result: LogFileResult) => void): void {
   for (const file of files.toReversed()) {
-    const result = readFound(file);
+    const result = readWatchedFile(file);
     if (result.log !== undefined) return report(file, result);
   }
 }
 
 function pollFolder(folder: LogFolder, name: string, onFile: (file: string) => void, wasGone = false): void {
   const startedMs = performance.now();
-  const files = folder.look(Date.now());
+  const files = folder.scan(Date.now());
   const isGone = files === undefined;
   if (isGone !== wasGone)
     process.stdout.write(isGone ? `${name} is gone. Its logs play again when it is back.\n` : `${name} is back.\n`);

@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { isIndex, servePage } from './files.ts';
-import { isOurHost, keyOf } from './guards.ts';
-import { refuse } from './replies.ts';
+import { isIndexPath, createPageHandlers } from './files.ts';
+import { isAllowedHost, getRequestKey } from './guards.ts';
+import { sendError } from './replies.ts';
 
 const LONG_POLL_TIMEOUT_MS = 25_000;
 
@@ -21,7 +21,7 @@ export type WatchServer = {
 
 /** Serves the page, and the latest log to same-origin requests only. */
 export function createWatchServer({ page, site, keepsNames }: WatchOptions): WatchServer {
-  const { answerIndex, answerOther } = servePage(page, site);
+  const { answerIndex, answerOther } = createPageHandlers(page, site);
   const waiting = new Set<() => void>();
   // Start from the clock, so that versions don't repeat for a page that stays open across a restart.
   let version = Date.now();
@@ -52,12 +52,12 @@ export function createWatchServer({ page, site, keepsNames }: WatchOptions): Wat
 
   const server = createServer((request, response) => {
     const { headers, method, url = '/' } = request;
-    if (!isOurHost(headers.host, undefined)) return refuse(response, 421, 'This server is not known by that name.');
+    if (!isAllowedHost(headers.host, undefined)) return sendError(response, 421, 'This server is not known by that name.');
     const [path = '', query] = url.split('?');
-    if (isIndex(path)) return answerIndex(response, keepsNames ? 'folder-with-names' : 'folder');
+    if (isIndexPath(path)) return answerIndex(response, keepsNames ? 'folder-with-names' : 'folder');
     if (path !== '/watch/log') return answerOther(path, request, response);
-    if (keyOf(headers, undefined) === undefined) return refuse(response, 403, 'Only the page of this server may ask.');
-    if (method !== 'GET') return refuse(response, 405, 'Expected GET.');
+    if (getRequestKey(headers, undefined) === undefined) return sendError(response, 403, 'Only the page of this server may ask.');
+    if (method !== 'GET') return sendError(response, 405, 'Expected GET.');
     handleLogRequest(request, response, new URLSearchParams(query).get('had'));
   });
   return {

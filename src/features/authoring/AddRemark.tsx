@@ -1,19 +1,19 @@
 import { isOnCall } from '../../simulation/scenarios/onCall.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { Button } from '../../ui/index.ts';
-import { useSession, useTheSession } from '../panels/useSession.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './AddRemark.module.css';
-import { remarkAt, startWriting } from './writing.ts';
+import { findRemarkAt, openRemarkEditor } from './writing.ts';
 
 /** Button that adds or edits a remark at the paused time. Remarks are shared with the run's link. */
-export function AddRemark() {
-  const session = useTheSession();
+export function AddRemarkButton() {
+  const session = useSessionStore();
   const { isFollowing } = useFollowing();
   const canAddRemark = useSession((state) => state.scenario.compare === undefined && !isOnCall(state.scenario));
-  const hasRemark = useSession(({ scenario, viewMicros }) => remarkAt(scenario, viewMicros) !== undefined);
+  const hasRemark = useSession(({ scenario, viewMicros }) => findRemarkAt(scenario, viewMicros) !== undefined);
   if (!canAddRemark || isFollowing) return null;
   return (
-    <Button size="small" kind="quiet" className={styles.add} onClick={() => startWriting(session)}>
+    <Button size="small" kind="quiet" className={styles.add} onClick={() => openRemarkEditor(session)}>
       {hasRemark ? 'Change the remark' : 'Add a remark'}
     </Button>
   );

@@ -1,16 +1,16 @@
 import { useId, useState } from 'react';
 import type { Answer } from '../../simulation/scenarios/types.ts';
 import { Button, Dialog } from '../../ui/index.ts';
-import { useTheSession } from '../panels/useSession.ts';
+import { useSessionStore } from '../panels/useSession.ts';
 import styles from './Ask.module.css';
-import { keepOwnName, ownName, signed } from './own.ts';
-import { plain } from './plain.ts';
+import { saveAuthorName, getAuthorName, getAttribution } from './own.ts';
+import { sanitizeText } from './plain.ts';
 
 const MIN_ANSWER_FIELDS = 3;
 
 /** Dialog for editing the title, question and answers that are shown before the run plays. */
-export function Ask({ onClose }: { readonly onClose: () => void }) {
-  const session = useTheSession();
+export function QuestionDialog({ onClose }: { readonly onClose: () => void }) {
+  const session = useSessionStore();
   const { scenario } = session.getState();
   const initialAnswers = scenario.answers ?? [];
   const [title, setTitle] = useState(scenario.title);
@@ -28,7 +28,7 @@ export function Ask({ onClose }: { readonly onClose: () => void }) {
     ),
   );
   const [because, setBecause] = useState(initialAnswers.find((answer) => answer.right)?.because ?? '');
-  const [name, setName] = useState(ownName);
+  const [name, setName] = useState(getAuthorName);
   const group = useId();
 
   const hasQuestion = question.trim() !== '';
@@ -41,27 +41,27 @@ export function Ask({ onClose }: { readonly onClose: () => void }) {
         : undefined;
 
   const submit = () => {
-    keepOwnName(plain(name));
+    saveAuthorName(sanitizeText(name));
     const answers = texts.flatMap((text, index): readonly Answer[] => {
       const right = index === correctIndex && {
         right: true as const,
-        ...(plain(because) && { because: plain(because) }),
+        ...(sanitizeText(because) && { because: sanitizeText(because) }),
       };
-      return plain(text) === '' ? [] : [{ text: plain(text), ...right }];
+      return sanitizeText(text) === '' ? [] : [{ text: sanitizeText(text), ...right }];
     });
-    const metadata = { ...signed(), title: plain(title) };
+    const metadata = { ...getAttribution(), title: sanitizeText(title) };
     const isQuestionUnchanged = hasQuestion
-      ? plain(question) === scenario.question && JSON.stringify(answers) === JSON.stringify(scenario.answers)
+      ? sanitizeText(question) === scenario.question && JSON.stringify(answers) === JSON.stringify(scenario.answers)
       : scenario.question === undefined;
     if (isQuestionUnchanged) session.getState().write(metadata);
     else
       session.getState().open({
         ...scenario,
         ...metadata,
-        question: hasQuestion ? plain(question) : undefined,
+        question: hasQuestion ? sanitizeText(question) : undefined,
         answers: hasQuestion ? answers : undefined,
         // `shownWhen` and `watch` belong to the preset's question. A new question is answered at the end of the run.
-        ...(plain(question) !== scenario.question && { shownWhen: undefined, watch: undefined }),
+        ...(sanitizeText(question) !== scenario.question && { shownWhen: undefined, watch: undefined }),
       });
     onClose();
   };

@@ -1,7 +1,7 @@
 import styles from './Signed.module.css';
 
 /** Byline for user-written content. `<bdi>` stops a right-to-left name from reordering the text around it. */
-export function Author({ by }: { readonly by: string | undefined }) {
+export function Byline({ by }: { readonly by: string | undefined }) {
   return (
     <p className={styles.author}>
       {by === undefined ? (

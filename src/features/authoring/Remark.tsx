@@ -4,9 +4,9 @@ import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Micros, Scenario } from '../../simulation/scenarios/types.ts';
 import { useEscape } from '../../ui/index.ts';
 import { isEditingRemark, stopEditingRemark, toggleRemarkTarget, useRemarkTargets } from '../panels/remarkStore.ts';
-import { useSession, useTheSession } from '../panels/useSession.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Remark.module.css';
-import { putRemark, remarkAt } from './writing.ts';
+import { saveRemark, findRemarkAt } from './writing.ts';
 
 const MAX_REMARK_LENGTH = 300;
 
@@ -14,15 +14,15 @@ const MAX_REMARK_LENGTH = 300;
 let draft: { readonly scenario: Scenario; readonly atMicros: Micros; readonly text: string } | undefined;
 
 /** Edits a remark in place of the caption. The remark belongs to the time at which the editor was opened. */
-export function Remark() {
-  const session = useTheSession();
+export function RemarkEditor() {
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const [atMicros] = useState(() => session.getState().viewMicros);
   const [opened] = useState(() => session.getState().opened);
   const [text, setText] = useState(() => {
     const { scenario } = session.getState();
     const isSame = draft?.atMicros === atMicros && isSameScenario(draft.scenario, scenario);
-    return isSame ? draft!.text : (remarkAt(scenario, atMicros)?.why ?? '');
+    return isSame ? draft!.text : (findRemarkAt(scenario, atMicros)?.why ?? '');
   });
   const targets = useRemarkTargets() ?? [];
   // Clicking a process on the stage takes the focus, so return it to the input.
@@ -37,13 +37,13 @@ export function Remark() {
     const { text, targets } = latest.current;
     draft = undefined;
     stopEditingRemark();
-    putRemark(session, atMicros, text, targets);
+    saveRemark(session, atMicros, text, targets);
   }, [session, atMicros]);
   const submit = () => {
     save();
     // Preview the remark as readers will see it.
     const { lookAt, scenario } = session.getState();
-    const remark = remarkAt(scenario, atMicros);
+    const remark = findRemarkAt(scenario, atMicros);
     if (remark !== undefined) lookAt(atMicros, remark.why, remark.at);
   };
   // Playing or seeking saves the remark. Opening another run closes the editor and keeps the text as a draft.

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { useSession } from '../panels/useSession.ts';
-import { authorOf } from '../share/authorOf.ts';
-import { Author } from './Author.tsx';
+import { getScenarioAuthor } from '../share/authorOf.ts';
+import { Byline } from './Author.tsx';
 
 /** Byline of the current scenario. Renders nothing for built-in text. */
-export function Signed() {
+export function ScenarioByline() {
   const scenario = useSession((state) => state.scenario);
-  const by = useMemo(() => authorOf(scenario), [scenario]);
+  const by = useMemo(() => getScenarioAuthor(scenario), [scenario]);
   if (by === undefined) return null;
-  return <Author by={by || undefined} />;
+  return <Byline by={by || undefined} />;
 }

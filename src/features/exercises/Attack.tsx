@@ -5,8 +5,8 @@ import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, NumberField, PlayIcon, Slider } from '../../ui/index.ts';
-import { type Exercise, toWatch } from '../../worlds/exercise.ts';
-import { useLessonRoom } from '../lessons/room.ts';
+import { type Exercise, withStopAtFailure } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/room.ts';
 import styles from './Build.module.css';
 import { runCode } from './codeTries.ts';
 
@@ -24,7 +24,7 @@ type State = {
  * Stress-tests the learner's rule with 100 runs that vary the seed, network conditions and faults. The learner first
  * bets how many will pass.
  */
-export function Attack({
+export function StressTest({
   exercise,
   code,
   isReady,
@@ -34,7 +34,7 @@ export function Attack({
   /** Whether the rule passes the visible checks. */
   readonly isReady: boolean;
 }) {
-  const { onOpen } = useLessonRoom();
+  const { onOpen } = useLessonHost();
   const [bet, setBet] = useState(RUN_COUNT);
   const participant = useParticipant();
   const [state, setState] = useState<State>();
@@ -67,7 +67,7 @@ export function Attack({
   };
   const watch = ({ scenario, fault }: BrokenRun) => {
     allowCode(code);
-    onOpen(toWatch(scenario, fault));
+    onOpen(withStopAtFailure(scenario, fault));
   };
   const { runs = 0, held: totalPassed = 0, checks = [] } = state?.attacked ?? {};
   return (

@@ -1,16 +1,16 @@
 import { exercises } from '../../worlds/exercises.ts';
-import { Attack } from './Attack.tsx';
+import { StressTest } from './Attack.tsx';
 import styles from './Build.module.css';
-import { useWritten } from './written.ts';
+import { useSavedRule } from './written.ts';
 
 /** Stress test of the rule that the learner saved in the Implement stage. */
-export default function AttackWritten({ exercise: id }: { readonly exercise: string }) {
+export default function SavedRuleStressTest({ exercise: id }: { readonly exercise: string }) {
   const exercise = exercises.find((one) => one.id === id)!;
-  const { code = exercise.starter.code, hasPassed = false } = useWritten(exercise);
+  const { code = exercise.starter.code, hasPassed = false } = useSavedRule(exercise);
   return (
     <section aria-label={exercise.question}>
       <pre className={styles.written}>{code.trim()}</pre>
-      <Attack exercise={exercise} code={code} isReady={hasPassed} />
+      <StressTest exercise={exercise} code={code} isReady={hasPassed} />
     </section>
   );
 }

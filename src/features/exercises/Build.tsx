@@ -5,26 +5,26 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, lazyComponent, Segmented } from '../../ui/index.ts';
-import { type Exercise, type GeneratedRule, type Hint, toWatch } from '../../worlds/exercise.ts';
-import { NotKept } from '../lessons/parts/NotKept.tsx';
-import { useLessonRoom } from '../lessons/room.ts';
-import { useTheSession } from '../panels/useSession.ts';
-import { Attack } from './Attack.tsx';
+import { type Exercise, type GeneratedRule, type Hint, withStopAtFailure } from '../../worlds/exercise.ts';
+import { UnsavedWarning } from '../lessons/parts/NotKept.tsx';
+import { useLessonHost } from '../lessons/room.ts';
+import { useSessionStore } from '../panels/useSession.ts';
+import { StressTest } from './Attack.tsx';
 import styles from './Build.module.css';
-import { Checks } from './Checks.tsx';
-import type { EditorProps } from './Editor.tsx';
+import { CheckList } from './Checks.tsx';
+import type { CodeEditorProps } from './Editor.tsx';
 import { Hints } from './Hints.tsx';
-import { inCode } from './inCode.tsx';
-import { followOnStage, situationOnStage } from './stage.ts';
-import { hasPassed, nextHint, type TriedCode, useTried } from './useTried.ts';
-import { bringBack, keyOf, notePassed, startAgain, useWritten, writeCode } from './written.ts';
+import { renderInlineCode } from './inCode.tsx';
+import { applyGradedRule, findOpenSituation } from './stage.ts';
+import { passesAllChecks, getNextHint, type GradingState, useGrading } from './useTried.ts';
+import { restoreRuleBackup, getRuleStorageKey, markExercisePassed, resetRuleCode, useSavedRule, saveRuleCode } from './written.ts';
 
-const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
+const Editor = lazyComponent<CodeEditorProps>('the editor', () => import('./Editor.tsx'));
 const CSharp = lazyComponent('the C# program', () => import('./CSharp.tsx'));
 
 type Tab = 'typescript' | 'csharp' | 'sliders';
 
-export type BuildProps = {
+export type CodeExerciseProps = {
   readonly exercise: Exercise;
   /** The code shown until the learner edits it. */
   readonly starter: Pick<GeneratedRule, 'code'> & Partial<GeneratedRule>;
@@ -33,18 +33,18 @@ export type BuildProps = {
 };
 
 /** A coding exercise. The stage runs the learner's rule as they type, and the check results appear below the editor. */
-export function Build({ exercise, starter, sliders }: BuildProps) {
+export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) {
   const [tab, setTab] = useState<Tab>('typescript');
   const [hints, setHints] = useState<readonly Hint[]>([]);
-  const tried = useRef<TriedCode>(undefined);
+  const tried = useRef<GradingState>(undefined);
   const showNextHint = () => {
-    const next = nextHint(exercise, hints, tried.current);
+    const next = getNextHint(exercise, hints, tried.current);
     if (next) setHints([...hints, next]);
   };
   return (
     <section className={styles.build} aria-label={exercise.question} data-wide="">
       <h3>{exercise.question}</h3>
-      <p className={styles.task}>{inCode(exercise.task)}</p>
+      <p className={styles.task}>{renderInlineCode(exercise.task)}</p>
       <div className={styles.tabs}>
         <Segmented<Tab>
           label="How to write it"
@@ -74,13 +74,13 @@ export function Build({ exercise, starter, sliders }: BuildProps) {
  * Disables sliders that generate the code once the learner has edited it, because they can't represent arbitrary code.
  */
 function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly children: ReactNode }) {
-  const isPassed = useWritten(exercise).code !== undefined && exercise.ruleOf !== undefined;
+  const isPassed = useSavedRule(exercise).code !== undefined && exercise.ruleOf !== undefined;
   return (
     <>
       {isPassed && (
         <p>
           Your code says more than the sliders can.{' '}
-          <Button size="small" onClick={() => startAgain(exercise)}>
+          <Button size="small" onClick={() => resetRuleCode(exercise)}>
             Back to the sliders
           </Button>
         </p>
@@ -97,14 +97,14 @@ function RuleEditor({
   starter,
   hints,
   onTried,
-}: Pick<BuildProps, 'exercise' | 'starter'> & {
+}: Pick<CodeExerciseProps, 'exercise' | 'starter'> & {
   readonly hints: readonly Hint[];
   /** Receives the latest grading result. */
-  readonly onTried: RefObject<TriedCode | undefined>;
+  readonly onTried: RefObject<GradingState | undefined>;
 }) {
-  const session = useTheSession();
-  const { onOpen } = useLessonRoom();
-  const saved = useWritten(exercise);
+  const session = useSessionStore();
+  const { onOpen } = useLessonHost();
+  const saved = useSavedRule(exercise);
   const code = saved.code ?? starter.code.trimEnd();
   const [isPlainText, setPlainText] = useState(false);
   const hasOpened = useRef(false);
@@ -118,17 +118,17 @@ function RuleEditor({
   const open = useCallback(
     ({ scenario }: GradedSituation, fault?: CheckFailure) => {
       allowCode(scenario.code!);
-      expectedRun.current = toWatch(scenario, fault);
+      expectedRun.current = withStopAtFailure(scenario, fault);
       onOpen(expectedRun.current);
     },
     [onOpen],
   );
-  const tried = useTried(exercise, code, (graded) => {
+  const tried = useGrading(exercise, code, (graded) => {
     const { edited, scenario, opened } = session.getState();
     // Don't replace a run that the user opened during grading.
     if (opened !== expectedRun.current) return;
-    const isElsewhere = situationOnStage(exercise, scenario) === undefined;
-    if (hasOpened.current || !isElsewhere || edited) return followOnStage(session, exercise, graded);
+    const isElsewhere = findOpenSituation(exercise, scenario) === undefined;
+    if (hasOpened.current || !isElsewhere || edited) return applyGradedRule(session, exercise, graded);
     // Open the exercise's situation on the first result.
     hasOpened.current = true;
     open(graded);
@@ -136,9 +136,9 @@ function RuleEditor({
   useEffect(() => {
     onTried.current = tried;
   });
-  const isPassed = hasPassed(tried);
+  const isPassed = passesAllChecks(tried);
   useEffect(() => {
-    if (isPassed) notePassed(exercise);
+    if (isPassed) markExercisePassed(exercise);
   }, [exercise, isPassed]);
 
   const participant = useParticipant();
@@ -151,7 +151,7 @@ function RuleEditor({
       participant?.reportChecks(exercise.id, [...situations.values()]);
   }, [exercise, isOver, situations, participant]);
 
-  const write = (next: string, shown: string) => writeCode(exercise, next, shown);
+  const write = (next: string, shown: string) => saveRuleCode(exercise, next, shown);
   const name = `Your rule: ${exercise.question}`;
   return (
     <>
@@ -173,7 +173,7 @@ function RuleEditor({
           badLine={tried.mistake?.line}
         />
       )}
-      <NotKept storedAs={keyOf(exercise)}>Your rule</NotKept>
+      <UnsavedWarning storedAs={getRuleStorageKey(exercise)}>Your rule</UnsavedWarning>
       {tried.mistake && (
         <p className={styles.mistake} role="status">
           {tried.mistake.line !== undefined && <strong>{`Line ${tried.mistake.line}: `}</strong>}
@@ -187,8 +187,8 @@ function RuleEditor({
       )}
       {tried.printed && <ConsoleOutput {...tried.printed} />}
       <Hints exercise={exercise} given={hints} />
-      <Checks exercise={exercise} tried={tried} onOpen={open} />
-      <Attack exercise={exercise} code={code} isReady={isPassed} />
+      <CheckList exercise={exercise} tried={tried} onOpen={open} />
+      <StressTest exercise={exercise} code={code} isReady={isPassed} />
       <dl className={styles.words}>
         {exercise.words.map(({ word, means }) => (
           <div key={word} className={styles.word}>
@@ -199,12 +199,12 @@ function RuleEditor({
       </dl>
       <p className={styles.ways}>
         {saved.code !== undefined && (
-          <Button size="small" kind="plain" onClick={() => startAgain(exercise)}>
+          <Button size="small" kind="plain" onClick={() => resetRuleCode(exercise)}>
             Start again
           </Button>
         )}
         {saved.before !== undefined && (
-          <Button size="small" kind="plain" onClick={() => bringBack(exercise)}>
+          <Button size="small" kind="plain" onClick={() => restoreRuleBackup(exercise)}>
             Back to what I wrote
           </Button>
         )}
@@ -217,7 +217,7 @@ function RuleEditor({
 }
 
 /** The `console.log` output of all situations. */
-function ConsoleOutput({ lines, count }: NonNullable<TriedCode['printed']>) {
+function ConsoleOutput({ lines, count }: NonNullable<GradingState['printed']>) {
   return (
     <details className={styles.printed} open>
       <summary>{`Your rule printed ${count === 1 ? 'a line' : `${count} lines`}`}</summary>

@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { Button } from '../../ui/index.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
 import styles from './Build.module.css';
-import Editor from './Editor.tsx';
-import { packageAddress } from './packageAddress.prepared.ts';
+import CodeEditor from './Editor.tsx';
+import { packageUrl } from './packageAddress.prepared.ts';
 
 const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
   query: '?raw',
@@ -11,7 +11,7 @@ const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
   eager: true,
 });
 
-export type CSharpProps = {
+export type CSharpExerciseProps = {
   readonly exercise: Exercise;
   /** Lines generated from the sliders, which replace the starter's method body. */
   readonly lines?: readonly string[] | undefined;
@@ -21,7 +21,7 @@ export type CSharpProps = {
  * Shows the exercise as a C# program, with the command that grades it locally. The browser can't run C# (see
  * `grader/README.md`).
  */
-export default function CSharp({ exercise, lines }: CSharpProps) {
+export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps) {
   const program = programs[`../../../docs/csharp/${exercise.id}/Program.cs`] ?? '';
   const code =
     lines === undefined
@@ -31,13 +31,13 @@ export default function CSharp({ exercise, lines }: CSharpProps) {
           (_, head) => `${head}\n${lines.map((line) => `        ${line}\n`).join('')}    }`,
         );
   const file = `${exercise.id}.cs`;
-  const call = packageAddress === '' ? 'npm run exercise --' : `npx -y ${packageAddress} exercise`;
+  const call = packageUrl === '' ? 'npm run exercise --' : `npx -y ${packageUrl} exercise`;
   const command = `${call} ${exercise.id} ${file} --watch`;
   return (
     <>
       <p className={styles.task}>
         <strong>Copy this, and run it with one command.</strong> The page runs no C#. Your own computer does, with Node
-        and .NET 10 or 11{packageAddress === '' && ', in a copy of this repository'}.
+        and .NET 10 or 11{packageUrl === '' && ', in a copy of this repository'}.
       </p>
       <pre className={styles.command}>{command}</pre>
       <CopyButton text={command}>Copy the command</CopyButton>
@@ -47,7 +47,7 @@ export default function CSharp({ exercise, lines }: CSharpProps) {
         that fails.
       </p>
       <div className={styles.program}>
-        <Editor label="The rule in C#" value={code} language="csharp" />
+        <CodeEditor label="The rule in C#" value={code} language="csharp" />
       </div>
       <CopyButton text={code}>Copy the program</CopyButton>
     </>

@@ -1,28 +1,28 @@
 import type { GradedSituation } from '../../grader/gradeVersion.ts';
 import type { CheckFailure } from '../../narration/entries.ts';
-import { Button, LampGlyph, VisuallyHidden } from '../../ui/index.ts';
+import { Button, StatusIcon, VisuallyHidden } from '../../ui/index.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
 import styles from './Build.module.css';
-import { checkIn, type TriedCode } from './useTried.ts';
+import { getCheckStatus, type GradingState } from './useTried.ts';
 
 /** The exercise's checks and their results. Clicking one opens its situation on the stage. */
-export function Checks({
+export function CheckList({
   exercise,
   tried,
   onOpen,
 }: {
   readonly exercise: Exercise;
-  readonly tried: TriedCode;
+  readonly tried: GradingState;
   readonly onOpen: (tried: GradedSituation, fault?: CheckFailure) => void;
 }) {
-  const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...checkIn(tried, exercise, id) }));
+  const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...getCheckStatus(tried, exercise, id) }));
   const passedCount = rows.filter(({ state }) => state === 'kept').length;
   return (
     <div className={styles.checks}>
       <ul className={styles.list}>
         {rows.map(({ id, title, run, fault, state }) => (
           <li key={id} className={styles.row}>
-            <LampGlyph state={state} />
+            <StatusIcon state={state} />
             <div className={styles.what}>
               <button
                 type="button"

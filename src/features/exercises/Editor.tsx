@@ -9,7 +9,7 @@ import { tags } from '@lezer/highlight';
 import { useEffect, useEffectEvent, useRef } from 'react';
 import styles from './Editor.module.css';
 
-export type EditorProps = {
+export type CodeEditorProps = {
   readonly label: string;
   readonly value: string;
   readonly language: 'typescript' | 'csharp';
@@ -51,13 +51,13 @@ const errorLineField = StateField.define({
 /** Marks a programmatic change, which must not trigger `onChange`. */
 const externalChange = Annotation.define<true>();
 
-const languages: { readonly [language in EditorProps['language']]: Extension } = {
+const languages: { readonly [language in CodeEditorProps['language']]: Extension } = {
   typescript: javascript({ typescript: true }),
   csharp: StreamLanguage.define(csharp),
 };
 
 /** A small CodeMirror editor. Tab moves the focus instead of indenting. */
-export default function Editor({ label, value, language, onChange, words = [], badLine }: EditorProps) {
+export default function CodeEditor({ label, value, language, onChange, words = [], badLine }: CodeEditorProps) {
   const containerRef = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
   const labelCompartment = useRef(new Compartment());

@@ -2,14 +2,14 @@ import { useEffect, useRef, useState } from 'react';
 import type { GradedSituation } from '../../grader/gradeVersion.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
-import { Button, cx, LampGlyph, useIsPhone } from '../../ui/index.ts';
-import { type Exercise, toWatch, type Version, versionsOf } from '../../worlds/exercise.ts';
-import { useLessonRoom } from '../lessons/room.ts';
+import { Button, cx, StatusIcon, useIsPhone } from '../../ui/index.ts';
+import { type Exercise, withStopAtFailure, type RuleVersion, getRuleVersions } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/room.ts';
 import styles from './Four.module.css';
-import { inCode } from './inCode.tsx';
-import { tryBeside } from './tries.ts';
-import { Worse } from './Worse.tsx';
-import { notePassed, useWritten, writeCode } from './written.ts';
+import { renderInlineCode } from './inCode.tsx';
+import { gradeInWorker } from './tries.ts';
+import { TweakSolution } from './Worse.tsx';
+import { markExercisePassed, useSavedRule, saveRuleCode } from './written.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
 const GRADING_FAILED_MESSAGE = 'The page could not run this version. Press it again in a moment.';
@@ -24,39 +24,39 @@ type VersionResult = {
 };
 
 /** Four versions of the rule, of which one passes every check. Clicking a version grades it. */
-export function Four({ exercise }: { readonly exercise: Exercise }) {
+export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const [results, setResults] = useState<ReadonlyMap<string, VersionResult>>(
     () => resultCache.get(exercise.id) ?? new Map(),
   );
   const [chosen, setChosen] = useState(() => [...(resultCache.get(exercise.id)?.keys() ?? [])].at(-1));
   const isPhone = useIsPhone();
   const participant = useParticipant();
-  const { onOpen } = useLessonRoom();
+  const { onOpen } = useLessonHost();
   const stop = useRef(() => {});
   useEffect(() => () => stop.current(), []);
-  const versions = exercise.four.map((version) => versionsOf(exercise).find((one) => one.id === version)!);
+  const versions = exercise.four.map((version) => getRuleVersions(exercise).find((one) => one.id === version)!);
   const { solution } = exercise;
-  const { code } = useWritten(exercise);
+  const { code } = useSavedRule(exercise);
 
   const choose = (version: string) => {
     setChosen(version);
     // Save the choice for the stress test in the Test stage, unless that would overwrite the learner's own code.
     const hasOwnCode = code !== undefined && versions.every((one) => one.code !== code);
-    if (!hasOwnCode) writeCode(exercise, versions.find(({ id }) => id === version)!.code, code);
+    if (!hasOwnCode) saveRuleCode(exercise, versions.find(({ id }) => id === version)!.code, code);
     if (results.get(version)?.isOver) return;
     stop.current();
     const situations: GradedSituation[] = [];
     // Drop the results of any grading that this click cancelled.
     const finished = [...results].filter(([, { isOver }]) => isOver);
     setResults(new Map(finished).set(version, { situations, isOver: false }));
-    stop.current = tryBeside({ exercise: exercise.id, version }, (one) => {
+    stop.current = gradeInWorker({ exercise: exercise.id, version }, (one) => {
       if (one === 'failed')
         return setResults(new Map(finished).set(version, { situations, isOver: false, hasFailed: true }));
       if (one !== undefined) situations.push(one);
       const result = { situations: [...situations], isOver: one === undefined };
       setResults((before) => new Map(before).set(version, result));
       if (one !== undefined) return;
-      if (!hasOwnCode && !situations.some(isBroken)) notePassed(exercise);
+      if (!hasOwnCode && !situations.some(isBroken)) markExercisePassed(exercise);
       participant?.reportChecks(exercise.id, situations);
       resultCache.set(exercise.id, new Map(resultCache.get(exercise.id)).set(version, result));
       // On a phone, opening the run would hide the result.
@@ -67,18 +67,18 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
    * Whether to highlight a line: in a wrong version, one that the solution lacks; in the solution, one that no other
    * version has.
    */
-  const isDistinguishingLine = (line: string, version: Version): boolean => {
+  const isDistinguishingLine = (line: string, version: RuleVersion): boolean => {
     const others = versions.filter((one) => one !== version && (version === solution || one === solution));
     return others.every(({ code }) => !getFunctionBody(code).split('\n').includes(line));
   };
   const watch = ({ scenario, checks }: GradedSituation) => {
     allowCode(scenario.code!);
-    onOpen(toWatch(scenario, checks.find(({ fault }) => fault)?.fault));
+    onOpen(withStopAtFailure(scenario, checks.find(({ fault }) => fault)?.fault));
   };
 
   return (
     <section className={styles.four} aria-label={exercise.question}>
-      <p>{inCode(exercise.task)}</p>
+      <p>{renderInlineCode(exercise.task)}</p>
       <p className={styles.ask}>
         Only one of these four keeps every promise. Which? On a computer you can write your own.
       </p>
@@ -112,7 +112,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
                   {result.situations.map((one) =>
                     one.checks.map(({ id, title, fault }) => (
                       <li key={`${one.situation} ${id}`}>
-                        <LampGlyph state={fault ? 'broken' : 'kept'} />
+                        <StatusIcon state={fault ? 'broken' : 'kept'} />
                         <span>
                           {title}
                           {fault && <span className={styles.because}>{` ${fault.because}`}</span>}
@@ -136,7 +136,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
                       Watch it
                     </Button>
                   </p>
-                  <Worse exercise={exercise} code={version.code} />
+                  <TweakSolution exercise={exercise} code={version.code} />
                 </>
               )}
             </li>

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react';
 import { Button, lazyComponent } from '../../ui/index.ts';
 import type { Exercise, Hint } from '../../worlds/exercise.ts';
 import styles from './Build.module.css';
-import type { EditorProps } from './Editor.tsx';
-import { inCode } from './inCode.tsx';
+import type { CodeEditorProps } from './Editor.tsx';
+import { renderInlineCode } from './inCode.tsx';
 
-const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
+const Editor = lazyComponent<CodeEditorProps>('the editor', () => import('./Editor.tsx'));
 
 /** After this long, the solution is offered even if hints remain. */
 const SOLUTION_DELAY_MS = 5 * 60_000;
@@ -29,7 +29,7 @@ export function Hints({
     <div className={styles.hints}>
       <ol aria-live="polite">
         {given.map(({ says }) => (
-          <li key={says}>{inCode(says)}</li>
+          <li key={says}>{renderInlineCode(says)}</li>
         ))}
       </ol>
       {(given.length === hints.length || hasDelayPassed) && (

@@ -4,18 +4,18 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { usePreset } from '../../state/useCatalogue.ts';
 import { formatDuration, lazyComponent } from '../../ui/index.ts';
 import { createCustomRuleScenario, createRungScenario, ladder } from '../../worlds/work-queue/lesson/ladder.ts';
-import { runMany } from '../lessons/lab.ts';
-import { OpenScenario } from '../lessons/parts/Open.tsx';
+import { runBatch } from '../lessons/lab.ts';
+import { OpenScenarioButton } from '../lessons/parts/Open.tsx';
 import styles from '../lessons/parts/parts.module.css';
-import type { OwnRunProps } from './OwnRun.tsx';
+import type { SavedRuleRunProps } from './OwnRun.tsx';
 
-const SavedRuleRun = lazyComponent<OwnRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
+const SavedRuleRun = lazyComponent<SavedRuleRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
 
 /**
  * Table of lost jobs, duplicates and duration for each step of the reliability ladder and for the learner's rule. All
  * runs use one seed and are simulated on mount.
  */
-export function Ladder() {
+export function LadderTable() {
   const [lines, setLines] = useState<readonly SweepLine[]>([]);
   const [errorMessage, setErrorMessage] = useState<string>();
   const preset = usePreset(ladder.preset);
@@ -27,7 +27,7 @@ export function Ladder() {
       seed: preset.seed,
       vary: createRungScenario(preset, rung).parameters,
     }));
-    runMany(
+    runBatch(
       createRungScenario(preset, 0),
       requests,
       (line) => {
@@ -110,9 +110,9 @@ function Row({
         <td colSpan={ladder.columns.length + 1} className={styles.rungSays}>
           {`${sentence} `}
           {scenario && (
-            <OpenScenario size="small" scenario={scenario}>
+            <OpenScenarioButton size="small" scenario={scenario}>
               Open
-            </OpenScenario>
+            </OpenScenarioButton>
           )}
         </td>
       </tr>

@@ -3,12 +3,12 @@ import type { SweepLine } from '../../analysis/sweep.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { exercises } from '../../worlds/exercises.ts';
-import { runMany } from '../lessons/lab.ts';
+import { runBatch } from '../lessons/lab.ts';
 import { runCode } from './codeTries.ts';
-import { useWritten } from './written.ts';
+import { useSavedRule } from './written.ts';
 
 /** The result of running the learner's rule. */
-export type OwnOutcome = {
+export type SavedRuleOutcome = {
   /** The scenario with the rule's recorded decisions. Undefined while recording. */
   readonly scenario?: Scenario;
   readonly line?: SweepLine;
@@ -16,18 +16,18 @@ export type OwnOutcome = {
   readonly mistake?: string;
 };
 
-export type OwnRunProps = {
+export type SavedRuleRunProps = {
   readonly exercise: string;
   /** The scenario to run the rule in. */
   readonly scenario: Scenario;
-  readonly children: (outcome: OwnOutcome) => ReactNode;
+  readonly children: (outcome: SavedRuleOutcome) => ReactNode;
 };
 
 /** Runs a scenario with the rule saved in the Implement stage. Renders nothing if there is none. */
-export default function OwnRun({ exercise: id, scenario, children }: OwnRunProps) {
+export default function SavedRuleRun({ exercise: id, scenario, children }: SavedRuleRunProps) {
   const exercise = exercises.find((one) => one.id === id)!;
-  const { code } = useWritten(exercise);
-  const [outcome, setOutcome] = useState<OwnOutcome>({});
+  const { code } = useSavedRule(exercise);
+  const [outcome, setOutcome] = useState<SavedRuleOutcome>({});
   useEffect(() => {
     if (code === undefined) return;
     let isCancelled = false;
@@ -38,7 +38,7 @@ export default function OwnRun({ exercise: id, scenario, children }: OwnRunProps
       const recorded = { ...scenario, rule: event.rule, code };
       allowCode(code);
       setOutcome((previous) => ({ ...previous, scenario: recorded }));
-      runMany(
+      runBatch(
         recorded,
         [{ seed: scenario.seed, vary: {} }],
         (line) =>

@@ -1,18 +1,18 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { presetHere } from '../../state/catalogues.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
 import { usePreset } from '../../state/useCatalogue.ts';
 import { cx, lazyComponent } from '../../ui/index.ts';
 import { POLICY_BENCHMARK_MS, type PolicyBenchmark, policyBenchmarks } from '../../worlds/distribution/lesson/days.ts';
 import styles from '../lessons/parts/parts.module.css';
 import { type PolicyRun, runPolicies } from '../lessons/policies.ts';
-import type { OwnRunProps } from './OwnRun.tsx';
+import type { SavedRuleRunProps } from './OwnRun.tsx';
 
-const SavedRuleRun = lazyComponent<OwnRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
+const SavedRuleRun = lazyComponent<SavedRuleRunProps>('your own rule', () => import('./OwnRun.tsx'), { silent: true });
 
 /** The benchmark's scenario, without its side-by-side comparison. */
 function createBenchmarkScenario({ preset }: PolicyBenchmark): Scenario {
-  const { compare: _, ...benchmark } = presetHere(preset)!;
+  const { compare: _, ...benchmark } = getLoadedPreset(preset)!;
   return { ...benchmark, untilMs: POLICY_BENCHMARK_MS };
 }
 
@@ -20,7 +20,7 @@ function createBenchmarkScenario({ preset }: PolicyBenchmark): Scenario {
  * Table of every policy on every benchmark of Workshop 2, simulated on mount. Highlights the best result of each
  * benchmark and adds the learner's rule.
  */
-export function Policies() {
+export function PolicyTable() {
   const [runs, setRuns] = useState<readonly (readonly PolicyRun[])[]>([]);
   const [errorMessage, setErrorMessage] = useState<string>();
   const isLoaded = usePreset(policyBenchmarks[0]!.preset) !== undefined;

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { Button } from '../../ui/index.ts';
-import { type Exercise, toWatch } from '../../worlds/exercise.ts';
-import { useLessonRoom } from '../lessons/room.ts';
-import { Checks } from './Checks.tsx';
+import { type Exercise, withStopAtFailure } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/room.ts';
+import { CheckList } from './Checks.tsx';
 import styles from './Four.module.css';
-import { useTried } from './useTried.ts';
+import { useGrading } from './useTried.ts';
 
 const NUMBER_PATTERN = /(\d+(?:\.\d+)?)/;
 
@@ -16,7 +16,7 @@ const editCache = new Map<string, readonly string[]>();
  * Lets the learner change the numbers in the solution to see which check fails first. Renders nothing if it has no
  * numbers.
  */
-export function Worse({ exercise, code }: { readonly exercise: Exercise; readonly code: string }) {
+export function TweakSolution({ exercise, code }: { readonly exercise: Exercise; readonly code: string }) {
   // Odd indexes hold the numbers.
   const [parts, setParts] = useState<readonly string[]>(
     () =>
@@ -40,9 +40,9 @@ type NumberEditorProps = {
 };
 
 function NumberEditor({ exercise, parts, onParts }: NumberEditorProps) {
-  const { onOpen } = useLessonRoom();
+  const { onOpen } = useLessonHost();
   const [selectedIndex, setSelectedIndex] = useState(1);
-  const tried = useTried(exercise, parts.join(''), () => {});
+  const tried = useGrading(exercise, parts.join(''), () => {});
   const number = parts[selectedIndex]!;
   const change = (sign: 1 | -1) => onParts(parts.with(selectedIndex, stepNumber(number, sign)));
   return (
@@ -74,12 +74,12 @@ function NumberEditor({ exercise, parts, onParts }: NumberEditorProps) {
           +
         </Button>
       </p>
-      <Checks
+      <CheckList
         exercise={exercise}
         tried={tried}
         onOpen={({ scenario }, fault) => {
           allowCode(scenario.code!);
-          onOpen(toWatch(scenario, fault));
+          onOpen(withStopAtFailure(scenario, fault));
         }}
       />
     </div>

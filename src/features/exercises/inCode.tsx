@@ -1,3 +1,3 @@
 /** Renders text between backticks as `<code>`. */
-export const inCode = (text: string) =>
+export const renderInlineCode = (text: string) =>
   text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part));

@@ -17,7 +17,7 @@ const recordedFor = new WeakMap<RecordedRule, string>();
  * Records the rule's decisions again whenever its scenario changes, since the old ones no longer apply. Returns an
  * unsubscribe function.
  */
-export function decideAnew(session: Session): () => void {
+export function rerecordRuleOnChange(session: Session): () => void {
   let stop = () => {};
   const opened = session.getState().scenario;
   if (opened.rule !== undefined) recordedFor.set(opened.rule, getRunKey(opened));
@@ -28,7 +28,7 @@ export function decideAnew(session: Session): () => void {
     const key = getRunKey(scenario);
     if (scenario === state.opened && !recordedFor.has(scenario.rule)) recordedFor.set(scenario.rule, key);
     if (recordedFor.get(scenario.rule) === key) return;
-    stop = recordAnew(session, scenario.code, previous.playing);
+    stop = rerecordRule(session, scenario.code, previous.playing);
   });
   return () => {
     unsubscribe();
@@ -39,7 +39,7 @@ export function decideAnew(session: Session): () => void {
 /**
  * Runs the current scenario with `code` and applies the recorded decisions to the session. Returns a cancel function.
  */
-export function recordAnew(session: Session, code: string | undefined, isPlaying: boolean): () => void {
+export function rerecordRule(session: Session, code: string | undefined, isPlaying: boolean): () => void {
   const { scenario } = session.getState();
   const exercise = exercises.find(({ rule }) => rule === scenario.rule?.name);
   if (exercise === undefined || code === undefined || !isCodeAllowed(code)) return () => {};

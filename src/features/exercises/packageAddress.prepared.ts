@@ -1,5 +1,5 @@
-import { type About, addressOf } from './packageAddress.ts';
+import { type PackageManifest, getPackageUrl } from './packageAddress.ts';
 
-const [manifest] = Object.values(import.meta.glob<About>('../../../package.json', { import: 'default', eager: true }));
+const [manifest] = Object.values(import.meta.glob<PackageManifest>('../../../package.json', { import: 'default', eager: true }));
 
-export const packageAddress: string = addressOf(manifest!);
+export const packageUrl: string = getPackageUrl(manifest!);

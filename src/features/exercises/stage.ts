@@ -3,23 +3,23 @@ import type { Session } from '../../playback/session.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
-import { isSameRun, recordAnew } from './ownRule.ts';
+import { isSameRun, rerecordRule } from './ownRule.ts';
 
 /** The id of the exercise situation that the scenario shows, whatever its code. */
-export function situationOnStage(exercise: Exercise, { rule, title }: Scenario): string | undefined {
+export function findOpenSituation(exercise: Exercise, { rule, title }: Scenario): string | undefined {
   if (rule?.name !== exercise.rule) return undefined;
   return exercise.situations.find(({ label }) => label === title)?.id;
 }
 
 /** Applies the new code to the current run without seeking, if that run shows the graded situation. */
-export function followOnStage(session: Session, exercise: Exercise, { situation, scenario }: GradedSituation): void {
+export function applyGradedRule(session: Session, exercise: Exercise, { situation, scenario }: GradedSituation): void {
   const { scenario: current, playing, setRule } = session.getState();
   const { rule, code } = scenario;
   if (rule === undefined || code === undefined || current.code === code) return;
-  if (situationOnStage(exercise, current) !== situation) return;
+  if (findOpenSituation(exercise, current) !== situation) return;
   allowCode(code);
   // The user may have changed the run, so that the graded decisions don't apply.
-  if (!isSameRun(current, scenario)) return void recordAnew(session, code, playing);
+  if (!isSameRun(current, scenario)) return void rerecordRule(session, code, playing);
   const before = getHeadline(session);
   setRule(rule, code);
   const now = getHeadline(session);

@@ -9,7 +9,7 @@ let lastRequestId = 0;
 const listeners = new Map<number, Listener>();
 
 /** Grades a built-in version of a rule in a worker. Returns a cancel function. */
-export function tryBeside(request: GradeVersionRequest, onResult: Listener): () => void {
+export function gradeInWorker(request: GradeVersionRequest, onResult: Listener): () => void {
   // Tests have no `Worker`.
   if (typeof Worker === 'undefined') return gradeOnMainThread(request, onResult);
   if (worker === undefined) {

@@ -6,7 +6,7 @@ import { runCode } from './codeTries.ts';
 
 const DEBOUNCE_MS = 300;
 
-export type TriedCode = {
+export type GradingState = {
   /** The latest result of each situation, which may be from the previous code. */
   readonly situations: ReadonlyMap<string, GradedSituation>;
   /** The error in the current code. The simulation keeps using the last version that ran. */
@@ -20,15 +20,15 @@ export type TriedCode = {
 };
 
 /** Grades the code in every situation as it is edited. `onTried` is called with each result. */
-export function useTried(exercise: Exercise, code: string, onTried: (tried: GradedSituation) => void): TriedCode {
-  const [state, setState] = useState<TriedCode>({ situations: new Map(), isOver: false });
+export function useGrading(exercise: Exercise, code: string, onTried: (tried: GradedSituation) => void): GradingState {
+  const [state, setState] = useState<GradingState>({ situations: new Map(), isOver: false });
   const reportTried = useEffectEvent(onTried);
   useEffect(() => {
     let stop = () => {};
     setState((previous) => ({ ...previous, isOver: false }));
     // An error in one situation must not be cleared by a later one that succeeds.
-    let stopped: Pick<TriedCode, 'mistake' | 'stopped'> = {};
-    let printed: TriedCode['printed'];
+    let stopped: Pick<GradingState, 'mistake' | 'stopped'> = {};
+    let printed: GradingState['printed'];
     const timer = setTimeout(() => {
       stop = runCode({ do: 'try', exercise: exercise.id, code }, (event) => {
         if (event.kind === 'mistake')
@@ -59,13 +59,13 @@ export function useTried(exercise: Exercise, code: string, onTried: (tried: Grad
 }
 
 /** Whether the current code passes every check. */
-export const hasPassed = ({ situations, mistake, isOver }: TriedCode): boolean =>
+export const passesAllChecks = ({ situations, mistake, isOver }: GradingState): boolean =>
   isOver &&
   mistake === undefined &&
   [...situations.values()].every(({ checks }) => checks.every(({ fault }) => !fault));
 
 /** A check's state, and the run that demonstrates it. */
-export function checkIn(tried: TriedCode, { checks }: Exercise, id: string) {
+export function getCheckStatus(tried: GradingState, { checks }: Exercise, id: string) {
   const { situations } = checks.find((check) => check.id === id)!;
   const runs = situations.flatMap((situation) => tried.situations.get(situation) ?? []);
   const broken = runs.find((run) => run.checks.some((check) => check.id === id && check.fault));
@@ -76,7 +76,7 @@ export function checkIn(tried: TriedCode, { checks }: Exercise, id: string) {
 }
 
 /** The next hint, preferring those about checks that don't pass yet. */
-export function nextHint(exercise: Exercise, given: readonly Hint[], tried: TriedCode | undefined): Hint | undefined {
+export function getNextHint(exercise: Exercise, given: readonly Hint[], tried: GradingState | undefined): Hint | undefined {
   const remaining = exercise.hints.filter((hint) => !given.includes(hint));
-  return remaining.find(({ about }) => !tried || checkIn(tried, exercise, about).state !== 'kept') ?? remaining[0];
+  return remaining.find(({ about }) => !tried || getCheckStatus(tried, exercise, about).state !== 'kept') ?? remaining[0];
 }

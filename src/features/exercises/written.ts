@@ -10,7 +10,7 @@ type SavedRule = {
   readonly hasPassed?: boolean;
 };
 
-export const keyOf = ({ id }: Exercise) => `lockstep.rule.${id}`;
+export const getRuleStorageKey = ({ id }: Exercise) => `lockstep.rule.${id}`;
 const isSavedRule = (value: unknown): value is SavedRule =>
   typeof value === 'object' &&
   value !== null &&
@@ -19,38 +19,38 @@ const isSavedRule = (value: unknown): value is SavedRule =>
   );
 
 const EMPTY: SavedRule = {};
-export const readWritten = (exercise: Exercise): SavedRule => readStored(keyOf(exercise), isSavedRule) ?? EMPTY;
-const write = (exercise: Exercise, saved: SavedRule): void => void writeStored(keyOf(exercise), saved);
+export const readSavedRule = (exercise: Exercise): SavedRule => readStored(getRuleStorageKey(exercise), isSavedRule) ?? EMPTY;
+const write = (exercise: Exercise, saved: SavedRule): void => void writeStored(getRuleStorageKey(exercise), saved);
 
 /** The learner's saved code, synchronised across lesson stages and browser tabs. */
-export const useWritten = (exercise: Exercise): SavedRule => useStored(() => readWritten(exercise));
+export const useSavedRule = (exercise: Exercise): SavedRule => useStored(() => readSavedRule(exercise));
 
 /** Saves code that replaces `shown`. If another tab has saved something else meanwhile, that becomes the backup. */
-export function writeCode(exercise: Exercise, code: string, shown: string | undefined): void {
-  const current = readWritten(exercise);
+export function saveRuleCode(exercise: Exercise, code: string, shown: string | undefined): void {
+  const current = readSavedRule(exercise);
   const isUnseen = current.code !== undefined && current.code !== shown;
   write(exercise, { ...current, ...(isUnseen && { before: current.code }), code });
 }
 
 /** Resets to the starter and backs up the current code. */
-export function startAgain(exercise: Exercise): void {
-  const { code, ...rest } = readWritten(exercise);
+export function resetRuleCode(exercise: Exercise): void {
+  const { code, ...rest } = readSavedRule(exercise);
   if (code !== undefined) write(exercise, { ...rest, before: code });
 }
 
 /** Saves someone else's code and backs up the current code. */
-export function takeOver(exercise: Exercise, code: string): void {
-  const { code: before, ...rest } = readWritten(exercise);
+export function importRuleCode(exercise: Exercise, code: string): void {
+  const { code: before, ...rest } = readSavedRule(exercise);
   write(exercise, { ...rest, ...(before !== undefined && { before }), code });
 }
 
 /** Swaps the current code and the backup. */
-export function bringBack(exercise: Exercise): void {
-  const { code, before, ...rest } = readWritten(exercise);
+export function restoreRuleBackup(exercise: Exercise): void {
+  const { code, before, ...rest } = readSavedRule(exercise);
   if (before !== undefined) write(exercise, { ...rest, code: before, ...(code !== undefined && { before: code }) });
 }
 
-export function notePassed(exercise: Exercise): void {
-  const saved = readWritten(exercise);
+export function markExercisePassed(exercise: Exercise): void {
+  const saved = readSavedRule(exercise);
   if (!saved.hasPassed) write(exercise, { ...saved, hasPassed: true });
 }

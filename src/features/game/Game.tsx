@@ -2,14 +2,14 @@ import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
 import { isOnCall } from '../../simulation/scenarios/onCall.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { markAnswered } from '../../state/answeredStore.ts';
-import { isOver } from '../../state/isRound.ts';
+import { isRoundOver } from '../../state/isRound.ts';
 import { Button, CloseIcon, cx, IconButton, PlayIcon, ShareIcon } from '../../ui/index.ts';
 import { runPolicies } from '../lessons/policies.ts';
-import { useSession, useTheSession } from '../panels/useSession.ts';
-import { bestBefore, keepRound } from './best.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { getPreviousBest, recordScore } from './best.ts';
 import styles from './Game.module.css';
 import { OnCall } from './OnCall.tsx';
-import { asGiven, besideAPolicy, isAllGiven, isBlind, secondsOf, wasPlayed } from './round.ts';
+import { withoutAssignments, createPolicyComparison, areAllJobsAssigned, areSizesHidden, toScoreSeconds, wasPlayed } from './round.ts';
 
 export type GameProps = {
   readonly onOpen: (scenario: Scenario) => void;
@@ -29,7 +29,7 @@ export default function Game(props: GameProps) {
 
 function Round(props: GameProps) {
   const isPlaying = useSession((state) => state.playing);
-  const over = useSession(isOver);
+  const over = useSession(isRoundOver);
   useFastForwardAtEnd();
   const policyScores = usePolicyScores(useSession((state) => state.opened));
   if (over) return <Score {...props} rungs={policyScores} />;
@@ -38,8 +38,8 @@ function Round(props: GameProps) {
 
 /** Speeds up the rest of the round once every job is assigned. */
 function useFastForwardAtEnd() {
-  const session = useTheSession();
-  const isDecided = useSession(isAllGiven);
+  const session = useSessionStore();
+  const isDecided = useSession(areAllJobsAssigned);
   useEffect(() => {
     if (!isDecided) return;
     session.getState().setSpeed(END_SPEED);
@@ -51,14 +51,14 @@ function useFastForwardAtEnd() {
 const END_SPEED = 2;
 
 function StartScreen({ onClose }: Pick<GameProps, 'onClose'>) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const opened = useSession((state) => state.opened);
   const isReplay = wasPlayed(opened);
   const { open, play } = session.getState();
   return (
     <div className={styles.veil}>
       <section className={styles.start} aria-labelledby="game">
-        <h2 id="game">{isReplay ? 'Watch this round' : isBlind(opened) ? 'Round two' : 'Be the dispatcher'}</h2>
+        <h2 id="game">{isReplay ? 'Watch this round' : areSizesHidden(opened) ? 'Round two' : 'Be the dispatcher'}</h2>
         {isReplay ? (
           <p>Somebody has played it. Watch which worker gets each job.</p>
         ) : (
@@ -68,7 +68,7 @@ function StartScreen({ onClose }: Pick<GameProps, 'onClose'>) {
               customers wait as little as possible.
             </p>
             <p>
-              {isBlind(opened)
+              {areSizesHidden(opened)
                 ? 'Some jobs still take longer, but now all cards look alike.'
                 : 'Wide cards take longer. Worker 3 is only half as fast as the others.'}
             </p>
@@ -107,16 +107,16 @@ function Score({
   onShare,
   onClose,
 }: GameProps & { readonly rungs: readonly ScoreEntry[] | undefined }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const opened = useSession((state) => state.opened);
-  const seconds = useSession(({ frame }) => secondsOf(frame.figures.get('totalWaitMs')?.value));
+  const seconds = useSession(({ frame }) => toScoreSeconds(frame.figures.get('totalWaitMs')?.value));
   const isReplay = wasPlayed(opened);
-  const unplayed = asGiven(opened);
-  const otherRound = { ...unplayed, parameters: { ...unplayed.parameters, showSizes: isBlind(opened) } };
+  const unplayed = withoutAssignments(opened);
+  const otherRound = { ...unplayed, parameters: { ...unplayed.parameters, showSizes: areSizesHidden(opened) } };
   const { open, play, scenario } = session.getState();
-  const best = isReplay ? undefined : bestBefore(session, scenario);
+  const best = isReplay ? undefined : getPreviousBest(session, scenario);
   useEffect(() => {
-    if (!isReplay) keepRound(session, scenario, seconds);
+    if (!isReplay) recordScore(session, scenario, seconds);
   }, [session, isReplay, scenario, seconds]);
   useEffect(() => markAnswered(opened), [opened]);
   return (
@@ -134,12 +134,12 @@ function Score({
       </p>
       <Leaderboard
         rungs={policyScores}
-        asks={!isReplay && !isBlind(opened)}
+        asks={!isReplay && !areSizesHidden(opened)}
         you={{ id: 'you', label: isReplay ? 'This round' : 'You', seconds }}
         before={
           best === undefined
             ? []
-            : [{ id: 'before', label: isBlind(opened) ? 'You in round one' : 'Your best before', seconds: best }]
+            : [{ id: 'before', label: areSizesHidden(opened) ? 'You in round one' : 'Your best before', seconds: best }]
         }
       />
       <div className={styles.row}>
@@ -158,9 +158,9 @@ function Score({
           Share
         </Button>
         <Button size="large" onClick={() => open(otherRound)}>
-          {isBlind(opened) ? 'Round one: see the sizes' : 'Round two: all cards look alike'}
+          {areSizesHidden(opened) ? 'Round one: see the sizes' : 'Round two: all cards look alike'}
         </Button>
-        <Button size="large" onClick={() => onOpen(besideAPolicy(scenario))}>
+        <Button size="large" onClick={() => onOpen(createPolicyComparison(scenario))}>
           Watch: you beside least busy first
         </Button>
       </div>
@@ -177,7 +177,7 @@ function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
   const { seed } = round;
   const jobs = JSON.stringify({ ...round.parameters, showSizes: true });
   // Only the seed and the jobs decide the results, so another round with the same ones does not run the policies again.
-  const getUnplayedRound = useEffectEvent(() => asGiven(round));
+  const getUnplayedRound = useEffectEvent(() => withoutAssignments(round));
   useEffect(() => {
     let isCancelled = false;
     runPolicies(
@@ -185,7 +185,7 @@ function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
       () => isCancelled,
     ).then(
       (runs) =>
-        !isCancelled && setPolicyScores(runs.map((run) => ({ ...run, seconds: secondsOf(run.measures.totalWaitMs) }))),
+        !isCancelled && setPolicyScores(runs.map((run) => ({ ...run, seconds: toScoreSeconds(run.measures.totalWaitMs) }))),
       // The score can be shown without the policies.
       () => {},
     );

@@ -2,17 +2,17 @@ import { useEffect } from 'react';
 import { evaluateTrial, runFailingScenario, startTrial } from '../../analysis/hindsight/trial.ts';
 import { findViolation } from '../../analysis/violations.ts';
 import type { Session } from '../../playback/session.ts';
-import { hitBy } from '../../playback/targets.ts';
+import { getResolvedAddress } from '../../playback/targets.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { formatTimes } from '../../simulation/metrics/jobLocations.ts';
 import { MAX_ON_CALL_ACTIONS } from '../../simulation/scenarios/onCall.ts';
 import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
-import { presetHere } from '../../state/catalogues.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
 import { Button, PlayIcon } from '../../ui/index.ts';
-import { hindsightOf } from '../../worlds/hindsight.ts';
-import { closeAsked, searchRows } from '../panels/Hindsight/asking.ts';
+import { hindsightByWorld } from '../../worlds/hindsight.ts';
+import { closeHindsight, startRepairSearch } from '../panels/Hindsight/asking.ts';
 import type { RescueAttempt } from '../panels/Hindsight/hindsightStore.ts';
-import { useSession, useTheSession } from '../panels/useSession.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Game.module.css';
 
 export type OnCallProps = {
@@ -29,7 +29,7 @@ function fastForward(session: Session): void {
 }
 
 /** The round's preset, without the player's actions. */
-const getOriginalScenario = (opened: Scenario): Scenario => presetHere(opened.preset) ?? opened;
+const getOriginalScenario = (opened: Scenario): Scenario => getLoadedPreset(opened.preset) ?? opened;
 
 /** The player's actions, including those made before a page reload. */
 function getPlayerActions({ opened, scenario }: SessionState): readonly ScenarioEntry[] {
@@ -47,7 +47,7 @@ const isViolated = ({ opened, frame }: SessionState): boolean =>
 
 /** Overlay for an on-call round, in which the player has a few actions to prevent an outage. */
 export function OnCall({ onClose }: OnCallProps) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const isPlaying = useSession((state) => state.playing);
   const hasBegun = useSession(({ viewMicros, opened }) => viewMicros > (opened.opensAtMs ?? 0) * 1_000);
   const actionsLeft = Math.max(0, MAX_ON_CALL_ACTIONS - useSession(countActions));
@@ -83,7 +83,7 @@ export function OnCall({ onClose }: OnCallProps) {
 }
 
 function StartScreen({ onClose }: OnCallProps) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const title = useSession(
     ({ world, opened }) => world.watchers?.find(({ id }) => id === getInvariantId(opened))?.title,
   );
@@ -132,7 +132,7 @@ function useReferee(session: Session, onClose: () => void): void {
 function getOutcome(state: SessionState, original: Scenario): RescueAttempt['end'] {
   if (isViolated(state)) return 'lost';
   const { world, scenario } = state;
-  const question = { world, hindsight: hindsightOf[world.id]!, promise: getInvariantId(original) };
+  const question = { world, hindsight: hindsightByWorld[world.id]!, promise: getInvariantId(original) };
   const rating = evaluateTrial(question, runFailingScenario(question, original, 1)!, startTrial(question, scenario));
   return rating === 'all' ? 'saved' : 'dear';
 }
@@ -145,17 +145,17 @@ function showRescueAnalysis(session: Session): void {
   const { title } = world.watchers.find(({ id }) => id === promise)!;
   const resolveTarget = (entry: ScenarioEntry) => ({
     ...entry,
-    ...(entry.target !== undefined && { target: hitBy(entry, frontier) ?? entry.target }),
+    ...(entry.target !== undefined && { target: getResolvedAddress(entry, frontier) ?? entry.target }),
   });
   const tried = {
     actions: getPlayerActions(session.getState()).map(resolveTarget),
     end: getOutcome(session.getState(), original),
     again() {
       // Close the analysis, which would give the answers away.
-      closeAsked();
+      closeHindsight();
       session.getState().open(original);
     },
   };
   const breaksMicros = findViolation(original, world, promise)!.atMs * 1_000;
-  searchRows(session, { promise, title, breaksMicros, isAhead: false, tried }, original);
+  startRepairSearch(session, { promise, title, breaksMicros, isAhead: false, tried }, original);
 }

@@ -5,7 +5,7 @@ import { getJobCount, getRoundParams } from '../../state/isRound.ts';
 const isManualAssignment = ({ do: verb }: { readonly do: string }): boolean => verb === 'assign';
 
 /** The round without the player's assignments, ready for a player or a policy. */
-export const asGiven = (scenario: Scenario): Scenario => ({
+export const withoutAssignments = (scenario: Scenario): Scenario => ({
   ...scenario,
   script: scenario.script.filter((entry) => !isManualAssignment(entry)),
 });
@@ -14,28 +14,28 @@ export const asGiven = (scenario: Scenario): Scenario => ({
 export const wasPlayed = ({ script }: Scenario): boolean => script.some(isManualAssignment);
 
 /** Whether job sizes are hidden, so that the player knows no more than a policy. */
-export const isBlind = (scenario: Scenario): boolean => getRoundParams(scenario).showSizes === false;
+export const areSizesHidden = (scenario: Scenario): boolean => getRoundParams(scenario).showSizes === false;
 
 /** Whether every job has been assigned by the current time. */
-export const isAllGiven = ({ scenario, marks, viewMicros }: SessionState): boolean =>
+export const areAllJobsAssigned = ({ scenario, marks, viewMicros }: SessionState): boolean =>
   marks.filter((mark) => isManualAssignment(mark.command) && mark.atMicros <= viewMicros).length >=
   getJobCount(scenario);
 
 /** The score, in whole seconds. */
-export const secondsOf = (totalWaitMs: unknown): number => Math.round(Number(totalWaitMs) / 1_000);
+export const toScoreSeconds = (totalWaitMs: unknown): number => Math.round(Number(totalWaitMs) / 1_000);
 
 /** Title of the comparison offered after a round. */
-export const BESIDE_TITLE = 'You beside least busy first';
+export const POLICY_COMPARISON_TITLE = 'You beside least busy first';
 
 /**
  * Compares a played round with the least-busy policy on the same jobs. It omits the preset, so that it has no question.
  */
-export function besideAPolicy(round: Scenario): Scenario {
+export function createPolicyComparison(round: Scenario): Scenario {
   const { format, world, seed, untilMs, parameters, speed, headline } = round;
   return {
     ...{ format, world, seed, untilMs, parameters, speed, headline },
-    script: asGiven(round).script,
-    title: BESIDE_TITLE,
+    script: withoutAssignments(round).script,
+    title: POLICY_COMPARISON_TITLE,
     actions: [],
     compare: {
       first: { label: 'You', script: round.script.filter(isManualAssignment) },

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Lesson, LessonContent } from '../../curriculum/lesson.ts';
 import { Lazy } from '../../ui/index.ts';
-import { type CardParts, ReadingContext } from './room.ts';
+import { type CardParts, LessonContentContext } from './room.ts';
 import { getLessonText } from './words.ts';
 
 type LessonContentLoaderProps = {
@@ -12,7 +12,7 @@ type LessonContentLoaderProps = {
 };
 
 /** Renders its children once the lesson's text and world have loaded. */
-export function WithWords({ lesson, parts, children }: LessonContentLoaderProps) {
+export function LessonContentLoader({ lesson, parts, children }: LessonContentLoaderProps) {
   return (
     <Lazy name={lesson.own ? 'the lesson' : `Workshop ${lesson.number}`} module={getLessonText(lesson)}>
       {(words) => (
@@ -34,5 +34,5 @@ function LessonContentProvider({
   readonly children: ReactNode;
 }) {
   const value = useMemo(() => ({ words, parts }), [words, parts]);
-  return <ReadingContext value={value}>{children}</ReadingContext>;
+  return <LessonContentContext value={value}>{children}</LessonContentContext>;
 }

@@ -7,7 +7,7 @@ import {
 } from '../../curriculum/challenge.ts';
 import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
-import { catalogueOf, presetHere } from '../../state/catalogues.ts';
+import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
 
 const getStorageKey = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
@@ -23,7 +23,7 @@ function readSettings(challenge: Challenge): ChosenSettings {
   const cached = cache.get(challenge.lesson);
   if (cached !== undefined && cached.kept === kept) return cached.chosen;
   const { choices, goals } = challenge;
-  const preset = presetOfGoal(goals[0]!);
+  const preset = getGoalPreset(goals[0]!);
   const start: ChosenSettings = {
     ...Object.fromEntries(
       choices.flatMap((name) => (name in preset.parameters ? [[name, preset.parameters[name]!]] : [])),
@@ -36,32 +36,32 @@ function readSettings(challenge: Challenge): ChosenSettings {
   };
   const isValid = checkScenario(
     { ...preset, parameters: { ...preset.parameters, ...merged } },
-    catalogueOf(preset.world),
+    getCatalogue(preset.world),
   ).ok;
   const chosen = isValid ? merged : start;
   cache.set(challenge.lesson, { kept, chosen });
   return chosen;
 }
 
-export function choose(challenge: Challenge, name: string, value: Json): void {
+export function saveChallengeSetting(challenge: Challenge, name: string, value: Json): void {
   writeStored(getStorageKey(challenge), { ...readSettings(challenge), [name]: value });
 }
 
 /** The settings chosen in the Implement stage, which the Test stage also uses. */
-export const useChosen = (challenge: Challenge): ChosenSettings => useStored(() => readSettings(challenge));
+export const useChallengeSettings = (challenge: Challenge): ChosenSettings => useStored(() => readSettings(challenge));
 
-export function presetOfGoal(goal: Goal): Scenario {
-  const preset = presetHere(goal.preset);
+export function getGoalPreset(goal: Goal): Scenario {
+  const preset = getLoadedPreset(goal.preset);
   if (preset === undefined) throw new Error(`the library has no scenario ${goal.preset}`);
   return preset;
 }
 
 /** The goal's scenario with the chosen settings. */
-export function scenarioOf(challenge: Challenge, goal: Goal, settings: ChosenSettings): Scenario {
-  return createGoalScenario(challenge, goal, presetOfGoal(goal), settings);
+export function getGoalScenario(challenge: Challenge, goal: Goal, settings: ChosenSettings): Scenario {
+  return createGoalScenario(challenge, goal, getGoalPreset(goal), settings);
 }
 
 /** The goal's scenario under the harsher conditions of the Test stage, with the given seed. */
-export function testScenarioOf(challenge: Challenge, goal: Goal, settings: ChosenSettings, seed: number): Scenario {
-  return createTestScenario(challenge, goal, presetOfGoal(goal), settings, seed);
+export function getGoalTestScenario(challenge: Challenge, goal: Goal, settings: ChosenSettings, seed: number): Scenario {
+  return createTestScenario(challenge, goal, getGoalPreset(goal), settings, seed);
 }

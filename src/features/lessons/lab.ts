@@ -2,16 +2,16 @@ import { type AnalysisWorker, runSweep } from '../../analysis/pool.ts';
 import type { SweepLine } from '../../analysis/sweep.ts';
 import type { AnalysisResponse } from '../../analysis/worker.ts';
 import type { Parameters, Scenario } from '../../simulation/scenarios/types.ts';
-import { worldOf } from '../../state/catalogues.ts';
-import { isReplaced } from '../../ui/index.ts';
-import { workerCount } from '../panels/labWorker.ts';
+import { getLoadedWorld } from '../../state/catalogues.ts';
+import { checkForNewVersion } from '../../ui/index.ts';
+import { getAnalysisWorkerCount } from '../panels/labWorker.ts';
 
 /** The seed and parameter overrides for one run of a batch. */
-export type Wanted = { readonly seed: number; readonly vary: Parameters };
+export type RunVariation = { readonly seed: number; readonly vary: Parameters };
 
 /** Runs jobs on this thread. Imported on demand, because it depends on every world. */
 function createFallbackWorker(): AnalysisWorker {
-  const local = import('../../analysis/localWorker.ts').then(({ createLocalWorker }) => createLocalWorker(worldOf));
+  const local = import('../../analysis/localWorker.ts').then(({ createLocalWorker }) => createLocalWorker(getLoadedWorld));
   const whenLoaded = (use: (worker: AnalysisWorker) => void) => void local.then(use, () => {});
   return {
     aheadCount: 1,
@@ -38,7 +38,7 @@ function createWorker(): AnalysisWorker {
         if (message) onError(message);
         else
           onError(
-            (await isReplaced())
+            (await checkForNewVersion())
               ? 'there is a new version of this page. Reload it.'
               : 'the background process could not be started',
           );
@@ -49,9 +49,9 @@ function createWorker(): AnalysisWorker {
 }
 
 /** Runs the scenario once per variation in workers, and reports the results in order. */
-export function runMany(
+export function runBatch(
   scenario: Scenario,
-  variations: readonly Wanted[],
+  variations: readonly RunVariation[],
   onLine: (line: SweepLine, index: number) => void,
   isCancelled: () => boolean,
 ): Promise<void> {
@@ -59,6 +59,6 @@ export function runMany(
   const jobs = variations.map((variation, jobIndex) => ({ index: jobIndex, ...variation }));
   return runSweep(
     { scenario, hash: false, jobs },
-    { createWorker, workerCount: workerCount(), isCancelled, onLine: (line) => onLine(line, index++) },
+    { createWorker, workerCount: getAnalysisWorkerCount(), isCancelled, onLine: (line) => onLine(line, index++) },
   );
 }

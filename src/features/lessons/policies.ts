@@ -1,17 +1,17 @@
 import type { MetricResults } from '../../analysis/run.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { worldOf } from '../../state/catalogues.ts';
-import { runMany } from './lab.ts';
+import { getLoadedWorld } from '../../state/catalogues.ts';
+import { runBatch } from './lab.ts';
 
 /** One dispatch policy's metrics for a scenario. */
 export type PolicyRun = { readonly id: string; readonly label: string; readonly measures: MetricResults };
 
 /** Runs the scenario in workers with every dispatch policy except the manual one. */
 export async function runPolicies(scenario: Scenario, isCancelled: () => boolean): Promise<readonly PolicyRun[]> {
-  const parameter = worldOf(scenario.world)?.parameters.find(({ name }) => name === 'dispatchPolicy');
+  const parameter = getLoadedWorld(scenario.world)?.parameters.find(({ name }) => name === 'dispatchPolicy');
   const policies = parameter?.kind === 'choice' ? parameter.choices.filter(({ value }) => value !== 'byHand') : [];
   const runs: PolicyRun[] = [];
-  await runMany(
+  await runBatch(
     scenario,
     policies.map(({ value }) => ({ seed: scenario.seed, vary: { dispatchPolicy: value } })),
     ({ measures }, index) => runs.push({ id: policies[index]!.value, label: policies[index]!.label, measures }),

@@ -27,21 +27,21 @@ export type CardParts = {
 };
 
 /** What lesson components need from the page that hosts them. */
-export type LessonRoomValue = {
+export type LessonHost = {
   /** Whether to show facilitator notes and misconceptions. */
   readonly notes: boolean;
   /** Opens a scenario. With `viewMicros`, plays it from that time. */
   readonly onOpen: (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) => void;
 };
 
-export const LessonRoom = createContext<LessonRoomValue>({ notes: false, onOpen: () => {} });
+export const LessonHostContext = createContext<LessonHost>({ notes: false, onOpen: () => {} });
 
-export const useLessonRoom = (): LessonRoomValue => useContext(LessonRoom);
+export const useLessonHost = (): LessonHost => useContext(LessonHostContext);
 
 /** The current lesson's content, and the components that render its cards. */
-export type Reading = { readonly words: LessonContent; readonly parts: CardParts };
+export type LessonContentValue = { readonly words: LessonContent; readonly parts: CardParts };
 
-export const ReadingContext = createContext<Reading | undefined>(undefined);
+export const LessonContentContext = createContext<LessonContentValue | undefined>(undefined);
 
 /** Must be called inside a `LessonContentContext` provider. */
-export const useReading = (): Reading => useContext(ReadingContext)!;
+export const useLessonContent = (): LessonContentValue => useContext(LessonContentContext)!;

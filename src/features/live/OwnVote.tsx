@@ -3,11 +3,11 @@ import type { CastVoteQuestion } from '../../worlds/replicated-queue/protocol/ru
 import { VoteCard } from './votes/VoteCard.tsx';
 
 /** The server assigned to a participant. */
-export const serverOf = ({ servers }: PresenterVotes, name: string): string | undefined =>
+export const findAssignedServer = ({ servers }: PresenterVotes, name: string): string | undefined =>
   Object.keys(servers).find((server) => servers[server]!.includes(name));
 
 /** Shows the vote card when the participant's server is asked for its vote. */
-export function OwnVote({
+export function ParticipantVote({
   votes,
   server,
   onVote,

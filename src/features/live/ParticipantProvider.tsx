@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { FollowingContext, LiveSessionContext, type ParticipantSession } from '../../state/liveSession.ts';
 import { applyTheme, readThemeChoice, resolveTheme, useMediaQuery } from '../../ui/index.ts';
 import type { ParticipantClient } from './participantClient.ts';
@@ -46,7 +46,7 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
       const checks = situations.flatMap((situation) => situation.checks);
       const kept = checks.filter(({ fault }) => !fault).length;
       const { scenario } = situations.find((one) => one.checks.some(({ fault }) => fault)) ?? situations[0]!;
-      const link = linkOf(scenario);
+      const link = createLink(scenario);
       if (link !== undefined) client.submit({ tried: { exercise, kept, checks: checks.length, link } });
     },
     reportAttack(exercise, { held, runs }) {

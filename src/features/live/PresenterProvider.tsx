@@ -3,7 +3,7 @@ import { LiveSessionContext, type PresenterSession } from '../../state/liveSessi
 import { LiveNotesContext } from '../presenter/notesContext.ts';
 import type { PresenterClient } from './presenterClient.ts';
 import { Bets, ParticipantsBadge, PresenterClientContext, RecentActions, Sentences } from './presenterComponents.tsx';
-import { votersWords } from './votersWords.ts';
+import { describeVoters } from './votersWords.ts';
 
 type PresenterProviderProps = { readonly client: PresenterClient; readonly children: ReactNode };
 
@@ -14,7 +14,7 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
       role: 'presenter',
       attach: client.attach,
       getBaseUrl: client.getBaseUrl,
-      describeVoters: (server) => votersWords(server, client.getVoters(server)),
+      describeVoters: (server) => describeVoters(server, client.getVoters(server)),
       Badge: ParticipantsBadge,
       Bets,
       Sentences,

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { questionOf } from './questionOf.ts';
+import { getQuestionKey } from './questionOf.ts';
 
 /** Links to the run as it was opened, and with the user actions applied. */
 type RunLinks = { readonly opened: string; readonly now?: string | undefined };
@@ -17,12 +17,12 @@ type RunEntry = RunLinks & {
 export type PlayedRun = RunEntry & { readonly bets: readonly number[] };
 
 /** The runs and bets of a live session, in order. Stored in `sessionStorage`, so it survives a reload. */
-export type Chronicle = {
+export type SessionLog = {
   readonly runs: () => readonly PlayedRun[];
   /** Records a played run, or updates its entry if it is already recorded. */
-  readonly note: (opened: Scenario, links: RunLinks) => void;
+  readonly recordRun: (opened: Scenario, links: RunLinks) => void;
   /** Records the number of bets on each answer to a question. */
-  readonly count: (ask: string, bets: readonly number[]) => void;
+  readonly recordBets: (ask: string, bets: readonly number[]) => void;
 };
 
 type StoredLog = {
@@ -33,7 +33,7 @@ type StoredLog = {
 
 const STORAGE_KEY = 'lockstep.played';
 
-export function openChronicle(workshop: string): Chronicle {
+export function openSessionLog(workshop: string): SessionLog {
   const stored: StoredLog | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
   let log: StoredLog = stored?.workshop === workshop ? stored : { workshop, played: [], bets: {} };
   const save = (change: Partial<StoredLog>) => {
@@ -42,17 +42,17 @@ export function openChronicle(workshop: string): Chronicle {
   };
   return {
     runs: () => log.played.map((run) => ({ ...run, bets: log.bets[run.ask] ?? [] })),
-    note(opened, { opened: first, now }) {
+    recordRun(opened, { opened: first, now }) {
       const existing = log.played.find((run) => run.opened === first);
       if (existing !== undefined && existing.now === now) return;
       const { title, question, answers = [] } = opened;
       const run: RunEntry = {
-        ...{ title, question, ask: questionOf(opened), opened: first, now },
+        ...{ title, question, ask: getQuestionKey(opened), opened: first, now },
         answers: answers.map(({ text, right }) => ({ text, ...(right && { right }) })),
       };
       save({ played: existing ? log.played.map((entry) => (entry === existing ? run : entry)) : [...log.played, run] });
     },
-    count(ask, bets) {
+    recordBets(ask, bets) {
       if (ask !== '' && bets.length > 0) save({ bets: { ...log.bets, [ask]: bets } });
     },
   };

@@ -1,16 +1,16 @@
 import type { PresenterVotes } from '../../live-protocol/messages.ts';
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 
 /** The names of the participants assigned to each server. */
-export type Servers = PresenterVotes['servers'];
+export type ServerAssignments = PresenterVotes['servers'];
 
 /**
  * Assigns each new participant to the server with the fewest. Existing assignments are kept, because participants
  * reconnect after locking their phone or after a restart of the live server.
  */
-export function dealServers(participants: readonly string[], count: number, previous: Servers): Servers {
+export function assignServers(participants: readonly string[], count: number, previous: ServerAssignments): ServerAssignments {
   const assignments = Array.from({ length: count }, (_, index) => {
-    const server = addressOf('server', index + 1);
+    const server = createAddress('server', index + 1);
     return { server, names: [...(previous[server] ?? [])] };
   });
   const assigned = new Set(assignments.flatMap(({ names }) => names));

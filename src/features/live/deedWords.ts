@@ -38,12 +38,12 @@ const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
 };
 
 /** Returns undefined if the verb has no template. */
-export const deedOf = (verb: string): string | undefined => ACTION_TEMPLATES[verb];
+export const getActionTemplate = (verb: string): string | undefined => ACTION_TEMPLATES[verb];
 
 /** Describes an action, to follow a participant's name: "crashed worker 2", "set failure rate to 50%". */
-export function deedWords(command: Command, world: World): string {
+export function describeParticipantAction(command: Command, world: World): string {
   const parameter = world.parameters.find(({ name }) => name === command.parameter);
-  return (deedOf(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
+  return (getActionTemplate(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
     if (parameter === undefined || !isKernelCommand(command) || command.do !== 'set') {
       const value = command[field];
       return typeof value === 'string' ? formatTarget(value, world) : String(value);

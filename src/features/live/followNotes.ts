@@ -1,20 +1,20 @@
-import type { Command, Follow, RoomNews, Told } from '../presenter/notes.ts';
-import { openLine } from './line.ts';
+import type { NotesCommand, ConnectNotes, LiveSessionStatus, NotesUpdate } from '../presenter/notes.ts';
+import { openLiveConnection } from './line.ts';
 
 /** Connects the notes on the presenter's phone to the projected page, through the live server. */
-export function followNotes(name: string, key: string): Follow {
-  let latest: Told | undefined;
-  let longFields: Pick<RoomNews, 'sentences' | 'board'> = { sentences: {}, board: [] };
-  let listener = (_: Told) => {};
+export function createRemoteNotes(name: string, key: string): ConnectNotes {
+  let latest: NotesUpdate | undefined;
+  let longFields: Pick<LiveSessionStatus, 'sentences' | 'board'> = { sentences: {}, board: [] };
+  let listener = (_: NotesUpdate) => {};
   const emit = () => {
     if (latest === undefined) return;
     listener(latest.do === 'follow' && latest.room ? { ...latest, room: { ...latest.room, ...longFields } } : latest);
   };
-  const connection = openLine(
+  const connection = openLiveConnection(
     { name, key },
     ({ notes, sentences = longFields.sentences, board = longFields.board }) => {
       longFields = { sentences, board };
-      latest = (notes as Told | undefined) ?? latest;
+      latest = (notes as NotesUpdate | undefined) ?? latest;
       emit();
     },
     (isConnected) => (isConnected ? emit() : listener({ do: 'leave' })),
@@ -23,7 +23,7 @@ export function followNotes(name: string, key: string): Follow {
     listener = next;
     emit();
     return {
-      ask: (command: Command) => void connection.post('steer', command),
+      ask: (command: NotesCommand) => void connection.post('steer', command),
       stop() {
         listener = () => {};
       },

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../../ui/index.ts';
 import { RemoteNotesContext } from '../presenter/notesContext.ts';
-import { followNotes } from './followNotes.ts';
+import { createRemoteNotes } from './followNotes.ts';
 import styles from './Live.module.css';
 import { ParticipantProvider } from './ParticipantProvider.tsx';
 import { createParticipantClient } from './participantClient.ts';
@@ -21,7 +21,7 @@ const PARTICIPANT_STORAGE_KEY = 'lockstep.phone';
  * `hash` decides the role: presenter if it has the secret, the presenter's phone if it has the notes key, otherwise
  * participant.
  */
-export async function join(name: string, hash: string, page: ReactNode): Promise<ReactNode> {
+export async function joinLiveSession(name: string, hash: string, page: ReactNode): Promise<ReactNode> {
   const folder = WATCHED_FOLDER_PATTERN.exec(name);
   if (folder !== null) {
     const { WatchedFolder } = await import('../log-import/WatchedFolder.tsx');
@@ -55,7 +55,7 @@ export async function join(name: string, hash: string, page: ReactNode): Promise
   if (saveKeyFromHash(NOTES_STORAGE_KEY, /^#notes=([\w-]+)$/, name, hash)) location.replace('#/notes');
   const notesKey = readSavedKey(NOTES_STORAGE_KEY, name);
   if (notesKey !== undefined)
-    return <RemoteNotesContext value={followNotes(name, notesKey)}>{page}</RemoteNotesContext>;
+    return <RemoteNotesContext value={createRemoteNotes(name, notesKey)}>{page}</RemoteNotesContext>;
   return <ParticipantProvider client={createParticipantClient(name, getParticipantKey())}>{page}</ParticipantProvider>;
 }
 

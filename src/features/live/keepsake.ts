@@ -1,14 +1,14 @@
-import { addressToKeep, type LiveHost } from '../../state/wholeAddress.ts';
+import { getPermanentUrl, type LiveHost } from '../../state/wholeAddress.ts';
 import { textFields } from '../../worlds/textFields.prepared.ts';
 import type { PlayedRun } from './chronicle.ts';
 
 /** The summary of a live session, saved as a self-contained HTML page with links that replay each run. */
-export type Keepsake = {
+export type SessionSummary = {
   readonly title: string;
   readonly date: Date;
   readonly runs: readonly PlayedRun[];
   /** Formats the note next to an answer that received bets. */
-  readonly betWords: (bets: number) => string;
+  readonly formatBets: (bets: number) => string;
   /** Free-text answers, by question. */
   readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
   readonly rules: readonly {
@@ -27,9 +27,9 @@ body { max-width: 44rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 syst
 h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre { overflow: auto }
 `.trim();
 
-export function writeKeepsake({ title, date, runs, betWords, sentences, rules }: Keepsake, live?: LiveHost): string {
+export function renderSessionSummary({ title, date, runs, formatBets: betWords, sentences, rules }: SessionSummary, live?: LiveHost): string {
   const link = (fragment: string, words: string) =>
-    `<a href="${escapeHtml(addressToKeep(fragment, live))}">${words}</a>`;
+    `<a href="${escapeHtml(getPermanentUrl(fragment, live))}">${words}</a>`;
   const section = (heading: string, parts: readonly string[]) =>
     parts.length === 0 ? [] : [`<h2>${heading}</h2>`, ...parts];
   const list = (items: readonly string[]) => `<ul>\n${items.map((item) => `<li>${item}</li>`).join('\n')}\n</ul>`;
@@ -73,10 +73,10 @@ export function writeKeepsake({ title, date, runs, betWords, sentences, rules }:
   ].join('\n');
 }
 
-export const fileName = (date: Date): string => `workshop-${date.toISOString().slice(0, 10)}.html`;
+export const getSummaryFileName = (date: Date): string => `workshop-${date.toISOString().slice(0, 10)}.html`;
 
 /** Pairs the answers for each text field with its question. */
-export const sentencesOf = (written: { readonly [field: string]: readonly string[] }): Keepsake['sentences'] =>
+export const groupAnswersByQuestion = (written: { readonly [field: string]: readonly string[] }): SessionSummary['sentences'] =>
   Object.entries(written).flatMap(([field, texts]) => {
     const question = textFields[field];
     return question === undefined || texts.length === 0 ? [] : [{ question, texts }];

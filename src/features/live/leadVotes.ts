@@ -1,16 +1,16 @@
 import type { PresenterVotes, RemoteAction } from '../../live-protocol/messages.ts';
-import { answerQuestion, openQuestion } from '../../playback/openQuestion.ts';
+import { answerQuestion, getOpenQuestion } from '../../playback/openQuestion.ts';
 import type { Session } from '../../playback/session.ts';
 import { getNumberParameter } from '../../simulation/scenarios/parameters.ts';
 import type { RecordedRule } from '../../simulation/scenarios/types.ts';
 import { CAST_VOTE, type CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
 import { getDefaultVote } from '../../worlds/replicated-queue/votes.ts';
-import { dealServers, type Servers } from './dealServers.ts';
+import { assignServers, type ServerAssignments } from './dealServers.ts';
 
 const NO_VOTES: PresenterVotes = { servers: {} };
 
 /** Lets participants cast the votes of the servers in the presenter's cluster. */
-export function leadVotes(): {
+export function createVoteCoordinator(): {
   /**
    * Updates the server assignments and returns them with the open question. Casts the default vote for a server without
    * participants.
@@ -20,7 +20,7 @@ export function leadVotes(): {
   readonly hear: (session: Session, action: RemoteAction) => void;
   readonly votersOf: (server: string) => readonly string[];
 } {
-  let servers: Servers = {};
+  let servers: ServerAssignments = {};
   /** The rule state that was last checked for an unassigned server, so that each question is checked once. */
   let lastChecked: RecordedRule | undefined;
 
@@ -33,8 +33,8 @@ export function leadVotes(): {
       }
       // Until the first vote, assign from scratch, which drops participants who have left.
       const previous = rule.decisions.length === 0 ? {} : servers;
-      servers = dealServers(participants, getNumberParameter(parameters, 'servers'), previous);
-      const question = openQuestion(session) as CastVoteQuestion | undefined;
+      servers = assignServers(participants, getNumberParameter(parameters, 'servers'), previous);
+      const question = getOpenQuestion(session) as CastVoteQuestion | undefined;
       if (question === undefined) return { servers };
       const { voter } = question;
       const isNew = lastChecked !== rule;

@@ -2,9 +2,9 @@ import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { getCommands } from '../../simulation/scenarios/commands.ts';
 import { isRound } from '../../state/isRound.ts';
-import { actionsOf } from '../panels/actions.ts';
-import { nodeActions } from '../panels/NodeMenu/index.ts';
-import { deedWords } from './deedWords.ts';
+import { getStageActions } from '../panels/actions.ts';
+import { getNodeActions } from '../panels/NodeMenu/index.ts';
+import { describeParticipantAction } from './deedWords.ts';
 
 /** Network commands that the stage offers through its menus and slider. */
 const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'drop', 'delay'];
@@ -13,7 +13,7 @@ const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend',
  * Whether participants may act on the run now. They may not in the past (an action would discard later ones), with a
  * recorded rule (its decisions would no longer apply), in a comparison or in a game.
  */
-export function canBeBroken(session: Session): boolean {
+export function acceptsParticipantActions(session: Session): boolean {
   const { opened, scenario, viewMicros, frontierMicros } = session.getState();
   return (
     viewMicros >= frontierMicros && scenario.rule === undefined && scenario.compare === undefined && !isRound(opened)
@@ -34,7 +34,7 @@ function isOffered(session: Session, command: Command): boolean {
   return (
     (NETWORK_COMMANDS.includes(command.do) &&
       textFields.every((name) => command[name] === undefined || isRule(command[name]))) ||
-    actionsOf(world, opened).some((action) =>
+    getStageActions(world, opened).some((action) =>
       action.kind === 'press'
         ? matches(action.command(view))
         : action.kind === 'parameter' && matches({ do: 'set', parameter: action.parameter }),
@@ -42,7 +42,7 @@ function isOffered(session: Session, command: Command): boolean {
     view
       .addresses()
       .some((address) =>
-        nodeActions(world, view, address).some(
+        getNodeActions(world, view, address).some(
           (candidate) => matches(candidate.command) && candidate.command.target === command.target,
         ),
       )
@@ -52,11 +52,11 @@ function isOffered(session: Session, command: Command): boolean {
 /**
  * Performs a participant's command on the presenter's run. Returns its description, or undefined if it was rejected.
  */
-export function letAct(session: Session, command: Command): string | undefined {
+export function performParticipantAction(session: Session, command: Command): string | undefined {
   const { playing, perform, world, scenario, notice } = session.getState();
-  if (!playing || !canBeBroken(session) || !isOffered(session, command)) return undefined;
+  if (!playing || !acceptsParticipantActions(session) || !isOffered(session, command)) return undefined;
   perform(command);
-  if (session.getState().scenario !== scenario) return deedWords(command, world);
+  if (session.getState().scenario !== scenario) return describeParticipantAction(command, world);
   // Restore the notice: the audience doesn't need to see why it was rejected.
   session.setState({ notice });
   return undefined;

@@ -11,23 +11,23 @@ const MAX_BACKOFF_MS = 8_000;
 const HTTP_GONE = 410;
 
 /** The connection to the live server. */
-export type Line = {
-  readonly post: (verb: 'say' | 'act' | 'steer' | 'lead', message: object) => Promise<Reply>;
+export type LiveConnection = {
+  readonly post: (verb: 'say' | 'act' | 'steer' | 'lead', message: object) => Promise<PostResult>;
 };
 
 /** The HTTP status (0 on a network error), and the server's reply to the participant, if any. */
-export type Reply = { readonly status: number; readonly answered?: ParticipantReply };
+export type PostResult = { readonly status: number; readonly answered?: ParticipantReply };
 
 /**
  * Receives updates as a stream of newline-delimited JSON while the page is visible, and reconnects with backoff. Uses
  * `fetch` because `EventSource` can't send the key header, and older browsers block a `WebSocket` under our Content
  * Security Policy.
  */
-export function openLine(
+export function openLiveConnection(
   { name, key }: { readonly name: string; readonly key: string },
   onUpdate: (update: SessionUpdate) => void,
   onConnectionChange: (isConnected: boolean) => void,
-): Line {
+): LiveConnection {
   const headers = { 'x-lockstep': key };
   let cursor = '';
   let isLongPolling = false;

@@ -1,9 +1,9 @@
 import type { StoreApi } from 'zustand';
 import type { Session } from '../../playback/session.ts';
-import { inLesson } from '../../state/address.ts';
+import { toLessonLink } from '../../state/address.ts';
 import { LOAD_FAILED_NOTICE } from '../../state/catalogues.ts';
 import { isFromLink, readLessons } from '../../state/kept.ts';
-import { getLessonPosition, isOwnLessonId, setLessonPosition, toOwnLessonId } from '../../state/lessonPosition.ts';
+import { getLessonPosition, isCustomLessonId, setLessonPosition, toCustomLessonId } from '../../state/lessonPosition.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import type { LiveHost } from '../../state/wholeAddress.ts';
 import { exercises } from '../../worlds/exercises.ts';
@@ -11,27 +11,27 @@ import { lessons } from '../../worlds/lessons.ts';
 import { openCard } from '../authoring/lessons/cards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import { getCardPosition } from '../presenter/projectorStore.ts';
-import type { Chronicle } from './chronicle.ts';
-import { fileName, sentencesOf, writeKeepsake } from './keepsake.ts';
+import type { SessionLog } from './chronicle.ts';
+import { getSummaryFileName, groupAnswersByQuestion, renderSessionSummary } from './keepsake.ts';
 import type { PresenterState } from './presenterState.ts';
-import { questionOf } from './questionOf.ts';
+import { getQuestionKey } from './questionOf.ts';
 import { startVotes } from './startVotes.ts';
 
 const getLessonTitle = (id: string): string =>
   lessons.find((one) => one.id === id)?.title ??
-  readLessons().find(({ key }) => toOwnLessonId(key) === id)?.lesson.title ??
+  readLessons().find(({ key }) => toCustomLessonId(key) === id)?.lesson.title ??
   'Lockstep';
 
 /** What the speaker notes show of a live session, and the commands that the presenter gives from there. */
 export function createLiveNotes(
   store: StoreApi<PresenterState>,
-  sessionLog: Chronicle,
+  sessionLog: SessionLog,
   getSession: () => Session | undefined,
   live: LiveHost,
 ): Omit<LiveNotes, 'publish'> {
   const getCurrentQuestion = () => {
     const session = getSession();
-    return session && questionOf(session.getState().opened);
+    return session && getQuestionKey(session.getState().opened);
   };
 
   function showSentence(text: string, isShown: boolean): void {
@@ -44,12 +44,12 @@ export function createLiveNotes(
     const { lesson, stage } = getCardPosition();
     if (!link.startsWith('#/play?')) return;
     const position = getLessonPosition();
-    location.hash = inLesson(link, isOwnLessonId(lesson) ? undefined : lesson || undefined, stage);
+    location.hash = toLessonLink(link, isCustomLessonId(lesson) ? undefined : lesson || undefined, stage);
     if (position) setLessonPosition(position);
   }
 
   function openLesson(id: string): void {
-    const customLesson = readLessons().find(({ key }) => toOwnLessonId(key) === id);
+    const customLesson = readLessons().find(({ key }) => toCustomLessonId(key) === id);
     if (customLesson === undefined) location.hash = `#/learn/${id}`;
     else
       openCard(customLesson.lesson, { key: customLesson.key, card: 0 }).then(
@@ -61,13 +61,13 @@ export function createLiveNotes(
   function saveSummary(): void {
     const { sentences, board } = store.getState();
     const date = new Date();
-    const text = writeKeepsake(
+    const text = renderSessionSummary(
       {
         title: getLessonTitle(getCardPosition().lesson),
         date,
         runs: sessionLog.runs(),
-        betWords: (bets) => `${bets} bet on it.`,
-        sentences: sentencesOf(sentences),
+        formatBets: (bets) => `${bets} bet on it.`,
+        sentences: groupAnswersByQuestion(sentences),
         // The saved summary omits the participants' names.
         rules: board.map(({ exercise, kept, checks, held, runs, link }) => ({
           question: exercises.find(({ id }) => id === exercise)?.question ?? '',
@@ -77,7 +77,7 @@ export function createLiveNotes(
       },
       live,
     );
-    saveFile(fileName(date), text, 'text/html');
+    saveFile(getSummaryFileName(date), text, 'text/html');
   }
 
   return {
@@ -103,7 +103,7 @@ export function createLiveNotes(
         shown: shownSentences,
         lessons: readLessons()
           .filter((one) => !isFromLink(one))
-          .map(({ key, lesson }) => ({ id: toOwnLessonId(key), title: lesson.title })),
+          .map(({ key, lesson }) => ({ id: toCustomLessonId(key), title: lesson.title })),
         address: `${joinUrls[0] ?? location.origin}/#notes=${notesKey}`,
       };
     },

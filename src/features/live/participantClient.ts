@@ -8,25 +8,25 @@ import type {
   PresenterVotes,
   SessionUpdate,
 } from '../../live-protocol/messages.ts';
-import { comparisonOf } from '../../playback/comparison.ts';
-import { followWall } from '../../playback/led.ts';
+import { getComparison } from '../../playback/comparison.ts';
+import { followPresenter } from '../../playback/led.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
-import type { OwnedScenario } from '../../playback/scripts.ts';
+import type { EditableScenario } from '../../playback/scripts.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { inLesson, linkOf } from '../../state/address.ts';
+import { toLessonLink, createLink } from '../../state/address.ts';
 import { readBet } from '../../state/bets.ts';
 import type { LessonPosition } from '../../state/lessonPosition.ts';
 import { openLink } from '../../state/opening.ts';
 import { lazyModule } from '../../ui/index.ts';
-import { keepTrying } from '../../ui/keepTrying.ts';
-import { type Chronicle, openChronicle } from './chronicle.ts';
-import { openLine } from './line.ts';
-import { questionOf } from './questionOf.ts';
-import { writeDigest } from './writeDigest.ts';
+import { retryWithBackoff } from '../../ui/keepTrying.ts';
+import { type SessionLog, openSessionLog } from './chronicle.ts';
+import { openLiveConnection } from './line.ts';
+import { getQuestionKey } from './questionOf.ts';
+import { exposeRunDigest } from './writeDigest.ts';
 
 export type ParticipantState = {
   readonly isConnected: boolean;
@@ -54,7 +54,7 @@ export type ParticipantState = {
 
 export type ParticipantClient = {
   readonly store: StoreApi<ParticipantState>;
-  readonly chronicle: Chronicle;
+  readonly sessionLog: SessionLog;
   readonly attach: (session: Session) => () => void;
   readonly getBaseUrl: () => string;
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
@@ -94,7 +94,7 @@ const INITIAL_STATE: ParticipantState = {
 /** Follows the presenter: opens the same run and shows the same moment. Sends the participant's bets, texts and actions. */
 export function createParticipantClient(name: string, key: string): ParticipantClient {
   const store = createStore<ParticipantState>(() => ({ ...INITIAL_STATE, ...readSubmission(name) }));
-  const sessionLog = openChronicle(name);
+  const sessionLog = openSessionLog(name);
   const isFollowing = () => store.getState().isFollowing;
   let serverId = '';
   let run: PresenterRun | undefined;
@@ -110,7 +110,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   let ownPosition: LessonPosition | undefined;
   /** The URL fragment of the presenter's run. */
   let fragment: string | undefined;
-  let attached: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
+  let attached: { readonly session: Session; readonly show: (run: EditableScenario) => void } | undefined;
 
   let isLoading = false;
   /** Loads the world of the presenter's run. */
@@ -177,8 +177,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (attached !== undefined && original !== undefined) openInSession(attached.session, original);
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
-      sessionLog.note(original, { opened: linkOf(original) ?? run.opened, now: run.now });
-    const nextFragment = inLesson(run.opened, place?.lesson || undefined, place?.stage);
+      sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
+    const nextFragment = toLessonLink(run.opened, place?.lesson || undefined, place?.stage);
     // Read before `location.replace` clears it.
     const before: LessonPosition | undefined = history.state?.lesson;
     if (fragment !== nextFragment) {
@@ -193,8 +193,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       syncedLesson = lessonKey;
       cancelLessonSync();
       ownPosition ??= before;
-      cancelLessonSync = keepTrying(customLessons.load, ({ followOwn }) => {
-        if (isFollowing()) followOwn(own, ownPosition);
+      cancelLessonSync = retryWithBackoff(customLessons.load, ({ followCustomLesson }) => {
+        if (isFollowing()) followCustomLesson(own, ownPosition);
         ownPosition = undefined;
       });
     }
@@ -229,11 +229,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }
 
   function placeBet(opened: Scenario, place: number): void {
-    const ask = questionOf(opened);
+    const ask = getQuestionKey(opened);
     const last = store.getState().bet;
     if (!isFollowing() || (last?.ask === ask && last.place === place)) return;
     store.setState({ bet: { ask, place } });
-    sessionLog.count(
+    sessionLog.recordBets(
       ask,
       (opened.answers ?? []).map((_, at) => (at === place ? 1 : 0)),
     );
@@ -275,7 +275,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }
 
   const stopFollowing = () => store.setState({ isFollowing: false });
-  const connection = openLine(
+  const connection = openLiveConnection(
     { name, key },
     onMessage,
     (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
@@ -305,7 +305,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   return {
     store,
-    chronicle: sessionLog,
+    sessionLog,
     getBaseUrl: () => `${location.origin}${location.pathname}`,
     placeBet,
     submit(change) {
@@ -321,25 +321,25 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       sync();
     },
     attach(session) {
-      const comparison = comparisonOf(session);
+      const comparison = getComparison(session);
       let player: ReturnType<typeof createPlayer> | undefined;
-      let follower: ReturnType<typeof followWall> | undefined;
+      let follower: ReturnType<typeof followPresenter> | undefined;
       const updatePlayer = () => {
         player?.destroy();
         session.setRemoteControl(isFollowing() ? createRemoteControl(session) : undefined);
-        follower = isFollowing() ? followWall(session, comparison, Date.now) : undefined;
+        follower = isFollowing() ? followPresenter(session, comparison, Date.now) : undefined;
         player = createPlayer(follower?.playable ?? comparison.playable);
       };
       updatePlayer();
       const unsubscribeStore = store.subscribe((state, previous) => {
         if (state.isFollowing !== previous.isFollowing) updatePlayer();
       });
-      const attachment = { session, show: (next: OwnedScenario) => follower?.hear(next, clock) };
+      const attachment = { session, show: (next: EditableScenario) => follower?.update(next, clock) };
       attached = attachment;
       appliedView = undefined;
       // Opening a run resets the view, even if the presenter's has not changed.
       const unsubscribe = session.subscribe((state, before) => state.opened !== before.opened && applyView(session));
-      const cleanups = [unsubscribeStore, writeDigest(session), unsubscribe];
+      const cleanups = [unsubscribeStore, exposeRunDigest(session), unsubscribe];
       sync();
       return () => {
         if (attached === attachment) attached = undefined;
@@ -361,7 +361,7 @@ const isSameSubmission = (one: ParticipantUpdate, other: ParticipantUpdate): boo
   one.name === other.name && one.bet === other.bet && one.sentences === other.sentences && one.tried === other.tried;
 
 /** Marks the script entries that the original scenario lacks as user actions. */
-function toOwnedScenario(scenario: Scenario, original: Scenario): OwnedScenario {
+function toOwnedScenario(scenario: Scenario, original: Scenario): EditableScenario {
   const unmatched = original.script.map((entry) => JSON.stringify(entry));
   const own = scenario.script.map((entry) => {
     const at = unmatched.indexOf(JSON.stringify(entry));

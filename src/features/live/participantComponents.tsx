@@ -8,9 +8,9 @@ import { hasBegun } from '../../state/isShown.ts';
 import { Button } from '../../ui/index.ts';
 import { useSession } from '../panels/useSession.ts';
 import styles from './Live.module.css';
-import { OwnVote, serverOf } from './OwnVote.tsx';
+import { ParticipantVote, findAssignedServer } from './OwnVote.tsx';
 import type { ParticipantClient } from './participantClient.ts';
-import { questionOf } from './questionOf.ts';
+import { getQuestionKey } from './questionOf.ts';
 
 const NO_CONNECTION = 'No connection to the wall. Trying again …';
 const COUNTDOWN_INTERVAL_MS = 250;
@@ -77,7 +77,7 @@ export function FollowButton() {
 export function FollowingBar() {
   const { store, stopFollowing, vote } = useClient();
   const { isConnected, bet, areActionsAllowed, votes, name } = useStore(store);
-  const server = serverOf(votes, name);
+  const server = findAssignedServer(votes, name);
   const opened = useSession((state) => state.opened);
   const hasStarted = useSession(hasBegun);
   const isGame = isRound(opened);
@@ -85,7 +85,7 @@ export function FollowingBar() {
   function getStatus(): string {
     if (isGame) return 'Everyone plays this themselves.';
     if (server) return `You are ${formatAddress(server)}.`;
-    const hasBet = bet !== undefined && bet.ask === questionOf(opened);
+    const hasBet = bet !== undefined && bet.ask === getQuestionKey(opened);
     return hasBet && !hasStarted ? 'The wall plays the run.' : 'You are in. Look at the wall.';
   }
 
@@ -95,7 +95,7 @@ export function FollowingBar() {
       <Button kind={isGame ? 'primary' : undefined} onClick={stopFollowing}>
         {isGame ? 'Play' : 'On my own'}
       </Button>
-      <OwnVote votes={votes} server={server} onVote={vote} />
+      <ParticipantVote votes={votes} server={server} onVote={vote} />
     </section>
   );
 }
@@ -142,7 +142,7 @@ export function TakeHome() {
   const save = async () => {
     const module = await loadTakeHome().catch(() => undefined);
     setFailed(module === undefined);
-    module?.takeHome(client.chronicle, client);
+    module?.saveParticipantSummary(client.sessionLog, client);
   };
   return (
     <p className={styles.takeHome}>

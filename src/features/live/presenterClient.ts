@@ -8,26 +8,26 @@ import type {
   QueuedAction,
   SessionUpdate,
 } from '../../live-protocol/messages.ts';
-import { comparisonOf } from '../../playback/comparison.ts';
+import { getComparison } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Command as KernelCommand } from '../../simulation/kernel/types.ts';
 import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
-import { linkOf } from '../../state/address.ts';
-import { getLessonPosition, isOwnLessonId, subscribeToLessonPosition } from '../../state/lessonPosition.ts';
-import type { Command, Told as ToldNotes } from '../presenter/notes.ts';
+import { createLink } from '../../state/address.ts';
+import { getLessonPosition, isCustomLessonId, subscribeToLessonPosition } from '../../state/lessonPosition.ts';
+import type { NotesCommand, NotesUpdate as ToldNotes } from '../presenter/notes.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import { subscribeToCardPosition } from '../presenter/projectorStore.ts';
-import { linkForRoom, obey, toldOf } from '../presenter/remote.ts';
-import { openChronicle } from './chronicle.ts';
-import { leadVotes } from './leadVotes.ts';
-import { canBeBroken, letAct } from './letAct.ts';
-import { openLine } from './line.ts';
+import { getParticipantLessonLink, executeNotesCommand, getNotesUpdate } from '../presenter/remote.ts';
+import { openSessionLog } from './chronicle.ts';
+import { createVoteCoordinator } from './leadVotes.ts';
+import { acceptsParticipantActions, performParticipantAction } from './letAct.ts';
+import { openLiveConnection } from './line.ts';
 import { createLiveNotes } from './liveNotes.ts';
 import type { PresenterState } from './presenterState.ts';
-import { questionOf } from './questionOf.ts';
-import { writeDigest } from './writeDigest.ts';
+import { getQuestionKey } from './questionOf.ts';
+import { exposeRunDigest } from './writeDigest.ts';
 
 export type PresenterClient = {
   readonly store: StoreApi<PresenterState>;
@@ -73,7 +73,7 @@ const INITIAL_STATE: PresenterState = {
 /** Broadcasts this page's run and playback position to the participants, and applies the actions that they send. */
 export function createPresenterClient(name: string, secret: string, isNewSession: boolean): PresenterClient {
   const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, isNewSession }));
-  const sessionLog = openChronicle(name);
+  const sessionLog = openSessionLog(name);
   let sinceMs = Date.now();
   let session: Session | undefined;
   let serverId = '';
@@ -85,7 +85,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
   let canFollow = true;
   let sentOpen: boolean | undefined;
   let sentNotes: string | undefined;
-  const votes = leadVotes();
+  const votes = createVoteCoordinator();
   let sentVotes: string | undefined;
   /** The number of the last remote action that was applied. */
   let lastAppliedAction = 0;
@@ -119,7 +119,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     sendNotes();
     if (session === undefined) return;
     const state = session.getState();
-    const place = getLessonPlace(toldOf(session, liveNotes));
+    const place = getLessonPlace(getNotesUpdate(session, liveNotes));
     if (JSON.stringify(sentPlace) !== JSON.stringify(place)) {
       sentPlace = place;
       pending = { ...pending, place };
@@ -135,14 +135,14 @@ export function createPresenterClient(name: string, secret: string, isNewSession
       // The recent actions belong to the previous run.
       if (isNewRun) setRecentActions([]);
       canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= MAX_LINK_LENGTH;
-      if (canFollow) pending = { ...pending, run: links, ask: questionOf(state.opened) };
+      if (canFollow) pending = { ...pending, run: links, ask: getQuestionKey(state.opened) };
       else session.setState({ notice: TOO_LONG_NOTICE });
       sentClock = undefined;
     }
     // The participants stay where they are.
     if (!canFollow) return;
-    if (state.playing && links !== undefined) sessionLog.note(state.opened, links);
-    const isOpen = store.getState().areActionsAllowed && canBeBroken(session);
+    if (state.playing && links !== undefined) sessionLog.recordRun(state.opened, links);
+    const isOpen = store.getState().areActionsAllowed && acceptsParticipantActions(session);
     if (isOpen !== sentOpen) {
       sentOpen = isOpen;
       pending = { ...pending, isOpen };
@@ -181,7 +181,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
 
   /** Sends the notes for the presenter's phone if they have changed. */
   function sendNotes(): void {
-    const notes = omitLongFields(toldOf(session, liveNotes));
+    const notes = omitLongFields(getNotesUpdate(session, liveNotes));
     const text = JSON.stringify(notes);
     if (text === sentNotes) return;
     sentNotes = text;
@@ -196,10 +196,10 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     for (const { number, press, by } of presses) {
       if (number <= lastAppliedAction) continue;
       lastAppliedAction = number;
-      if (by === undefined) obey(press as unknown as Command, session, liveNotes);
+      if (by === undefined) executeNotesCommand(press as unknown as NotesCommand, session, liveNotes);
       else if (session !== undefined && press.do === 'vote') votes.hear(session, press);
       else if (session !== undefined) {
-        const description = letAct(session, press as KernelCommand);
+        const description = performParticipantAction(session, press as KernelCommand);
         if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
       }
     }
@@ -221,7 +221,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
 
   function onMessage({ heard, counts, people, sentences, board, ways, presses }: SessionUpdate): void {
     if (counts !== undefined) {
-      sessionLog.count(counts.ask, counts.bets);
+      sessionLog.recordBets(counts.ask, counts.bets);
       store.setState({ participantCount: counts.here, bets: counts.bets });
     }
     if (sentences !== undefined) store.setState({ sentences });
@@ -238,7 +238,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     applyActions(presses ?? []);
   }
 
-  const connection = openLine(
+  const connection = openLiveConnection(
     { name, key: secret },
     onMessage,
     (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
@@ -256,8 +256,8 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     getVoters: votes.votersOf,
     attach(next) {
       session = next;
-      const player = createPlayer(comparisonOf(next).playable);
-      const cleanups = [next.subscribe(sync), writeDigest(next), player.destroy];
+      const player = createPlayer(getComparison(next).playable);
+      const cleanups = [next.subscribe(sync), exposeRunDigest(next), player.destroy];
       sync();
       return () => {
         // Stop the participants' playback when the presenter leaves the run.
@@ -278,8 +278,8 @@ export function createPresenterClient(name: string, secret: string, isNewSession
 function getLessonPlace(notes: ToldNotes): PresenterLocation {
   if (notes.do !== 'follow' || notes.place === undefined) return { lesson: '', stage: '' };
   const { lesson, stage } = notes.place;
-  if (!isOwnLessonId(lesson)) return { lesson, stage };
-  const link = linkForRoom();
+  if (!isCustomLessonId(lesson)) return { lesson, stage };
+  const link = getParticipantLessonLink();
   const own = link && { id: lesson, link, card: getLessonPosition()?.card ?? 0 };
   return { lesson: '', stage: '', ...(own && { own }) };
 }
@@ -290,8 +290,8 @@ const omitLongFields = (notes: ToldNotes): ToldNotes =>
 
 /** Links to the run as it was opened and, if it has changed, as it is now. */
 function getRunLinks({ opened, scenario }: SessionState): PresenterRun | undefined {
-  const first = linkOf(opened);
-  const now = linkOf(scenario);
+  const first = createLink(opened);
+  const now = createLink(scenario);
   if (first === undefined || now === undefined) return undefined;
   return { opened: first, ...(first !== now && { now }) };
 }

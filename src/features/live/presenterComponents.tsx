@@ -7,7 +7,7 @@ import { QrCode } from '../../ui/QrCode.tsx';
 import { useSession } from '../panels/useSession.ts';
 import styles from './Live.module.css';
 import type { PresenterClient } from './presenterClient.ts';
-import { questionOf } from './questionOf.ts';
+import { getQuestionKey } from './questionOf.ts';
 
 /** How long the join dialog waits for a first participant before it shows troubleshooting hints. */
 const TROUBLESHOOTING_DELAY_MS = 60_000;
@@ -114,7 +114,7 @@ function Troubleshooting() {
 export function Bets({ answers }: { readonly answers: readonly Answer[] }) {
   const { store, notes } = useClient();
   const { participantCount, bets, revealedQuestion } = useStore(store);
-  const question = useSession(({ opened }) => questionOf(opened));
+  const question = useSession(({ opened }) => getQuestionKey(opened));
   const total = bets.reduce((sum, count) => sum + count, 0);
   const isRevealed = revealedQuestion === question;
   return (

@@ -1,4 +1,4 @@
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/protocol/rules.ts';
 
@@ -6,5 +6,5 @@ import { CAST_VOTE } from '../../worlds/replicated-queue/protocol/rules.ts';
 export async function startVotes(): Promise<void> {
   const library = await loadCatalogue('replicated-queue');
   const scenario = library.presets.find(({ preset }) => preset === 'two-elections')!;
-  location.hash = linkOf({ ...scenario, rule: { name: CAST_VOTE.name, decisions: [] } })!;
+  location.hash = createLink({ ...scenario, rule: { name: CAST_VOTE.name, decisions: [] } })!;
 }

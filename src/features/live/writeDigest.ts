@@ -4,7 +4,7 @@ import type { Session } from '../../playback/session.ts';
  * While paused, exposes the event count and the history hash as `data-run` on the root element. Two pages at the same
  * point of the same run have the same value. Returns an unsubscribe function.
  */
-export function writeDigest(session: Session): () => void {
+export function exposeRunDigest(session: Session): () => void {
   const { dataset } = document.documentElement;
   const write = () => {
     const { playing, goingMicros, frame } = session.getState();

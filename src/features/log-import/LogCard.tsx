@@ -12,27 +12,27 @@ import {
 import { countFailedJobs, summarizeLog } from '../../log-parser/summary.ts';
 import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
-import type { GivenLog } from '../../state/givenLog.ts';
+import type { LogFile } from '../../state/givenLog.ts';
 import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
-import { keepTrying } from '../../ui/keepTrying.ts';
+import { retryWithBackoff } from '../../ui/keepTrying.ts';
 import styles from './LogCard.module.css';
-import { openRun, playablePartOf, playRun, runOfLog } from './playLog.ts';
-import { savedQuestion } from './savedQuestion.ts';
-import { isTrusted, type Trust, trustIn } from './trust.ts';
+import { navigateToScenario, trimLargeLog, playScenario, loadLogScenario } from './playLog.ts';
+import { rescueAnalysisRequest } from './savedQuestion.ts';
+import { isModelAccurate, type ModelAccuracy, measureModelAccuracy } from './trust.ts';
 
-export type LogCardProps = {
-  readonly given: GivenLog;
+export type LogImportDialogProps = {
+  readonly given: LogFile;
   readonly onClose: () => void;
   readonly onOpened?: (() => void) | undefined;
 };
 
 /** Shows how an imported queue log was interpreted, so that the user can correct it before playing it. */
-export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
+export default function LogImportDialog({ given, onClose, onOpened }: LogImportDialogProps) {
   const [choices, setChoices] = useState<ImportChoices>({});
   const [keepNames, setKeepNames] = useState(false);
   const [hasDeadLetters, setDeadLetters] = useState(false);
   const parsed = useMemo(() => readLog(given.bytes, choices), [given, choices]);
-  const log = useMemo(() => (parsed.ok ? playablePartOf(parsed.log) : undefined), [parsed]);
+  const log = useMemo(() => (parsed.ok ? trimLargeLog(parsed.log) : undefined), [parsed]);
   const checked = useScenario(log, given.name, keepNames, hasDeadLetters);
   const scenario = checked?.ok ? checked.value : undefined;
   const accuracy = useAccuracy(log, scenario);
@@ -47,14 +47,14 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
   };
   const play = () => {
     if (scenario === undefined) return;
-    playRun(scenario);
+    playScenario(scenario);
     onClose();
     onOpened?.();
   };
   const analyze = () => {
     if (scenario === undefined) return;
-    savedQuestion.ask(scenario);
-    openRun(scenario);
+    rescueAnalysisRequest.ask(scenario);
+    navigateToScenario(scenario);
     onClose();
     onOpened?.();
   };
@@ -129,21 +129,21 @@ function useScenario(
   useEffect(() => {
     setScenario(undefined);
     if (log === undefined) return;
-    return keepTrying(
-      () => runOfLog(log, { title: keepNames ? name : undefined, keepNames, hasDeadLetters }),
+    return retryWithBackoff(
+      () => loadLogScenario(log, { title: keepNames ? name : undefined, keepNames, hasDeadLetters }),
       setScenario,
     );
   }, [log, name, keepNames, hasDeadLetters]);
   return scenario;
 }
 
-function useAccuracy(log: QueueLog | undefined, scenario: Scenario | undefined): Trust | undefined {
-  const [accuracy, setAccuracy] = useState<Trust>();
+function useAccuracy(log: QueueLog | undefined, scenario: Scenario | undefined): ModelAccuracy | undefined {
+  const [accuracy, setAccuracy] = useState<ModelAccuracy>();
   useEffect(() => {
     let isCancelled = false;
     setAccuracy(undefined);
     if (log && scenario)
-      trustIn(log, scenario, () => isCancelled).then(
+      measureModelAccuracy(log, scenario, () => isCancelled).then(
         (next) => !isCancelled && setAccuracy(next),
         () => {},
       );
@@ -183,15 +183,15 @@ function LogSummary({
   );
 }
 
-function AccuracyNote({ trust: accuracy }: { readonly trust: Trust }) {
-  const [simulated, real] = [accuracy.simulatedMs, accuracy.reallyMs].map((ms) =>
+function AccuracyNote({ trust: accuracy }: { readonly trust: ModelAccuracy }) {
+  const [simulated, real] = [accuracy.simulatedMs, accuracy.observedMs].map((ms) =>
     formatDuration(Math.round(ms) * 1_000),
   );
   return (
-    <p className={styles.trust} data-trusted={isTrusted(accuracy)}>
-      <strong>Can you trust it?</strong> {isTrusted(accuracy) ? 'Yes: ' : 'Hardly: '}
+    <p className={styles.trust} data-trusted={isModelAccurate(accuracy)}>
+      <strong>Can you trust it?</strong> {isModelAccurate(accuracy) ? 'Yes: ' : 'Hardly: '}
       {`with the settings that we found, the simulation lets your jobs wait ${simulated} on average. They really waited ${real}. `}
-      {!isTrusted(accuracy) &&
+      {!isModelAccurate(accuracy) &&
         'So don’t rely on what it says about other settings. Perhaps your workers share something, or other work kept them busy.'}
     </p>
   );

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
 import { readLog } from '../../log-parser/index.ts';
-import type { GivenLog } from '../../state/givenLog.ts';
-import { followFolder } from './followFolder.ts';
-import LogCard from './LogCard.tsx';
-import { playablePartOf, playRun, runOfLog } from './playLog.ts';
+import type { LogFile } from '../../state/givenLog.ts';
+import { pollWatchedFolder } from './followFolder.ts';
+import LogImportDialog from './LogCard.tsx';
+import { trimLargeLog, playScenario, loadLogScenario } from './playLog.ts';
 
 /**
  * Plays each new log from the folder that the server watches. Opens the import dialog if a log can't be played as it
  * is.
  */
 export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
-  const [pendingLog, setPendingLog] = useState<GivenLog>();
+  const [pendingLog, setPendingLog] = useState<LogFile>();
   useEffect(() => {
     const controller = new AbortController();
-    followFolder(async (log) => {
+    pollWatchedFolder(async (log) => {
       const isPlaying = await tryPlayLog(log, keepNames).catch(() => false);
       if (!controller.signal.aborted) setPendingLog(isPlaying ? undefined : log);
     }, controller);
@@ -21,7 +21,7 @@ export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
   }, [keepNames]);
   return (
     pendingLog && (
-      <LogCard
+      <LogImportDialog
         key={`${pendingLog.name} ${pendingLog.bytes.length}`}
         given={pendingLog}
         onClose={() => setPendingLog(undefined)}
@@ -30,10 +30,10 @@ export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
   );
 }
 
-async function tryPlayLog({ name, bytes }: GivenLog, keepNames: boolean): Promise<boolean> {
+async function tryPlayLog({ name, bytes }: LogFile, keepNames: boolean): Promise<boolean> {
   const parsed = readLog(bytes);
   if (!parsed.ok) return false;
-  const run = await runOfLog(playablePartOf(parsed.log), { title: keepNames ? name : undefined, keepNames });
-  if (run.ok) playRun(run.value);
+  const run = await loadLogScenario(trimLargeLog(parsed.log), { title: keepNames ? name : undefined, keepNames });
+  if (run.ok) playScenario(run.value);
   return run.ok;
 }

@@ -1,10 +1,10 @@
-import type { GivenLog } from '../../state/givenLog.ts';
+import type { LogFile } from '../../state/givenLog.ts';
 
 const RETRY_DELAY_MS = 2_000;
 
 /** Long-polls the folder-watching server for its latest log and each later one, until aborted. */
-export async function followFolder(
-  onLog: (log: GivenLog) => Promise<void>,
+export async function pollWatchedFolder(
+  onLog: (log: LogFile) => Promise<void>,
   { signal }: AbortController,
 ): Promise<void> {
   // Skip the first log if the URL already names a run, after a reload or from a link.

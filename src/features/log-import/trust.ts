@@ -1,16 +1,16 @@
 import type { QueueLog } from '../../log-parser/index.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { runMany } from '../lessons/lab.ts';
+import { runBatch } from '../lessons/lab.ts';
 
 /** The mean wait before a job's first attempt, in the log and in a simulation with the inferred settings. */
-export type Trust = { readonly reallyMs: number; readonly simulatedMs: number; readonly precisionMs: number };
+export type ModelAccuracy = { readonly observedMs: number; readonly simulatedMs: number; readonly precisionMs: number };
 
 /** Beyond this relative error, predictions would mislead. */
 const MAX_RELATIVE_ERROR = 0.2;
 /** Smaller differences are negligible. */
 const MIN_TOLERANCE_MS = 50;
 
-export const isTrusted = ({ reallyMs, simulatedMs, precisionMs }: Trust): boolean =>
+export const isModelAccurate = ({ observedMs: reallyMs, simulatedMs, precisionMs }: ModelAccuracy): boolean =>
   Math.abs(reallyMs - simulatedMs) <= Math.max(MIN_TOLERANCE_MS, precisionMs / 2, MAX_RELATIVE_ERROR * reallyMs);
 
 /** The waits of the jobs whose first attempt is in the log. */
@@ -24,18 +24,18 @@ const MAX_ZERO_WAIT_SHARE = 0.8;
  * Simulates the inferred settings and compares the result with the log. What-if results are only credible if the two
  * agree.
  */
-export async function trustIn(
+export async function measureModelAccuracy(
   log: QueueLog,
   scenario: Scenario,
   isCancelled: () => boolean,
-): Promise<Trust | undefined> {
+): Promise<ModelAccuracy | undefined> {
   const waits = getFirstWaits(log);
   // With rounded timestamps, simultaneous jobs are spread slightly apart.
   const isZeroWait = (wait: number) => wait <= log.precisionMs / 10;
   if (waits.filter(isZeroWait).length >= MAX_ZERO_WAIT_SHARE * waits.length) return undefined;
   const reallyMs = waits.reduce((sum, wait) => sum + wait, 0) / waits.length;
   let simulatedMs: number | undefined;
-  await runMany(
+  await runBatch(
     scenario,
     [{ seed: scenario.seed, vary: { asRecorded: false } }],
     ({ measures }) => {
@@ -43,5 +43,5 @@ export async function trustIn(
     },
     isCancelled,
   );
-  return simulatedMs === undefined ? undefined : { reallyMs, simulatedMs, precisionMs: log.precisionMs };
+  return simulatedMs === undefined ? undefined : { observedMs: reallyMs, simulatedMs, precisionMs: log.precisionMs };
 }

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { Boundary, Button, RestartIcon, Trouble } from '../../ui/index.ts';
+import { ErrorBoundary, Button, RestartIcon, ErrorMessage } from '../../ui/index.ts';
 
 /** An error boundary for one panel, so that the rest of the page keeps working. `name` is used within a sentence. */
 export function PanelBoundary({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   return (
-    <Boundary
+    <ErrorBoundary
       fallback={(error, retry) => (
-        <Trouble
+        <ErrorMessage
           title={`Something went wrong in ${name}.`}
           details={error.message}
           actions={
@@ -16,10 +16,10 @@ export function PanelBoundary({ name, children }: { readonly name: string; reado
           }
         >
           <p>The run is not affected, and the rest of the page still works.</p>
-        </Trouble>
+        </ErrorMessage>
       )}
     >
       {children}
-    </Boundary>
+    </ErrorBoundary>
   );
 }

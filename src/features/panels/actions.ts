@@ -6,26 +6,26 @@ import type { Scenario, StageAction, World } from '../../simulation/scenarios/ty
 const DEFAULT_ACTION_COUNT = 3;
 
 /** The stage's action buttons for a scenario, in display order. */
-export function actionsOf(world: World, scenario: Scenario): readonly StageAction[] {
+export function getStageActions(world: World, scenario: Scenario): readonly StageAction[] {
   const chosen = scenario.actions?.flatMap((id) => world.actions.find((action) => action.id === id) ?? []);
   return chosen ?? world.actions.slice(0, DEFAULT_ACTION_COUNT);
 }
 
 /** Performs a command and makes its effect visible: a paused run starts playing, and a finished one is extended. */
-export function act(session: Session, command: Command): void {
-  startToAct(session);
+export function performAndPlay(session: Session, command: Command): void {
+  ensurePlaying(session);
   session.getState().perform(command);
 }
 
 /** Performs a command at the playhead, for menus. A paused run stays paused; a finished one is extended. */
-export function actHere(session: Session, command: Command): void {
+export function performAtPlayhead(session: Session, command: Command): void {
   const { viewMicros, untilMicros, goOn } = session.getState();
   if (viewMicros >= untilMicros) goOn();
   session.getState().perform(command);
 }
 
 /** Call this before performing an action, because `play()` clears the session's notice. */
-export function startToAct(session: Session): void {
+export function ensurePlaying(session: Session): void {
   const { viewMicros, untilMicros, playing, goOn, play } = session.getState();
   if (viewMicros >= untilMicros) goOn();
   else if (!playing) play();
@@ -48,28 +48,28 @@ function getTapCommands(session: Session, address: Address): readonly Command[] 
 export const canTap = (session: Session, address: Address): boolean => getTapCommands(session, address) !== undefined;
 
 /** Performs the commands for a tap on this node. Returns false if there are none, and the node's menu should open. */
-export function tap(session: Session, address: Address): boolean {
+export function tapNode(session: Session, address: Address): boolean {
   const commands = getTapCommands(session, address);
   for (const command of commands ?? []) session.getState().perform(command, TAP_MICROS);
   return commands !== undefined;
 }
 
 /** Taps the nth tappable node (from 1, in the order of the cast), for the digit keys. */
-export function tapNth(session: Session, position: number): boolean {
+export function tapNthNode(session: Session, position: number): boolean {
   const { frame } = session.getState();
   const address = frame.view.addresses().filter((candidate) => canTap(session, candidate))[position - 1];
-  return address !== undefined && tap(session, address);
+  return address !== undefined && tapNode(session, address);
 }
 
 /** Performs a stage action. Returns false if it currently has no target. */
-export function pressAction(session: Session, action: Extract<StageAction, { readonly kind: 'press' }>): boolean {
+export function performStageAction(session: Session, action: Extract<StageAction, { readonly kind: 'press' }>): boolean {
   const command = action.command(session.getState().frame.view);
-  if (command !== undefined) act(session, command);
+  if (command !== undefined) performAndPlay(session, command);
   return command !== undefined;
 }
 
 /** Performs the world's main action, whether or not the stage shows its button. */
-export function pressMainAction(session: Session): void {
+export function performMainAction(session: Session): void {
   const main = session.getState().world.actions.find((action) => action.kind === 'press' && action.isMain);
-  if (main?.kind === 'press') pressAction(session, main);
+  if (main?.kind === 'press') performStageAction(session, main);
 }

@@ -6,12 +6,12 @@ import type { World } from '../../simulation/scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 
 /** The timeline bands of all the world's metrics, up to this frame. */
-export function bandsOf(world: World, frame: Frame): readonly Band[] {
+export function getBands(world: World, frame: Frame): readonly Band[] {
   return world.measures.flatMap((metric) => metric.bands?.(frame.fold(metric.id)) ?? []);
 }
 
 /** "Nobody leads for 305 ms: server 1 crashed." */
-export function bandWords(world: World, { fromMicros, toMicros, words, because }: Band, nowMicros: Micros): string {
+export function describeBand(world: World, { fromMicros, toMicros, words, because }: Band, nowMicros: Micros): string {
   const time = ` for ${formatDuration((toMicros ?? nowMicros) - fromMicros)}${toMicros === undefined ? ' so far' : ''}`;
   const reason = because === undefined ? '' : `: ${withDisplayNames(world, because)}`;
   return `${withDisplayNamesCapitalised(world, words)}${toMicros === fromMicros ? '' : time}${reason}.`;

@@ -1,5 +1,5 @@
 import type { World } from '../../simulation/scenarios/types.ts';
-import { type DrawerId, type PanelEntry, panelOf, panelsOf } from './registry.tsx';
+import { type DrawerId, type PanelEntry, findPanel, getWorldPanels } from './registry.tsx';
 
 /** An entry of the side rail, and the panels in its drawer from top to bottom. */
 export type Drawer = {
@@ -20,12 +20,12 @@ const DRAWERS: readonly Omit<Drawer, 'panels'>[] = [
 ];
 
 /** A world's drawers, in the order of the rail. */
-export function drawersOf(world: World): readonly Drawer[] {
-  const offered = panelsOf(world);
+export function getDrawers(world: World): readonly Drawer[] {
+  const offered = getWorldPanels(world);
   return DRAWERS.map((drawer) => ({ ...drawer, panels: offered.filter((panel) => panel.drawer === drawer.id) }));
 }
 
 /** The drawer that contains a panel. Links and scenarios refer to panels, not drawers. */
-export function drawerWith(panelId: string): DrawerId | undefined {
-  return panelOf(panelId)?.drawer;
+export function findDrawerOfPanel(panelId: string): DrawerId | undefined {
+  return findPanel(panelId)?.drawer;
 }

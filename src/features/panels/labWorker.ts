@@ -32,18 +32,18 @@ let workerFactory = (): AnalysisWorker =>
   wrapWebWorker(new Worker(new URL('../../analysis/browserWorker.ts', import.meta.url), { type: 'module' }));
 
 /** For tests, which supply a worker that runs on the main thread. */
-export function workWith(factory: () => AnalysisWorker): void {
+export function setAnalysisWorkerFactory(factory: () => AnalysisWorker): void {
   workerFactory = factory;
   worker = undefined;
 }
 
-export const newLabWorker = (): AnalysisWorker => workerFactory();
+export const createAnalysisWorker = (): AnalysisWorker => workerFactory();
 
 /** Uses half the cores (at most 4), and leaves the rest for rendering. */
-export const workerCount = (): number => Math.max(1, Math.min(4, Math.floor((navigator.hardwareConcurrency ?? 2) / 2)));
+export const getAnalysisWorkerCount = (): number => Math.max(1, Math.min(4, Math.floor((navigator.hardwareConcurrency ?? 2) / 2)));
 
 /** Sends a request to the shared worker. Returns a function that unsubscribes from its responses. */
-export function askLab(request: RequestBody, onResponse: ResponseListener): () => void {
+export function requestAnalysis(request: RequestBody, onResponse: ResponseListener): () => void {
   if (worker === undefined) {
     worker = workerFactory();
     worker.listen(dispatch, fail);
@@ -55,7 +55,7 @@ export function askLab(request: RequestBody, onResponse: ResponseListener): () =
 }
 
 /** Sends a long-running request to a dedicated worker. Returns a function that terminates the worker. */
-export function askOwnLab(request: RequestBody, onResponse: ResponseListener): () => void {
+export function requestDedicatedAnalysis(request: RequestBody, onResponse: ResponseListener): () => void {
   const dedicated = workerFactory();
   dedicated.listen(onResponse, (because) => onResponse({ kind: 'failed', because }));
   dedicated.post({ ...request, id: ++lastRequestId } as AnalysisRequest);

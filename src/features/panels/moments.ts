@@ -10,7 +10,7 @@ const getLeadershipTimeline = (frame: Frame): LeadershipTimeline | undefined =>
   frame.fold<LeadershipTimeline | undefined>('termTape');
 
 /** Whether this run records key moments. */
-export function hasMoments(frame: Frame): boolean {
+export function hasKeyMoments(frame: Frame): boolean {
   return getLeadershipTimeline(frame) !== undefined;
 }
 
@@ -18,7 +18,7 @@ export function hasMoments(frame: Frame): boolean {
  * Seeks to the next or previous key moment: an election, a new leader, a leader stepping down, a commit, a lost
  * message, a fault, or a broken invariant. Past the frontier, it simulates ahead until it finds one.
  */
-export function stepMoment(session: Session, direction: 1 | -1): void {
+export function stepToKeyMoment(session: Session, direction: 1 | -1): void {
   const state = session.getState();
   state.pause();
   if (direction < 0) {

@@ -4,7 +4,7 @@ import type { Session } from '../../playback/session.ts';
 export const SMALL_STEP_MICROS = 100_000;
 
 /** Toggles playback. At the end of the run it restarts; during a seek it plays from the position reached so far. */
-export function playOrPause(session: Session): void {
+export function togglePlayback(session: Session): void {
   const { playing, goingMicros, viewMicros, untilMicros, pause, play, restart } = session.getState();
   if (playing) return pause();
   if (goingMicros !== undefined) pause();

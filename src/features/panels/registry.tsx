@@ -36,11 +36,11 @@ export const panels: readonly PanelEntry[] = [
   definePanel('jobs', 'jobs', 'Jobs', () => import('./Jobs/Jobs.tsx')),
 ];
 
-export function panelOf(id: string): PanelEntry | undefined {
+export function findPanel(id: string): PanelEntry | undefined {
   return panels.find((entry) => entry.id === id);
 }
 
 /** The panels that a world offers, its own first. */
-export function panelsOf(world: World): readonly PanelEntry[] {
-  return getPanelIds(world).flatMap((id) => panelOf(id) ?? []);
+export function getWorldPanels(world: World): readonly PanelEntry[] {
+  return getPanelIds(world).flatMap((id) => findPanel(id) ?? []);
 }

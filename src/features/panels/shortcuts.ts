@@ -105,7 +105,7 @@ const HANDLES_SPACE_SELECTOR =
  * Returns the shortcut for a key press, or undefined if the key belongs to a text input, a focused control or the
  * browser. With `singleKeys` false, only shortcuts with Alt or Ctrl apply (WCAG 2.1.4).
  */
-export function shortcutOf(press: KeyPress, singleKeys = true): ShortcutId | undefined {
+export function matchShortcut(press: KeyPress, singleKeys = true): ShortcutId | undefined {
   const isCtrl = press.ctrlKey || press.metaKey;
   // Match Ctrl shortcuts by letter, not position: Z and Y are swapped on many keyboards.
   const code = isCtrl && press.key?.length === 1 ? `Key${press.key.toUpperCase()}` : press.code;

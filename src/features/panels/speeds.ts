@@ -1,14 +1,14 @@
-import { SPEED_MAX, SPEED_MIN } from '../../playback/speed.ts';
+import { MAX_SPEED, MIN_SPEED } from '../../playback/speed.ts';
 import { HOUR_MS } from '../../simulation/scenarios/commands.ts';
 import { formatDuration } from '../../ui/index.ts';
 
 /** The selectable playback speeds: 1, 2 and 5 in each decade. */
 export const SPEEDS: readonly number[] = [
   0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000,
-].filter((speed) => speed >= SPEED_MIN && speed <= SPEED_MAX);
+].filter((speed) => speed >= MIN_SPEED && speed <= MAX_SPEED);
 
 /** Speeds above 100× are offered only for runs longer than an hour. */
-export const speedsOf = (untilMs: number): readonly number[] =>
+export const getSpeedOptions = (untilMs: number): readonly number[] =>
   SPEEDS.filter((speed) => speed <= 100 || untilMs > HOUR_MS);
 
 /** The next selectable speed in a direction. A speed between two options moves to the adjacent one. */
@@ -21,12 +21,12 @@ export function nextSpeed(speed: number, direction: 1 | -1): number {
 }
 
 /** "1×", "20× slower", "2.5× faster". */
-export function speedWords(speed: number): string {
+export function formatSpeed(speed: number): string {
   if (speed === 1) return '1×';
   return speed < 1 ? `${Number((1 / speed).toPrecision(2))}× slower` : `${Number(speed.toPrecision(2))}× faster`;
 }
 
 /** The simulated time per wall-clock second: "1 s here = 50 ms". */
-export function secondWords(speed: number): string {
+export function formatTimeScale(speed: number): string {
   return `1 s here = ${formatDuration(Math.round(speed * 1_000_000))}`;
 }

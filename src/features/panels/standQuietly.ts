@@ -1,12 +1,12 @@
-import type { Show } from './Stage/index.ts';
+import type { SceneController } from './Stage/index.ts';
 
 /** A view that can find free space for an overlay. */
-export type QuietShow = Pick<Show, 'quietPlace'>;
+export type OverlayHost = Pick<SceneController, 'quietPlace'>;
 
 /**
  * Positions a card on the stage where it covers no node, as wide as space allows. `widths` are in rem, widest first.
  */
-export function standQuietly(element: HTMLElement, host: QuietShow, widths: readonly number[]): void {
+export function positionOverlay(element: HTMLElement, host: OverlayHost, widths: readonly number[]): void {
   const sizes = widths.map((width) => {
     element.style.cssText = `width: ${width}rem`;
     return { width: element.offsetWidth, height: element.offsetHeight };

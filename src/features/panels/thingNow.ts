@@ -1,16 +1,16 @@
 import type { Thing } from '../../narration/why.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import { bandsOf } from './bandWords.ts';
+import { getBands } from './bandWords.ts';
 
 /**
  * The default subject of "Why?": the selection, otherwise a missing leader, otherwise the invariant that broke last.
  */
-export function thingNow(session: Session): Thing | undefined {
+export function getDefaultWhySubject(session: Session): Thing | undefined {
   const { selection, viewMicros, world, frame } = session.getState();
   if (selection !== undefined)
     return selection.kind === 'item' ? { kind: 'job', id: selection.id } : { kind: 'address', id: selection.id };
-  const isLeaderless = bandsOf(world, frame).some(
+  const isLeaderless = getBands(world, frame).some(
     ({ kind, fromMicros, toMicros = Number.POSITIVE_INFINITY }) =>
       kind === 'nobody' && fromMicros <= viewMicros && viewMicros < toMicros,
   );

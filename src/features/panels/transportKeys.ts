@@ -1,19 +1,19 @@
 import type { Session } from '../../playback/session.ts';
-import { pressMainAction } from './actions.ts';
-import { hasMoments, stepMoment } from './moments.ts';
-import { playOrPause, SMALL_STEP_MICROS } from './playing.ts';
+import { performMainAction } from './actions.ts';
+import { hasKeyMoments, stepToKeyMoment } from './moments.ts';
+import { togglePlayback, SMALL_STEP_MICROS } from './playing.ts';
 import type { ShortcutId } from './shortcuts.ts';
 import { nextSpeed } from './speeds.ts';
 
 /** Runs a playback shortcut. Returns false if the shortcut is not one of them. */
-export function performTransport(session: Session, id: ShortcutId): boolean {
+export function runTransportShortcut(session: Session, id: ShortcutId): boolean {
   const state = session.getState();
   switch (id) {
     case 'playPause':
-      playOrPause(session);
+      togglePlayback(session);
       return true;
     case 'mainAction':
-      pressMainAction(session);
+      performMainAction(session);
       return true;
     case 'stepForward':
       state.stepEvent(1);
@@ -23,7 +23,7 @@ export function performTransport(session: Session, id: ShortcutId): boolean {
       return true;
     case 'nextMoment':
     case 'momentBefore':
-      if (hasMoments(state.frame)) stepMoment(session, id === 'nextMoment' ? 1 : -1);
+      if (hasKeyMoments(state.frame)) stepToKeyMoment(session, id === 'nextMoment' ? 1 : -1);
       return true;
     case 'aLittleForward':
       state.stepMicros(SMALL_STEP_MICROS);

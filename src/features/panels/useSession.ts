@@ -11,7 +11,7 @@ export const SessionContext = createContext<Session | undefined>(undefined);
  * The session store, for calling actions (`session.getState().play()`). It does not subscribe; use `useSession` for
  * rendering.
  */
-export function useTheSession(): Session {
+export function useSessionStore(): Session {
   const session = useContext(SessionContext);
   invariant(session !== undefined, 'a panel stands outside a session');
   return session;
@@ -25,7 +25,7 @@ export function useSession<Slice>(
   select: (state: SessionState & SessionActions) => Slice,
   isEqual: (a: Slice, b: Slice) => boolean = Object.is,
 ): Slice {
-  const session = useTheSession();
+  const session = useSessionStore();
   const last = useRef<{ readonly slice: Slice } | undefined>(undefined);
   const getSnapshot = (): Slice => {
     const slice = select(session.getState());
@@ -38,12 +38,12 @@ export function useSession<Slice>(
 
 /** Whether the run is playing. Neither throttled nor deferred, for the Play button. */
 export function useIsPlaying(): boolean {
-  const session = useTheSession();
+  const session = useSessionStore();
   return useSyncExternalStore(session.subscribe, () => session.getState().playing);
 }
 
 /** Shallow equality of two arrays or objects. */
-export function isShallowSame<Value extends object>(a: Value, b: Value): boolean {
+export function isShallowEqual<Value extends object>(a: Value, b: Value): boolean {
   const keys = Object.keys(a) as (keyof Value)[];
   return keys.length === Object.keys(b).length && keys.every((key) => Object.is(a[key], b[key]));
 }
@@ -53,7 +53,7 @@ export function isShallowSame<Value extends object>(a: Value, b: Value): boolean
  * otherwise on every change. Lists and tables don't need 60 fps.
  */
 export function useFrame(intervalMs = 200): Frame {
-  const session = useTheSession();
+  const session = useSessionStore();
   const shown = useRef<Frame | undefined>(undefined);
   shown.current ??= session.getState().frame;
   const subscribe = useCallback(

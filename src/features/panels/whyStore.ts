@@ -3,8 +3,8 @@ import type { Answer, Thing } from '../../narration/why.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
-import { bandsOf } from './bandWords.ts';
-import { askLab } from './labWorker.ts';
+import { getBands } from './bandWords.ts';
+import { requestAnalysis } from './labWorker.ts';
 
 /** A "Why?" question, and as much of its answer as has arrived. */
 export type WhyQuery = {
@@ -49,7 +49,7 @@ export function askWhy(session: Session, about: Thing, atMicros?: Micros): void 
   useWhyStore.setState({ query: { about, scenario, side, answer: undefined, isLoading: true } });
   let cancelRequest = () => {};
   try {
-    cancelRequest = askLab({ kind: 'explain', scenario, question, side }, (message) => {
+    cancelRequest = requestAnalysis({ kind: 'explain', scenario, question, side }, (message) => {
       if (message.kind === 'explained') updateQuery({ answer: message.answer, isLoading: !message.isWhole });
       else updateQuery({ isLoading: false, hasFailed: true });
     });
@@ -72,12 +72,12 @@ export function closeWhy(): void {
 /** When the latest period without a leader began. */
 function findLeaderlessStart(session: Session): Micros | undefined {
   const { world, frame, viewMicros } = session.getState();
-  return bandsOf(world, frame).findLast(({ kind, fromMicros }) => kind === 'nobody' && fromMicros <= viewMicros)
+  return getBands(world, frame).findLast(({ kind, fromMicros }) => kind === 'nobody' && fromMicros <= viewMicros)
     ?.fromMicros;
 }
 
 /** Clicking a lost job asks why it was lost. */
 export function isJobLost(session: Session, jobId: number): boolean {
   const { world, frame } = session.getState();
-  return bandsOf(world, frame).some((band) => band.jobId === jobId);
+  return getBands(world, frame).some((band) => band.jobId === jobId);
 }

@@ -1,11 +1,11 @@
 import { Button } from '../../ui/index.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import styles from './InRoom.module.css';
-import type { Command, RoomNews } from './notes.ts';
+import type { NotesCommand, LiveSessionStatus } from './notes.ts';
 import { useNow } from './useNow.ts';
 
 /** Each participant's exercise progress. Only the presenter sees it. */
-export function Board({ board, ask }: { readonly board: RoomNews['board']; readonly ask: (command: Command) => void }) {
+export function Scoreboard({ board, ask }: { readonly board: LiveSessionStatus['board']; readonly ask: (command: NotesCommand) => void }) {
   const nowMs = useNow();
   if (board.length === 0) return null;
   return (

@@ -1,17 +1,17 @@
 import type { CSSProperties } from 'react';
 import { Button, Switch } from '../../ui/index.ts';
 import styles from './InRoom.module.css';
-import type { Command, RoomNews, Run } from './notes.ts';
+import type { NotesCommand, LiveSessionStatus, NotesRun } from './notes.ts';
 
 /** The participants' bets, and the presenter's controls for a live session. */
-export function InRoom({
+export function LiveControls({
   room: { here, bets, areBetsShown, isOpen },
   run,
   ask,
 }: {
-  readonly room: RoomNews;
-  readonly run: Run | undefined;
-  readonly ask: (command: Command) => void;
+  readonly room: LiveSessionStatus;
+  readonly run: NotesRun | undefined;
+  readonly ask: (command: NotesCommand) => void;
 }) {
   const totalBets = bets.reduce((sum, betCount) => sum + betCount, 0);
   const canBet = run !== undefined && run.answers.length > 0;

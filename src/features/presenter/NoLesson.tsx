@@ -1,18 +1,18 @@
 import { Button, PauseIcon, PlayIcon } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
-import { InRoom } from './InRoom.tsx';
+import { LiveControls } from './InRoom.tsx';
 import styles from './NotesPage.module.css';
-import type { Command, RoomNews, Run } from './notes.ts';
+import type { NotesCommand, LiveSessionStatus, NotesRun } from './notes.ts';
 
 /** The notes page of a live session while no lesson is projected. */
-export function NoLesson({
+export function NotesWithoutLesson({
   run,
   room,
   ask,
 }: {
-  readonly run: Run | undefined;
-  readonly room: RoomNews | undefined;
-  readonly ask: (command: Command) => void;
+  readonly run: NotesRun | undefined;
+  readonly room: LiveSessionStatus | undefined;
+  readonly ask: (command: NotesCommand) => void;
 }) {
   if (room === undefined)
     return (
@@ -25,7 +25,7 @@ export function NoLesson({
       <header className={styles.head}>
         <h1>{run?.title ?? 'Your wall'}</h1>
       </header>
-      <InRoom {...{ room, run, ask }} />
+      <LiveControls {...{ room, run, ask }} />
       <section className={styles.card} aria-label="Workshops">
         <h2>Begin a workshop on the wall</h2>
         {lessons.map(({ id, number, title }) => (

@@ -1,29 +1,29 @@
 import { createContext, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, RunSheetRow, Stage } from '../../curriculum/lesson.ts';
-import { lessonOf, lessonProblemOf } from '../../state/lessonOf.ts';
+import { parseLessonQuery, validateLessonQuery } from '../../state/lessonOf.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
-import { addressForNow } from '../../state/wholeAddress.ts';
+import { getLiveUrl } from '../../state/wholeAddress.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, lazyComponent, PauseIcon, PlayIcon } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import { lessons } from '../../worlds/lessons.ts';
-import { Author } from '../authoring/Author.tsx';
-import { ownOnWall } from '../authoring/lessons/ofLink.ts';
-import { CardBody, CardNotes, Deeper, whenOf } from '../lessons/parts/Cards.tsx';
-import { runAt, useScenarioOf } from '../lessons/parts/cardRun.ts';
-import { type CardParts, LessonRoom } from '../lessons/room.ts';
-import { WithWords } from '../lessons/WithWords.tsx';
-import { Board } from './Board.tsx';
-import { besideCard, headingAt } from './cards.ts';
-import { InRoom } from './InRoom.tsx';
-import { NoLesson } from './NoLesson.tsx';
+import { Byline } from '../authoring/Author.tsx';
+import { getPresentedLesson } from '../authoring/lessons/ofLink.ts';
+import { CardBody, CardNotes, GoDeeper, getWaitLabel } from '../lessons/parts/Cards.tsx';
+import { findCardRun, useCardScenario } from '../lessons/parts/cardRun.ts';
+import { type CardParts, LessonHostContext } from '../lessons/room.ts';
+import { LessonContentLoader } from '../lessons/WithWords.tsx';
+import { Scoreboard } from './Board.tsx';
+import { getSectionNotes, getSectionHeading } from './cards.ts';
+import { LiveControls } from './InRoom.tsx';
+import { NotesWithoutLesson } from './NoLesson.tsx';
 import styles from './NotesPage.module.css';
-import type { Command, Follow, RoomNews, Run, Step, Told } from './notes.ts';
+import type { NotesCommand, ConnectNotes, LiveSessionStatus, NotesRun, StepDirection, NotesUpdate } from './notes.ts';
 import { RemoteNotesContext } from './notesContext.ts';
-import { begin, type CardPosition, cardIn, goTo, minutesGone, minutesLeft, placeIn, turnTo } from './place.ts';
-import { followTab } from './remote.ts';
-import { rowNow } from './rowNow.ts';
+import { startLessonClock, type CardPosition, getCardIndex, moveToStage, getMinutesElapsed, getMinutesLeft, createCardPosition, moveToCard } from './place.ts';
+import { connectToTab } from './remote.ts';
+import { findRunSheetRow } from './rowNow.ts';
 import { useNow } from './useNow.ts';
-import { RoomContext, WrittenInRoom } from './WrittenInRoom.tsx';
+import { LiveControlContext, ParticipantAnswers } from './WrittenInRoom.tsx';
 
 const BadLink = lazyComponent('what is wrong with this link', () => import('../share/BadLink.tsx'));
 
@@ -32,7 +32,7 @@ const OpenRemotelyContext = createContext<((run: CardRun) => void) | undefined>(
 
 function RemoteOpenButton({ run }: { readonly run: CardRun }) {
   const open = useContext(OpenRemotelyContext);
-  const title = useScenarioOf(run)?.title;
+  const title = useCardScenario(run)?.title;
   return (
     <Button className={styles.open} icon={<PlayIcon />} disabled={open === undefined} onClick={() => open?.(run)}>
       {run.label ?? title}
@@ -44,7 +44,7 @@ function RemoteOpenButton({ run }: { readonly run: CardRun }) {
 const PARTS: CardParts = {
   Open: RemoteOpenButton,
   Ask: ({ ask: { label = 'What would have saved it?' } }) => <p>{label}</p>,
-  Guess: WrittenInRoom,
+  Guess: ParticipantAnswers,
   GuessAgain: ({ children }) => <p>{children}</p>,
   Exercise: ({ children }) => (
     <>
@@ -66,13 +66,13 @@ export default function NotesPage({ query }: { readonly query: URLSearchParams }
   const tab = query.get('tab');
   const remoteNotes = useContext(RemoteNotesContext);
   const follow = useMemo(
-    () => remoteNotes ?? (tab === null ? undefined : (onUpdate: (update: Told) => void) => followTab(tab, onUpdate)),
+    () => remoteNotes ?? (tab === null ? undefined : (onUpdate: (update: NotesUpdate) => void) => connectToTab(tab, onUpdate)),
     [remoteNotes, tab],
   );
-  const problem = lessonProblemOf(query);
-  const requested = lessonOf(query);
+  const problem = validateLessonQuery(query);
+  const requested = parseLessonQuery(query);
   if (problem === undefined && (requested !== undefined || follow !== undefined))
-    return <ConnectedNotes follow={follow} first={requested && placeIn(requested.id, requested.stage)} />;
+    return <ConnectedNotes follow={follow} first={requested && createCardPosition(requested.id, requested.stage)} />;
   return (
     <BadLink text={location.hash} problem={problem ?? { where: 'lesson', sentence: 'the link names no workshop' }} />
   );
@@ -82,12 +82,12 @@ function ConnectedNotes({
   follow,
   first,
 }: {
-  readonly follow: Follow | undefined;
+  readonly follow: ConnectNotes | undefined;
   readonly first: CardPosition | undefined;
 }) {
   const [place, setPlace] = useState(first);
-  const [update, setUpdate] = useState<Told>();
-  const ask = useRef<(command: Command) => void>(() => {});
+  const [update, setUpdate] = useState<NotesUpdate>();
+  const ask = useRef<(command: NotesCommand) => void>(() => {});
   useEffect(() => {
     const connection = follow?.((next) => {
       setUpdate(next);
@@ -97,9 +97,9 @@ function ConnectedNotes({
     return connection?.stop;
   }, [follow]);
   const { run, room, own } = update?.do === 'follow' ? update : {};
-  const parts = { run, room, ask: (command: Command) => ask.current(command) };
-  const lesson = lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : ownOnWall(own));
-  if (place === undefined || lesson === undefined) return <NoLesson {...parts} />;
+  const parts = { run, room, ask: (command: NotesCommand) => ask.current(command) };
+  const lesson = lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : getPresentedLesson(own));
+  if (place === undefined || lesson === undefined) return <NotesWithoutLesson {...parts} />;
   return <LessonNotes {...parts} {...{ lesson, place, setPlace }} canFollow={follow !== undefined} />;
 }
 
@@ -114,9 +114,9 @@ function LessonNotes({
   canFollow,
 }: {
   readonly lesson: Lesson;
-  readonly run: Run | undefined;
-  readonly room: RoomNews | undefined;
-  readonly ask: (command: Command) => void;
+  readonly run: NotesRun | undefined;
+  readonly room: LiveSessionStatus | undefined;
+  readonly ask: (command: NotesCommand) => void;
   readonly place: CardPosition;
   readonly setPlace: (place: CardPosition) => void;
   /** False on a device that has no connection to a projected page. */
@@ -125,22 +125,22 @@ function LessonNotes({
   const stage = lesson.stages.find(({ id }) => id === place.stage)!;
   const openRemotely = run && ((what: CardRun) => ask({ do: 'open', what }));
   return (
-    <LessonRoom value={WITH_NOTES}>
+    <LessonHostContext value={WITH_NOTES}>
       <OpenRemotelyContext value={openRemotely}>
-        <RoomContext value={room && { room, ask }}>
-          <WithWords lesson={lesson} parts={PARTS}>
+        <LiveControlContext value={room && { room, ask }}>
+          <LessonContentLoader lesson={lesson} parts={PARTS}>
             {({ stages }) => {
               const { cards } = stages[stage.id];
-              const at = Math.min(cardIn(place), cards.length - 1);
-              const extras = besideCard(stages[stage.id], at);
-              const getAdjacentStage = (by: Step) => lesson.stages[lesson.stages.indexOf(stage) + by];
-              const isEnd = (by: Step) => cards[at + by] === undefined && getAdjacentStage(by) === undefined;
-              const step = (by: Step) => {
+              const at = Math.min(getCardIndex(place), cards.length - 1);
+              const extras = getSectionNotes(stages[stage.id], at);
+              const getAdjacentStage = (by: StepDirection) => lesson.stages[lesson.stages.indexOf(stage) + by];
+              const isEnd = (by: StepDirection) => cards[at + by] === undefined && getAdjacentStage(by) === undefined;
+              const step = (by: StepDirection) => {
                 if (run) return ask({ do: 'step', by });
                 const next = getAdjacentStage(by);
                 const nowMs = Date.now();
-                if (cards[at + by]) setPlace(begin(turnTo(place, at + by), nowMs));
-                else if (next) setPlace(begin(goTo(place, lesson.id, next.id, nowMs), nowMs));
+                if (cards[at + by]) setPlace(startLessonClock(moveToCard(place, at + by), nowMs));
+                else if (next) setPlace(startLessonClock(moveToStage(place, lesson.id, next.id, nowMs), nowMs));
               };
               return (
                 <div className={styles.page}>
@@ -148,12 +148,12 @@ function LessonNotes({
                   {run === undefined && <DisconnectedNotice isSecondWindow={canFollow} />}
                   <CurrentCard key={`${stage.id} ${at}`} cards={cards} at={at} />
                   {cards[at + 1] && <NextCardPreview key={`${stage.id} ${at + 1}`} cards={cards} at={at + 1} />}
-                  {room && <InRoom {...{ room, run, ask }} />}
-                  {room && <Board board={room.board} ask={ask} />}
+                  {room && <LiveControls {...{ room, run, ask }} />}
+                  {room && <Scoreboard board={room.board} ask={ask} />}
                   {extras.notes.map((card) => (
                     <CardNotes key={card.notes} card={card} />
                   ))}
-                  <Deeper more={extras.deeper} />
+                  <GoDeeper more={extras.deeper} />
                   <RunSheet lesson={lesson} place={place} cards={cards} at={at} />
                   {run?.question && <RunQuestion run={run} />}
                   {canFollow && (room || lesson.own === undefined) && <OtherDeviceLink place={place} room={room} />}
@@ -182,10 +182,10 @@ function LessonNotes({
                 </div>
               );
             }}
-          </WithWords>
-        </RoomContext>
+          </LessonContentLoader>
+        </LiveControlContext>
       </OpenRemotelyContext>
-    </LessonRoom>
+    </LessonHostContext>
   );
 }
 
@@ -201,19 +201,19 @@ function NotesHeader({
   readonly card: string;
 }) {
   const nowMs = useNow();
-  const remainingMinutes = minutesLeft(place, stage, nowMs);
+  const remainingMinutes = getMinutesLeft(place, stage, nowMs);
   const total = lesson.stages.reduce((sum, { minutes }) => sum + minutes, 0);
   return (
     <header className={styles.head}>
       <h1>{`${stage.title} · ${card}`}</h1>
-      {lesson.own && <Author by={lesson.own.by} />}
+      {lesson.own && <Byline by={lesson.own.by} />}
       {stage.minutes > 0 && (
         <p>{remainingMinutes < 0 ? `${-remainingMinutes} min over` : `${remainingMinutes} min left`}</p>
       )}
       <p className={styles.soft}>
         {place.sinceMs === undefined
           ? 'The clock starts with Next or Play.'
-          : `Minute ${minutesGone(place, nowMs)}${total > 0 ? ` of ${total}` : ''}`}
+          : `Minute ${getMinutesElapsed(place, nowMs)}${total > 0 ? ` of ${total}` : ''}`}
       </p>
     </header>
   );
@@ -233,17 +233,17 @@ type CardProps = { readonly cards: readonly Card[]; readonly at: number };
 
 function CurrentCard({ cards, at }: CardProps) {
   const card = cards[at]!;
-  const heading = headingAt(cards, at);
+  const heading = getSectionHeading(cards, at);
   return (
     <section className={styles.card} aria-label="On the screen" aria-live="polite">
       {heading && <h2>{heading}</h2>}
-      {card.waits && <p className={styles.soft}>{whenOf(card.waits)}</p>}
-      <CardBody card={card} run={runAt(cards, at)} />
+      {card.waits && <p className={styles.soft}>{getWaitLabel(card.waits)}</p>}
+      <CardBody card={card} run={findCardRun(cards, at)} />
     </section>
   );
 }
 
-function RunQuestion({ run }: { readonly run: Run }) {
+function RunQuestion({ run }: { readonly run: NotesRun }) {
   return (
     <section className={styles.asked} aria-label="The question on the stage">
       <p className={styles.soft}>{`On the stage: ${run.title}`}</p>
@@ -260,12 +260,12 @@ function NextCardPreview({ cards, at }: CardProps) {
   const card = cards[at]!;
   return (
     <div className={styles.then} inert>
-      <strong>{card.waits ? whenOf(card.waits) : 'Next'}</strong>
-      <LessonRoom value={WITHOUT_NOTES}>
+      <strong>{card.waits ? getWaitLabel(card.waits) : 'Next'}</strong>
+      <LessonHostContext value={WITHOUT_NOTES}>
         <div>
-          <CardBody card={card} run={runAt(cards, at)} />
+          <CardBody card={card} run={findCardRun(cards, at)} />
         </div>
-      </LessonRoom>
+      </LessonHostContext>
     </div>
   );
 }
@@ -294,9 +294,9 @@ function RunSheet({
       isCancelled = true;
     };
   }, [lesson]);
-  const minute = minutesGone(place, useNow());
+  const minute = getMinutesElapsed(place, useNow());
   const stageRows = rows.filter(({ stage }) => stage === place.stage);
-  const currentRow = rowNow(stageRows, cards, at, minute);
+  const currentRow = findRunSheetRow(stageRows, cards, at, minute);
   if (currentRow === undefined) return null;
   return (
     <section className={styles.sheet} aria-label="Run sheet">
@@ -326,13 +326,13 @@ function OtherDeviceLink({
   room,
 }: {
   readonly place: CardPosition;
-  readonly room: RoomNews | undefined;
+  readonly room: LiveSessionStatus | undefined;
 }) {
   const [isOpen, setOpen] = useState(false);
   const live = useLiveSession();
   const isOnOtherDevice = useContext(RemoteNotesContext) !== undefined;
   if (isOnOtherDevice) return null;
-  const url = room?.address ?? addressForNow(`#/notes?lesson=${lesson}&stage=${stage}`, live);
+  const url = room?.address ?? getLiveUrl(`#/notes?lesson=${lesson}&stage=${stage}`, live);
   return (
     <details className={styles.other} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{room ? 'On your own phone' : 'On another device'}</summary>

@@ -1,30 +1,30 @@
 import { useEffect, useState } from 'react';
 import type { Card } from '../../curriculum/lesson.ts';
-import type { KeptLesson } from '../../state/kept.ts';
+import type { SavedLesson } from '../../state/kept.ts';
 import { setLessonPosition, useLessonPosition } from '../../state/lessonPosition.ts';
-import { asLesson, type OwnWords } from '../authoring/lessons/asLesson.ts';
-import { openRun } from '../authoring/lessons/cards.ts';
+import { adaptCustomLesson, type CustomLessonContent } from '../authoring/lessons/asLesson.ts';
+import { openLessonRun } from '../authoring/lessons/cards.ts';
 import { lessonParts } from '../exercises/lessonParts.ts';
-import { WithWords } from '../lessons/WithWords.tsx';
-import { Projected } from './Projected.tsx';
-import { turnTo } from './place.ts';
+import { LessonContentLoader } from '../lessons/WithWords.tsx';
+import { ProjectedLesson } from './Projected.tsx';
+import { moveToCard } from './place.ts';
 import { getCardPosition, setCardPosition } from './projectorStore.ts';
 
 /** Projects a custom lesson one card at a time, like a built-in one. */
-export function OwnOnWall({ kept: given }: { readonly kept: KeptLesson }) {
+export function ProjectedCustomLesson({ kept: given }: { readonly kept: SavedLesson }) {
   const kept = useDebouncedLesson(given);
-  const lesson = asLesson(kept);
+  const lesson = adaptCustomLesson(kept);
   return (
-    <WithWords lesson={lesson} parts={lessonParts}>
-      {(words) => <CustomDeck kept={kept} words={words as OwnWords} />}
-    </WithWords>
+    <LessonContentLoader lesson={lesson} parts={lessonParts}>
+      {(words) => <CustomDeck kept={kept} words={words as CustomLessonContent} />}
+    </LessonContentLoader>
   );
 }
 
 const DEBOUNCE_MS = 1_000;
 
 /** Debounces the lesson, which its author may be editing in another window. */
-function useDebouncedLesson(kept: KeptLesson): KeptLesson {
+function useDebouncedLesson(kept: SavedLesson): SavedLesson {
   const [debounced, setDebounced] = useState(kept);
   useEffect(() => {
     const timer = setTimeout(() => setDebounced(kept), DEBOUNCE_MS);
@@ -33,9 +33,9 @@ function useDebouncedLesson(kept: KeptLesson): KeptLesson {
   return debounced.key === kept.key ? debounced : kept;
 }
 
-function CustomDeck({ kept, words: { stages, placeOf } }: { readonly kept: KeptLesson; readonly words: OwnWords }) {
+function CustomDeck({ kept, words: { stages, placeOf } }: { readonly kept: SavedLesson; readonly words: CustomLessonContent }) {
   const { cards } = stages.context;
-  const lesson = asLesson(kept);
+  const lesson = adaptCustomLesson(kept);
   const card = useLessonPosition()?.card ?? 0;
   // Jump to the card chosen in the list or through browser history, unless the deck is already within it.
   useEffect(() => {
@@ -43,13 +43,13 @@ function CustomDeck({ kept, words: { stages, placeOf } }: { readonly kept: KeptL
     const index = id === lesson.id ? cardIndexes.context : undefined;
     if (index !== undefined && placeOf.get(cards[index]!) === card) return;
     const first = cards.findIndex((one) => placeOf.get(one) === card);
-    setCardPosition(turnTo({ ...getCardPosition(), lesson: lesson.id, stage: 'context' }, Math.max(0, first)));
+    setCardPosition(moveToCard({ ...getCardPosition(), lesson: lesson.id, stage: 'context' }, Math.max(0, first)));
   }, [lesson, card, cards, placeOf]);
   return (
-    <Projected
+    <ProjectedLesson
       lesson={lesson}
       stage={lesson.stages[0]!}
-      onCard={(scenario, stageView, next) => openRun(scenario, { key: kept.key, card: placeOf.get(next) }, stageView)}
+      onCard={(scenario, stageView, next) => openLessonRun(scenario, { key: kept.key, card: placeOf.get(next) }, stageView)}
       onTurn={(next: Card) => setLessonPosition({ key: kept.key, card: placeOf.get(next)! })}
       onStage={() => {}}
     />

@@ -6,24 +6,24 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { LOAD_FAILED_NOTICE } from '../../state/catalogues.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, MenuButton } from '../../ui/index.ts';
-import { Author } from '../authoring/Author.tsx';
+import { Byline } from '../authoring/Author.tsx';
 import { lessonParts } from '../exercises/lessonParts.ts';
 import { NextWorkshop } from '../lessons/NextWorkshop.tsx';
-import { CardBody, whenOf } from '../lessons/parts/Cards.tsx';
-import { loadRun, runAt, useRun } from '../lessons/parts/cardRun.ts';
-import { useLessonRoom } from '../lessons/room.ts';
-import { WithWords } from '../lessons/WithWords.tsx';
-import { useSession, useTheSession } from '../panels/useSession.ts';
-import { RoomCode } from '../share/RoomCode.tsx';
-import { headingAt } from './cards.ts';
+import { CardBody, getWaitLabel } from '../lessons/parts/Cards.tsx';
+import { loadCardScenario, findCardRun, useCheckedCardScenario } from '../lessons/parts/cardRun.ts';
+import { useLessonHost } from '../lessons/room.ts';
+import { LessonContentLoader } from '../lessons/WithWords.tsx';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { LessonQrDialog } from '../share/RoomCode.tsx';
+import { getSectionHeading } from './cards.ts';
 import { LiveNotesContext } from './notesContext.ts';
 import styles from './Projected.module.css';
-import { begin, cardIn, goTo, minutesLeft, restart, turnTo } from './place.ts';
+import { startLessonClock, getCardIndex, moveToStage, getMinutesLeft, restartLessonClock, moveToCard } from './place.ts';
 import { getCardPosition, getTabId, setCardPosition, useCardPosition } from './projectorStore.ts';
 import { hostNotes } from './remote.ts';
 import { useNow } from './useNow.ts';
 
-export type ProjectedProps = {
+export type ProjectedLessonProps = {
   readonly lesson: Lesson;
   readonly stage: Stage;
   /** Opens a card's run, paused. */
@@ -39,18 +39,18 @@ export type ProjectedProps = {
 };
 
 /** The lesson in projector mode: one card at a time, next to its run. */
-export function Projected(props: ProjectedProps) {
+export function ProjectedLesson(props: ProjectedLessonProps) {
   const { lesson, stage } = props;
   const isPlaying = useSession((state) => state.playing);
   const hadFocus = useRef(false);
-  useLayoutEffect(() => setCardPosition(goTo(getCardPosition(), lesson.id, stage.id, Date.now())), [lesson, stage]);
+  useLayoutEffect(() => setCardPosition(moveToStage(getCardPosition(), lesson.id, stage.id, Date.now())), [lesson, stage]);
   useEffect(() => {
-    if (isPlaying) setCardPosition(begin(getCardPosition(), Date.now()));
+    if (isPlaying) setCardPosition(startLessonClock(getCardPosition(), Date.now()));
   }, [isPlaying]);
   return (
-    <WithWords lesson={lesson} parts={lessonParts}>
+    <LessonContentLoader lesson={lesson} parts={lessonParts}>
       {({ stages }) => <Deck {...props} cards={stages[stage.id].cards} hadFocus={hadFocus} />}
-    </WithWords>
+    </LessonContentLoader>
   );
 }
 
@@ -63,15 +63,15 @@ function Deck({
   onOwn,
   cards,
   hadFocus,
-}: ProjectedProps & {
+}: ProjectedLessonProps & {
   readonly cards: readonly Card[];
   /** Whether the deck had the focus before the stage changed. */
   readonly hadFocus: RefObject<boolean>;
 }) {
-  const session = useTheSession();
-  const { onOpen } = useLessonRoom();
-  const place = goTo(useCardPosition(), lesson.id, stage.id, 0);
-  const at = Math.min(cardIn(place), cards.length - 1);
+  const session = useSessionStore();
+  const { onOpen } = useLessonHost();
+  const place = moveToStage(useCardPosition(), lesson.id, stage.id, 0);
+  const at = Math.min(getCardIndex(place), cards.length - 1);
   const card = cards[at]!;
   const stageIndex = lesson.stages.indexOf(stage);
   const [before, after] = [lesson.stages[stageIndex - 1], lesson.stages[stageIndex + 1]];
@@ -90,18 +90,18 @@ function Deck({
   const presetCardIndex = findFirstCardIndex(cards, preset);
   const turnToCardOfRun = useEffectEvent((opened: string | undefined, index: number) => {
     if (onTurn === undefined && index >= 0 && opened !== stage.opens && findSingleRun(cards, at)?.preset !== opened)
-      setCardPosition(turnTo(getCardPosition(), index));
+      setCardPosition(moveToCard(getCardPosition(), index));
   });
   useEffect(() => turnToCardOfRun(preset, presetCardIndex), [preset, presetCardIndex]);
   // A run that is already on the stage needs no button.
   const { runs = [] } = card;
   const hasView = useSession(({ stageView }) => runs.every(({ view = stageView }) => view === stageView));
   const isOnStage = runs.length === 1 && runs[0]!.preset === preset && hasView && Object.keys(card).length > 1;
-  const heading = headingAt(cards, at);
+  const heading = getSectionHeading(cards, at);
   const step = (by: number) => {
     const isInside = cards[at + by] !== undefined;
     const next = by === 1 ? after : before;
-    setCardPosition(begin(isInside ? turnTo(getCardPosition(), at + by) : getCardPosition(), Date.now()));
+    setCardPosition(startLessonClock(isInside ? moveToCard(getCardPosition(), at + by) : getCardPosition(), Date.now()));
     if (isInside) {
       const run = findSingleRun(cards, at + by);
       const shown = cards[at + by]!;
@@ -123,7 +123,7 @@ function Deck({
           own: lesson.own,
           onStep: (by) => latest.current.step(by),
           onOpen: (what) => {
-            loadRun(what).then(
+            loadCardScenario(what).then(
               (checked) => checked.ok && latest.current.onOpen(checked.value, undefined, what.view),
               () => session.setState({ notice: LOAD_FAILED_NOTICE }),
             );
@@ -164,7 +164,7 @@ function Deck({
             ? getHeadings(cards).map(({ heading, place }) => ({
                 id: `card-${place}`,
                 label: heading,
-                checked: heading === headingAt(cards, at),
+                checked: heading === getSectionHeading(cards, at),
                 onSelect: () => step(place - at),
               }))
             : lesson.stages.map(({ id, title, minutes }) => ({
@@ -193,19 +193,19 @@ function Deck({
           {
             id: 'clock',
             label: 'Start the clock again',
-            onSelect: () => setCardPosition(restart(getCardPosition(), Date.now())),
+            onSelect: () => setCardPosition(restartLessonClock(getCardPosition(), Date.now())),
           },
         ]}
       >
         {`${stage.title} · ${at + 1} of ${cards.length}`}
         {stage.minutes > 0 && <TimeLeft stage={stage} />}
       </MenuButton>
-      {lesson.own && <Author by={lesson.own.by} />}
-      {isCodeShown && <RoomCode lesson={lesson} onClose={() => setCodeShown(false)} />}
+      {lesson.own && <Byline by={lesson.own.by} />}
+      {isCodeShown && <LessonQrDialog lesson={lesson} onClose={() => setCodeShown(false)} />}
       <article className={cx(styles.card, isShort(card) && styles.short)} aria-live="polite">
         {heading && <h2 className={styles.heading}>{heading}</h2>}
-        {card.waits && <p className={styles.when}>{whenOf(card.waits)}</p>}
-        <CardBody key={`${stage.id} ${at}`} card={card} run={runAt(cards, at)} isOnStage={isOnStage} />
+        {card.waits && <p className={styles.when}>{getWaitLabel(card.waits)}</p>}
+        <CardBody key={`${stage.id} ${at}`} card={card} run={findCardRun(cards, at)} isOnStage={isOnStage} />
       </article>
       <nav className={styles.ways} aria-label="Cards">
         <IconButton
@@ -241,12 +241,12 @@ const isShort = ({ say = '', part, exercise, attack, question }: Card): boolean 
  * view.
  */
 function useOpenCardRun(
-  onCard: ProjectedProps['onCard'],
-  onTurn: ProjectedProps['onTurn'],
+  onCard: ProjectedLessonProps['onCard'],
+  onTurn: ProjectedLessonProps['onTurn'],
 ): (shown: { readonly run: CardRun; readonly card: Card }) => void {
-  const session = useTheSession();
+  const session = useSessionStore();
   const [shown, showRun] = useState<{ readonly run: CardRun; readonly card: Card }>();
-  const checked = useRun(shown?.run);
+  const checked = useCheckedCardScenario(shown?.run);
   useEffect(() => {
     if (checked === undefined || shown === undefined) return;
     showRun(undefined);
@@ -286,6 +286,6 @@ function findFirstCardIndex(cards: readonly Card[], preset: string | undefined):
 
 function TimeLeft({ stage }: { readonly stage: Stage }) {
   const place = useCardPosition();
-  const remainingMinutes = minutesLeft(place, stage, useNow());
+  const remainingMinutes = getMinutesLeft(place, stage, useNow());
   return ` · ${Math.max(0, remainingMinutes)} min left`;
 }

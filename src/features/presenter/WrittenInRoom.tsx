@@ -2,18 +2,18 @@ import { createContext, useContext } from 'react';
 import { Button } from '../../ui/index.ts';
 import type { TextFieldProps } from '../lessons/room.ts';
 import styles from './InRoom.module.css';
-import type { Command, RoomNews } from './notes.ts';
+import type { NotesCommand, LiveSessionStatus } from './notes.ts';
 
 /** The live session that these notes control, if any. */
-export const RoomContext = createContext<
-  { readonly room: RoomNews; readonly ask: (command: Command) => void } | undefined
+export const LiveControlContext = createContext<
+  { readonly room: LiveSessionStatus; readonly ask: (command: NotesCommand) => void } | undefined
 >(undefined);
 
 /**
  * Replaces a text field in the notes: lists the participants' answers, and lets the presenter choose which to project.
  */
-export function WrittenInRoom({ id, children }: TextFieldProps) {
-  const live = useContext(RoomContext);
+export function ParticipantAnswers({ id, children }: TextFieldProps) {
+  const live = useContext(LiveControlContext);
   const answers = [...new Set(live?.room.sentences[id])];
   return (
     <>

@@ -9,14 +9,14 @@ function getSectionRange(cards: readonly Card[], at: number): { readonly from: n
 }
 
 /** The heading of a card's section. Undefined before the first heading. */
-export const headingAt = (cards: readonly Card[], at: number): string | undefined =>
+export const getSectionHeading = (cards: readonly Card[], at: number): string | undefined =>
   cards[getSectionRange(cards, at).from]?.heading;
 
 /**
  * What the notes show with a card: the cards of its section that have notes and, in the last section, the optional
  * material.
  */
-export function besideCard(
+export function getSectionNotes(
   { cards, deeper = [] }: StageContent,
   at: number,
 ): { readonly notes: readonly Card[]; readonly deeper: readonly CollapsedCards[] } {

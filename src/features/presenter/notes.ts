@@ -5,7 +5,7 @@ import type { CardPosition } from './place.ts';
 /* Messages between the projected page and its notes. */
 
 /** The current run, with its question and correct answer. */
-export type Run = {
+export type NotesRun = {
   readonly title: string;
   readonly isPlaying: boolean;
   readonly question?: string | undefined;
@@ -15,7 +15,7 @@ export type Run = {
 };
 
 /** The state of a live session, as the notes show it. */
-export type RoomNews = {
+export type LiveSessionStatus = {
   readonly here: number;
   /** The number of bets on each answer. */
   readonly bets: readonly number[];
@@ -34,7 +34,7 @@ export type RoomNews = {
 };
 
 /** A command from the notes to the live session. */
-export type RoomWish =
+export type LiveSessionCommand =
   /**
    * `keep` downloads the session summary on the presenter's computer. `vote` starts an election with participants as
    * the servers.
@@ -47,27 +47,27 @@ export type RoomWish =
   | { readonly do: 'watch'; readonly link: string };
 
 /** A message from the projected page to its notes. */
-export type Told =
+export type NotesUpdate =
   | {
       readonly do: 'follow';
       /** Undefined if no lesson is projected. */
       readonly place?: CardPosition | undefined;
       /** The lesson's link, if it is a custom lesson. */
       readonly own?: string | undefined;
-      readonly run?: Run | undefined;
-      readonly room?: RoomNews | undefined;
+      readonly run?: NotesRun | undefined;
+      readonly room?: LiveSessionStatus | undefined;
     }
   | { readonly do: 'leave' };
 
-export type Step = 1 | -1;
+export type StepDirection = 1 | -1;
 
 /** A message from the notes to the projected page. `tell` requests the current state. */
-export type Command =
+export type NotesCommand =
   | { readonly do: 'tell' | 'playOrPause' }
-  | { readonly do: 'step'; readonly by: Step }
+  | { readonly do: 'step'; readonly by: StepDirection }
   | { readonly do: 'open'; readonly what: CardRun }
-  | { readonly do: 'room'; readonly wish: RoomWish };
+  | { readonly do: 'room'; readonly wish: LiveSessionCommand };
 
 /** The notes' connection to a projected page. */
-export type Following = { readonly ask: (command: Command) => void; readonly stop: () => void };
-export type Follow = (onUpdate: (update: Told) => void) => Following;
+export type NotesConnection = { readonly ask: (command: NotesCommand) => void; readonly stop: () => void };
+export type ConnectNotes = (onUpdate: (update: NotesUpdate) => void) => NotesConnection;

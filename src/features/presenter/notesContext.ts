@@ -1,11 +1,11 @@
 import { createContext } from 'react';
-import type { Follow, RoomNews, RoomWish } from './notes.ts';
+import type { ConnectNotes, LiveSessionStatus, LiveSessionCommand } from './notes.ts';
 
 /** The presenter's live session, as the speaker notes see and control it. */
 export type LiveNotes = {
-  readonly getState: () => RoomNews;
+  readonly getState: () => LiveSessionStatus;
   readonly subscribe: (listener: () => void) => () => void;
-  readonly execute: (command: RoomWish) => void;
+  readonly execute: (command: LiveSessionCommand) => void;
   /** Sends the current notes to the presenter's phone if they have changed. */
   readonly publish: () => void;
 };
@@ -14,4 +14,4 @@ export type LiveNotes = {
 export const LiveNotesContext = createContext<LiveNotes | undefined>(undefined);
 
 /** Provided on the presenter's phone: connects its notes to the projected page through the live server. */
-export const RemoteNotesContext = createContext<Follow | undefined>(undefined);
+export const RemoteNotesContext = createContext<ConnectNotes | undefined>(undefined);

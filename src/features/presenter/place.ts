@@ -12,46 +12,46 @@ export type CardPosition = {
   readonly sinceMs?: number | undefined;
 };
 
-export const placeIn = (lesson: string, stage: StageId): CardPosition => ({ lesson, stage, cards: {}, spentMs: {} });
+export const createCardPosition = (lesson: string, stage: StageId): CardPosition => ({ lesson, stage, cards: {}, spentMs: {} });
 
-export const cardIn = ({ cards, stage }: CardPosition): number => cards[stage] ?? 0;
+export const getCardIndex = ({ cards, stage }: CardPosition): number => cards[stage] ?? 0;
 
 const getTimeSpentMs = ({ stage, spentMs, sinceMs }: CardPosition, stageId: StageId, nowMs: number): number =>
   (spentMs[stageId] ?? 0) + (stageId === stage && sinceMs !== undefined ? Math.max(0, nowMs - sinceMs) : 0);
 
 /** Moves to a stage. Changing the lesson resets the clock. */
-export function goTo(position: CardPosition, lesson: string, stage: StageId, nowMs: number): CardPosition {
-  if (lesson !== position.lesson) return placeIn(lesson, stage);
+export function moveToStage(position: CardPosition, lesson: string, stage: StageId, nowMs: number): CardPosition {
+  if (lesson !== position.lesson) return createCardPosition(lesson, stage);
   if (stage === position.stage) return position;
   const spentMs = { ...position.spentMs, [position.stage]: getTimeSpentMs(position, position.stage, nowMs) };
   return { ...position, stage, spentMs, sinceMs: position.sinceMs === undefined ? undefined : nowMs };
 }
 
 /** Moves to a card of the current stage. */
-export const turnTo = (position: CardPosition, card: number): CardPosition => ({
+export const moveToCard = (position: CardPosition, card: number): CardPosition => ({
   ...position,
   cards: { ...position.cards, [position.stage]: card },
 });
 
 /** Resets the clock and keeps the card positions. */
-export const restart = (position: CardPosition, nowMs: number): CardPosition => ({
+export const restartLessonClock = (position: CardPosition, nowMs: number): CardPosition => ({
   ...position,
   spentMs: {},
   sinceMs: nowMs,
 });
 
 /** Starts the clock if it isn't running. */
-export const begin = (position: CardPosition, nowMs: number): CardPosition => ({
+export const startLessonClock = (position: CardPosition, nowMs: number): CardPosition => ({
   ...position,
   sinceMs: position.sinceMs ?? nowMs,
 });
 
 /** The stage's remaining minutes. Negative when over time. */
-export const minutesLeft = (position: CardPosition, { id, minutes }: Stage, nowMs: number): number =>
+export const getMinutesLeft = (position: CardPosition, { id, minutes }: Stage, nowMs: number): number =>
   Math.ceil(minutes - getTimeSpentMs(position, id, nowMs) / 60_000);
 
 /** Whole minutes since the clock started. */
-export const minutesGone = (position: CardPosition, nowMs: number): number =>
+export const getMinutesElapsed = (position: CardPosition, nowMs: number): number =>
   Math.floor(
     Object.values(position.spentMs).reduce(
       (sum, ms) => sum + ms,

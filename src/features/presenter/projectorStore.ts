@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { type CardPosition, placeIn } from './place.ts';
+import { type CardPosition, createCardPosition } from './place.ts';
 
 /** Persisted in `sessionStorage` in exactly this shape: per tab, and restored after a reload. */
 type ProjectorState = {
@@ -21,7 +21,7 @@ function loadState(): ProjectorState | undefined {
 }
 
 const useProjectorStore = create<ProjectorState>(
-  () => loadState() ?? { tab: createTabId(), place: placeIn('', 'context') },
+  () => loadState() ?? { tab: createTabId(), place: createCardPosition('', 'context') },
 );
 
 useProjectorStore.subscribe((state) => {

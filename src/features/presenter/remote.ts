@@ -2,8 +2,8 @@ import type { CardRun, Lesson } from '../../curriculum/lesson.ts';
 import type { Session } from '../../playback/session.ts';
 import { isRound } from '../../state/isRound.ts';
 import { setOpenDrawer } from '../panels/drawerStore.ts';
-import { playOrPause } from '../panels/playing.ts';
-import type { Command, Following, Run, Step, Told } from './notes.ts';
+import { togglePlayback } from '../panels/playing.ts';
+import type { NotesCommand, NotesConnection, NotesRun, StepDirection, NotesUpdate } from './notes.ts';
 import type { LiveNotes } from './notesContext.ts';
 import { getCardPosition, getTabId, renewTabId, subscribeToCardPosition } from './projectorStore.ts';
 
@@ -14,7 +14,7 @@ import { getCardPosition, getTabId, renewTabId, subscribeToCardPosition } from '
  */
 
 /** A duplicated tab inherits the original's id. Each tab sends `begin`, and picks a new id if it gets `refuse`. */
-type Message = Command | Told | { readonly do: 'begin' } | { readonly do: 'refuse' };
+type Message = NotesCommand | NotesUpdate | { readonly do: 'begin' } | { readonly do: 'refuse' };
 
 const getChannelName = (id: string) => `lockstep.projected.${id}`;
 
@@ -25,14 +25,14 @@ type DiscoveryMessage = { readonly do: 'who' } | { readonly do: 'here'; readonly
 const RELOAD_GRACE_MS = 3_000;
 
 /** The callbacks through which the notes control the lesson. */
-export type Steer = {
+export type LessonControls = {
   /** Set for a custom lesson. */
   readonly own: Lesson['own'];
-  readonly onStep: (by: Step) => void;
+  readonly onStep: (by: StepDirection) => void;
   readonly onOpen: (what: CardRun) => void;
 };
 
-let controls: Steer | undefined;
+let controls: LessonControls | undefined;
 let hosted: (NotesHost & { readonly session: Session }) | undefined;
 
 type NotesHost = { readonly tell: () => void; readonly stop: () => void };
@@ -41,7 +41,7 @@ type NotesHost = { readonly tell: () => void; readonly stop: () => void };
  * Lets this tab's notes follow and control the lesson. They stay connected when another drawer replaces the lesson, and
  * their next step reopens it.
  */
-export function hostNotes(session: Session, next: Steer, live?: LiveNotes): () => void {
+export function hostNotes(session: Session, next: LessonControls, live?: LiveNotes): () => void {
   controls = next;
   if (hosted?.session !== session) {
     hosted?.stop();
@@ -64,7 +64,7 @@ function createHost(session: Session, live: LiveNotes | undefined): NotesHost {
   };
   let lastSent = '';
   const publish = (force: boolean) => {
-    const update = toldOf(session, live);
+    const update = getNotesUpdate(session, live);
     const text = JSON.stringify(update);
     if (text === lastSent && !force) return;
     lastSent = text;
@@ -86,7 +86,7 @@ function createHost(session: Session, live: LiveNotes | undefined): NotesHost {
       case 'leave':
         return;
       default:
-        obey(data, session, live);
+        executeNotesCommand(data, session, live);
     }
   };
   const leave = () => channel.postMessage({ do: 'leave' } satisfies Message);
@@ -107,7 +107,7 @@ function createHost(session: Session, live: LiveNotes | undefined): NotesHost {
 }
 
 /** The projected page's current state, for the notes. */
-export function toldOf(session: Session | undefined, live: LiveNotes | undefined): Told {
+export function getNotesUpdate(session: Session | undefined, live: LiveNotes | undefined): NotesUpdate {
   const place = session && hosted?.session === session ? getCardPosition() : undefined;
   return {
     do: 'follow',
@@ -118,7 +118,7 @@ export function toldOf(session: Session | undefined, live: LiveNotes | undefined
   };
 }
 
-function summarizeRun(session: Session): Run {
+function summarizeRun(session: Session): NotesRun {
   const { opened, playing } = session.getState();
   const { answers = [] } = opened;
   const right = answers.find((answer) => answer.right);
@@ -134,23 +134,23 @@ function summarizeRun(session: Session): Run {
 }
 
 /** The projected custom lesson's link for participants, without presenter notes. */
-export const linkForRoom = (): string | undefined => controls?.own?.link;
+export const getParticipantLessonLink = (): string | undefined => controls?.own?.link;
 
 /** Executes a command from the notes on the projected page. */
-export function obey(command: Command, session: Session | undefined, live: LiveNotes | undefined): void {
-  if (command.do === 'playOrPause' && session) playOrPause(session);
+export function executeNotesCommand(command: NotesCommand, session: Session | undefined, live: LiveNotes | undefined): void {
+  if (command.do === 'playOrPause' && session) togglePlayback(session);
   else if (command.do === 'step') controls?.onStep(command.by);
   else if (command.do === 'open') controls?.onOpen(command.what);
   else if (command.do === 'room') live?.execute(command.wish);
 }
 
 /** Connects to the tab with this id, or to another projecting tab while that one is gone. */
-export function followTab(id: string, onUpdate: (update: Told) => void): Following {
+export function connectToTab(id: string, onUpdate: (update: NotesUpdate) => void): NotesConnection {
   const discovery = new BroadcastChannel(DISCOVERY_CHANNEL);
   let channel: BroadcastChannel | undefined;
   let isDisconnected = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const ask = (command: Command) => channel?.postMessage(command);
+  const ask = (command: NotesCommand) => channel?.postMessage(command);
   const scheduleDiscovery = () => {
     clearTimeout(timer);
     timer = setTimeout(

@@ -1,5 +1,5 @@
 import type { Card, RunSheetRow } from '../../curriculum/lesson.ts';
-import { headingAt } from './cards.ts';
+import { getSectionHeading } from './cards.ts';
 
 /** The presets and question numbers that a card refers to, including in nested cards. */
 function getSubjects({ question, runs = [], exercise, more = [] }: Card): readonly unknown[] {
@@ -11,7 +11,7 @@ function getSubjects({ question, runs = [], exercise, more = [] }: Card): readon
  * The run sheet row for a card: the last row whose run or question has appeared so far. A row with neither starts at
  * the next heading, or by the clock if it follows another such row.
  */
-export function rowNow(
+export function findRunSheetRow(
   rows: readonly RunSheetRow[],
   cards: readonly Card[],
   at: number,
@@ -24,8 +24,8 @@ export function rowNow(
     const matchIndex = subjects.findIndex((cardSubjects) =>
       rowSubjects.some((subject) => cardSubjects.includes(subject)),
     );
-    const heading = headingAt(cards, startIndex);
-    const next = cards.findIndex((_, index) => index > startIndex && headingAt(cards, index) !== heading);
+    const heading = getSectionHeading(cards, startIndex);
+    const next = cards.findIndex((_, index) => index > startIndex && getSectionHeading(cards, index) !== heading);
     const isByClock = matchIndex < 0 && !hadSubject;
     if (matchIndex >= 0) startIndex = matchIndex;
     else if (hadSubject) startIndex = next < 0 ? cards.length : next;

@@ -1,12 +1,12 @@
 import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Problem, Scenario } from '../../simulation/scenarios/types.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
-import { linkOf } from '../../state/address.ts';
-import { LinkButton, Trouble } from '../../ui/index.ts';
+import { createLink } from '../../state/address.ts';
+import { LinkButton, ErrorMessage } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { library } from '../../worlds/released.ts';
 import styles from './BadLink.module.css';
-import { OpenFile } from './OpenFile.tsx';
+import { OpenFileButton } from './OpenFile.tsx';
 
 /** Error page for an invalid link: explains the problem and offers alternatives, without opening any of them. */
 export default function BadLink({
@@ -25,13 +25,13 @@ export default function BadLink({
   readonly hadView?: LinkView | undefined;
 }) {
   const lesson = lessons.find(({ id }) => id === lessonId);
-  const backLink = had && linkOf(had, hadView);
+  const backLink = had && createLink(had, hadView);
   const presetId = /[?&]s=([^&]*)/.exec(text)?.[1];
   const preset = library.find((candidate) => candidate.preset === presetId);
   return (
     <div className={styles.bad}>
       <h1 className={styles.title}>This link can’t be opened</h1>
-      <Trouble
+      <ErrorMessage
         title={asSentence(problem.sentence)}
         details={text}
         actions={
@@ -50,7 +50,7 @@ export default function BadLink({
             <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
               Go to the start page
             </LinkButton>
-            <OpenFile unharmed="Your own run has not changed." />
+            <OpenFileButton unharmed="Your own run has not changed." />
           </>
         }
       >
@@ -58,7 +58,7 @@ export default function BadLink({
           Some chat and email programs cut off long links or change them. Ask for the link again, or ask for the
           scenario as a file and open it here. Your own run has not changed.
         </p>
-      </Trouble>
+      </ErrorMessage>
       <h2 className={styles.others}>Or open one of these</h2>
       <ul className={styles.list}>
         {library.map((entry) => (

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
-import { presetHere } from '../../state/catalogues.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { Button, lazyModule, NewVersion } from '../../ui/index.ts';
-import { createFilm } from '../panels/Stage/film.ts';
+import { Button, lazyModule, NewVersionError } from '../../ui/index.ts';
+import { createClipRenderer } from '../panels/Stage/film.ts';
 import { canEncodeMp4, GIF, MP4 } from './clip/forms.ts';
-import { CLIP_SECONDS, startOf } from './clip/frames.ts';
-import type { WayProps } from './types.ts';
-import { Way } from './Way.tsx';
+import { CLIP_SECONDS, getClipStartMicros } from './clip/frames.ts';
+import type { ShareOptionProps } from './types.ts';
+import { ShareOption } from './Way.tsx';
 
 type ClipFormat = 'MP4' | 'GIF';
 
@@ -14,16 +14,16 @@ type ClipFormat = 'MP4' | 'GIF';
 const ENCODERS = {
   MP4: {
     size: MP4,
-    maker: lazyModule(async () => (await import('./clip/mp4.ts')).mp4Of),
+    maker: lazyModule(async () => (await import('./clip/mp4.ts')).encodeMp4),
   },
   GIF: {
     size: GIF,
-    maker: lazyModule(async () => (await import('./clip/gif.ts')).gifOf),
+    maker: lazyModule(async () => (await import('./clip/gif.ts')).encodeGif),
   },
 };
 
 /** Exports a short clip of the run as MP4 or GIF. */
-export function Clip({ seen, picture, say }: WayProps) {
+export function ClipOption({ seen, picture, say }: ShareOptionProps) {
   const [hasMp4, setHasMp4] = useState(false);
   const [progress, setProgress] = useState<{ readonly kind: ClipFormat; readonly percent: number }>();
   const isUnmounted = useRef(false);
@@ -46,8 +46,8 @@ export function Clip({ seen, picture, say }: WayProps) {
     try {
       const { size, maker } = ENCODERS[kind];
       const make = await maker.load();
-      const filmed = { world, scenario, presetOf: presetHere, viewMicros: startOf(seen) };
-      const film = await createFilm(filmed, size, true);
+      const filmed = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(seen) };
+      const film = await createClipRenderer(filmed, size, true);
       try {
         film.session.getState().setSpeed(speed);
         film.draw();
@@ -61,7 +61,7 @@ export function Clip({ seen, picture, say }: WayProps) {
     } catch (error) {
       if (isUnmounted.current) return;
       say(
-        error instanceof NewVersion
+        error instanceof NewVersionError
           ? 'This page has a new version: reload it, then try again.'
           : `The ${kind} could not be made.`,
       );
@@ -71,7 +71,7 @@ export function Clip({ seen, picture, say }: WayProps) {
   const hasRemarks = seen.stops.length > 0;
   const kinds: readonly ClipFormat[] = hasMp4 ? ['MP4', 'GIF'] : ['GIF'];
   return (
-    <Way
+    <ShareOption
       title="Clip"
       about={`${CLIP_SECONDS} seconds from this moment on${hasRemarks ? ', with time to read each remark' : ''}.`}
       picture={picture}
@@ -82,6 +82,6 @@ export function Clip({ seen, picture, say }: WayProps) {
           {progress?.kind === kind ? `${kind} … ${progress.percent}%` : kind}
         </Button>
       ))}
-    </Way>
+    </ShareOption>
   );
 }

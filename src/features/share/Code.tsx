@@ -9,7 +9,7 @@ const METER_LEVELS: { readonly [is in LinkClass]: { readonly words: string; read
   file: { words: 'Too long for most programs. Download the file instead.', place: 4 },
 };
 
-export function Code({
+export function LinkQrCode({
   address,
   kind,
   label,
@@ -27,7 +27,7 @@ export function Code({
 }
 
 /** Shows how well a link of this length can be shared. */
-export function Meter({ kind, characters }: { readonly kind: LinkClass; readonly characters: number }) {
+export function LinkLengthMeter({ kind, characters }: { readonly kind: LinkClass; readonly characters: number }) {
   const { words, place } = METER_LEVELS[kind];
   return (
     <p className={styles.meter} data-kind={kind}>

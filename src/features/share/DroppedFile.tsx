@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
-import type { GivenLog } from '../../state/givenLog.ts';
+import type { LogFile } from '../../state/givenLog.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { starting } from '../../state/starting.ts';
+import { autoplayRequest } from '../../state/starting.ts';
 import { isTyping, lazyComponent } from '../../ui/index.ts';
-import type { LogCardProps } from '../log-import/LogCard.tsx';
-import { savedQuestion } from '../log-import/savedQuestion.ts';
-import { useTheSession } from '../panels/useSession.ts';
-import { logIn, openFile } from './file.ts';
+import type { LogImportDialogProps } from '../log-import/LogCard.tsx';
+import { rescueAnalysisRequest } from '../log-import/savedQuestion.ts';
+import { useSessionStore } from '../panels/useSession.ts';
+import { readLogFile, openFile } from './file.ts';
 
-const LogImportDialog = lazyComponent<LogCardProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
+const LogImportDialog = lazyComponent<LogImportDialogProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
 
 /** A log has at least a header row and a data row. */
 const hasRows = (text: string): boolean => /\n.*\S/.test(text.trim());
@@ -18,15 +18,15 @@ const hasRows = (text: string): boolean => /\n.*\S/.test(text.trim());
  * Opens a scenario file, exported picture or log that is dropped or pasted onto the playground. Shows a notice if it is
  * invalid.
  */
-export function DroppedFile() {
-  const session = useTheSession();
-  const [log, setLog] = useState<GivenLog>();
+export function FileDropHandler() {
+  const session = useSessionStore();
+  const [log, setLog] = useState<LogFile>();
   useEffect(() => {
     const onDragOver = (event: DragEvent) => {
       if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
     };
     const importFile = async (file: File) => {
-      const logFile = await logIn(file);
+      const logFile = await readLogFile(file);
       if (logFile !== undefined) return setLog(logFile);
       const error = await openFile(file);
       if (error !== undefined) session.setState({ notice: asSentence(error) });
@@ -52,12 +52,12 @@ export function DroppedFile() {
       window.removeEventListener('drop', onDrop);
     };
   }, [session]);
-  useEffect(() => savedQuestion.answerIn(session), [session]);
+  useEffect(() => rescueAnalysisRequest.answerIn(session), [session]);
   useEffect(
     () =>
       longRuns.receive((scenario) => {
         session.getState().open(scenario);
-        if (starting.take()) session.getState().play();
+        if (autoplayRequest.take()) session.getState().play();
       }),
     [session],
   );

@@ -1,23 +1,23 @@
 import { useEffect, useState } from 'react';
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { addressToKeep, isPassing } from '../../state/wholeAddress.ts';
+import { getPermanentUrl, areLinksTemporary } from '../../state/wholeAddress.ts';
 import { Button } from '../../ui/index.ts';
-import { embedHtml, forbidsFrames } from './embedHtml.ts';
-import type { WayProps } from './types.ts';
-import { Way } from './Way.tsx';
+import { embedHtml, findFrameBlockingHeader } from './embedHtml.ts';
+import type { ShareOptionProps } from './types.ts';
+import { ShareOption } from './Way.tsx';
 
 /** Offers the HTML that embeds the run in another page. */
-export function Embed({ seen, picture, say }: WayProps) {
+export function EmbedOption({ seen, picture, say }: ShareOptionProps) {
   const { scenario } = seen;
   // Fallback for manual copying if the clipboard is unavailable.
   const [isManualCopy, setManualCopy] = useState(false);
   const live = useLiveSession();
   const blockingHeader = useFrameBlockingHeader();
-  const link = linkOf(scenario, getViewKeys(seen));
+  const link = createLink(scenario, getViewKeys(seen));
   if (link === undefined) return null;
-  const html = embedHtml(scenario.title, addressToKeep(link, live));
+  const html = embedHtml(scenario.title, getPermanentUrl(link, live));
   const offerManualCopy = () => {
     setManualCopy(true);
     say('The HTML is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
@@ -27,13 +27,13 @@ export function Embed({ seen, picture, say }: WayProps) {
       .writeText(html)
       .then(() => say('Copied. Paste it where your page takes HTML.'), offerManualCopy);
   return (
-    <Way
+    <ShareOption
       title="Embed"
       about="The live stage, without its question. Readers play it, and break it."
       picture={picture}
       badge="▶"
     >
-      {isPassing() ? (
+      {areLinksTemporary() ? (
         <p>This needs Lockstep on a website. Here it is only on a laptop.</p>
       ) : blockingHeader === undefined ? (
         <Button onClick={() => (navigator.clipboard ? copy() : offerManualCopy())}>Copy HTML</Button>
@@ -53,7 +53,7 @@ export function Embed({ seen, picture, say }: WayProps) {
           onFocus={(event) => event.currentTarget.select()}
         />
       )}
-    </Way>
+    </ShareOption>
   );
 }
 
@@ -64,7 +64,7 @@ function useFrameBlockingHeader(): string | undefined {
     // A locally served page is embedded from its published site, so the local headers are irrelevant.
     if (import.meta.env.DEV || document.documentElement.dataset.site !== undefined) return;
     fetch(location.pathname, { method: 'HEAD', cache: 'no-store' }).then(
-      ({ headers }) => setBlockingHeader(forbidsFrames(headers)),
+      ({ headers }) => setBlockingHeader(findFrameBlockingHeader(headers)),
       () => {},
     );
   }, []);

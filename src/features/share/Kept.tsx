@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import { forgetDraft, keepDraft, newDraftKey, readDrafts } from '../../state/drafts.ts';
+import { deleteDraft, saveDraft, createDraftKey, readDrafts } from '../../state/drafts.ts';
 import { Button, IconButton, StatusLine, TrashIcon } from '../../ui/index.ts';
 import styles from './ShareDialog.module.css';
 
 /** Lists the runs saved in this browser: automatic drafts and explicit copies. */
-export function Kept({
+export function SavedRuns({
   title,
   link,
   onOpen,
@@ -16,7 +16,7 @@ export function Kept({
   const [drafts, setDrafts] = useState(readDrafts);
   const [status, setStatus] = useState('');
   const saveCopy = () => {
-    const isSaved = keepDraft({ key: newDraftKey(), title, link, savedAtMs: Date.now() });
+    const isSaved = saveDraft({ key: createDraftKey(), title, link, savedAtMs: Date.now() });
     setDrafts(readDrafts());
     setStatus(
       isSaved
@@ -25,7 +25,7 @@ export function Kept({
     );
   };
   const remove = (key: string) => {
-    forgetDraft(key);
+    deleteDraft(key);
     setDrafts(readDrafts());
   };
   return (

@@ -1,14 +1,14 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
-import type { GivenLog } from '../../state/givenLog.ts';
-import { Button, lazyComponent, OpenIcon, Trouble } from '../../ui/index.ts';
-import type { LogCardProps } from '../log-import/LogCard.tsx';
-import { logIn, openFile } from './file.ts';
+import type { LogFile } from '../../state/givenLog.ts';
+import { Button, lazyComponent, OpenIcon, ErrorMessage } from '../../ui/index.ts';
+import type { LogImportDialogProps } from '../log-import/LogCard.tsx';
+import { readLogFile, openFile } from './file.ts';
 
-const LogImportDialog = lazyComponent<LogCardProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
+const LogImportDialog = lazyComponent<LogImportDialogProps>('what reads a log', () => import('../log-import/LogCard.tsx'));
 
 /** Button that opens a scenario file, exported picture or log. An invalid file shows an error and changes nothing. */
-export function OpenFile({
+export function OpenFileButton({
   beside,
   unharmed,
   onOpened,
@@ -21,10 +21,10 @@ export function OpenFile({
 }) {
   const inputRef = useRef<HTMLInputElement>(null);
   const [errorMessage, setErrorMessage] = useState<string>();
-  const [log, setLog] = useState<GivenLog>();
+  const [log, setLog] = useState<LogFile>();
   const open = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
-    const logFile = await logIn(chosen);
+    const logFile = await readLogFile(chosen);
     if (logFile !== undefined) return setLog(logFile);
     const error = await openFile(chosen);
     if (error === undefined) onOpened?.();
@@ -55,9 +55,9 @@ export function OpenFile({
           style={{ flexBasis: '100%' }}
           ref={(element) => element?.scrollIntoView?.({ block: 'nearest' })}
         >
-          <Trouble title={asSentence(errorMessage)}>
+          <ErrorMessage title={asSentence(errorMessage)}>
             <p>{unharmed}</p>
-          </Trouble>
+          </ErrorMessage>
         </div>
       )}
     </>

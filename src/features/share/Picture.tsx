@@ -1,20 +1,20 @@
 import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { addressToKeep } from '../../state/wholeAddress.ts';
+import { getPermanentUrl } from '../../state/wholeAddress.ts';
 import { Button } from '../../ui/index.ts';
 import { markdownPicture } from './markdown.ts';
-import { withLink } from './pictureLink.ts';
-import type { WayProps } from './types.ts';
-import { Way } from './Way.tsx';
+import { embedLinkInPng } from './pictureLink.ts';
+import type { ShareOptionProps } from './types.ts';
+import { ShareOption } from './Way.tsx';
 
 /** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
-export function Picture({ seen, address, picture, say }: WayProps) {
+export function PictureOption({ seen, address, picture, say }: ShareOptionProps) {
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = seen;
   const viewMs = Math.round(viewMicros) / 1000;
-  const link = linkOf(scenario, { viewMs });
+  const link = createLink(scenario, { viewMs });
   // An imported log may exceed the maximum link length.
   const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;
   const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;
@@ -28,7 +28,7 @@ export function Picture({ seen, address, picture, say }: WayProps) {
   };
   const save = async () => {
     const bytes = new Uint8Array(await picture!.png.arrayBuffer());
-    saveFile(name, canEmbedLink ? withLink(bytes, addressToKeep(link, live)) : bytes, 'image/png');
+    saveFile(name, canEmbedLink ? embedLinkInPng(bytes, getPermanentUrl(link, live)) : bytes, 'image/png');
   };
   const saveForReadme = async () => {
     await save();
@@ -41,7 +41,7 @@ export function Picture({ seen, address, picture, say }: WayProps) {
   };
   const isLoading = picture === undefined;
   return (
-    <Way
+    <ShareOption
       title="Picture"
       about={stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.'}
       picture={picture}
@@ -62,6 +62,6 @@ export function Picture({ seen, address, picture, say }: WayProps) {
       <Button disabled={isLoading} onClick={saveForReadme}>
         Markdown
       </Button>
-    </Way>
+    </ShareOption>
   );
 }

@@ -1,13 +1,13 @@
 import type { Lesson } from '../../curriculum/lesson.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
-import { addressForNow } from '../../state/wholeAddress.ts';
+import { getLiveUrl } from '../../state/wholeAddress.ts';
 import { Dialog } from '../../ui/index.ts';
-import { Code } from '../share/Code.tsx';
+import { LinkQrCode } from '../share/Code.tsx';
 import styles from './RoomCode.module.css';
 
 /** Dialog with a large QR code of the lesson's URL. */
-export function RoomCode({
+export function LessonQrDialog({
   lesson: { id, number, title, own },
   onClose,
 }: {
@@ -15,10 +15,10 @@ export function RoomCode({
   readonly onClose: () => void;
 }) {
   const live = useLiveSession();
-  const url = addressForNow(own?.link ?? `#/learn/${id}`, live);
+  const url = getLiveUrl(own?.link ?? `#/learn/${id}`, live);
   return (
     <Dialog title={own === undefined ? `Workshop ${number}` : title} size="small" onClose={onClose}>
-      <Code address={url} kind={linkClass(url.length)} label={`QR code of ${url}`} />
+      <LinkQrCode address={url} kind={linkClass(url.length)} label={`QR code of ${url}`} />
       {own === undefined && <p className={styles.address}>{url}</p>}
     </Dialog>
   );

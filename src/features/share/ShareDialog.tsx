@@ -4,13 +4,13 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
-import { linkOf } from '../../state/address.ts';
+import { createLink } from '../../state/address.ts';
 import { isRound } from '../../state/isRound.ts';
-import { isShown } from '../../state/isShown.ts';
+import { isAnswerRevealed } from '../../state/isShown.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { addressForNow, addressToKeep, isPassing } from '../../state/wholeAddress.ts';
+import { getLiveUrl, getPermanentUrl, areLinksTemporary } from '../../state/wholeAddress.ts';
 import {
   Button,
   Dialog,
@@ -20,19 +20,19 @@ import {
   ShareIcon,
   StatusLine,
   Switch,
-  Trouble,
+  ErrorMessage,
 } from '../../ui/index.ts';
-import { clockWords } from '../panels/clockWords.ts';
-import { authorOf } from './authorOf.ts';
-import { Code, Meter } from './Code.tsx';
-import { Kept } from './Kept.tsx';
-import { OpenFile } from './OpenFile.tsx';
+import { formatPlaybackClock } from '../panels/clockWords.ts';
+import { getScenarioAuthor } from './authorOf.ts';
+import { LinkQrCode, LinkLengthMeter } from './Code.tsx';
+import { SavedRuns } from './Kept.tsx';
+import { OpenFileButton } from './OpenFile.tsx';
 import { SaveForOffline } from './SaveForOffline.tsx';
 import styles from './ShareDialog.module.css';
 import { StaleRemarks } from './StaleRemarks.tsx';
-import { scenarioPage } from './scenarioPage.ts';
-import type { WayProps } from './types.ts';
-import { Ways } from './Ways.tsx';
+import { getPreviewPageUrl } from './scenarioPage.ts';
+import type { ShareOptionProps } from './types.ts';
+import { ShareOptions } from './Ways.tsx';
 
 type ShareProps = {
   readonly session: Session;
@@ -56,7 +56,7 @@ export default function ShareDialog({ session, start, onClose }: ShareProps) {
 }
 
 type ShareContentProps = Omit<ShareProps, 'start'> & {
-  readonly seen: WayProps['seen'];
+  readonly seen: ShareOptionProps['seen'];
   readonly hasCode: boolean;
   readonly setHasCode: (hasCode: boolean) => void;
 };
@@ -70,20 +70,20 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
   const [withMoment, setWithMoment] = useState(
     viewMicros !== msToMicros(scenario.opensAtMs ?? 0) &&
       !isRound(scenario) &&
-      !(scenario.question !== undefined && authorOf(scenario) !== undefined && isShown(scenario, seen)),
+      !(scenario.question !== undefined && getScenarioAuthor(scenario) !== undefined && isAnswerRevealed(scenario, seen)),
   );
   const [status, setStatus] = useState('');
   const inputRef = useRef<HTMLInputElement>(null);
 
   const { link, page } = useMemo(() => {
     const shared = { ...getViewKeys(seen), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
-    const link = linkOf(scenario, shared);
-    return { link, page: link && scenarioPage(scenario, link, shared) };
+    const link = createLink(scenario, shared);
+    return { link, page: link && getPreviewPageUrl(scenario, link, shared) };
   }, [seen, scenario, viewMicros, withMoment]);
-  if (link === undefined) return <Trouble title="There is no link to this run." />;
+  if (link === undefined) return <ErrorMessage title="There is no link to this run." />;
   // The QR code links directly to the run, skipping the preview page that only link unfurling needs.
-  const directUrl = addressForNow(link, live);
-  const url = page ?? addressToKeep(link, live);
+  const directUrl = getLiveUrl(link, live);
+  const url = page ?? getPermanentUrl(link, live);
   const kind = linkClass(directUrl.length);
 
   const copy = async () => {
@@ -104,7 +104,7 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
 
   return (
     <div className={hasCode ? styles.large : styles.parts}>
-      {hasCode && <Code address={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
+      {hasCode && <LinkQrCode address={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
       <section className={styles.part}>
         <label className={styles.label} htmlFor={id}>
           {describeLink(seen)}
@@ -135,15 +135,15 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
         </div>
         <div className={styles.more}>
           <Switch
-            label={`This moment: ${clockWords(viewMicros, speed)}`}
+            label={`This moment: ${formatPlaybackClock(viewMicros, speed)}`}
             checked={withMoment}
             onChange={setWithMoment}
           />
-          {(hasCode || kind === 'long' || kind === 'file') && <Meter kind={kind} characters={url.length} />}
+          {(hasCode || kind === 'long' || kind === 'file') && <LinkLengthMeter kind={kind} characters={url.length} />}
           <StatusLine>{status}</StatusLine>
         </div>
         <StaleRemarks session={session} onGo={onClose} />
-        {isPassing() && (
+        {areLinksTemporary() && (
           <p className={styles.about}>
             The link works only while the laptop that serves this page is on. To keep the run, download the file.
           </p>
@@ -151,10 +151,10 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
       </section>
       {!hasCode && (
         <>
-          <Ways seen={seen} address={url} />
+          <ShareOptions seen={seen} address={url} />
           <SaveForOffline link={link} />
           <div className={styles.files}>
-            <OpenFile
+            <OpenFileButton
               unharmed="The run that you have open has not changed."
               onOpened={onClose}
               beside={
@@ -164,7 +164,7 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
               }
             />
           </div>
-          <Kept title={scenario.title} link={link} onOpen={onClose} />
+          <SavedRuns title={scenario.title} link={link} onOpen={onClose} />
         </>
       )}
     </div>

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import type { Taken } from './types.ts';
+import type { RenderedPicture } from './types.ts';
 import styles from './Ways.module.css';
 
 /** The card of one export option: preview, description and buttons. */
-export function Way({
+export function ShareOption({
   title,
   about,
   picture,
@@ -12,7 +12,7 @@ export function Way({
 }: {
   readonly title: string;
   readonly about: string;
-  readonly picture: Taken | undefined;
+  readonly picture: RenderedPicture | undefined;
   /** Overlaid on the preview, such as a clip's duration. */
   readonly badge?: ReactNode;
   readonly children: ReactNode;

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react';
 import type { SessionState } from '../../playback/types.ts';
-import { presetHere } from '../../state/catalogues.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
 import { StatusLine } from '../../ui/index.ts';
-import { createFilm } from '../panels/Stage/film.ts';
-import { Clip } from './Clip.tsx';
-import { Embed } from './Embed.tsx';
-import { Picture } from './Picture.tsx';
-import type { Taken, WayProps } from './types.ts';
+import { createClipRenderer } from '../panels/Stage/film.ts';
+import { ClipOption } from './Clip.tsx';
+import { EmbedOption } from './Embed.tsx';
+import { PictureOption } from './Picture.tsx';
+import type { RenderedPicture, ShareOptionProps } from './types.ts';
 import styles from './Ways.module.css';
 
 /** The options for showing the run in other documents. */
-export function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {
-  const [picture, setPicture] = useState<Taken>();
+export function ShareOptions({ seen, address }: Pick<ShareOptionProps, 'seen' | 'address'>) {
+  const [picture, setPicture] = useState<RenderedPicture>();
   const [status, setStatus] = useState('');
   useEffect(() => {
     let isCancelled = false;
@@ -28,14 +28,14 @@ export function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {
       if (url !== undefined) URL.revokeObjectURL(url);
     };
   }, [seen]);
-  const props: WayProps = { seen, address, picture, say: setStatus };
+  const props: ShareOptionProps = { seen, address, picture, say: setStatus };
   return (
     <section className={styles.ways}>
       <h3 className={styles.heading}>In slides, a blog, a wiki or a README</h3>
       <div className={styles.cards}>
-        <Embed {...props} />
-        <Picture {...props} />
-        <Clip {...props} />
+        <EmbedOption {...props} />
+        <PictureOption {...props} />
+        <ClipOption {...props} />
       </div>
       <StatusLine>{status}</StatusLine>
     </section>
@@ -48,7 +48,7 @@ const PICTURE_SIZE = { width: 1200, height: 630 };
 /** Renders the current moment and its caption as a PNG. */
 async function renderPicture(seen: SessionState): Promise<Blob> {
   const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = seen;
-  const film = await createFilm({ world, scenario, presetOf: presetHere, viewMicros }, PICTURE_SIZE);
+  const film = await createClipRenderer({ world, scenario, presetOf: getLoadedPreset, viewMicros }, PICTURE_SIZE);
   try {
     if (why !== undefined) await film.lookAt(viewMicros, { why, at });
     film.draw();

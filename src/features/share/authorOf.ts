@@ -1,7 +1,7 @@
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
-import { catalogueOf, presetHere } from '../../state/catalogues.ts';
-import { BESIDE_TITLE } from '../game/round.ts';
+import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
+import { POLICY_COMPARISON_TITLE } from '../game/round.ts';
 import { ladderTitles } from './ladderTitles.prepared.ts';
 
 /** The preset of imported logs, whose title may be the file's name. */
@@ -12,7 +12,7 @@ function hasGeneratedTitle({ preset, title, rule, code, world }: Scenario, built
   if ((rule ?? code) !== undefined || preset === LOG_PRESET || title === builtIn?.title) return true;
   if (builtIn === undefined) {
     // Shrinking a run drops its preset but keeps its title.
-    return title === BESIDE_TITLE || catalogueOf(world).presets.some((candidate) => candidate.title === title);
+    return title === POLICY_COMPARISON_TITLE || getCatalogue(world).presets.some((candidate) => candidate.title === title);
   }
   const ladderSuffixes = ['your rule', ...ladderTitles.titles];
   return (
@@ -21,9 +21,9 @@ function hasGeneratedTitle({ preset, title, rule, code, world }: Scenario, built
 }
 
 /** The author of a scenario's text: undefined if it is built in, empty if it is user-written but unsigned. */
-export function authorOf(scenario: Scenario): string | undefined {
+export function getScenarioAuthor(scenario: Scenario): string | undefined {
   const { by, preset, rule, question, answers, watch, stops } = scenario;
-  const builtIn = presetHere(preset);
+  const builtIn = getLoadedPreset(preset);
   const isUnchanged = (actual: unknown, original: unknown) =>
     actual === undefined || sortedJson(actual as Json) === sortedJson((original ?? null) as Json);
   const isBuiltInText =

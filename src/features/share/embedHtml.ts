@@ -19,7 +19,7 @@ const escapeHtml = (text: string): string =>
  * The response header that restricts framing, or undefined if any page may embed the site. CSP `frame-ancestors` takes
  * precedence over `X-Frame-Options`.
  */
-export function forbidsFrames(headers: Headers): string | undefined {
+export function findFrameBlockingHeader(headers: Headers): string | undefined {
   const policy = /frame-ancestors\b([^;,]*)/i.exec(headers.get('Content-Security-Policy') ?? '');
   if (policy) return /\s(\*|https?:)(?=\s|$)/.test(policy[1]!) ? undefined : policy[0].trim();
   const frameOptions = headers.get('X-Frame-Options') ?? '';

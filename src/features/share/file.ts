@@ -9,13 +9,13 @@ import {
 } from '../../simulation/scenarios/scenarioFile.ts';
 import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Checked, Json } from '../../simulation/scenarios/types.ts';
-import { readableLinkOf } from '../../state/address.ts';
+import { createVerifiedLink } from '../../state/address.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
-import type { GivenLog } from '../../state/givenLog.ts';
+import type { LogFile } from '../../state/givenLog.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { lazyModule, NewVersion } from '../../ui/index.ts';
-import { worldOfInput } from '../../worlds/inputWorld.ts';
-import { linkIn } from './pictureLink.ts';
+import { lazyModule, NewVersionError } from '../../ui/index.ts';
+import { getWorldIdFromInput } from '../../worlds/inputWorld.ts';
+import { extractLinkFromPng } from './pictureLink.ts';
 
 /** A chosen or dropped file. */
 type InputFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
@@ -30,13 +30,13 @@ async function readJson(file: InputFile, name: string): Promise<Checked<Json>> {
 
 /** Loads a scenario's world. */
 async function loadWorld(content: Json): Promise<Checked<Catalogue>> {
-  const world = worldOfInput(content);
+  const world = getWorldIdFromInput(content);
   if (!world.ok) return world;
   return { ok: true, value: await loadCatalogue(world.value) };
 }
 
 /** Returns the file as a queue log, or undefined if it isn't one. */
-export async function logIn(file: InputFile): Promise<GivenLog | undefined> {
+export async function readLogFile(file: InputFile): Promise<LogFile | undefined> {
   if (file.size > MAX_LOG_BYTES) return undefined;
   const bytes = new Uint8Array(await file.arrayBuffer());
   return isLog(file.name, bytes) ? { name: file.name, bytes } : undefined;
@@ -46,7 +46,7 @@ const IMAGE_PATTERN = /\.(?:png|jpe?g|webp|gif|avif)$/i;
 
 /** Opens the run linked in an exported picture. Other programs may have stripped the link when re-saving it. */
 async function openPicture(file: InputFile): Promise<string | undefined> {
-  const link = file.size > MAX_PICTURE_BYTES ? undefined : linkIn(new Uint8Array(await file.arrayBuffer()));
+  const link = file.size > MAX_PICTURE_BYTES ? undefined : extractLinkFromPng(new Uint8Array(await file.arrayBuffer()));
   if (link === undefined)
     return `there is no link to a run in the picture ${file.name}: “Share” saves one with it, but other programs may take it out`;
   // Dispatch even if the URL is unchanged, since the user may have moved away from the linked time.
@@ -70,7 +70,7 @@ export async function openFile(file: InputFile): Promise<string | undefined> {
   try {
     await (isLesson ? lessonModules.load() : loadWorld(content.value));
   } catch (error) {
-    if (error instanceof NewVersion)
+    if (error instanceof NewVersionError)
       return `${name} needs the new version of this page: reload the page, then open the file again`;
     return `${name} needs a part of this page that could not be loaded: wait a moment or reload the page, then open the file again`;
   }
@@ -83,7 +83,7 @@ const lessonModules = lazyModule(() =>
 );
 
 async function openLesson(content: Json): Promise<string | undefined> {
-  const [{ checkLesson, withoutPresenterNotes, linkToLesson }, { keepLesson, newKey, readLessons }] =
+  const [{ checkLesson, withoutPresenterNotes, linkToLesson }, { saveLesson, createLessonKey, readLessons }] =
     await lessonModules.load();
   const lesson = checkLesson(content);
   if (!lesson.ok) return lesson.problem.sentence;
@@ -94,8 +94,8 @@ async function openLesson(content: Json): Promise<string | undefined> {
   if (link !== undefined && !hasNotes) location.hash = link;
   else {
     // Reuse the key if this lesson is already saved.
-    const key = readLessons().find((one) => JSON.stringify(one.lesson) === text)?.key ?? newKey();
-    keepLesson({ key, lesson: lesson.value });
+    const key = readLessons().find((one) => JSON.stringify(one.lesson) === text)?.key ?? createLessonKey();
+    saveLesson({ key, lesson: lesson.value });
     location.hash = `#/lesson?kept=${key}`;
   }
   return undefined;
@@ -105,7 +105,7 @@ async function openScenario(content: Json): Promise<string | undefined> {
   const world = await loadWorld(content);
   const checked = world.ok ? checkScenario(content, world.value) : world;
   if (!checked.ok) return checked.problem.sentence;
-  const link = readableLinkOf(checked.value);
+  const link = createVerifiedLink(checked.value);
   if (link !== undefined) location.hash = link;
   else longRuns.open(checked.value);
   return undefined;

@@ -13,7 +13,7 @@ const HEADER_END = SIGNATURE.length + 12 + 13;
 const isPng = (bytes: Uint8Array): boolean => SIGNATURE.every((byte, index) => bytes[index] === byte);
 
 /** Returns a copy of the PNG with the URL embedded. */
-export function withLink(png: Uint8Array, url: string): Uint8Array<ArrayBuffer> {
+export function embedLinkInPng(png: Uint8Array, url: string): Uint8Array<ArrayBuffer> {
   const text = new TextEncoder().encode(`tEXt${KEYWORD}${url}`);
   const chunk = new Uint8Array(text.length + 8);
   const view = new DataView(chunk.buffer);
@@ -31,7 +31,7 @@ export function withLink(png: Uint8Array, url: string): Uint8Array<ArrayBuffer> 
  * Extracts the link from an untrusted PNG, if it has one. Returns only the `#/…` fragment, so that it can't lead to
  * another site. It still needs validating like any link.
  */
-export function linkIn(png: Uint8Array): string | undefined {
+export function extractLinkFromPng(png: Uint8Array): string | undefined {
   if (!isPng(png)) return undefined;
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
   for (let offset = SIGNATURE.length; offset + 12 <= png.length; ) {

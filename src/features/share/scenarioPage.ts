@@ -1,7 +1,7 @@
 import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { linkOf } from '../../state/address.ts';
-import { presetHere } from '../../state/catalogues.ts';
+import { createLink } from '../../state/address.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isListed } from '../../worlds/worldIndex.ts';
 
 /** Link parameters that the preview page already implies: the preset and its versions. */
@@ -11,10 +11,10 @@ const IMPLIED_PARAMETERS = /^(s|r|e)=/;
  * URL of a preset's static page, which provides a link preview and then opens the run. Undefined if the run was changed
  * or the site has no such pages (see `scripts/previews.ts`).
  */
-export function scenarioPage({ preset }: Scenario, link: string, view: LinkView): string | undefined {
+export function getPreviewPageUrl({ preset }: Scenario, link: string, view: LinkView): string | undefined {
   const pages = document.querySelector<HTMLMetaElement>('meta[name="scenario-pages"]')?.content;
-  const builtIn = presetHere(preset);
-  if (pages === undefined || builtIn === undefined || !isListed(preset) || linkOf(builtIn, view) !== link)
+  const builtIn = getLoadedPreset(preset);
+  if (pages === undefined || builtIn === undefined || !isListed(preset) || createLink(builtIn, view) !== link)
     return undefined;
   const keys = link.slice(link.indexOf('?') + 1).split('&');
   const extra = keys.filter((key) => !IMPLIED_PARAMETERS.test(key)).join('&');

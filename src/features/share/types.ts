@@ -1,13 +1,13 @@
 import type { SessionState } from '../../playback/types.ts';
 
-export type WayProps = {
+export type ShareOptionProps = {
   /** The session state when the share dialog was opened. */
   readonly seen: SessionState;
   /** The absolute URL of the run. */
   readonly address: string;
   /** A picture of the current moment. Undefined until it has been rendered. */
-  readonly picture: Taken | undefined;
+  readonly picture: RenderedPicture | undefined;
   readonly say: (sentence: string) => void;
 };
 
-export type Taken = { readonly png: Blob; readonly url: string };
+export type RenderedPicture = { readonly png: Blob; readonly url: string };

@@ -15,7 +15,7 @@ export type ChainMessage = {
   readonly sentMicros: Micros;
   readonly endMicros: Micros;
   readonly isLost: boolean;
-  readonly told: TraceSegment;
+  readonly segment: TraceSegment;
   readonly row: number;
 };
 
@@ -74,7 +74,7 @@ export function findChainMessage(segments: readonly TraceSegment[], id: number):
     outcome = end.outcome;
   }
   const [from, to, sentMicros] = [segment.from[row]!, segment.to[row]!, segment.sent[row]!];
-  return { id, from, to, sentMicros, endMicros, isLost: outcome !== ARRIVED, told: segment, row };
+  return { id, from, to, sentMicros, endMicros, isLost: outcome !== ARRIVED, segment, row };
 }
 
 /** Binary search with a linear fallback: ids ascend, except that duplicates appear among later messages. */

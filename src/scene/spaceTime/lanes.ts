@@ -56,7 +56,7 @@ const MIN_NAME_WIDTH_EM = 2.7;
 const NAME_OVERFLOW = 1.15;
 
 export type LaneLayoutOptions = {
-  readonly nameOf: (address: Address) => string;
+  readonly getName: (address: Address) => string;
   /** These processes' names have priority when not all names fit. */
   readonly first?: ReadonlySet<Address>;
   /** Partition sides, whose lanes are set apart. */
@@ -86,7 +86,7 @@ export function layoutLanes(
   all: readonly Address[],
   { size, unit, insets }: Viewport,
   axis: 'x' | 'y',
-  { nameOf, first = new Set(), sides = [] }: LaneLayoutOptions,
+  { getName: nameOf, first = new Set(), sides = [] }: LaneLayoutOptions,
 ): LaneLayout {
   const isWide = axis === 'x';
   const margin = MARGIN * unit;

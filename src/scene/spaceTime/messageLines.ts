@@ -54,9 +54,9 @@ export type MessageLineOptions = {
   /** The time simulated so far. Lines of in-flight messages end there. */
   readonly knownMicros: Micros;
   /** The arrival time of an in-flight message. */
-  readonly dueOf: (id: number) => Micros | undefined;
+  readonly getDueMicros: (id: number) => Micros | undefined;
   /** The typical latency between two processes, used to draw messages that were lost in transit. */
-  readonly latencyOf: (from: Address, to: Address) => Micros;
+  readonly getLatencyMicros: (from: Address, to: Address) => Micros;
   /** Skip messages of lower rank. By default none are skipped. */
   readonly minRank?: number;
 };
@@ -98,7 +98,7 @@ export function forEachMessageLine(
   lanes: LaneLayout,
   segments: readonly TraceSegment[],
   window: TimeWindow,
-  { knownMicros, dueOf, latencyOf, minRank = RANK_ACK }: MessageLineOptions,
+  { knownMicros, getDueMicros: dueOf, getLatencyMicros: latencyOf, minRank = RANK_ACK }: MessageLineOptions,
   visit: (
     segment: TraceSegment,
     row: number,

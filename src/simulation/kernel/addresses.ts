@@ -12,7 +12,7 @@ export type AddressParts = { readonly kind: string; readonly number: number | un
 const NUMBERED_ADDRESS = /^(.+)-([1-9][0-9]{0,14})$/;
 
 /** The address of the n-th process of a kind (from 1). Without `n`, the address of the only one. */
-export function addressOf(kind: string, n?: number): Address {
+export function createAddress(kind: string, n?: number): Address {
   if (n === undefined) return kind;
   invariant(Number.isSafeInteger(n) && n >= 1, `addresses count from 1, not ${n}`);
   let cached = addressCache.get(kind);
@@ -37,7 +37,7 @@ function intern(text: string): string {
   return Object.keys({ [text]: true })[0]!;
 }
 
-/** The inverse of `addressOf`. */
+/** The inverse of `getPackageUrl`. */
 export function parseAddress(address: Address): AddressParts {
   const cached = parseCache.get(address);
   if (cached !== undefined) return cached;

@@ -32,7 +32,7 @@ function withoutBefore<T>(node: Node<T>, shift: number, chunk: number): Node<T> 
   return { slots };
 }
 
-/** An immutable, append-only list; start from `emptyVector()` or `vectorOf(items)`. Up to 2³¹ items. */
+/** An immutable, append-only list; start from `emptyVector()` or `createVector(items)`. Up to 2³¹ items. */
 export class ChunkedVector<T> implements Iterable<T> {
   /** The absolute index of the oldest item that is still held. */
   readonly firstIndex: number;
@@ -44,7 +44,7 @@ export class ChunkedVector<T> implements Iterable<T> {
   /** The last 1 to 32 items; empty only if nothing was ever appended. */
   private readonly tail: readonly T[];
 
-  /** Internal. Use `emptyVector()` or `vectorOf(items)`. */
+  /** Internal. Use `emptyVector()` or `createVector(items)`. */
   constructor(firstIndex: number, endIndex: number, root: Node<T> | undefined, shift: number, tail: readonly T[]) {
     this.firstIndex = firstIndex;
     this.endIndex = endIndex;
@@ -204,7 +204,7 @@ export function emptyVector<T>(): ChunkedVector<T> {
   return EMPTY as unknown as ChunkedVector<T>;
 }
 
-export function vectorOf<T>(items: Iterable<T>): ChunkedVector<T> {
+export function createVector<T>(items: Iterable<T>): ChunkedVector<T> {
   let vector = emptyVector<T>();
   for (const item of items) vector = vector.append(item);
   return vector;

@@ -9,7 +9,7 @@ type ListNode<T> = { readonly value: T; readonly next: ListNode<T> | undefined }
 /** With fewer popped slots than this, compacting `middle` is not worth the copy. */
 const MIN_DEAD_SLOTS_TO_COMPACT = 32;
 
-/** An immutable double-ended queue; start from `emptyDeque()` or `dequeOf(items)`. */
+/** An immutable double-ended queue; start from `emptyDeque()` or `createDeque(items)`. */
 export class PersistentDeque<T> implements Iterable<T> {
   readonly size: number;
   // From front to back: `head` (the last pushed to the front first), `middle` from `offset` on, then `tail`
@@ -19,7 +19,7 @@ export class PersistentDeque<T> implements Iterable<T> {
   private readonly offset: number;
   private readonly tail: ListNode<T> | undefined;
 
-  /** Internal. Use `emptyDeque()` or `dequeOf(items)`. */
+  /** Internal. Use `emptyDeque()` or `createDeque(items)`. */
   constructor(
     size: number,
     head: ListNode<T> | undefined,
@@ -65,7 +65,7 @@ export class PersistentDeque<T> implements Iterable<T> {
 
   /** Restores the invariant, and releases popped items. */
   private rebalance(): PersistentDeque<T> {
-    if (this.head === undefined && this.offset === this.middle.length) return dequeOf(this.tailItems());
+    if (this.head === undefined && this.offset === this.middle.length) return createDeque(this.tailItems());
     if (this.offset >= MIN_DEAD_SLOTS_TO_COMPACT && this.offset * 2 > this.middle.length) {
       return new PersistentDeque(this.size, this.head, this.middle.slice(this.offset), 0, this.tail);
     }
@@ -82,7 +82,7 @@ export class PersistentDeque<T> implements Iterable<T> {
   filter(keep: (value: T) => boolean): PersistentDeque<T> {
     const kept: T[] = [];
     for (const value of this) if (keep(value)) kept.push(value);
-    return kept.length === this.size ? this : dequeOf(kept);
+    return kept.length === this.size ? this : createDeque(kept);
   }
 
   /** A new array, front to back. */
@@ -106,7 +106,7 @@ export function emptyDeque<T>(): PersistentDeque<T> {
 }
 
 /** Creates a deque from items in front-to-back order. */
-export function dequeOf<T>(items: Iterable<T>): PersistentDeque<T> {
+export function createDeque<T>(items: Iterable<T>): PersistentDeque<T> {
   const middle = [...items];
   return middle.length === 0 ? emptyDeque<T>() : new PersistentDeque(middle.length, undefined, middle, 0, undefined);
 }

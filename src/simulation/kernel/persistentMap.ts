@@ -161,7 +161,7 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
   readonly size: number;
   private readonly root: Node<K, V> | undefined;
 
-  /** Internal. Use `emptyMap()` or `mapOf(...)`. */
+  /** Internal. Use `emptyMap()` or `createPersistentMap(...)`. */
   constructor(root: Node<K, V> | undefined, size: number) {
     this.root = root;
     this.size = size;
@@ -243,7 +243,7 @@ export function emptyMap<K extends MapKey, V>(): PersistentMap<K, V> {
 }
 
 /** A map of these entries; a later entry of the same key wins. */
-export function mapOf<K extends MapKey, V>(entries: Iterable<readonly [K, V]>): PersistentMap<K, V> {
+export function createPersistentMap<K extends MapKey, V>(entries: Iterable<readonly [K, V]>): PersistentMap<K, V> {
   let map = emptyMap<K, V>();
   for (const [key, value] of entries) map = map.set(key, value);
   return map;

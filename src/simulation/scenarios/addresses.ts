@@ -1,6 +1,6 @@
 import type { Address, Json, Parameters } from '../kernel/types.ts';
 import type { CastDescription, Checked, World } from './types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
 
 /** In a partition, stands for every process not named on another side. */
 export const REST = 'rest';
@@ -49,7 +49,7 @@ export function checkTarget(world: World, value: Json | undefined, label: string
   const addresses = world.cast.map((part) => {
     return part.countParameter === undefined ? part.kind : `${part.kind}-1 to ${part.kind}-${getMaxCount(world, part)}`;
   });
-  const expected = `expected ${oneOf([...addresses, ...roles])}`;
+  const expected = `expected ${formatAlternatives([...addresses, ...roles])}`;
   return refuse(where, `${label} is ${describeValue(value)}: ${expected}${suggestTarget(world, value, roles)}`);
 }
 

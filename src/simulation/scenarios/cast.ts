@@ -1,4 +1,4 @@
-import { addressOf } from '../kernel/addresses.ts';
+import { createAddress } from '../kernel/addresses.ts';
 import type { CastMember, Parameters } from '../kernel/types.ts';
 import { getNumberParameter } from './parameters.ts';
 import type { CastDescription } from './types.ts';
@@ -15,5 +15,5 @@ export const createCastResolver =
       if (countParameter === undefined) return [{ address: kind, ...member }];
       const count = (name: string | undefined) => (name === undefined ? 0 : getNumberParameter(parameters, name));
       const length = count(countParameter) + count(spareParameter);
-      return Array.from({ length }, (_, index) => ({ address: addressOf(kind, index + 1), ...member }));
+      return Array.from({ length }, (_, index) => ({ address: createAddress(kind, index + 1), ...member }));
     });

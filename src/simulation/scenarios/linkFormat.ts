@@ -6,7 +6,7 @@ import { isTracker, normaliseLink } from './normaliseLink.ts';
 import { MAX_SEED } from './scriptValidation.ts';
 import { STAGE_VIEWS, type StageView } from './stageView.ts';
 import type { Checked, Scenario, World } from './types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
 
 /** Longer links are rejected unread. */
 export const MAX_LINK_LENGTH = 20_000;
@@ -134,7 +134,7 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
       if (key === '') return refuse('link', 'the link has an & with nothing behind it: it was cut off. Copy it again');
       return refuse(
         'link',
-        `the link has the unknown key ${describeValue(key)}: expected ${oneOf(known, 20)}${suggestion}`,
+        `the link has the unknown key ${describeValue(key)}: expected ${formatAlternatives(known, 20)}${suggestion}`,
       );
     }
     const value = part.slice(equals + 1);
@@ -223,7 +223,7 @@ export function readView(
         break;
       case 'view': {
         const stageView = STAGE_VIEWS.find((candidate) => candidate === text);
-        if (stageView === undefined) return refused(oneOf(STAGE_VIEWS));
+        if (stageView === undefined) return refused(formatAlternatives(STAGE_VIEWS));
         view.stageView = stageView;
         break;
       }
@@ -233,7 +233,7 @@ export function readView(
         break;
       case 'theme': {
         const theme = THEMES.find((candidate) => candidate === text);
-        if (theme === undefined) return refused(oneOf(THEMES));
+        if (theme === undefined) return refused(formatAlternatives(THEMES));
         view.theme = theme;
         break;
       }

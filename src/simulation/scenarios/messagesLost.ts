@@ -1,7 +1,7 @@
 import type { StageAction } from './types.ts';
 
 /** The message loss slider, shared by the worlds whose processes must agree over a network. */
-export const messagesLost = {
+export const messageLossSlider = {
   id: 'messages-lost',
   kind: 'parameter',
   label: 'Messages lost',

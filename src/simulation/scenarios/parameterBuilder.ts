@@ -57,7 +57,7 @@ export function choice<Value extends string>(
 }
 
 /** Builds choices from a list, such as the retry strategies, preserving the type of the ids. */
-export const choicesOf = <Id extends string>(list: readonly { id: Id; label: string; sentence: string }[]) =>
+export const toChoices = <Id extends string>(list: readonly { id: Id; label: string; sentence: string }[]) =>
   Object.fromEntries(list.map(({ id, label, sentence }) => [id, [label, sentence] as const])) as Choices<Id>;
 
 /** A bounded list of numbers within a range. */

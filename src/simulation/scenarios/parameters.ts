@@ -1,7 +1,7 @@
 import { invariant } from '../kernel/invariant.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import type { Checked, ParameterDescription, World } from './types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
 
 /** A world's default parameters, in the order of their descriptions. */
 export function getDefaultParameters(world: World): Parameters {
@@ -22,7 +22,7 @@ export function findParameter(world: World, name: unknown, where = 'parameters')
   const description = world.parameters.find((candidate) => candidate.name === name);
   if (description !== undefined) return accept(description);
   const names = world.parameters.map((candidate) => candidate.name);
-  const suggestion = didYouMean(name, names) || `: expected ${oneOf(names)}`;
+  const suggestion = didYouMean(name, names) || `: expected ${formatAlternatives(names)}`;
   return refuse(where, `there is no parameter ${describeValue(name)} in the world ${world.id}${suggestion}`);
 }
 
@@ -81,7 +81,7 @@ function describeValidValues(description: ParameterDescription): string {
     case 'boolean':
       return 'true or false';
     case 'choice':
-      return oneOf(description.choices.map((choice) => choice.value));
+      return formatAlternatives(description.choices.map((choice) => choice.value));
     case 'numbers':
       return `a list of at most ${description.most} numbers from ${description.min} to ${description.max}`;
   }

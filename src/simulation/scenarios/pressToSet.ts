@@ -5,7 +5,7 @@ import type { StageAction } from './types.ts';
  * A button that sets a parameter, and is disabled while the parameter has that value. The result keeps the literal types of the
  * name and the value, so a list of `StageAction<W>` checks both against its world.
  */
-export const pressToSet = <Name extends string, const Value extends Json>(
+export const createSetParameterAction = <Name extends string, const Value extends Json>(
   action: Pick<StageAction, 'id' | 'label' | 'shortLabel' | 'icon' | 'sentence'>,
   parameter: Name,
   value: Value,

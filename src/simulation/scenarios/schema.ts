@@ -12,7 +12,7 @@ import { checkChange, checkCommand, checkProcessCount, checkScript } from './scr
 import { checkShape, type ParsedScenario } from './shape.ts';
 import { areComparable, sideBySide } from './sideBySide.ts';
 import type { Checked, Comparison, RunCondition, Scenario, World } from './types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
 
 /**
  * Validates an unknown value as a format 1 scenario, and returns it in canonical form with all parameters. If it names
@@ -187,7 +187,7 @@ function checkTeaching(world: World, shaped: ParsedScenario, catalogue: Catalogu
   const actions = world.actions.map(({ id }) => id);
   for (const [index, id] of (shaped.actions ?? []).entries()) {
     if (actions.includes(id)) continue;
-    const suggestion = didYouMean(id, actions) || `: expected ${oneOf(actions)}`;
+    const suggestion = didYouMean(id, actions) || `: expected ${formatAlternatives(actions)}`;
     return refuse(`actions[${index}]`, `actions: there is no action ${describeValue(id)}${suggestion}`);
   }
   for (const [index, id] of (shaped.pair ?? []).entries()) {
@@ -200,7 +200,7 @@ function checkTeaching(world: World, shaped: ParsedScenario, catalogue: Catalogu
 function checkInvariantId(world: World, invariantId: string, where: string): Checked<true> {
   const ids = world.watchers.map((checker) => checker.id);
   if (ids.includes(invariantId)) return accept(true);
-  const suggestion = didYouMean(invariantId, ids) || `: expected ${oneOf(ids)}`;
+  const suggestion = didYouMean(invariantId, ids) || `: expected ${formatAlternatives(ids)}`;
   return refuse(where, `${where}: there is no promise ${describeValue(invariantId)}${suggestion}`);
 }
 
@@ -217,7 +217,7 @@ function checkCondition(
   }
   const verbs = getCommands(world).map((command) => command.do);
   if (after !== undefined && !verbs.includes(after)) {
-    const suggestion = didYouMean(after, verbs) || `: expected ${oneOf(verbs, 40)}`;
+    const suggestion = didYouMean(after, verbs) || `: expected ${formatAlternatives(verbs, 40)}`;
     return refuse(`${where}.after`, `${where}: there is no command ${describeValue(after)}${suggestion}`);
   }
   return invariantId === undefined ? accept(true) : checkInvariantId(world, invariantId, where);

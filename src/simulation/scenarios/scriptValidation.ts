@@ -6,7 +6,7 @@ import { getSideScenario, SIDES } from './compare.ts';
 import { isList } from './json.ts';
 import { checkParameter, fillParameters, findParameter } from './parameters.ts';
 import type { Checked, CommandDescription, FieldDescription, Scenario, ScenarioEntry, World } from './types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
 
 export const MAX_SEED = 4_294_967_295;
 
@@ -97,7 +97,7 @@ export function checkCommand(
   const verb = verbs.find((candidate) => candidate.do === raw.do);
   if (verb === undefined) {
     const names = verbs.map((candidate) => candidate.do);
-    const suggestion = didYouMean(raw.do, names) || `: expected ${oneOf(names, 40)}`;
+    const suggestion = didYouMean(raw.do, names) || `: expected ${formatAlternatives(names, 40)}`;
     return refuse(`${where}.do`, `${label}: there is no command ${describeValue(raw.do)}${suggestion}`);
   }
   const known = ['atMs', 'do', ...verb.fields.map((field) => field.name)];

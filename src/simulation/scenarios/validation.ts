@@ -42,7 +42,7 @@ function shorten(text: string): string {
 }
 
 /** `a`, `a or b`, `a, b or c`; a long list ends with how many more there are. */
-export function oneOf(words: readonly string[], maxShown = 12): string {
+export function formatAlternatives(words: readonly string[], maxShown = 12): string {
   const shown = words.slice(0, maxShown);
   if (words.length > maxShown) return `${shown.join(', ')} or one of ${words.length - maxShown} more`;
   if (shown.length < 2) return shown.join('');

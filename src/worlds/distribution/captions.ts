@@ -1,6 +1,6 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../narration/story.ts';
+import { type LiveStory, getEntryMs, type Story } from '../../narration/story.ts';
 import { capitalise, formatJobs, formatProcesses, formatSpan } from '../../narration/wording.ts';
 import { parseAddress } from '../../simulation/kernel/addresses.ts';
 import { areConnected } from '../../simulation/kernel/network.ts';
@@ -48,7 +48,7 @@ const queuesWith = (itemId: number, story: LiveStory<Distribution>): number =>
 /** Uploads a second, and how many of them are new jobs. */
 function calls(story: Story<Distribution>): { readonly all: number; readonly fresh: number } {
   const seconds = 2;
-  const isRecent = (one: AnyEntry) => msOf(one) > story.nowMs - seconds * 1_000;
+  const isRecent = (one: AnyEntry) => getEntryMs(one) > story.nowMs - seconds * 1_000;
   const fresh = story.all('itemCreated', isRecent).length;
   const all = fresh + story.all('jobRetried', isRecent).length;
   return { all: Math.round(all / seconds), fresh: Math.round(fresh / seconds) };
@@ -69,7 +69,7 @@ const clientOf = (itemId: number, { view }: LiveStory<Distribution>) =>
 const hungUp = (entry: Entry<'workFinished'>, story: Story<Distribution>): AnyEntry | undefined =>
   story.last(['clientGaveUp', 'retryPlanned'], (one) => {
     const isLater = one.kind === 'clientGaveUp' || getCopyId(one.data) >= getCopyId(entry.data);
-    return itemOf(one) === itemOf(entry) && isLater && msOf(one) < msOf(entry);
+    return itemOf(one) === itemOf(entry) && isLater && getEntryMs(one) < getEntryMs(entry);
   });
 
 const waits = new WeakMap<AnyEntry, number>();
@@ -79,7 +79,7 @@ function waitedMs(entry: Entry<'workStarted'>, story: Story<Distribution>): numb
   const known = waits.get(entry);
   if (known !== undefined) return known;
   const created = story.last('itemCreated', (one) => itemOf(one) === itemOf(entry));
-  const ms = created === undefined ? 0 : msOf(entry) - msOf(created);
+  const ms = created === undefined ? 0 : getEntryMs(entry) - getEntryMs(created);
   waits.set(entry, ms);
   return ms;
 }

@@ -1,6 +1,6 @@
 import {
   choice,
-  choicesOf,
+  toChoices,
   count,
   factor,
   group,
@@ -16,7 +16,7 @@ import { policies } from './protocol/policies/index.ts';
 
 const definitions = [
   ...group('Sharing', {
-    dispatchPolicy: choice('Policy', 'How the dispatcher picks a worker.', choicesOf(policies), {
+    dispatchPolicy: choice('Policy', 'How the dispatcher picks a worker.', toChoices(policies), {
       hearers: ['dispatcher', 'worker'],
     }),
     workers: count(

@@ -1,6 +1,6 @@
 import { findObstacle, findProcessObstacle } from '../../narration/obstacles.ts';
 import { because, type ExplanationSentence, type RunHistory } from '../../narration/runHistory.ts';
-import { msOf } from '../../narration/story.ts';
+import { getEntryMs } from '../../narration/story.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../narration/why.ts';
 import { capitalise, formatJobs, formatProcesses, formatSpan, timeLink } from '../../narration/wording.ts';
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
@@ -34,9 +34,9 @@ const isVideo = (entry: JobEntry, run: Run): boolean =>
 function waits(run: Run, atMs: number): ReadonlyMap<number, number> {
   const ends = [...run.all('workStarted'), ...run.all('jobRefused'), ...run.all('jobLost')];
   // Of several attempts the one that was started first counts.
-  const endMs = new Map(ends.toReversed().map((one) => [itemOf(one), msOf(one)]));
-  const created = run.all('itemCreated', (one) => msOf(one) <= atMs);
-  return new Map(created.map((one) => [itemOf(one), Math.min(endMs.get(itemOf(one)) ?? atMs, atMs) - msOf(one)]));
+  const endMs = new Map(ends.toReversed().map((one) => [itemOf(one), getEntryMs(one)]));
+  const created = run.all('itemCreated', (one) => getEntryMs(one) <= atMs);
+  return new Map(created.map((one) => [itemOf(one), Math.min(endMs.get(itemOf(one)) ?? atMs, atMs) - getEntryMs(one)]));
 }
 
 /** The number that stands above the stage. */
@@ -57,7 +57,7 @@ const rounded = (rate: number): number => Math.round(rate * 10) / 10;
 /** Retries that are more than the workers can do. */
 function storm(run: Run): ExplanationSentence | undefined {
   const seconds = 4;
-  const isRecent = (one: AnyEntry) => msOf(one) > nowMs(run) - seconds * 1_000;
+  const isRecent = (one: AnyEntry) => getEntryMs(one) > nowMs(run) - seconds * 1_000;
   const again = run.all('jobRetried', isRecent);
   const calls = rounded((again.length + run.all('itemCreated', isRecent).length) / seconds);
   const possible = rounded(load(run).possible);
@@ -348,7 +348,7 @@ function whereabouts(itemId: number, entry: AnyEntry, run: Run): ExplanationSent
   if (lost !== undefined) return because(`Job ${itemId} was lost ${timeLink(lost)}.`, lost);
   for (const { worker, working, waiting } of getWorkerLoads(run, before(entry))) {
     if (working !== undefined && itemOf(working) === itemId) {
-      const waited = waits(run, msOf(entry)).get(itemId)! >= (msOf(entry) - msOf(working)) / 2;
+      const waited = waits(run, getEntryMs(entry)).get(itemId)! >= (getEntryMs(entry) - getEntryMs(working)) / 2;
       const since = waited
         ? `had started on it only ${timeLink(working)}`
         : `had worked on it since {${working.atMicros}}`;

@@ -17,7 +17,7 @@ import type { AnyEntry, Distribution, Entry } from './types.ts';
 const kernelSentence = createKernelEntryFormatter<Distribution>({
   cast,
   parameters: distributionParameters,
-  ofMessage,
+  describeMessage: ofMessage,
   settings: {
     brokenWorkers: describeBrokenWorkers,
     processingMs: (ms) => `each photo now takes ${formatMsOrSeconds(ms)}`,

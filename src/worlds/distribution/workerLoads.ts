@@ -1,5 +1,5 @@
 import type { RunHistory } from '../../narration/runHistory.ts';
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { DISPATCHER, getCopyId, toJobId } from './protocol/index.ts';
 import type { AnyEntry, Distribution, Entry } from './types.ts';
@@ -68,7 +68,7 @@ export function getWorkerLoads(
     }
   }
   return Array.from({ length: count }, (_, index) => {
-    const worker = addressOf('worker', index + 1);
+    const worker = createAddress('worker', index + 1);
     const jobsIn = (workerByCopy: ReadonlyMap<number, Address>) =>
       [...workerByCopy].flatMap(([copyId, at]) => (at === worker ? [toJobId(copyId)] : []));
     return { worker, counted: jobsIn(countedFor).length, working: working.get(worker), waiting: jobsIn(queuedAt) };

@@ -1,7 +1,7 @@
 import { getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { cutOffRange, getCutOffOrder } from '../../simulation/scenarios/cutOffOrder.ts';
-import { messagesLost } from '../../simulation/scenarios/messagesLost.ts';
+import { messageLossSlider } from '../../simulation/scenarios/messagesLost.ts';
 import type { StageAction } from '../../simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import { getLeaseTiming } from './protocol/index.ts';
@@ -57,7 +57,7 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
       return { do: 'pause', target: 'leader', forMs: getPauseMs(view.parameters) };
     },
   },
-  messagesLost,
+  messageLossSlider,
   {
     id: 'cut-off',
     kind: 'cutOff',

@@ -1,6 +1,6 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../narration/story.ts';
+import { type LiveStory, getEntryMs, type Story } from '../../narration/story.ts';
 import { capitalise, formatOrdinal, formatProcesses, formatSpan } from '../../narration/wording.ts';
 import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
@@ -53,7 +53,7 @@ function gapBefore(entry: Entry, story: Story<LeaderElection>): number | undefin
       ['leadershipEnded', 'crashed'],
       ({ address, id }) => address === before.address && id > before.id && id < entry.id,
     );
-  return end && msOf(entry) - msOf(end);
+  return end && getEntryMs(entry) - getEntryMs(end);
 }
 
 /** What may be said of an election with a lock service. */
@@ -141,7 +141,7 @@ export const lines: readonly Line[] = [
         ['leaseRenewed', 'leaseGranted'],
         ({ data, id }) => data.holder === who && id < entry!.id,
       );
-      const silentMs = renewed ? msOf(entry!) - msOf(renewed) : story.parameters.leaseDurationMs;
+      const silentMs = renewed ? getEntryMs(entry!) - getEntryMs(renewed) : story.parameters.leaseDurationMs;
       return { by, who, silentMs };
     },
     say({ by, who, isUp, silentMs }, name) {

@@ -1,4 +1,4 @@
-import { msOf } from '../../narration/story.ts';
+import { getEntryMs } from '../../narration/story.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import type { Entry, Run } from './types.ts';
 
@@ -65,4 +65,4 @@ export const findGapAt = (run: Run, atMicros: Micros): LeaderlessGap | undefined
   );
 
 export const getGapMs = ({ began, ended }: LeaderlessGap): number | undefined =>
-  ended && msOf(ended) - (began === undefined ? 0 : msOf(began));
+  ended && getEntryMs(ended) - (began === undefined ? 0 : getEntryMs(began));

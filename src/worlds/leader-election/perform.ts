@@ -1,4 +1,4 @@
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import { getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { CommandOf, CommandOutcome } from '../../simulation/kernel/types.ts';
 import type { SubmitCommand } from '../shared/messages.ts';
@@ -14,7 +14,7 @@ export function performLeaderElectionCommand(
 ): CommandOutcome<CoordinatorCommand | SubmitCommand> {
   if (command.do === 'submit') {
     const up = getProcesses(view, 'producer').find(({ status }) => status === 'up');
-    return { deliver: [{ to: up?.address ?? addressOf('producer', 1), command }] };
+    return { deliver: [{ to: up?.address ?? createAddress('producer', 1), command }] };
   }
   if (command.do !== 'stop' && command.do !== 'elect') return { missed: `this world has no command ${command.do}` };
   const { target } = command;

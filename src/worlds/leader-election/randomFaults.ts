@@ -1,4 +1,4 @@
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import { draw } from '../../simulation/kernel/random.ts';
 import type { CommandOf } from '../../simulation/kernel/types.ts';
 import { faultTimes } from '../../simulation/scenarios/faultTimes.ts';
@@ -24,7 +24,7 @@ export function generateLeaderElectionFaults(
   const random = (): number => draw(seed, 'unrest', counter++);
   const coordinators = parameters.coordinators;
   const service = hasLockService(parameters.strategy) ? [LOCK_SERVICE] : [];
-  const anyCoordinator = (): string => addressOf('coordinator', 1 + Math.floor(random() * coordinators));
+  const anyCoordinator = (): string => createAddress('coordinator', 1 + Math.floor(random() * coordinators));
   const victim = (): string => (random() < 0.6 ? 'leader' : anyCoordinator());
   const servers = [...service, STORAGE];
   const anyServer = (): string => servers[Math.floor(random() * servers.length)]!;

@@ -17,7 +17,7 @@ import type { Entry, LeaderElection } from './types.ts';
 const describeKernelEntry = createKernelEntryFormatter<LeaderElection>({
   cast,
   parameters: leaderElectionParameters,
-  ofMessage: describeDroppedMessage,
+  describeMessage: describeDroppedMessage,
 });
 
 /** How the event log names each message kind. */

@@ -1,6 +1,6 @@
 import { findProcessObstacle, toRemedy } from '../../narration/obstacles.ts';
 import { because, type ExplanationSentence } from '../../narration/runHistory.ts';
-import { msOf } from '../../narration/story.ts';
+import { getEntryMs } from '../../narration/story.ts';
 import type { Reason, Remedy } from '../../narration/why.ts';
 import { capitalise, formatDelay, formatProcesses, formatSpan, timeLink } from '../../narration/wording.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
@@ -226,7 +226,7 @@ function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Ru
       run.first('leaseRenewed', ({ id, data }) => id > one.id && data.holder === address) === undefined,
   );
   if (expired === undefined) return because(`The others can’t see that: they wait until its ${what} has run out.`);
-  const later = formatSpan(msOf(expired) - msOf(began));
+  const later = formatSpan(getEntryMs(expired) - getEntryMs(began));
   const delay = run.first('lockDelayBegan', isDuring);
   if (delay !== undefined) {
     const keeps = run.first('lockDelayEnded', ({ id }) => id > delay.id) === undefined ? 'keeps' : 'kept';

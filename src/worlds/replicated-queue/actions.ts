@@ -1,8 +1,8 @@
 import { getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { cutOffRange, getCutOffOrder } from '../../simulation/scenarios/cutOffOrder.ts';
-import { messagesLost } from '../../simulation/scenarios/messagesLost.ts';
-import { pressToSet } from '../../simulation/scenarios/pressToSet.ts';
+import { messageLossSlider } from '../../simulation/scenarios/messagesLost.ts';
+import { createSetParameterAction } from '../../simulation/scenarios/pressToSet.ts';
 import type { StageAction } from '../../simulation/scenarios/types.ts';
 import { resolveReplicatedQueueRole } from './roles.ts';
 import type { RaftView, ReplicatedQueue } from './types.ts';
@@ -52,7 +52,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
       return [[...servers, ...(view.process('client-1') === undefined ? [] : ['client-1'])], ['rest']];
     },
   },
-  messagesLost,
+  messageLossSlider,
   {
     id: 'write',
     kind: 'press',
@@ -65,7 +65,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
       return client === undefined ? undefined : { do: 'write', client, key: KEY, value: nextValue(view) };
     },
   },
-  pressToSet(
+  createSetParameterAction(
     {
       id: 'pre-vote',
       label: 'Pre-vote',

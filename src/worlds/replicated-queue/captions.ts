@@ -1,17 +1,17 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { msOf } from '../../narration/story.ts';
+import { getEntryMs } from '../../narration/story.ts';
 import { capitalise, formatList, formatProcesses, formatSpan } from '../../narration/wording.ts';
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import {
   canDecide,
-  leadersOf,
-  majorityOf,
+  listLeaders,
+  getMajoritySize,
   type Operation,
   reachedBy,
-  serversOf,
-  serverUp,
+  listServers,
+  getRunningServer,
   termAt,
 } from './protocol/index.ts';
 import { IS_COMMITTED } from './protocol/rules.ts';
@@ -51,7 +51,7 @@ const wasLeader = (address: Address, story: RaftStory): boolean => {
 };
 
 /** Those who lead or think so, and are up. */
-const leading = ({ view }: RaftLiveStory): readonly Address[] => leadersOf(view);
+const leading = ({ view }: RaftLiveStory): readonly Address[] => listLeaders(view);
 
 const diskHangs = (address: Address, { view }: RaftLiveStory): boolean =>
   getProcess(view, 'server', address)?.data?.heldWrites !== undefined;
@@ -69,7 +69,7 @@ const isServed = (client: Address, { view }: RaftLiveStory): boolean =>
 
 const waitMs = (returned: RequestTraceEntry, story: RaftStory): number => {
   const invoked = findInvocation(returned, story);
-  return invoked === undefined ? 0 : msOf(returned) - msOf(invoked);
+  return invoked === undefined ? 0 : getEntryMs(returned) - getEntryMs(invoked);
 };
 /** Whether somebody had to ask again, because no answer came. */
 const hasWaited = (returned: RaftTraceEntry<'operationReturned'>, story: RaftStory): boolean =>
@@ -93,14 +93,14 @@ const commandOf = (appended: RaftTraceEntry, story: RaftStory): Operation | unde
 function gapBefore(entry: RaftTraceEntry, story: RaftStory): number | undefined {
   const before = story.last('leaderElected', ({ id }) => id < entry.id);
   const end = before && endOf(before, story, entry.id);
-  return end && msOf(entry) - msOf(end);
+  return end && getEntryMs(entry) - getEntryMs(end);
 }
 
 /** The last fault or change since watching began. */
 const lastTrouble = (story: RaftStory): RaftTraceEntry | undefined =>
   story.last(
     ['crashed', 'partitioned', 'healed', 'restarted', 'leaderElected'],
-    (entry) => msOf(entry) > (story.scenario.opensAtMs ?? 0),
+    (entry) => getEntryMs(entry) > (story.scenario.opensAtMs ?? 0),
   );
 
 /** Why somebody asks for votes. */
@@ -124,7 +124,7 @@ export const lines: readonly Line[] = [
     weight: () => 2,
     claim(_, story) {
       const leaders = leading(story);
-      return { leaders, term: leaders.length === 1 ? serverUp(leaders[0]!, story.view)!.disk.currentTerm : 0 };
+      return { leaders, term: leaders.length === 1 ? getRunningServer(leaders[0]!, story.view)!.disk.currentTerm : 0 };
     },
     say({ leaders, term }, name) {
       if (leaders.length === 0) return 'No server leads yet.';
@@ -204,7 +204,7 @@ export const lines: readonly Line[] = [
       const entry = entries.at(-1)!;
       const { address } = entry;
       const term = termOf(entry);
-      if (!leading(story).includes(address) || serverUp(address, story.view)!.disk.currentTerm !== term)
+      if (!leading(story).includes(address) || getRunningServer(address, story.view)!.disk.currentTerm !== term)
         return undefined;
       const votes = story.all(
         'voteGranted',
@@ -235,7 +235,7 @@ export const lines: readonly Line[] = [
       const end = endOf(before, story, entry.id)!;
       const handover = story.last('transferStarted', ({ id }) => id > before.id && id < entry.id);
       const isHandover = handover?.data.to === entry.address && end.kind !== 'crashed';
-      return { gapMs: gapBefore(entry, story)!, handoverMs: isHandover ? msOf(entry) - msOf(handover!) : null };
+      return { gapMs: gapBefore(entry, story)!, handoverMs: isHandover ? getEntryMs(entry) - getEntryMs(handover!) : null };
     },
     say: ({ gapMs, handoverMs }) =>
       handoverMs !== null ? `The handover took ${formatSpan(handoverMs)}.` : `Nobody led for ${formatSpan(gapMs)}.`,
@@ -338,12 +338,12 @@ export const lines: readonly Line[] = [
       const { address, data } = entries.at(-1)!;
       const index = data.to;
       if (story.scenario.rule?.name === IS_COMMITTED.name) return { index, isByRule: true };
-      const leader = serverUp(address, story.view);
-      const holders = serversOf(story.view).filter((one) => {
-        const log = serverUp(one, story.view)?.disk.log;
+      const leader = getRunningServer(address, story.view);
+      const holders = listServers(story.view).filter((one) => {
+        const log = getRunningServer(one, story.view)?.disk.log;
         return log !== undefined && leader !== undefined && termAt(log, index) === termAt(leader.disk.log, index);
       });
-      const isOnMost = leader !== undefined && holders.length >= majorityOf(leader.configuration.voters.length);
+      const isOnMost = leader !== undefined && holders.length >= getMajoritySize(leader.configuration.voters.length);
       return isOnMost ? { index, isByRule: false, holders } : undefined;
     },
     say: ({ index, isByRule }) =>
@@ -431,7 +431,7 @@ export const lines: readonly Line[] = [
       if (trouble === undefined ? told > 0 : entry.id < trouble.id) return undefined;
       const [leader] = leading(story).filter((one) => canDecide(one, story.view));
       if (leader === undefined) return undefined;
-      const { voters } = serverUp(leader, story.view)!.configuration;
+      const { voters } = getRunningServer(leader, story.view)!.configuration;
       const reached = reachedBy(leader, story.view).filter((one) => voters.includes(one));
       const isTimed = hasWaited(entry, story) || story.scenario.headline === 'latency';
       return {

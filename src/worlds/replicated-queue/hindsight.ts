@@ -1,6 +1,6 @@
 import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
 import { ruleParameters } from './parameters.ts';
-import { isFollowed, leadersOf } from './protocol/index.ts';
+import { isFollowed, listLeaders } from './protocol/index.ts';
 import type { ReplicatedQueue } from './types.ts';
 
 const rules = ruleParameters.map(({ name }) => name);
@@ -30,7 +30,7 @@ export const hindsight: Hindsight<ReplicatedQueue> = {
   ],
   usefulWork: { kind: 'operationReturned', data: { status: 'ok' } },
   replaceable: ['server', 'worker'],
-  isOfUse: (address, view) => leadersOf(view).includes(address) && isFollowed(view, address),
+  isOfUse: (address, view) => listLeaders(view).includes(address) && isFollowed(view, address),
   prices: ['operationLatencyMeanMs', 'leaderlessMs'],
   breakCounts: { eachJobTakesEffectOnce: 'jobsDoneTwice' },
   exposed: ['server', 'worker'],

@@ -1,4 +1,4 @@
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import { draw } from '../../simulation/kernel/random.ts';
 import type { CommandOf } from '../../simulation/kernel/types.ts';
 import { faultTimes } from '../../simulation/scenarios/faultTimes.ts';
@@ -17,7 +17,7 @@ export function generateReplicatedQueueFaults(parameters: Params, seed: number):
   let counter = 0;
   const random = (): number => draw(seed, 'unrest', counter++);
   const servers = parameters.servers + parameters.spareServers;
-  const anyServer = (): string => addressOf('server', 1 + Math.floor(random() * servers));
+  const anyServer = (): string => createAddress('server', 1 + Math.floor(random() * servers));
   const victim = (): string => (random() < 0.4 ? 'leader' : anyServer());
   const entries: RaftScriptEntry[] = [];
   const add = (atMs: number, entry: CommandOf<ReplicatedQueue>): void => {
@@ -89,12 +89,12 @@ function sortByTime(entries: readonly RaftScriptEntry[]): readonly RaftScriptEnt
 function endAllFaults(servers: number, atMs: number): readonly RaftScriptEntry[] {
   const entries: RaftScriptEntry[] = [{ atMs, do: 'heal' }];
   for (let n = 1; n <= servers; n++) {
-    const target = addressOf('server', n);
+    const target = createAddress('server', n);
     entries.push({ atMs, do: 'resume', target }, { atMs, do: 'restart', target });
     entries.push({ atMs, do: 'skew', target, ratePpm: 1_000_000, offsetMs: 0 });
     for (let other = 1; other <= servers; other++) {
       if (other !== n)
-        entries.push({ atMs, do: 'mend', from: target, to: addressOf('server', other), bothWays: false });
+        entries.push({ atMs, do: 'mend', from: target, to: createAddress('server', other), bothWays: false });
     }
   }
   return entries;

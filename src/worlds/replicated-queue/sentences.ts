@@ -14,7 +14,7 @@ type Range = Data<'committed' | 'entriesDiscarded'>;
 const describeKernelEntry = createKernelEntryFormatter<ReplicatedQueue>({
   cast,
   parameters: replicatedQueueParameters,
-  ofMessage: describeDroppedMessage,
+  describeMessage: describeDroppedMessage,
 });
 
 /**

@@ -16,7 +16,7 @@ import {
   getDisplayName,
 } from '../shared/sceneHelpers.ts';
 import { formatRaftMessage } from './formatRaftMessage.ts';
-import { type Configuration, canDecide, majorityOf, type RaftDisk, type Server } from './protocol/index.ts';
+import { type Configuration, canDecide, getMajoritySize, type RaftDisk, type Server } from './protocol/index.ts';
 import { EMPTY_LOG, entriesFrom } from './protocol/log.ts';
 import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';
 
@@ -221,7 +221,7 @@ function getMembershipLabel(address: Address, context: Moment): string | readonl
 function getVotes({ status, state, data }: ServerProcess): DiscProps['votes'] {
   const { candidacy, configuration } = data ?? {};
   if (status === 'crashed' || state !== 'candidate' || candidacy === undefined) return undefined;
-  return { has: candidacy.granted.length, needs: majorityOf(configuration!.voters.length) };
+  return { has: candidacy.granted.length, needs: getMajoritySize(configuration!.voters.length) };
 }
 
 const diskHangs = ({ status, data }: ServerProcess): boolean => status !== 'crashed' && data?.heldWrites !== undefined;

@@ -1,4 +1,4 @@
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import type { Address, Json } from '../../simulation/kernel/types.ts';
 import { describeValue } from '../../simulation/scenarios/validation.ts';
 import type { Params } from './parameters.ts';
@@ -47,7 +47,7 @@ function parseTerms(text: string): readonly Term[] {
 }
 
 function getServers(parameters: Params): readonly Address[] {
-  return Array.from({ length: parameters.servers }, (_, k) => addressOf('server', k + 1));
+  return Array.from({ length: parameters.servers }, (_, k) => createAddress('server', k + 1));
 }
 
 /** Returns an error message if the start state is invalid, otherwise undefined. */

@@ -6,7 +6,7 @@ import {
   toRemedy,
 } from '../../narration/obstacles.ts';
 import { because, type RunHistory } from '../../narration/runHistory.ts';
-import { msOf } from '../../narration/story.ts';
+import { getEntryMs } from '../../narration/story.ts';
 import type { Reason, Remedy } from '../../narration/why.ts';
 import { formatDelay, formatJobs, formatSpan, timeLink } from '../../narration/wording.ts';
 import { getProcesses } from '../../simulation/kernel/processLookup.ts';
@@ -62,7 +62,7 @@ function explainPendingSubmission(jobId: number, producer: Address, run: RunHist
     const text = `${run.nameFirst(BROKER)} was full ${timeLink(refused)}, and refused it. ${run.nameFirst(producer)} submits it again.`;
     return { question, because: [because(text, refused)] };
   }
-  const waited = created === undefined ? '' : ` for ${formatSpan(run.run.end.nowMicros / 1_000 - msOf(created))}`;
+  const waited = created === undefined ? '' : ` for ${formatSpan(run.run.end.nowMicros / 1_000 - getEntryMs(created))}`;
   const text = `${run.nameFirst(producer)} has waited${waited} for ${queue} to confirm that it has the job.`;
   return { question, because: [because(text, created), obstacle], remedies: getObstacleRemedies(jobId, obstacle) };
 }

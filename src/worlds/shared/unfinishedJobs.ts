@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../narration/entries.ts';
-import { all, at } from '../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../narration/entries.ts';
 import type { RecordedRun } from '../../narration/runHistory.ts';
 import type { WorldWith } from '../../simulation/kernel/types.ts';
 
@@ -12,9 +12,9 @@ export function findFirstUnfinishedJob(
   run: RecordedRun<QueueWorld>,
   excludedIds: readonly number[] = [],
 ): CheckFailure | undefined {
-  const settled = new Set([...all(run, 'effectApplied').map(getEntryJobId), ...excludedIds]);
-  const unfinished = all(run, 'itemEnqueued').find((entry) => !settled.has(getEntryJobId(entry)));
+  const settled = new Set([...getEntriesOfKind(run, 'effectApplied').map(getEntryJobId), ...excludedIds]);
+  const unfinished = getEntriesOfKind(run, 'itemEnqueued').find((entry) => !settled.has(getEntryJobId(entry)));
   if (unfinished === undefined) return undefined;
   const end = { atMicros: run.scenario.untilMs * 1_000 };
-  return { ...end, because: `Job ${getEntryJobId(unfinished)} was not done when the run ended, ${at(end)}.` };
+  return { ...end, because: `Job ${getEntryJobId(unfinished)} was not done when the run ended, ${formatEntryTime(end)}.` };
 }

@@ -1,6 +1,6 @@
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, ParamName, WorldView } from '../../simulation/kernel/types.ts';
-import { pressToSet } from '../../simulation/scenarios/pressToSet.ts';
+import { createSetParameterAction } from '../../simulation/scenarios/pressToSet.ts';
 import type { StageAction } from '../../simulation/scenarios/types.ts';
 import { workQueueKernelWorld } from './kernelWorld.ts';
 import { workQueueParameters } from './parameters.ts';
@@ -74,7 +74,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
       return 'missed' in workQueueKernelWorld.perform(command, view, () => 0) ? undefined : command;
     },
   },
-  pressToSet(
+  createSetParameterAction(
     {
       id: 'backoff',
       label: 'Backoff',
@@ -84,7 +84,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     'retryStrategy',
     'exponential',
   ),
-  pressToSet(
+  createSetParameterAction(
     {
       id: 'dead-letters',
       label: 'Dead-letter queue',

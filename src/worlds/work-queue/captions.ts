@@ -1,6 +1,6 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../narration/story.ts';
+import { type LiveStory, getEntryMs, type Story } from '../../narration/story.ts';
 import { capitalise, formatJobs, formatOrdinal, formatSpan, formatTimes } from '../../narration/wording.ts';
 import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, EntryOf } from '../../simulation/kernel/types.ts';
@@ -91,7 +91,7 @@ function isAllOver(story: LiveStory<WorkQueue>): boolean {
 
 const arrivedMs = (itemId: number, story: Story<WorkQueue>): number | undefined => {
   const created = story.last('itemCreated', isAboutItem(itemId));
-  return created && msOf(created);
+  return created && getEntryMs(created);
 };
 
 /** Since when a job was hidden that has just come back: since its delivery, or since its worker asked for more time. */
@@ -100,7 +100,7 @@ function hiddenMs(expired: EntryOf<WorkQueue, 'visibilityExpired'>, story: Story
     ['itemDelivered', 'visibilityChanged'],
     ({ data, id }) => data.messageId === expired.data.messageId && id < expired.id,
   );
-  return since === undefined ? 0 : msOf(expired) - msOf(since);
+  return since === undefined ? 0 : getEntryMs(expired) - getEntryMs(since);
 }
 
 /** How the first of these jobs was lost, and how many attempts all of them had. */
@@ -111,12 +111,12 @@ function howLost(ids: readonly number[], lostBy: Address, story: LiveStory<WorkQ
   const expired = story.last(['itemExpired', 'letterExpired'], isAboutItem(ids[0]!));
   const enqueued = story.last('itemEnqueued', isAboutItem(ids[0]!));
   return {
-    ...(expired && enqueued && { tooOldFor: expired.address, ageMs: msOf(expired) - msOf(enqueued) }),
+    ...(expired && enqueued && { tooOldFor: expired.address, ageMs: getEntryMs(expired) - getEntryMs(enqueued) }),
     file: story.last('itemCreated', isAboutItem(ids[0]!))?.data.imageName ?? '',
     isIgnored: story.last('resultIgnored', isAboutItem(ids[0]!)) !== undefined,
     isWithWorker: last === undefined && story.body(lostBy) !== 'up',
     by: last?.address ?? null,
-    inMs: last === undefined ? 0 : msOf(last) - msOf(first!),
+    inMs: last === undefined ? 0 : getEntryMs(last) - getEntryMs(first!),
     tries: tries[0]!,
     least: Math.min(...tries),
     most: Math.max(...tries),
@@ -217,7 +217,7 @@ export const lines: readonly Line[] = [
     weight(entry, story) {
       if (entry.kind === 'visibilityExpired') return 4;
       const expired = story.last('visibilityExpired', isAboutItem(getItemId(entry)));
-      return entry.data.receiveCount > 1 && expired && story.nowMs - msOf(expired) < 50 ? 3 : 0;
+      return entry.data.receiveCount > 1 && expired && story.nowMs - getEntryMs(expired) < 50 ? 3 : 0;
     },
     claim(entries, story) {
       const expired = entries.find((entry) => entry.kind === 'visibilityExpired');
@@ -368,7 +368,7 @@ export const lines: readonly Line[] = [
     weight: () => 5,
     claim([entry], story) {
       const began = story.last('outageBegan', ({ id }) => id < entry!.id);
-      return story.last('outageBegan') === began ? { afterMs: began && msOf(entry!) - msOf(began) } : undefined;
+      return story.last('outageBegan') === began ? { afterMs: began && getEntryMs(entry!) - getEntryMs(began) } : undefined;
     },
     say: ({ afterMs }) => `The photo store is back${afterMs === undefined ? '' : `, after ${formatSpan(afterMs)}`}.`,
   }),
@@ -423,7 +423,7 @@ export const lines: readonly Line[] = [
       const hadTrouble =
         isAskedAbout ||
         story.last('itemDelivered', (one) => isAboutItem(getItemId(entry))(one) && one.data.receiveCount > 1);
-      return entry.data.times === 1 && since !== undefined && hadTrouble && msOf(entry) - since > 5_000
+      return entry.data.times === 1 && since !== undefined && hadTrouble && getEntryMs(entry) - since > 5_000
         ? isAskedAbout
           ? 4
           : 3
@@ -434,7 +434,7 @@ export const lines: readonly Line[] = [
       const job = getItemId(entry);
       const isDoneAgain = story.all('effectApplied', isAboutItem(job)).length > 1;
       if (isDoneAgain || (isAllOver(story) && !story.isAskedAbout(entry))) return undefined;
-      return { job, afterMs: msOf(entry) - arrivedMs(job, story)! };
+      return { job, afterMs: getEntryMs(entry) - arrivedMs(job, story)! };
     },
     say: ({ job, afterMs }) => `Job ${job} is done, ${formatSpan(afterMs)} after it arrived.`,
   }),

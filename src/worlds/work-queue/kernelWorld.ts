@@ -1,4 +1,4 @@
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type {
@@ -97,7 +97,7 @@ function perform(command: CommandOf<WorkQueue>, view: WorldView<WorkQueue>): Com
   switch (command.do) {
     case 'submit': {
       const up = getProcesses(view, 'producer').find(({ status }) => status === 'up')?.address;
-      return { deliver: [{ to: up ?? addressOf('producer', 1), command }] };
+      return { deliver: [{ to: up ?? createAddress('producer', 1), command }] };
     }
     case 'redrive': {
       const deadLetters = getProcess(view, DEAD_LETTER_QUEUE)?.data;

@@ -26,7 +26,7 @@ function job(data: { readonly itemId: number }): string {
 const kernelSentence = createKernelEntryFormatter<WorkQueue>({
   cast,
   parameters: workQueueParameters,
-  ofMessage,
+  describeMessage: ofMessage,
   settings: {
     asRecorded: (value) =>
       value ? 'from now on all is as it was' : 'up to here all is as it was, from now on the settings decide',

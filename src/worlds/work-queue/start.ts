@@ -1,4 +1,4 @@
-import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../simulation/kernel/addresses.ts';
 import type { Address, Json } from '../../simulation/kernel/types.ts';
 import { isObject } from '../../simulation/scenarios/json.ts';
 import { describeValue } from '../../simulation/scenarios/validation.ts';
@@ -21,7 +21,7 @@ const NUMBERS = /^(\d{1,9}( \d{1,9})*)?$/;
 export function createWorkQueueStartDisks(start: Json, parameters: Params): ReadonlyMap<Address, unknown> {
   const jobs = parseRecordedJobs((start as { readonly record: RecordText }).record);
   const disk: ProducerDisk = { made: 0, madeByHand: 0, record: { jobs, odds: computeAttemptStatistics(jobs) } };
-  const producers = Array.from({ length: parameters.producers }, (_, k) => addressOf('producer', k + 1));
+  const producers = Array.from({ length: parameters.producers }, (_, k) => createAddress('producer', k + 1));
   return new Map(producers.map((address) => [address, disk]));
 }
 

@@ -1,5 +1,5 @@
 import { because, type ExplanationSentence, type RunHistory } from '../../narration/runHistory.ts';
-import { msOf } from '../../narration/story.ts';
+import { getEntryMs } from '../../narration/story.ts';
 import type { Reason, Remedy } from '../../narration/why.ts';
 import { capitalise, formatSpan, formatTimes, timeLink } from '../../narration/wording.ts';
 import type { EntryOf, ParamOverrides, TraceEntry } from '../../simulation/kernel/types.ts';
@@ -51,7 +51,7 @@ function outageAt(failure: Failure, run: RunHistory<WorkQueue>): readonly TraceE
 function duringOutage(failure: Failure, run: RunHistory<WorkQueue>): ExplanationSentence | undefined {
   const [began, ended] = outageAt(failure, run);
   if (began === undefined) return undefined;
-  const lasted = ended === undefined ? 'has been down' : `was down for ${formatSpan(msOf(ended) - msOf(began))}`;
+  const lasted = ended === undefined ? 'has been down' : `was down for ${formatSpan(getEntryMs(ended) - getEntryMs(began))}`;
   const from = ended === undefined ? `since {${began.atMicros}}` : `, from {${began.atMicros}} on`;
   return because(`The photo store ${lasted}${ended === undefined ? ' ' : ''}${from}.`, began, ended);
 }
@@ -126,7 +126,7 @@ function lostBy(
         run.last('itemEnqueued', isAboutItem(itemId)),
         run.last('itemDeadLettered', isAboutItem(itemId)),
       ];
-      const ageMs = submitted === undefined ? 0 : msOf(cause) - msOf(submitted);
+      const ageMs = submitted === undefined ? 0 : getEntryMs(cause) - getEntryMs(submitted);
       const fromArrival = 'The age of a dead letter counts from its submission, not from its arrival there.';
       return {
         because: [
@@ -169,7 +169,7 @@ function ignored(itemId: number, run: RunHistory<WorkQueue>): ExplanationSentenc
 function givenUp(itemId: number, run: RunHistory<WorkQueue>): Omit<Reason<WorkQueue>, 'question'> {
   const failures = run.all('workFailed', isAboutItem(itemId));
   const [first, last] = [failures[0]!, failures.at(-1)!];
-  const within = `within ${formatSpan(msOf(last) - msOf(first))}`;
+  const within = `within ${formatSpan(getEntryMs(last) - getEntryMs(first))}`;
   const all = failures.length === 1 ? 'The only attempt failed' : `All ${failures.length} attempts failed, ${within}`;
   return {
     because: [
@@ -227,7 +227,7 @@ export function whyItRanOut(
   const body = run.last(['crashed', 'paused'], isDuring);
   if (body !== undefined) return run.fault(body, `which had job ${itemId}`);
   const hidden = run.last(['itemDelivered', 'visibilityChanged'], isBefore) ?? expired;
-  const hiddenFor = formatSpan(msOf(expired) - msOf(hidden));
+  const hiddenFor = formatSpan(getEntryMs(expired) - getEntryMs(hidden));
   const settled = run.first(
     ['workFinished', 'workFailed'],
     (one) => one.address === holder && getItemId(one) === itemId && one.id > (given?.id ?? 0),
@@ -243,6 +243,6 @@ export function whyItRanOut(
     (one) => one.address === holder && getItemId(one) === itemId && one.id > (given?.id ?? 0),
   );
   if (started === undefined) return because(`Job ${itemId} did not reach ${run.name(holder)} in time.`, given, expired);
-  const needed = settled === undefined ? 'had not finished' : `needed ${formatSpan(msOf(settled) - msOf(given!))} for`;
+  const needed = settled === undefined ? 'had not finished' : `needed ${formatSpan(getEntryMs(settled) - getEntryMs(given!))} for`;
   return because(`${name} ${needed} job ${itemId}, but the queue hid it for only ${hiddenFor}.`, given, settled);
 }

@@ -10,8 +10,8 @@ import type { Parameters } from '../../../src/simulation/kernel/types.ts';
 import { getSideScenario, mergeScripts, SIDES } from '../../../src/simulation/scenarios/compare.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario, SideName } from '../../../src/simulation/scenarios/types.ts';
-import { hindsightOf } from '../../../src/worlds/hindsight.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { hindsightByWorld } from '../../../src/worlds/hindsight.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
 type Case = readonly [id: string, side: SideName, promise: string];
@@ -34,7 +34,7 @@ const CHOSEN: readonly Case[] = [
 
 const getScenario = (id: string, side: SideName): Scenario =>
   getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, side);
-const play = (scenario: Scenario): RunResult => runScenario(scenario, worldOf(scenario.world)!);
+const play = (scenario: Scenario): RunResult => runScenario(scenario, getWorld(scenario.world)!);
 const getViolatedIds = ({ promises }: RunResult): readonly string[] =>
   promises.flatMap(({ id, kept }) => (kept === false ? [id] : []));
 
@@ -77,14 +77,14 @@ const cases = process.env.LAWS_RUNS === undefined ? CHOSEN : everyCase();
 const fixCache = new Map<string, readonly Fix[]>();
 function getFixes(scenario: Scenario, promise: string): readonly Fix[] {
   const key = JSON.stringify([scenario, promise]);
-  const fixes = fixCache.get(key) ?? [...findFixes(scenario, worldOf(scenario.world)!, promise)];
+  const fixes = fixCache.get(key) ?? [...findFixes(scenario, getWorld(scenario.world)!, promise)];
   fixCache.set(key, fixes);
   return fixes;
 }
 
 test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side, promise) => {
   const scenario = getScenario(id, side);
-  const world = worldOf(scenario.world)!;
+  const world = getWorld(scenario.world)!;
   const lost = play(scenario);
   const breaksMicros = lost.promises.find((one) => one.id === promise)!.brokenAtMs! * 1_000;
   const isSaved = ({ change, isCostly }: Fix, atMicros: number): boolean => {
@@ -95,7 +95,7 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
       getUsefulWork(run) >= Math.min((isCostly ? 0.5 : 0.9) * getUsefulWork(lost), getUsefulWork(lost) - 1)
     );
   };
-  const question = { world, hindsight: hindsightOf[world.id]!, promise };
+  const question = { world, hindsight: hindsightByWorld[world.id]!, promise };
   const whole = runFailingScenario(question, scenario, 1)!;
   const branch = createBranchEvaluator(question, whole);
 
@@ -123,15 +123,15 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
 
 /** The number of violations of an invariant, according to the metrics. */
 const countViolations = ({ scenario, measures }: RunResult, promise: string): number =>
-  measures[hindsightOf[scenario.world]!.breakCounts[promise]!] as number;
+  measures[hindsightByWorld[scenario.world]!.breakCounts[promise]!] as number;
 const isCounted = ([id, side, promise]: Case): boolean =>
-  hindsightOf[getScenario(id, side).world]!.breakCounts[promise] !== undefined;
+  hindsightByWorld[getScenario(id, side).world]!.breakCounts[promise] !== undefined;
 
 test.each(cases.filter(isCounted))('%s, %s side, %s: a late change has the reported benefit', (id, side, promise) => {
   const scenario = getScenario(id, side);
   const lost = countViolations(play(scenario), promise);
   expect(lost).toBeGreaterThan(0);
-  const lateOf = createPartialFixFinder(scenario, worldOf(scenario.world)!, promise);
+  const lateOf = createPartialFixFinder(scenario, getWorld(scenario.world)!, promise);
   for (const fix of getFixes(scenario, promise)) {
     const changes = lateOf(fix)?.changes ?? [];
     if (fix.change.kind === 'action' || fix.untilMicros === 0) {

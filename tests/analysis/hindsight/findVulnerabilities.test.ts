@@ -15,22 +15,22 @@ import { getSideScenario, mergeScripts, withParameter } from '../../../src/simul
 import { exportScenario } from '../../../src/simulation/scenarios/scenario.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { hindsightOf } from '../../../src/worlds/hindsight.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { hindsightByWorld } from '../../../src/worlds/hindsight.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
 const getScenario = (id: string): Scenario =>
   getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
 
 const getReports = (scenario: Scenario, fault: SingleFault, trials?: number): readonly VulnerabilityReport[] => [
-  ...findVulnerabilities(scenario, worldOf(scenario.world)!, fault, trials),
+  ...findVulnerabilities(scenario, getWorld(scenario.world)!, fault, trials),
 ];
 const getStrips = (scenario: Scenario, fault: SingleFault, trials?: number): readonly VulnerabilityStrip[] =>
   getReports(scenario, fault, trials).at(-1)!.strips;
 
 /** The invariant's result at the end of a fresh run. */
 function getInvariantResult(scenario: Scenario, promise: string) {
-  const { promises } = runScenario(scenario, worldOf(scenario.world)!);
+  const { promises } = runScenario(scenario, getWorld(scenario.world)!);
   return promises.find(({ id }) => id === promise)!;
 }
 
@@ -54,7 +54,7 @@ test.each<readonly [string, SingleFault, Scenario]>([
   const all = strips.flatMap(({ stretches }) => stretches);
   expect(all.length).toBeGreaterThan(0);
   for (const { promise, breaksMicros, ...stretch } of all) {
-    const checked = checkScenario(JSON.parse(exportScenario(stretch.scenario, worldOf(scenario.world)!)), catalogue);
+    const checked = checkScenario(JSON.parse(exportScenario(stretch.scenario, getWorld(scenario.world)!)), catalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
     const { kept, brokenAtMs } = getInvariantResult(checked.value, promise);
     expect([stretch.triedMicros, kept, brokenAtMs]).toEqual([stretch.triedMicros, false, breaksMicros / 1_000]);
@@ -74,8 +74,8 @@ test.each(['pause', 'cut'] as const)(
   'a %s causes a violation almost anywhere in a vulnerable period, not only at the tested time',
   (fault) => {
     const scenario = getScenario('exponential');
-    const world = worldOf(scenario.world)!;
-    const forMs = getFaultDurationMs(scenario, hindsightOf[world.id]!);
+    const world = getWorld(scenario.world)!;
+    const forMs = getFaultDurationMs(scenario, hindsightByWorld[world.id]!);
     const harms = getStrips(scenario, fault, 100).flatMap(({ address: target, stretches }) =>
       stretches.flatMap(({ fromMicros, toMicros, promise }) =>
         [0.1, 0.8].map((part) => {
@@ -144,7 +144,7 @@ test('no fault is injected while a process is down, since its recovery would res
     { atMs: 12_000, do: 'crash', target: 'worker-2' },
     { atMs: 20_000, do: 'restart', target: 'worker-2' },
   ]);
-  const intervals = getFaultIntervals({ ...scenario, script }, worldOf('work-queue')!, ['worker'], 'crash');
+  const intervals = getFaultIntervals({ ...scenario, script }, getWorld('work-queue')!, ['worker'], 'crash');
   const own = intervals.filter(({ address }) => address === 'worker-2');
   expect(own.filter(({ fromMicros, toMicros }) => toMicros > 12_000_000 && fromMicros < 20_000_000)).toEqual([]);
   expect([own[0]!.fromMicros, own.at(-1)!.toMicros]).toEqual([0, 40_000_000]);

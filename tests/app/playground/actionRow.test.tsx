@@ -3,15 +3,15 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ActionRow } from '../../../src/app/playground/overlay/ActionRow.tsx';
 import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
-import { performTransport } from '../../../src/features/panels/transportKeys.ts';
+import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
 import { allowCode } from '../../../src/state/allowedCodeStore.ts';
-import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
 
 const SECOND = 1_000_000;
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const slider = (name: string) => screen.getByRole('slider', { name });
 const SERVER_1_LEADS = { atMs: 20, do: 'elect', target: 'server-1' };
-const cluster = () => sessionOf('kill-the-leader', { script: [SERVER_1_LEADS], stops: [] });
+const cluster = () => createTestSession('kill-the-leader', { script: [SERVER_1_LEADS], stops: [] });
 
 afterEach(() => {
   vi.useRealTimers();
@@ -20,7 +20,7 @@ afterEach(() => {
 describe('an action on the stage', () => {
   it('starts a paused run', async () => {
     const session = cluster();
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     await userEvent.click(button(/^Kill the leader/));
     expect(session.getState().scenario.script.at(-1)).toMatchObject({ do: 'crash', target: 'leader' });
     expect(session.getState().playing).toBe(true);
@@ -28,10 +28,10 @@ describe('an action on the stage', () => {
 
   it('appears in a run with third-party code only once that code is allowed', () => {
     const code = 'export const afterFailure = () => giveUp(); // of somebody else';
-    const session = sessionOf('naive');
+    const session = createTestSession('naive');
     const opened = { ...session.getState().opened, code, rule: { name: 'afterFailure' } as never };
     session.setState({ opened, scenario: opened });
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
     act(() => allowCode(code));
     expect(button(/^Kill/)).toBeVisible();
@@ -39,7 +39,7 @@ describe('an action on the stage', () => {
 
   it('extends a run that has ended', async () => {
     const session = cluster();
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     act(() => session.getState().seek(SECOND * 60));
     const { untilMicros } = session.getState();
     await userEvent.click(button(/^Kill the leader/));
@@ -50,7 +50,7 @@ describe('an action on the stage', () => {
 
   it('is disabled while it has no target', async () => {
     const session = cluster();
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     await userEvent.click(button(/^Kill the leader/));
     expect(button(/^Kill the leader/)).toHaveAttribute('aria-disabled', 'true');
     await userEvent.click(button(/^Kill the leader/));
@@ -58,7 +58,7 @@ describe('an action on the stage', () => {
   });
 
   it('appears only if the scenario lists it', () => {
-    renderIn(sessionOf('naive', { actions: ['outage', 'fails'] }), <ActionRow isOnStage />);
+    renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ActionRow isOnStage />);
     button('Photo store down');
     slider('Fails');
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
@@ -68,8 +68,8 @@ describe('an action on the stage', () => {
     ['kill-the-leader', { do: 'crash', target: 'leader' }],
     ['naive', { do: 'crash', target: /^worker-/ }],
   ])('is also triggered by K: %s', (id, command) => {
-    const session = sessionOf(id);
-    performTransport(session, 'mainAction');
+    const session = createTestSession(id);
+    runTransportShortcut(session, 'mainAction');
     const { marks, playing } = session.getState();
     const [action] = marks.filter(({ own }) => own);
     expect(action?.command.do).toBe(command.do);
@@ -79,7 +79,7 @@ describe('an action on the stage', () => {
 
   it('can be undone and redone', async () => {
     const session = cluster();
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
     await userEvent.click(button(/^Kill the leader/));
     expect(screen.queryByRole('button', { name: 'Redo' })).toBeNull();
@@ -92,8 +92,8 @@ describe('an action on the stage', () => {
 
 describe('a slider on the stage', () => {
   it('adds one script entry on release', () => {
-    const session = sessionOf('naive');
-    renderIn(session, <ActionRow isOnStage />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <ActionRow isOnStage />);
     act(() => session.getState().seek(2 * SECOND));
     const before = session.getState().scenario.script.length;
     const fails = slider('Fails');
@@ -109,7 +109,7 @@ describe('a slider on the stage', () => {
 
   it('previews a partition, applies it, and heals it at zero', () => {
     const session = cluster();
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     const cut = slider('Cut off');
     expect(cut).toHaveAttribute('max', '4');
     const drag = (...values: readonly number[]) => {
@@ -139,7 +139,7 @@ describe('a slider on the stage', () => {
   });
 
   it('collapses into a button with its value where space is limited', async () => {
-    renderIn(cluster(), <ActionRow />);
+    renderWithSession(cluster(), <ActionRow />);
     expect(screen.queryByRole('slider')).toBeNull();
     await userEvent.click(button('Cut off 0 of 5'));
     await screen.findByRole('slider', { name: 'Cut off' });
@@ -151,11 +151,11 @@ describe('a hint', () => {
 
   it('suggests the scenario’s action once, after a period of inactivity', () => {
     vi.useFakeTimers();
-    const session = sessionOf('kill-the-leader', {
+    const session = createTestSession('kill-the-leader', {
       script: [SERVER_1_LEADS],
       offers: [{ do: 'crash', target: 'leader' }],
     });
-    renderIn(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow isOnStage />);
     act(() => vi.advanceTimersByTime(60_000));
     expect(hint()).toBeNull();
     act(() => session.getState().play());
@@ -173,8 +173,8 @@ describe('a hint', () => {
 
   it('disappears when another run opens', () => {
     vi.useFakeTimers();
-    const session = sessionOf('kill-the-leader', { script: [SERVER_1_LEADS] });
-    renderIn(session, <ActionRow isOnStage />);
+    const session = createTestSession('kill-the-leader', { script: [SERVER_1_LEADS] });
+    renderWithSession(session, <ActionRow isOnStage />);
     act(() => session.getState().play());
     act(() => vi.advanceTimersByTime(6_000));
     expect(hint()).not.toBeNull();
@@ -185,8 +185,8 @@ describe('a hint', () => {
 
   it('is not shown if the scenario suggests no action', () => {
     vi.useFakeTimers();
-    const session = sessionOf('naive');
-    renderIn(session, <ActionRow isOnStage />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <ActionRow isOnStage />);
     act(() => session.getState().play());
     act(() => vi.advanceTimersByTime(60_000));
     expect(screen.queryByText(/^Your turn/)).toBeNull();

@@ -2,15 +2,15 @@ import { act } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Announcer } from '../../../src/app/playground/Announcer.tsx';
 import { scrubbing } from '../../../src/features/panels/scrubbing.ts';
-import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
 
 test('announces a violation during playback, and the position after a pause', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   // Another test may have scrubbed the timeline with a different clock.
   scrubbing.end();
-  const session = sessionOf('naive');
-  const { container } = renderIn(session, <Announcer />);
+  const session = createTestSession('naive');
+  const { container } = renderWithSession(session, <Announcer />);
   const advanceTime = (ms: number) =>
     act(() => {
       session.getState().advance(ms);

@@ -3,16 +3,16 @@ import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { Caption } from '../../../src/app/playground/overlay/Caption.tsx';
 import { loadNarration } from '../../../src/app/playground/overlay/track.ts';
-import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import type { Session } from '../../../src/playback/session.ts';
-import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
 
 const SECOND = 1_000_000;
 let wallMs = 0;
 
 beforeAll(loadNarration);
-beforeAll(() => workWith(() => ({ post() {}, listen() {}, stop() {} })));
+beforeAll(() => setAnalysisWorkerFactory(() => ({ post() {}, listen() {}, stop() {} })));
 
 beforeEach(() => {
   vi.spyOn(performance, 'now').mockImplementation(() => wallMs);
@@ -31,8 +31,8 @@ function playFrames(session: Session, frameCount: number): void {
 }
 
 it('while paused, shows the caption for the current time, and none from long before', () => {
-  const session = sessionOf('kill-the-leader-scripted');
-  const { container } = renderIn(session, <Caption />);
+  const session = createTestSession('kill-the-leader-scripted');
+  const { container } = renderWithSession(session, <Caption />);
   act(() => session.getState().seek(870_000));
   screen.getByText(/^Nobody hears from a leader/);
   act(() => session.getState().seek(840_000));
@@ -42,8 +42,8 @@ it('while paused, shows the caption for the current time, and none from long bef
 });
 
 it('while paused, prefixes a caption from an earlier time with “Earlier”', () => {
-  const session = sessionOf('kill-the-leader-scripted');
-  const { container } = renderIn(session, <Caption />);
+  const session = createTestSession('kill-the-leader-scripted');
+  const { container } = renderWithSession(session, <Caption />);
   const caption = () => container.textContent;
   act(() => session.getState().seek(870_000));
   expect(caption()).toMatch(/^Earlier: Nobody hears/);
@@ -57,8 +57,8 @@ it('while paused, prefixes a caption from an earlier time with “Earlier”', (
 });
 
 it('during playback, shows one caption at a time, long enough to read', () => {
-  const session = sessionOf('kill-the-leader-scripted', { stops: [] });
-  const { container } = renderIn(session, <Caption />);
+  const session = createTestSession('kill-the-leader-scripted', { stops: [] });
+  const { container } = renderWithSession(session, <Caption />);
   act(() => session.getState().play());
   let caption = container.textContent;
   let sinceMs = wallMs;
@@ -77,8 +77,8 @@ it('during playback, shows one caption at a time, long enough to read', () => {
 });
 
 it('describes what violated an invariant, and offers “Why?”', async () => {
-  const session = sessionOf('naive', { stops: [] });
-  renderIn(session, <Caption />);
+  const session = createTestSession('naive', { stops: [] });
+  renderWithSession(session, <Caption />);
   act(() => session.getState().play());
   const isBroken = () => session.getState().frame.promises.some(({ verdict }) => verdict.kind === 'broken');
   for (let n = 0; n < 100 && !isBroken(); n++) playFrames(session, 1);
@@ -91,8 +91,8 @@ it('describes what violated an invariant, and offers “Why?”', async () => {
 });
 
 it('shows a generic caption for a violation that no other caption covers', () => {
-  const session = sessionOf('naive', { stops: [] });
-  renderIn(session, <Caption />);
+  const session = createTestSession('naive', { stops: [] });
+  renderWithSession(session, <Caption />);
   act(() => session.getState().play());
   playFrames(session, 1);
   const { frame, speed } = session.getState();
@@ -104,8 +104,8 @@ it('shows a generic caption for a violation that no other caption covers', () =>
 });
 
 it('does not repeat an earlier stop’s reason at a later pause', () => {
-  const session = sessionOf('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
-  renderIn(session, <Caption />);
+  const session = createTestSession('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
+  renderWithSession(session, <Caption />);
   act(() => session.getState().play());
   playFrames(session, 25);
   screen.getByText('Watch the floor.');
@@ -116,8 +116,8 @@ it('does not repeat an earlier stop’s reason at a later pause', () => {
 });
 
 it('shows the reason for an automatic stop, but none for a manual pause', () => {
-  const session = sessionOf('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
-  const { container } = renderIn(session, <Caption />);
+  const session = createTestSession('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
+  const { container } = renderWithSession(session, <Caption />);
   act(() => session.getState().play());
   playFrames(session, 10);
   act(() => session.getState().pause());
@@ -131,8 +131,8 @@ it('shows the reason for an automatic stop, but none for a manual pause', () => 
 });
 
 it('after a change in the past, compares both runs once the new one has caught up', () => {
-  const session = sessionOf('naive', { stops: [] });
-  renderIn(session, <Caption />);
+  const session = createTestSession('naive', { stops: [] });
+  renderWithSession(session, <Caption />);
   const { seek, setParameter } = session.getState();
   act(() => seek(40 * SECOND));
   act(() => seek(SECOND));
@@ -144,8 +144,8 @@ it('after a change in the past, compares both runs once the new one has caught u
 });
 
 it('does not compare with a run that had barely progressed', () => {
-  const session = sessionOf('naive');
-  renderIn(session, <Caption />);
+  const session = createTestSession('naive');
+  renderWithSession(session, <Caption />);
   const { seek, setParameter } = session.getState();
   act(() => seek(5 * SECOND));
   act(() => seek(4 * SECOND));
@@ -155,8 +155,8 @@ it('does not compare with a run that had barely progressed', () => {
 });
 
 it('shows what happened to a selected lost job, and offers “Why?”', async () => {
-  const session = sessionOf('naive', { stops: [] });
-  renderIn(session, <Caption />);
+  const session = createTestSession('naive', { stops: [] });
+  renderWithSession(session, <Caption />);
   act(() => session.getState().seek(6_000_000));
   act(() => session.getState().select({ kind: 'item', id: 1 }));
   screen.getByText(/job 1\b.*nobody will try again/);

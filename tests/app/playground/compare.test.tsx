@@ -2,31 +2,31 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { SideMenu } from '../../../src/app/playground/compare/SideMenu.tsx';
-import Sides from '../../../src/app/playground/compare/Sides.tsx';
+import ComparisonView from '../../../src/app/playground/compare/Sides.tsx';
 import { Question } from '../../../src/app/playground/overlay/Question.tsx';
-import { pressMainAction } from '../../../src/features/panels/actions.ts';
-import { comparisonOf } from '../../../src/playback/comparison.ts';
+import { performMainAction } from '../../../src/features/panels/actions.ts';
+import { getComparison } from '../../../src/playback/comparison.ts';
 import type { Session } from '../../../src/playback/session.ts';
-import { withTargetsOf } from '../../../src/playback/targets.ts';
+import { withResolvedTargets } from '../../../src/playback/targets.ts';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
 import { sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
 
 beforeAll(() => loadCatalogue('distribution'));
 beforeEach(() => localStorage.clear());
 
 /** Advances like the player until both sides finish seeking. The second side uses the real clock. */
 function finishSeek(session: Session): void {
-  const { playable } = comparisonOf(session);
+  const { playable } = getComparison(session);
   while (playable.getState().goingMicros !== undefined) playable.getState().advance(16);
 }
 
 it('switches one side’s policy at the same playback time, which removes the bet', async () => {
-  const session = sessionOf('one-slow-worker');
-  const second = comparisonOf(session).getState().second!;
+  const session = createTestSession('one-slow-worker');
+  const second = getComparison(session).getState().second!;
   session.getState().seek(10_000_000);
-  renderIn(
+  renderWithSession(
     session,
     <>
       <SideMenu side="second" isChosen={false} onChoose={() => {}} />
@@ -46,15 +46,15 @@ it('switches one side’s policy at the same playback time, which removes the be
 
 /** Renders a comparison of a preset and a changed copy. */
 function renderComparison(id: string, atMicros: number, other: Parameters, seed?: number) {
-  const session = sessionOf(id);
+  const session = createTestSession(id);
   session.getState().seek(atMicros);
   const { scenario } = session.getState();
   const changed = { ...scenario, parameters: { ...scenario.parameters, ...other }, seed: seed ?? scenario.seed };
   session.getState().open(sideBySide(scenario, changed, { first: 'As it was', second: 'Changed' }), {
     viewMicros: atMicros,
   });
-  const second = comparisonOf(session).getState().second!;
-  renderIn(session, <Sides second={second} isPhone={false} chosen="first" onChoose={() => {}} />);
+  const second = getComparison(session).getState().second!;
+  renderWithSession(session, <ComparisonView second={second} isPhone={false} chosen="first" onChoose={() => {}} />);
   act(() => finishSeek(session));
   return { session, scenario, changed, second };
 }
@@ -65,7 +65,7 @@ const getCrashed = (session: Session) => {
 };
 const pressKill = (session: Session) =>
   act(() => {
-    pressMainAction(session);
+    performMainAction(session);
     session.getState().pause();
     finishSeek(session);
   });
@@ -103,10 +103,10 @@ it('crashes the same worker in both runs, even if a different one is busy in the
 });
 
 it('resolves the script’s role targets, so that a compared run loses the same worker', () => {
-  const alone = sessionOf('worker-dies', { script: [{ atMs: 6_000, do: 'crash', target: 'any-worker' }] });
+  const alone = createTestSession('worker-dies', { script: [{ atMs: 6_000, do: 'crash', target: 'any-worker' }] });
   alone.getState().seek(7_000_000);
   const { frontier, scenario } = alone.getState();
-  expect(withTargetsOf(frontier, scenario).script).toEqual([
+  expect(withResolvedTargets(frontier, scenario).script).toEqual([
     { atMs: 6_000, do: 'crash', target: getCrashed(alone)[0] },
   ]);
 });

@@ -3,7 +3,7 @@ import { render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import CSharpPage from '../../../src/app/pages/CSharpPage.tsx';
 import { csharpInterfaces } from '../../../src/curriculum/reference/csharp.ts';
-import { isListed, worldOfPreset } from '../../../src/worlds/worldIndex.ts';
+import { isListed, getWorldIdOfPreset } from '../../../src/worlds/worldIndex.ts';
 
 const programs = Object.keys(import.meta.glob('../../../docs/csharp/*/Program.cs'));
 
@@ -16,7 +16,7 @@ test.each(csharpInterfaces)('shows the series’ $name beside ours, with links t
   expect(ours).toMatch(new RegExp(`interface ${one.name}\\s*\\{[^{}]*(\\{ get; \\}[^{}]*)*\\}$`));
   for (const type of one.types) expect(part.getByText(new RegExp(`(type|interface) ${type}\\b[^]*\\}$`))).toBeTruthy();
   expect(part.getByRole('link')).toHaveAttribute('href', `#/play?s=${one.preset}`);
-  expect(worldOfPreset(one.preset) !== undefined && isListed(one.preset)).toBe(true);
+  expect(getWorldIdOfPreset(one.preset) !== undefined && isListed(one.preset)).toBe(true);
   for (const exercise of one.exercises) expect(programs).toContain(`../../../docs/csharp/${exercise}/Program.cs`);
 });
 

@@ -2,7 +2,7 @@ import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import Playground from '../../../src/app/playground/Playground.tsx';
-import { startAgain, writeCode } from '../../../src/features/exercises/written.ts';
+import { resetRuleCode, saveRuleCode } from '../../../src/features/exercises/written.ts';
 import NotesPage from '../../../src/features/presenter/NotesPage.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
@@ -78,7 +78,7 @@ describe('the ladder', () => {
   });
 
   it('has a row for the user’s rule, on the same jobs', async () => {
-    act(() => writeCode(afterFailure, afterFailure.solution.code, undefined));
+    act(() => saveRuleCode(afterFailure, afterFailure.solution.code, undefined));
     open('reflect');
     const row = (await lesson().findByRole('rowheader', { name: 'Your rule' })).parentElement!;
     await waitFor(() => expect(row.children[1]).toHaveTextContent('0'));
@@ -86,7 +86,7 @@ describe('the ladder', () => {
     expect(row.children[3]).toHaveTextContent('1');
     await userEvent.click(within(row.closest('tbody')!).getByRole('button', { name: 'Open' }));
     await screen.findByRole('button', { name: /: your rule/ });
-    act(() => startAgain(afterFailure));
+    act(() => resetRuleCode(afterFailure));
   });
 });
 

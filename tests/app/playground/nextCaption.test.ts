@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import {
-  type Captions,
+  type CaptionQueue,
   isHeld,
-  type Line,
+  type CaptionLine,
   nextCaption,
-  SILENCE,
+  EMPTY_CAPTION_QUEUE,
 } from '../../../src/app/playground/overlay/nextCaption.ts';
 
-const news = (text: string): Line => ({ id: text, text, isNews: true });
-const getShownText = (captions: Captions) => captions.shown?.text;
+const news = (text: string): CaptionLine => ({ id: text, text, isNews: true });
+const getShownText = (captions: CaptionQueue) => captions.shown?.text;
 
 it('queued captions are shown in order, each long enough to read, and none is skipped', () => {
-  let captions = nextCaption(SILENCE, [news('a')], 10_000);
+  let captions = nextCaption(EMPTY_CAPTION_QUEUE, [news('a')], 10_000);
   captions = nextCaption(captions, [news('b'), news('c')], 10_100);
   expect(getShownText(captions)).toBe('a');
   captions = nextCaption(captions, [], 15_000);

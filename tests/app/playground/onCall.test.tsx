@@ -4,16 +4,16 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { ActionRow } from '../../../src/app/playground/overlay/ActionRow.tsx';
 import Game from '../../../src/features/game/Game.tsx';
-import { closeAsked } from '../../../src/features/panels/Hindsight/asking.ts';
+import { closeHindsight } from '../../../src/features/panels/Hindsight/asking.ts';
 import Hindsight from '../../../src/features/panels/Hindsight/Hindsight.tsx';
 import { useHindsightQuery } from '../../../src/features/panels/Hindsight/hindsightStore.ts';
-import { workWith } from '../../../src/features/panels/labWorker.ts';
-import { AnswersContext } from '../../../src/features/panels/opening.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
+import { CanRevealAnswersContext } from '../../../src/features/panels/opening.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { loadCatalogue, presetHere } from '../../../src/state/catalogues.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
-import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+import { loadCatalogue, getLoadedPreset } from '../../../src/state/catalogues.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
 
 beforeAll(() => loadCatalogue('work-queue'));
 
@@ -25,11 +25,11 @@ function Sheet() {
 const onClose = vi.fn();
 
 async function startRound(): Promise<Session> {
-  workWith(() => createLocalWorker(worldOf));
+  setAnalysisWorkerFactory(() => createLocalWorker(getWorld));
   // The clock must advance, because invariants are checked as time passes.
   let clockMs = 0;
-  const session = sessionOf('on-call-square-2017', {}, () => (clockMs += 20));
-  renderIn(
+  const session = createTestSession('on-call-square-2017', {}, () => (clockMs += 20));
+  renderWithSession(
     session,
     <>
       <Game onOpen={() => {}} onShare={() => {}} onClose={onClose} />
@@ -62,9 +62,9 @@ it('shows how much too late an action was, and marks it in its row', async () =>
   expect(sheet).toHaveTextContent('You did this: Retry strategy: Exponential backoff, at 15 s.');
   expect(screen.getByText('you').closest('button')).toHaveTextContent(/^Retry strategy: Re-queue/);
   await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
-  expect(session.getState().scenario).toEqual(presetHere('on-call-square-2017'));
+  expect(session.getState().scenario).toEqual(getLoadedPreset('on-call-square-2017'));
   expect(screen.queryByRole('region', { name: '1.7 s too late' })).toBeNull();
-  closeAsked();
+  closeHindsight();
 });
 
 it('allows only two actions, and shows how much time was left', async () => {
@@ -78,20 +78,20 @@ it('allows only two actions, and shows how much time was left', async () => {
   expect(session.getState().scenario).toEqual(scenario);
   playTo(session, 60);
   await screen.findByRole('region', { name: 'Saved, 4.8 s before it was too late' });
-  closeAsked();
+  closeHindsight();
 });
 
 it('offers no Undo until the round is over', () => {
-  const session = sessionOf('on-call-square-2017');
+  const session = createTestSession('on-call-square-2017');
   const row = (isOver: boolean) => (
-    <AnswersContext value={() => isOver}>
+    <CanRevealAnswersContext value={() => isOver}>
       <ActionRow isOnStage />
-    </AnswersContext>
+    </CanRevealAnswersContext>
   );
-  const { unmount } = renderIn(session, row(false));
+  const { unmount } = renderWithSession(session, row(false));
   screen.getByRole('button', { name: 'Backoff' });
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
   unmount();
-  renderIn(session, row(true));
+  renderWithSession(session, row(true));
   screen.getByRole('button', { name: 'Undo' });
 });

@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import Playground from '../../../src/app/playground/Playground.tsx';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { loadCatalogue, worldOf } from '../../../src/state/catalogues.ts';
-import { starting } from '../../../src/state/starting.ts';
+import { loadCatalogue, getLoadedWorld } from '../../../src/state/catalogues.ts';
+import { autoplayRequest } from '../../../src/state/starting.ts';
 
 const open = (query: string) => render(<Playground query={new URLSearchParams(query)} />);
 /** Follows a link, which adds a history entry. */
@@ -200,7 +200,7 @@ describe('a run that throws on startup', () => {
   /** Injects a bug that occurs only with certain parameters. */
   function throwOnStartupIf(isBad: (parameters: Parameters) => boolean): void {
     vi.spyOn(console, 'error').mockImplementation(() => {});
-    const { kernel } = worldOf('work-queue')!;
+    const { kernel } = getLoadedWorld('work-queue')!;
     const { cast } = kernel;
     vi.spyOn(kernel, 'cast').mockImplementation((parameters) => {
       if (isBad(parameters)) throw new Error('a bug');
@@ -240,13 +240,13 @@ describe('a run that throws on startup', () => {
 
 describe('Start', () => {
   it('plays, unless the scenario has an open bet', () => {
-    starting.ask();
+    autoplayRequest.ask();
     const { unmount } = open('s=naive');
     button('Play');
     unmount();
     localStorage.setItem('lockstep.bet.naive', '0');
     open('s=naive').unmount();
-    starting.ask();
+    autoplayRequest.ask();
     open('s=naive');
     button('Pause');
   });

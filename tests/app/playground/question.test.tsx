@@ -1,11 +1,11 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import { hearKey } from '../../../src/app/playground/keyboard.ts';
+import { handleShortcut } from '../../../src/app/playground/keyboard.ts';
 import { Question } from '../../../src/app/playground/overlay/Question.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { outageOf } from '../../../src/worlds/outages.ts';
-import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+import { findOutage } from '../../../src/worlds/outages.ts';
+import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
 
 beforeAll(() => loadCatalogue('replicated-queue'));
 beforeEach(() => localStorage.clear());
@@ -18,14 +18,14 @@ const ANSWERS = [{ text: 'Not long.', right: true, because: 'They wait.' }, { te
 function createQuestionSession() {
   const script = [{ atMs: 20, do: 'elect', target: 'server-1' }];
   const offers = [{ do: 'crash', target: 'leader' }];
-  return sessionOf('kill-the-leader', { ...QUESTION, preset: undefined, answers: ANSWERS, script, offers });
+  return createTestSession('kill-the-leader', { ...QUESTION, preset: undefined, answers: ANSWERS, script, offers });
 }
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const heading = () => screen.queryByRole('heading', { name: 'How long?' });
 
 it('choosing an answer places the bet, starts the run and collapses the card', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   expect(heading()).not.toBeNull();
   expect(screen.queryByText('They wait.')).toBeNull();
   await userEvent.click(button('For ever.'));
@@ -43,7 +43,7 @@ it.each([
   ],
 ])('%s also closes betting', async (_, action) => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   act(() => action(session));
   expect(heading()).toBeNull();
   await userEvent.click(button('How long? The question'));
@@ -53,7 +53,7 @@ it.each([
 
 it('reopens with the explanation once the run has shown the answer, and can replay it', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   await userEvent.click(button('For ever.'));
   act(() => session.getState().seek(800_000));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
@@ -77,7 +77,7 @@ it('reopens with the explanation once the run has shown the answer, and can repl
 
 it('stays collapsed on a phone, with a button that shows the outcome and opens the explanation', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question isPhone />);
+  renderWithSession(session, <Question isPhone />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
   act(() => session.getState().seek(1_500_000));
@@ -89,7 +89,7 @@ it('stays collapsed on a phone, with a button that shows the outcome and opens t
 
 it('collapses again on a user action, and can be reopened', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
   act(() => session.getState().seek(1_500_000));
@@ -102,7 +102,7 @@ it('collapses again on a user action, and can be reopened', async () => {
 
 it('reports a correct bet', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
   act(() => session.getState().seek(1_500_000));
@@ -111,7 +111,7 @@ it('reports a correct bet', async () => {
 
 it('can be closed and reopened without closing betting', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   await userEvent.keyboard('{Escape}');
   expect(heading()).toBeNull();
   await userEvent.click(button('How long? Place your bet'));
@@ -121,7 +121,7 @@ it('can be closed and reopened without closing betting', async () => {
 
 it('gives no answer if the run was changed in another way', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   await userEvent.click(button('Not long.'));
   act(() => session.getState().perform({ do: 'crash', target: 'server-3' }));
   act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
@@ -131,7 +131,7 @@ it('gives no answer if the run was changed in another way', async () => {
 
 it('is hidden if the run was changed before the bet, until the change is undone', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question />);
+  renderWithSession(session, <Question />);
   act(() => session.getState().setSeed(9));
   expect(heading()).toBeNull();
   expect(screen.queryByRole('button')).toBeNull();
@@ -141,32 +141,32 @@ it('is hidden if the run was changed before the bet, until the change is undone'
 
 it('numbers its answers, and the digit keys choose them', async () => {
   const session = createQuestionSession();
-  const { container } = renderIn(session, <Question />);
+  const { container } = renderWithSession(session, <Question />);
   expect([...container.querySelectorAll('[data-answers] > button')].map((one) => one.textContent)).toEqual([
     '1Not long.',
     '2For ever.',
   ]);
   const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, nextView() {}, isTimed: false, isGame: false };
-  act(() => hearKey(new KeyboardEvent('keydown', { code: 'Digit2', key: '2' }), session, room, true));
+  act(() => handleShortcut(new KeyboardEvent('keydown', { code: 'Digit2', key: '2' }), session, room, true));
   button('How long? You bet “For ever”');
   expect(session.getState().playing).toBe(true);
 });
 
 it('starts collapsed while the lesson is about something else', async () => {
   const session = createQuestionSession();
-  renderIn(session, <Question isLater />);
+  renderWithSession(session, <Question isLater />);
   expect(heading()).toBeNull();
   await userEvent.click(button('How long? Place your bet'));
   expect(heading()).not.toBeNull();
 });
 
 it('shows how a real outage differed, and links to its report', async () => {
-  const session = sessionOf('cloudflare-2020');
-  renderIn(session, <Question />);
+  const session = createTestSession('cloudflare-2020');
+  renderWithSession(session, <Question />);
   expect(screen.queryByText('What was different')).toBeNull();
   act(() => session.getState().seek(1_500_000));
   await userEvent.click(await screen.findByText('What was different'));
-  const { report, different } = outageOf('cloudflare-2020')!;
+  const { report, different } = findOutage('cloudflare-2020')!;
   expect(screen.getByText(different)).toBeVisible();
   expect(screen.getByRole('link', { name: report.title })).toHaveAttribute('href', report.url);
 });

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import Playground from '../../../src/app/playground/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { preset, sessionOf } from '../../features/panels/withSession.tsx';
+import { preset, createTestSession } from '../../features/panels/withSession.tsx';
 
 const page = (query: string) => <Playground query={new URLSearchParams(query)} />;
 function open(query: string) {
@@ -27,7 +27,7 @@ afterEach(() => {
 
 describe('the view in the session', () => {
   it('changes nothing else', () => {
-    const session = sessionOf('naive');
+    const session = createTestSession('naive');
     session.getState().seek(2_000_000);
     const before = session.getState();
     before.setStageView('states');
@@ -35,7 +35,7 @@ describe('the view in the session', () => {
   });
 
   it('survives an action, undo and the twin, and resets when another run opens', () => {
-    const session = sessionOf('herd');
+    const session = createTestSession('herd');
     const { setStageView, perform, undo, openTwin, open } = session.getState();
     setStageView('states');
     perform({ do: 'crash', target: 'worker-1' });

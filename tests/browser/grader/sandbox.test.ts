@@ -3,11 +3,11 @@ import { runCode } from '../../../src/features/exercises/codeTries.ts';
 import { fetchEngine } from '../../../src/grader/engine.ts';
 import type { CodeEvent } from '../../../src/grader/messages.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
-import { decisionOf, HOSTILE } from '../../support/hostileRules.ts';
+import { evaluateRuleBody, HOSTILE_RULES } from '../../support/hostileRules.ts';
 
 describe('the sandbox in the browser', () => {
-  test.each(HOSTILE)('contains %s', async (_, body, outcome) => {
-    const result = await decisionOf(await fetchEngine(), body);
+  test.each(HOSTILE_RULES)('contains %s', async (_, body, outcome) => {
+    const result = await evaluateRuleBody(await fetchEngine(), body);
     if (typeof outcome === 'string') expect(result).toMatchObject({ sentence: expect.stringContaining(outcome) });
     else expect(result).toEqual({ decision: outcome });
   });

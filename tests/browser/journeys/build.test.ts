@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, LAPTOP, linkOf, PHONE, ready, test } from '../../support/journey.ts';
+import { button, expect, LAPTOP, getShareLink, PHONE, waitForPlayground, test } from '../../support/journey.ts';
 
 const IMPLEMENT = '#/learn/01-work-queues?stage=implement';
 
@@ -30,9 +30,9 @@ test('editing a rule passes the first check, shows the thundering herd, then pas
   );
   await page.getByText('All 3 hold.').waitFor();
 
-  const link = await linkOf(page);
+  const link = await getShareLink(page);
   const { page: other } = await open(link, LAPTOP);
-  await ready(other);
+  await waitForPlayground(other);
   await button(other, 'Play').click();
   await button(other, 'Pause').waitFor();
   const fetched = await other.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { accessibilityFaults, expect, test } from '../../support/journey.ts';
+import { findAccessibilityViolations, expect, test } from '../../support/journey.ts';
 
 test('the built page opens from a sub-path without errors', async ({ open }) => {
   const { page } = await open();
@@ -14,7 +14,7 @@ test('the built page opens from a sub-path without errors', async ({ open }) => 
 test('the front page is accessible', async ({ open }) => {
   const { page } = await open();
   await page.locator('h1').first().waitFor();
-  expect(await accessibilityFaults(page)).toEqual([]);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
 });
 
 test('the page cannot make cross-origin requests', async ({ open }) => {

@@ -4,17 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import {
-  arrived,
-  DOWN,
-  drawerOf,
+  waitForSeek,
+  CRASHED_LABEL,
+  readDrawer,
   expect,
   LAPTOP,
-  linkOf,
+  getShareLink,
   menuItem,
-  microsOf,
+  getPositionMicros,
   node,
   PHONE,
-  ready,
+  waitForPlayground,
   scrubTo,
   test,
 } from '../../support/journey.ts';
@@ -36,11 +36,11 @@ function traceWithCli(link: string): readonly Entry[] {
 
 /** Presses a key, waits for the time to change, and returns the new time. */
 async function stepTo(page: Page, key: string): Promise<number> {
-  const before = await microsOf(page);
+  const before = await getPositionMicros(page);
   await page.keyboard.press(key);
-  await expect.poll(() => microsOf(page)).not.toBe(before);
-  await arrived(page);
-  return microsOf(page);
+  await expect.poll(() => getPositionMicros(page)).not.toBe(before);
+  await waitForSeek(page);
+  return getPositionMicros(page);
 }
 
 /** The times of the notable events (elections, new leaders, commits …) from the start, in microseconds. */
@@ -55,23 +55,23 @@ test('a leader killed with K crashes at the same microsecond on another device, 
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader-scripted&t=431', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await page.keyboard.press('KeyK');
-  await node(page, 'server-1', DOWN).waitFor();
+  await node(page, 'server-1', CRASHED_LABEL).waitFor();
   await page.keyboard.press('Space');
   await scrubTo(page, 690);
   const leader = (one: Page) => one.locator('[data-address]:has(text:text(", leads"))').getAttribute('data-address');
   const successor = await leader(page);
-  const story = await drawerOf(page, 'Story', 'What happened?');
-  const link = await linkOf(page);
+  const story = await readDrawer(page, 'Story', 'What happened?');
+  const link = await getShareLink(page);
   const moments = await getNotableTimes(page, 690);
   expect(moments.filter((micros) => micros >= 431_000 && micros <= 431_100)).not.toEqual([]);
 
   const { page: other } = await open(link, PHONE);
-  await ready(other);
-  expect(await microsOf(other)).toBe(690_000);
+  await waitForPlayground(other);
+  expect(await getPositionMicros(other)).toBe(690_000);
   expect(await leader(other)).toBe(successor);
-  expect(await drawerOf(other, 'Story', 'What happened?')).toEqual(story);
+  expect(await readDrawer(other, 'Story', 'What happened?')).toEqual(story);
 
   // The CLI agrees.
   const elected = traceWithCli(link).filter(({ kind, atMicros }) => kind === 'leaderElected' && atMicros < 690_000);
@@ -81,7 +81,7 @@ test('a leader killed with K crashes at the same microsecond on another device, 
 
 test('a server’s menu cuts a link in one direction', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=300', PHONE);
-  await ready(page);
+  await waitForPlayground(page);
   await node(page, 'server-1').tap();
   await menuItem(page, /^Cut the link to/).tap();
   await menuItem(page, /^To server 3/).tap();
@@ -91,7 +91,7 @@ test('a server’s menu cuts a link in one direction', async ({ open }) => {
 
 test('N steps forward through the notable events, and Shift+N back through the same ones', async ({ open }) => {
   const { page } = await open('#/play?s=partition-3-2', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   const there = await getNotableTimes(page, 200);
   expect(there.length).toBeGreaterThan(5);
   expect([...there].sort((a, b) => a - b)).toEqual(there);

@@ -2,14 +2,14 @@ import type { Locator } from 'playwright';
 import {
   action,
   button,
-  excessWidth,
+  getHorizontalOverflow,
   expect,
-  faster,
+  speedUpPlayback,
   LAPTOP,
-  microsOf,
+  getPositionMicros,
   node,
   PHONE,
-  ready,
+  waitForPlayground,
   test,
 } from '../../support/journey.ts';
 
@@ -19,23 +19,23 @@ for (const [device, options] of [
 ] as const) {
   test(`on ${device} a user bets, and compares two policies on the same jobs`, async ({ open }) => {
     const { page } = await open('#/play?s=one-slow-worker', options);
-    await ready(page);
+    await waitForPlayground(page);
     const [first, second] = ['Round robin', 'Least busy first'].map((name) =>
       page.getByRole('region', { name, exact: true }),
     );
     await first!.locator('[data-address="worker-4"]').waitFor();
     await second!.locator('[data-address="worker-4"]').waitFor();
     await page.getByRole('button', { name: 'Only least busy first.' }).click();
-    await faster(page);
+    await speedUpPlayback(page);
     await page.getByText(/^The answer: /).waitFor({ state: 'attached' });
-    expect(await microsOf(page)).toBeGreaterThan(10_000_000);
+    expect(await getPositionMicros(page)).toBeGreaterThan(10_000_000);
     if (options === PHONE) await button(page, 'One of 4 workers').click();
     await page.getByText(/^The same \d+ jobs/).waitFor();
     await second!.getByText('longest wait 0.4 s').waitFor();
     const answer = page.locator('section', { has: page.getByRole('heading', { name: /^One of 4 workers/ }) });
     const pictures = [first!, second!, ...(options === LAPTOP ? [page.locator('figure')] : [])];
     for (const picture of pictures) expect(await areDisjoint(answer, picture)).toBe(true);
-    expect(await excessWidth(page)).toBeLessThanOrEqual(0);
+    expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
   });
 }
 
@@ -49,12 +49,12 @@ async function areDisjoint(a: Locator, b: Locator): Promise<boolean> {
 
 test('an action and its undo apply to both sides, and the link restores both', async ({ open }) => {
   const { page } = await open('#/play?s=herd&vs=herd-with-jitter', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await action(page, '. Worker').click();
   await expect.poll(() => node(page, 'worker-13').count()).toBe(2);
   await expect.poll(() => page.url()).toMatch(/vs=herd-with-jitter.*do=set:workers/);
   const { page: other } = await open(page.url().slice(page.url().indexOf('#')), LAPTOP);
-  await ready(other);
+  await waitForPlayground(other);
   await button(other, 'Play').click();
   await expect.poll(() => node(other, 'worker-13').count()).toBe(2);
   await button(page, 'Undo').click();

@@ -1,15 +1,15 @@
 import type { Page } from 'playwright';
 import {
-  DOWN,
-  drawerOf,
+  CRASHED_LABEL,
+  readDrawer,
   expect,
   LAPTOP,
-  linkOf,
+  getShareLink,
   menuItem,
-  microsOf,
+  getPositionMicros,
   node,
   PHONE,
-  ready,
+  waitForPlayground,
   scrubTo,
   test,
 } from '../../support/journey.ts';
@@ -19,20 +19,20 @@ const leader = (page: Page) =>
 
 test('K kills the leader, another takes over, and the link shows the same story on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-coordinator&t=1500', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await page.keyboard.press('KeyK');
-  await node(page, 'coordinator-1', DOWN).waitFor();
+  await node(page, 'coordinator-1', CRASHED_LABEL).waitFor();
   await scrubTo(page, 9_000);
   const successor = await leader(page);
   expect(successor).toMatch(/coordinator-[23]/);
-  const story = await drawerOf(page, 'Story', 'What happened?');
+  const story = await readDrawer(page, 'Story', 'What happened?');
   expect(story).toMatch(/token 34/);
 
-  const { page: other } = await open(await linkOf(page), PHONE);
-  await ready(other);
-  expect(await microsOf(other)).toBe(9_000_000);
+  const { page: other } = await open(await getShareLink(page), PHONE);
+  await waitForPlayground(other);
+  expect(await getPositionMicros(other)).toBe(9_000_000);
   expect(await leader(other)).toBe(successor);
-  expect(await drawerOf(other, 'Story', 'What happened?')).toBe(story);
+  expect(await readDrawer(other, 'Story', 'What happened?')).toBe(story);
 });
 
 for (const [fence, drawer, outcome] of [
@@ -43,13 +43,13 @@ for (const [fence, drawer, outcome] of [
     const scenario = fence === 'with' ? 'paused-zombie-fenced' : 'paused-zombie';
     // In the middle of a write; the scenario's own pause comes a second later.
     const { page } = await open(`#/play?s=${scenario}&t=3600`, LAPTOP);
-    await ready(page);
+    await waitForPlayground(page);
     await node(page, 'coordinator-1').click();
     await menuItem(page, /^Pause/).click();
     await node(page, 'coordinator-1', 'paused').waitFor();
     await scrubTo(page, 13_000);
-    expect(await drawerOf(page, drawer)).not.toMatch(outcome);
+    expect(await readDrawer(page, drawer)).not.toMatch(outcome);
     await scrubTo(page, 15_000);
-    expect(await drawerOf(page, drawer)).toMatch(outcome);
+    expect(await readDrawer(page, drawer)).toMatch(outcome);
   });
 }

@@ -3,13 +3,13 @@ import type { AddressInfo } from 'node:net';
 import type { BrowserContext, FrameLocator, Page } from 'playwright';
 import { inject } from 'vitest';
 import {
-  accessibilityFaults,
+  findAccessibilityViolations,
   button,
   expect,
   test as journey,
-  microsOf,
+  getPositionMicros,
   newDevice,
-  ready,
+  waitForPlayground,
 } from '../../support/journey.ts';
 
 /** Request limit for a reader who only scrolls past the embed. */
@@ -57,7 +57,7 @@ test('an embed plays in another page without capturing its keyboard, focus or wh
   context,
 }) => {
   const { page: author } = await open('#/play?s=kill-the-leader-scripted');
-  await ready(author);
+  await waitForPlayground(author);
   const html = await copyHtml(author);
   blog.html = `<!doctype html><body style="margin:0"><input id="own" autofocus><div style="height:6000px"></div>${html}<div style="height:3000px"></div>`;
 
@@ -107,7 +107,7 @@ test('an embed keeps the shared view, and does not capture focus or the wheel', 
 test('opening another run in an embed adds no history entry, and no draft is saved', async ({ open }) => {
   const { page } = await open('#/play?s=naive&ui=stage');
   await page.locator('[data-address]').first().waitFor();
-  expect(await accessibilityFaults(page)).toEqual([]);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
   const steps = await page.evaluate(() => history.length);
   await button(page, 'Play').click();
   await button(page, 'Kill a worker').click();
@@ -133,10 +133,10 @@ test('“Open” opens the full page at the same time, with all user actions', a
   await frame.getByRole('button', { name: /^Server \d, crashed/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
   const [whole] = await Promise.all([context.waitForEvent('page'), frame.getByRole('link', { name: 'Open' }).click()]);
-  await ready(whole);
+  await waitForPlayground(whole);
   expect(whole.url()).not.toContain('ui=stage');
   const shown = async () => Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());
-  await expect.poll(async () => Math.abs((await microsOf(whole)) - (await shown()))).toBeLessThan(1_000);
+  await expect.poll(async () => Math.abs((await getPositionMicros(whole)) - (await shown()))).toBeLessThan(1_000);
   await whole.locator('[data-address]', { hasText: 'was leader' }).waitFor();
   // The frame keeps its own run.
   expect(page.url()).toBe(blog.url);
@@ -144,7 +144,7 @@ test('“Open” opens the full page at the same time, with all user actions', a
 
 test('if the host forbids framing, the dialog names the header and offers no HTML', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await ready(page);
+  await waitForPlayground(page);
   await page.route(inject('pageUrl'), (route) => route.fulfill({ headers: { 'X-Frame-Options': 'DENY' } }));
   await button(page, 'Share').click();
   await page.getByText('X-Frame-Options: DENY').waitFor();
@@ -153,6 +153,6 @@ test('if the host forbids framing, the dialog names the header and offers no HTM
 
 test('any other value of `ui` opens the full page', async ({ open }) => {
   const { page } = await open('#/play?s=naive&ui=stages');
-  await ready(page);
+  await waitForPlayground(page);
   await button(page, 'Share').waitFor();
 });

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
 import { inject } from 'vitest';
 import { worldIndex } from '../../../src/worlds/worldIndex.ts';
-import { button, expect, LAPTOP, microsOf, newDevice, playable, test } from '../../support/journey.ts';
+import { button, expect, LAPTOP, getPositionMicros, newDevice, waitUntilPlayable, test } from '../../support/journey.ts';
 
 /*
  * Limits on the gzipped JavaScript and the requests needed before a page is usable. They are alarms against accidents, such as a
@@ -57,10 +57,10 @@ test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id 
   'a link into the world %s stays within the size and request budgets',
   async ([world, preset], { browser }) => {
     const { page, fetched } = await visit(browser, `#/play?s=${preset}`);
-    await playable(page);
-    const opened = await microsOf(page);
+    await waitUntilPlayable(page);
+    const opened = await getPositionMicros(page);
     await button(page, 'Play').click();
-    await expect.poll(() => microsOf(page)).toBeGreaterThan(opened);
+    await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(opened);
     expect(scriptBytes(fetched), formatFiles(fetched)).toBeLessThanOrEqual(MAX_SCENARIO_LINK_BYTES);
     const worlds = worldIndex.filter((one) => fetched.some(({ path }) => path.startsWith(`assets/${one.world}-`)));
     expect(worlds.map((one) => one.world)).toEqual([world]);

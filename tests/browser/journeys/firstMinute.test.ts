@@ -1,16 +1,16 @@
 import {
   action,
   button,
-  DOWN,
+  CRASHED_LABEL,
   expect,
-  faster,
+  speedUpPlayback,
   LAPTOP,
-  linkOf,
+  getShareLink,
   menuItem,
-  microsOf,
+  getPositionMicros,
   node,
   PHONE,
-  ready,
+  waitForPlayground,
   scrubTo,
   test,
 } from '../../support/journey.ts';
@@ -21,7 +21,7 @@ for (const [device, options] of [
 ] as const) {
   test(`on ${device} a user bets, kills the leader, rewinds, and shares the moment`, async ({ open }) => {
     const { page } = await open('#/play?s=kill-the-leader', options);
-    await ready(page);
+    await waitForPlayground(page);
     await page
       .getByRole('region', { name: /nobody/ })
       .getByRole('button')
@@ -29,23 +29,23 @@ for (const [device, options] of [
       .click();
     await button(page, 'Pause').waitFor();
     await action(page, 'Kill the leader').click();
-    await node(page, 'server-1', DOWN).waitFor();
+    await node(page, 'server-1', CRASHED_LABEL).waitFor();
     // The answer appears once the run has shown the new leader.
-    await faster(page);
+    await speedUpPlayback(page);
     await page.getByText(/^The answer: /).waitFor({ state: 'attached' });
     await scrubTo(page, 500);
     await node(page, 'server-1', 'leads').waitFor();
-    const { page: other } = await open(await linkOf(page), options === PHONE ? LAPTOP : PHONE);
-    await ready(other);
-    expect(await microsOf(other)).toBe(500_000);
+    const { page: other } = await open(await getShareLink(page), options === PHONE ? LAPTOP : PHONE);
+    await waitForPlayground(other);
+    expect(await getPositionMicros(other)).toBe(500_000);
     await scrubTo(other, 2_000);
-    await node(other, 'server-1', DOWN).waitFor();
+    await node(other, 'server-1', CRASHED_LABEL).waitFor();
   });
 }
 
 test('the slider partitions two of five servers, and heals the partition', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   const slider = page.getByRole('slider', { name: /^Cut off/ });
   await slider.fill('2');
   // The leader and its neighbour are on the smaller side.
@@ -58,7 +58,7 @@ test('the slider partitions two of five servers, and heals the partition', async
 
 test('a user sees a lost job, asks why, and seeks to the time in the answer', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await scrubTo(page, 9_000);
   await button(page, 'Promises: one is broken').click();
   await page
@@ -70,12 +70,12 @@ test('a user sees a lost job, asks why, and seeks to the time in the answer', as
     .getByRole('region', { name: /^Why is “No job is lost” broken/ })
     .getByRole('button', { name: '2.5 s' })
     .click();
-  await expect.poll(() => microsOf(page)).toBe(2_500_000);
+  await expect.poll(() => getPositionMicros(page)).toBe(2_500_000);
 });
 
 test('in a lesson, the next stage loads its own scenario, or keeps the run if it has none', async ({ open }) => {
   const { page } = await open('#/learn/04-consensus?stage=context', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   const title = () => page.getByRole('heading', { level: 1 }).innerText();
   const first = await title();
   await button(page, 'Next: Observe').click();

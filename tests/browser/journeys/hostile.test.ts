@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { HOSTILE } from '../../support/hostileRules.ts';
-import { button, expect, LAPTOP, stopTheClock, test } from '../../support/journey.ts';
+import { HOSTILE_RULES } from '../../support/hostileRules.ts';
+import { button, expect, LAPTOP, freezeClock, test } from '../../support/journey.ts';
 
 const IMPLEMENT = '#/learn/01-work-queues?stage=implement';
 
@@ -23,7 +23,7 @@ const getExpectedMessage = (outcome: Json) => (typeof outcome === 'string' ? out
  * Orders the cases so that no two consecutive ones have the same message, so a stale message can't pass for the new
  * one. The case that accepts any message comes last.
  */
-function interleave(all: typeof HOSTILE): typeof HOSTILE {
+function interleave(all: typeof HOSTILE_RULES): typeof HOSTILE_RULES {
   const sorted = all.toSorted(([, , one], [, , other]) =>
     getExpectedMessage(one) < getExpectedMessage(other) ? -1 : 1,
   );
@@ -47,7 +47,7 @@ test('code that tries to escape the sandbox, persist data or grade itself fails'
   const { page } = await open(IMPLEMENT, LAPTOP);
   await button(page, 'See it happen').waitFor();
   let before = NO_ERROR;
-  for (const [what, body, outcome] of interleave(HOSTILE)) {
+  for (const [what, body, outcome] of interleave(HOSTILE_RULES)) {
     await writeRule(page, body);
     if (before !== NO_ERROR) await errorMessage(page, before).waitFor({ state: 'detached' });
     const message = getExpectedMessage(outcome);
@@ -63,7 +63,7 @@ test('the page stays responsive while uninterruptible code runs', async ({ open 
   const { page } = await open(IMPLEMENT, LAPTOP);
   await button(page, 'See it happen').waitFor();
   // The page terminates the code after a timeout. Freeze the clock until the page has responded.
-  await stopTheClock(page);
+  await freezeClock(page);
   await writeRule(page, 'const text = "a".repeat(3e7); for (let k = 0; k < 9e3; k++) text.indexOf("b");');
   await page.clock.runFor(1_000);
   await button(page, 'Hint').click();

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, DOWN, expect, LAPTOP, microsOf, node, PHONE, PROJECTOR, ready, test } from '../../support/journey.ts';
+import { button, CRASHED_LABEL, expect, LAPTOP, getPositionMicros, node, PHONE, PROJECTOR, waitForPlayground, test } from '../../support/journey.ts';
 
 /** Presses Tab until `target` has the focus, at most 60 times. */
 async function tabTo(page: Page, target: ReturnType<typeof button>): Promise<void> {
@@ -17,17 +17,17 @@ for (const [device, options] of [
 ] as const) {
   test(`on ${device} a user bets, kills the leader, rewinds and shares by keyboard`, async ({ open }) => {
     const { page } = await open('#/play?s=kill-the-leader', options);
-    await ready(page);
+    await waitForPlayground(page);
     await tabTo(page, button(page, 'Between 150'));
     await page.keyboard.press('Enter');
     await hasFocus(page, 'Pause');
     await page.keyboard.press('KeyK');
     await page.keyboard.press('Space');
     await hasFocus(page, 'Play');
-    await node(page, 'server-1', DOWN).waitFor();
-    const before = await microsOf(page);
+    await node(page, 'server-1', CRASHED_LABEL).waitFor();
+    const before = await getPositionMicros(page);
     await page.keyboard.press('Shift+ArrowLeft');
-    expect(await microsOf(page)).toBeLessThan(before);
+    expect(await getPositionMicros(page)).toBeLessThan(before);
     await node(page, 'server-1', 'leads').waitFor();
 
     await button(page, 'Share').press('Enter');
@@ -45,7 +45,7 @@ for (const [device, options] of [
 
 test('a drawer opened by keyboard gets the focus, and Esc returns it to the rail', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await ready(page);
+  await waitForPlayground(page);
   await tabTo(page, button(page, 'Story'));
   await page.keyboard.press('Enter');
   await hasFocus(page, 'What is it doing');
@@ -58,7 +58,7 @@ test('on a projector, the keyboard moves the focus between the lesson and the qu
   open,
 }) => {
   const { page } = await open('#/learn/01-work-queues?theme=projector', PROJECTOR);
-  await ready(page);
+  await waitForPlayground(page);
   const next = page.getByRole('navigation', { name: 'Cards' }).getByRole('button', { name: /^Next/ });
   await next.focus();
   await page.keyboard.press('KeyD');

@@ -4,16 +4,16 @@ import type { Page } from 'playwright';
 import { inject } from 'vitest';
 import {
   action,
-  arrived,
+  waitForSeek,
   button,
   expect,
-  microsOf,
-  playable,
-  ready,
+  getPositionMicros,
+  waitUntilPlayable,
+  waitForPlayground,
   scrubTo,
   test as visit,
 } from '../../support/journey.ts';
-import { expectSameRun, runOn, liveTest as test } from '../../support/liveRoom.ts';
+import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveRoom.ts';
 
 const goTo = (page: Page, fragment: string) =>
   page.evaluate((hash) => {
@@ -22,9 +22,9 @@ const goTo = (page: Page, fragment: string) =>
 
 /** Plays until `ms` of simulated time have passed. */
 async function playFor(presenter: Page, ms: number): Promise<void> {
-  const from = await microsOf(presenter);
+  const from = await getPositionMicros(presenter);
   await button(presenter, 'Play').click();
-  await expect.poll(() => microsOf(presenter)).toBeGreaterThan(from + ms * 1_000);
+  await expect.poll(() => getPositionMicros(presenter)).toBeGreaterThan(from + ms * 1_000);
 }
 
 test('participants compute the presenter’s run, whatever the presenter does', async ({ room }) => {
@@ -37,7 +37,7 @@ test('participants compute the presenter’s run, whatever the presenter does', 
   await presenter.keyboard.press('Escape');
 
   await goTo(presenter, '#/play?s=naive');
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await expectSameRun(presenter, phones);
 
   await playFor(presenter, 500);
@@ -60,11 +60,11 @@ test('participants compute the presenter’s run, whatever the presenter does', 
   await expectSameRun(presenter, phones);
 
   await goTo(presenter, '#/play?s=kill-the-leader');
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await playFor(presenter, 300);
   const late = await room.openPhone();
   await button(presenter, 'Pause').click();
-  await arrived(presenter);
+  await waitForSeek(presenter);
   await expectSameRun(presenter, [...phones, late]);
   await presenter.getByRole('button', { name: '3 here' }).waitFor();
 });
@@ -75,7 +75,7 @@ test('a participant’s bet does not start the run, and the presenter shows the 
   await presenter.getByRole('dialog').getByText('3 here').waitFor();
   await presenter.keyboard.press('Escape');
   await goTo(presenter, '#/play?s=naive');
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await presenter.getByText('0 of 3 have bet').waitFor();
 
   const answer = (page: Page, place: number) => page.locator('[data-answers] button').nth(place);
@@ -85,7 +85,7 @@ test('a participant’s bet does not start the run, and the presenter shows the 
   await phones[0]!.getByText('You bet “About 14, and nobody knows which”').waitFor();
   await phones[0]!.getByText('The wall plays the run.').waitFor();
   await expectSameRun(presenter, phones);
-  expect(await microsOf(presenter)).toBe(0);
+  expect(await getPositionMicros(presenter)).toBe(0);
 
   // The tally is hidden until the trainer reveals it.
   const getBar = (place: number) =>
@@ -112,13 +112,13 @@ test('a participant plays independently, then follows the presenter again', asyn
   await phone.getByText('Look at the wall.').waitFor();
   await presenter.keyboard.press('Escape');
   await goTo(presenter, '#/play?s=naive');
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await expectSameRun(presenter, [phone]);
 
   await phone.getByRole('button', { name: 'On my own' }).click();
   await button(phone, 'Kill a worker').click();
-  await expect.poll(() => microsOf(phone)).toBeGreaterThan(300_000);
-  expect(await microsOf(presenter)).toBe(0);
+  await expect.poll(() => getPositionMicros(phone)).toBeGreaterThan(300_000);
+  expect(await getPositionMicros(presenter)).toBe(0);
   await scrubTo(presenter, 700);
   await phone.getByRole('button', { name: 'With the wall' }).click();
   await expectSameRun(presenter, [phone]);
@@ -156,10 +156,10 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await presenter.getByRole('switch', { name: 'Everyone may break it' }).click();
   await presenter.keyboard.press('Escape');
   await goTo(presenter, '#/play?s=kill-the-leader');
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await button(presenter, 'Play').click();
   const actionFeed = presenter.getByRole('region', { name: 'What people do' });
-  await expect.poll(() => runOn(first)).toBeUndefined();
+  await expect.poll(() => getRunFingerprint(first)).toBeUndefined();
   await button(first, 'Kill the leader').click();
   await actionFeed.getByText('Pair 3 crashed the leader.').waitFor();
   await second.getByText('Pair 3 crashed the leader.').waitFor();
@@ -187,7 +187,7 @@ test('participants may inject faults, and the presenter shows who did', async ({
 
 visit('a static site neither requests nor caches the live chunk', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await ready(page);
+  await waitForPlayground(page);
   const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
   expect(requested.length).toBeGreaterThan(5);
   expect(requested.filter((name) => /\/live/.test(name))).toEqual([]);

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, playable } from '../../support/journey.ts';
+import { button, expect, waitUntilPlayable } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveRoom.ts';
 
 const open = (presenter: Page, preset: string) =>
@@ -15,7 +15,7 @@ test('the presenter opened last is in control, until another takes over', async 
   await first.getByRole('dialog').getByText('1 here').waitFor();
   await first.keyboard.press('Escape');
   await open(first, 'naive');
-  await playable(first);
+  await waitUntilPlayable(first);
   await phone.locator('[data-answers] button').first().click();
   await first.getByText('1 of 1 have bet').waitFor();
 
@@ -23,7 +23,7 @@ test('the presenter opened last is in control, until another takes over', async 
   await second.getByRole('dialog').getByText('1 here').waitFor();
   await second.keyboard.press('Escape');
   await open(second, 'kill-the-leader');
-  await playable(second);
+  await waitUntilPlayable(second);
   await expectSameRun(second, [phone]);
   expect(phone.url()).toContain('kill-the-leader');
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, LAPTOP, playable } from '../../support/journey.ts';
+import { button, expect, LAPTOP, waitUntilPlayable } from '../../support/journey.ts';
 import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
 
 const HOST = 'http://workshop.example/';
@@ -25,7 +25,7 @@ test('each session on a shared host has its own participants, even after a serve
     await presenter.evaluate((hash) => {
       location.hash = hash;
     }, `#/play?s=${presets[index]}`);
-    await playable(presenter);
+    await waitUntilPlayable(presenter);
   }
   const expectSeparateRuns = async () => {
     for (const [index, presenter] of presenters.entries()) {

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
-import { type BadNetwork, badNetwork, type Faults } from '../../support/badNetwork.ts';
-import { action, button, expect, LAPTOP, microsOf, playable, scrubTo } from '../../support/journey.ts';
+import { type FaultyProxy, startFaultyProxy, type ProxyFaults } from '../../support/badNetwork.ts';
+import { action, button, expect, LAPTOP, getPositionMicros, waitUntilPlayable, scrubTo } from '../../support/journey.ts';
 import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
 import { SECRET } from '../../support/liveServer.ts';
 
@@ -14,12 +14,12 @@ async function freeze(page: Page): Promise<() => Promise<void>> {
 }
 
 const test = liveTest.extend('connect', async ({ room }, { onCleanup }) => {
-  const networks: BadNetwork[] = [];
+  const networks: FaultyProxy[] = [];
   onCleanup(async () => {
     await Promise.all(networks.map(({ end }) => end()));
   });
-  return async (faults?: Faults) => {
-    const network = await badNetwork(room.port, faults);
+  return async (faults?: ProxyFaults) => {
+    const network = await startFaultyProxy(room.port, faults);
     networks.push(network);
     return network;
   };
@@ -34,15 +34,15 @@ test('presenter and participants show the same run despite network faults', asyn
   await presenter.evaluate(() => {
     location.hash = '#/play?s=naive';
   });
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await expectSameRun(presenter, phones);
 
   /** Seeks the presenter, kills a worker there, plays briefly and pauses. */
   const killWorkerAt = async (toMs: number) => {
     await scrubTo(presenter, toMs);
-    const from = await microsOf(presenter);
+    const from = await getPositionMicros(presenter);
     await action(presenter, 'Kill a worker').click();
-    await expect.poll(() => microsOf(presenter)).toBeGreaterThan(from + 100_000);
+    await expect.poll(() => getPositionMicros(presenter)).toBeGreaterThan(from + 100_000);
     await button(presenter, 'Pause').click();
   };
   await killWorkerAt(300);
@@ -76,7 +76,7 @@ test('a participant recovers automatically from a failed chunk load', async ({ r
   await isLost;
   await phone.getByText('Look at the wall.').waitFor();
   network.mend();
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await expectSameRun(presenter, [phone]);
 });
 

@@ -1,5 +1,5 @@
 import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { button, expect, playable } from '../../support/journey.ts';
+import { button, expect, waitUntilPlayable } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveRoom.ts';
 
 const LINK = linkToLesson({
@@ -21,7 +21,7 @@ test('a custom lesson works in a live session: for the presenter, the notes and 
     location.hash = link;
   }, LINK);
   await button(presenter, 'Begin').click();
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   await presenter.locator('[data-cards]').getByText('Who sends the invoices?').waitFor();
 
   const phone = await room.openPhone();

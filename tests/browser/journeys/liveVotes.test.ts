@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright';
-import { button, expect, faster, linkOf, playable } from '../../support/journey.ts';
-import { expectSameRun, runOn, liveTest as test } from '../../support/liveRoom.ts';
+import { button, expect, speedUpPlayback, getShareLink, waitUntilPlayable } from '../../support/journey.ts';
+import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveRoom.ts';
 
 const voteCard = (page: Page) => page.getByRole('region', { name: 'A vote' });
 
@@ -11,10 +11,10 @@ test('participants vote as servers, and the link replays their votes', async ({ 
   await presenter.getByRole('dialog').getByText('3 here').waitFor();
   await presenter.keyboard.press('Escape');
   await notes.getByRole('button', { name: 'You are the servers' }).click();
-  await playable(presenter);
+  await waitUntilPlayable(presenter);
   for (const [at, phone] of phones.entries()) await phone.getByText(`You are server ${at + 1}.`).waitFor();
   await expectSameRun(presenter, phones);
-  await faster(presenter);
+  await speedUpPlayback(presenter);
   await button(presenter, 'Play').click();
 
   const [first, second, third] = phones.map(voteCard) as [Locator, Locator, Locator];
@@ -48,12 +48,12 @@ test('participants vote as servers, and the link replays their votes', async ({ 
     .first()
     .waitFor();
 
-  const voted = await runOn(presenter);
-  const link = await linkOf(presenter);
+  const voted = await getRunFingerprint(presenter);
+  const link = await getShareLink(presenter);
   const again = await room.openPhone();
   await again.getByRole('button', { name: 'On my own' }).click();
   await again.evaluate((fragment) => {
     location.hash = fragment;
   }, link);
-  await expect.poll(() => runOn(again)).toBe(voted);
+  await expect.poll(() => getRunFingerprint(again)).toBe(voted);
 });

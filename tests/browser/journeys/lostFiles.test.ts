@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
-import { button, drop, expect, LOST_PART, PHONE, ready, test, type Visit } from '../../support/journey.ts';
+import { button, dropFileOnPage, expect, CHUNK_LOAD_ERROR, PHONE, waitForPlayground, test, type OpenedPage } from '../../support/journey.ts';
 
 /** Aborts requests for these chunks. Returns a function that waits until each has failed once, then unblocks them. */
 async function blockChunks(page: Page, ...names: readonly string[]): Promise<() => Promise<void>> {
@@ -18,10 +18,10 @@ async function blockChunks(page: Page, ...names: readonly string[]): Promise<() 
 }
 
 /** Expects only the errors that the browser logs for a failed request, and React for a caught chunk load error. */
-async function expectOnlyLoadErrors({ page, faults }: Visit): Promise<void> {
+async function expectOnlyLoadErrors({ page, faults }: OpenedPage): Promise<void> {
   await page.close();
   const isLoadError = (fault: string) =>
-    /^(failed|console): .*ERR_FAILED$/.test(fault) || LOST_PART.test(fault.replace('console: ', ''));
+    /^(failed|console): .*ERR_FAILED$/.test(fault) || CHUNK_LOAD_ERROR.test(fault.replace('console: ', ''));
   expect(faults.splice(0).filter((fault) => !isLoadError(fault))).toEqual([]);
 }
 
@@ -67,7 +67,7 @@ test('drawing and captions recover as soon as the network is back', async ({ ope
   await blockChunks(page, 'drawing');
   const unblock = await blockChunks(page, 'drawingWorker', 'browserWorker');
   await goTo(page, '#/play?s=naive');
-  await ready(page);
+  await waitForPlayground(page);
   await unblock();
   // Wait for both workers, so that the run doesn't end before they start.
   await expect.poll(() => page.workers().length).toBe(2);
@@ -100,9 +100,9 @@ test('a rule that could not be run shows an error, and runs on the next click', 
 test('a lesson file that could not be opened shows an error', async ({ open }) => {
   const visit = await open('#/play?s=naive');
   const { page } = visit;
-  await ready(page);
+  await waitForPlayground(page);
   await blockChunks(page, 'lessons');
-  await drop(page, 'mine.json', Buffer.from('{ "cards": [] }'));
+  await dropFileOnPage(page, 'mine.json', Buffer.from('{ "cards": [] }'));
   await page.getByText('The file mine.json needs a part of this page that could not be loaded').waitFor();
   await expectOnlyLoadErrors(visit);
 });

@@ -1,10 +1,10 @@
-import { expect, LAPTOP, microsOf, PHONE, ready, tapView, test } from '../../support/journey.ts';
+import { expect, LAPTOP, getPositionMicros, PHONE, waitForPlayground, tapView, test } from '../../support/journey.ts';
 
 const QUESTION = 'Who said what to whom, and when?';
 
 test('the Messages view can be navigated by keyboard, and a click opens an explanation', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader-scripted&t=950', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await page.getByText('Messages', { exact: true }).click();
   const messages = page.getByRole('region', { name: QUESTION });
   await messages.waitFor();
@@ -15,10 +15,10 @@ test('the Messages view can be navigated by keyboard, and a click opens an expla
       return status.textContent();
     })
     .toMatch(/./);
-  const before = { words: await status.textContent(), micros: await microsOf(page) };
+  const before = { words: await status.textContent(), micros: await getPositionMicros(page) };
   await page.keyboard.press('ArrowLeft');
   await expect.poll(() => status.textContent()).not.toBe(before.words);
-  expect(await microsOf(page)).toBeLessThanOrEqual(before.micros);
+  expect(await getPositionMicros(page)).toBeLessThanOrEqual(before.micros);
 
   // Clicking a name, at the left of its lane, asks what the process is waiting for or why it is down.
   const { x, y, height } = (await messages.boundingBox())!;
@@ -30,7 +30,7 @@ test('the Messages view can be navigated by keyboard, and a click opens an expla
 
 test('the Messages view opens on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=worker-dies&t=9000', PHONE);
-  await ready(page);
+  await waitForPlayground(page);
   await tapView(page, 'Messages');
   await page.getByRole('region', { name: QUESTION }).waitFor();
   await tapView(page, 'Picture');

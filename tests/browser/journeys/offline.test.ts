@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
-import { button, expect, test as journey, LAPTOP, newDevice, ready } from '../../support/journey.ts';
+import { button, expect, test as journey, LAPTOP, newDevice, waitForPlayground } from '../../support/journey.ts';
 
 const MIME_TYPES: { readonly [extension: string]: string } = {
   '.css': 'text/css',
@@ -76,7 +76,7 @@ test('once the offline notice shows, a rule can be written and run offline', asy
   await page.reload();
   await page.getByText('All 3 hold.').waitFor();
   await page.goto(`${host.url}#/play?s=kill-the-leader`);
-  await ready(page);
+  await waitForPlayground(page);
 });
 
 test('after a hard reload, the offline notice waits until the service worker controls the page', async ({
@@ -120,7 +120,7 @@ test('an open tab survives a deployment, and loads the new version on request', 
   rmSync(join(host.folder, 'assets'), { recursive: true });
   await page.goto(`${host.url}#/play?s=kill-the-leader`);
   await page.reload();
-  await ready(page);
+  await waitForPlayground(page);
   await button(page, 'Play').click();
 
   cpSync(join(inject('pageFolder'), 'assets'), join(host.folder, 'assets'), { recursive: true });

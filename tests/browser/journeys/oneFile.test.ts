@@ -11,10 +11,10 @@ import {
   expect,
   test as journey,
   LAPTOP,
-  microsOf,
+  getPositionMicros,
   newDevice,
-  playable,
-  ready,
+  waitUntilPlayable,
+  waitForPlayground,
 } from '../../support/journey.ts';
 
 const SITE = 'https://example.org/lockstep/';
@@ -43,7 +43,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
   );
   await page.route(`**/${ONE_FILE}`, (route) => route.fulfill({ contentType: 'text/html', body: html }));
   await page.goto(`${inject('pageUrl')}#/play?s=naive`);
-  await ready(page);
+  await waitForPlayground(page);
   await button(page, 'Share').click();
   const download = page.waitForEvent('download');
   await button(page, 'Save for offline · 2\\.\\d MB').click();
@@ -78,7 +78,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
 
 test('the file opens the run from which it was saved, and can navigate to others', async ({ disk }) => {
   const page = await disk.open();
-  await ready(page);
+  await waitForPlayground(page);
   expect(page.url()).toContain('#/play?s=naive');
   await button(page, 'Share').click();
   // Shared links point to the site, for people without the file. The file doesn't offer itself for download.
@@ -89,7 +89,7 @@ test('the file opens the run from which it was saved, and can navigate to others
     location.hash = '#/';
   });
   await page.getByRole('link', { name: /^A worker crashes with a job/ }).click();
-  await ready(page);
+  await waitForPlayground(page);
   await page.close();
 });
 
@@ -97,10 +97,10 @@ test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id 
   'a run of the world %s plays from disk, with captions',
   async ([, preset], { disk }) => {
     const page = await disk.open(`#/play?s=${preset}`);
-    await playable(page);
-    const opened = await microsOf(page);
+    await waitUntilPlayable(page);
+    const opened = await getPositionMicros(page);
     await button(page, 'Play').click();
-    await expect.poll(() => microsOf(page)).toBeGreaterThan(opened);
+    await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(opened);
     await page.locator('[role="status"] p').first().waitFor();
     await page.close();
   },
@@ -116,7 +116,7 @@ test('a lesson runs a TypeScript rule, and “Why?” answers', async ({ disk })
   await page.close();
 
   const other = await disk.open('#/play?s=naive');
-  await playable(other);
+  await waitUntilPlayable(other);
   await button(other, 'Play').click();
   await button(other, 'Why\\?').click();
   await other.getByText('nobody tries again').first().waitFor();

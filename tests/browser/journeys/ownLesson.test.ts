@@ -1,4 +1,4 @@
-import { button, expect, LAPTOP, PHONE, playable, test } from '../../support/journey.ts';
+import { button, expect, LAPTOP, PHONE, waitUntilPlayable, test } from '../../support/journey.ts';
 
 test('several runs become a custom lesson, whose link opens on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
@@ -26,7 +26,7 @@ test('several runs become a custom lesson, whose link opens on a phone', async (
   await phone.getByRole('heading', { name: 'Where did invoice 17 go?' }).waitFor();
   await phone.getByText('First, look who leads.').waitFor();
   await phone.getByRole('listitem').filter({ hasText: 'wedding-1.jpg' }).getByRole('button').click();
-  await playable(phone);
+  await waitUntilPlayable(phone);
   await phone.getByText('How many of the first 20 photos get done?').first().waitFor();
 });
 

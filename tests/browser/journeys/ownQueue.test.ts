@@ -1,4 +1,4 @@
-import { button, expect, playable, test } from '../../support/journey.ts';
+import { button, expect, waitUntilPlayable, test } from '../../support/journey.ts';
 
 /** Forty invoices, two workers, and an outage in which eight of them are lost. */
 function createInvoiceLog(): string {
@@ -16,7 +16,7 @@ function createInvoiceLog(): string {
 
 test('an imported queue log replays, and its names are never stored or shared', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await playable(page);
+  await waitUntilPlayable(page);
   await button(page, 'Share').click();
   await page
     .getByLabel('Scenario file')

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { BufferSource, Input, MP4 } from 'mediabunny';
 import type { Page } from 'playwright';
 import {
-  accessibilityFaults,
+  findAccessibilityViolations,
   button,
-  drop,
+  dropFileOnPage,
   expect,
-  linkOf,
-  microsOf,
-  playable,
-  ready,
+  getShareLink,
+  getPositionMicros,
+  waitUntilPlayable,
+  waitForPlayground,
   scrubTo,
   test,
 } from '../../support/journey.ts';
@@ -25,34 +25,34 @@ async function download(page: Page, region: string, name: string): Promise<Buffe
 
 test('dropping an exported image opens its run at the saved time', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
-  await ready(page);
+  await waitForPlayground(page);
   await page.getByRole('button', { name: /^Kill a worker/ }).click();
   await button(page, 'Pause').click();
   await scrubTo(page, 3_000);
-  const link = await linkOf(page);
+  const link = await getShareLink(page);
   await button(page, 'Share').click();
   const picture = await download(page, 'Picture', 'Save');
   expect([picture.readUInt32BE(16), picture.readUInt32BE(20)]).toEqual([1200, 630]);
 
   const { page: start } = await open();
   await start.getByRole('button', { name: 'Open its log …' }).waitFor();
-  await drop(start, 'a.png', picture);
-  await playable(start);
-  expect(await linkOf(start)).toBe(link);
+  await dropFileOnPage(start, 'a.png', picture);
+  await waitUntilPlayable(start);
+  expect(await getShareLink(start)).toBe(link);
 
   // Dropping it again seeks back, although the URL is unchanged.
-  await ready(start);
+  await waitForPlayground(start);
   await scrubTo(start, 1_000);
-  await drop(start, 'a.png', picture);
-  await expect.poll(() => microsOf(start)).toBe(3_000_000);
+  await dropFileOnPage(start, 'a.png', picture);
+  await expect.poll(() => getPositionMicros(start)).toBe(3_000_000);
 
-  await drop(start, 'holiday.png', picture.subarray(0, 30));
+  await dropFileOnPage(start, 'holiday.png', picture.subarray(0, 30));
   await start.getByText('There is no link to a run in the picture holiday.png').waitFor();
 });
 
 test('an exported clip is animated', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
-  await ready(page);
+  await waitForPlayground(page);
   await button(page, 'Share').click();
   const gif = await download(page, 'Clip', 'GIF');
   const { frames, isMoving } = await page.evaluate(async (text) => {
@@ -81,5 +81,5 @@ test('an exported clip is animated', async ({ open }) => {
     // The GIF shows the same clip at ten frames a second.
     expect(await video.computeDuration()).toBeCloseTo(frames / 10, 0);
   }
-  expect(await accessibilityFaults(page, 'dialog')).toEqual([]);
+  expect(await findAccessibilityViolations(page, 'dialog')).toEqual([]);
 });

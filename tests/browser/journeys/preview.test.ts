@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, inject } from 'vitest';
 import { createPreview, renderPreviewPage, shared } from '../../../scripts/previews.ts';
-import { expect, microsOf, ready, test, type Visit } from '../../support/journey.ts';
+import { expect, getPositionMicros, waitForPlayground, test, type OpenedPage } from '../../support/journey.ts';
 
 /** The URL of a scenario's preview page, with a time. */
 const PREVIEW_PATH = 's/naive/#t=2500';
@@ -14,10 +14,10 @@ beforeAll(() => {
   writeFileSync(join(folder, 'index.html'), renderPreviewPage(createPreview(scenario), inject('pageUrl')));
 });
 
-async function expectSharedRun({ page }: Visit): Promise<void> {
-  await ready(page);
+async function expectSharedRun({ page }: OpenedPage): Promise<void> {
+  await waitForPlayground(page);
   expect(page.url()).toBe(`${inject('pageUrl')}#/play?s=naive&t=2500`);
-  expect(await microsOf(page)).toBe(2_500_000);
+  expect(await getPositionMicros(page)).toBe(2_500_000);
 }
 
 test('a preview page redirects to its run at the shared time', async ({ open }) => {

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, menuItem, PHONE, PROJECTOR, ready, test } from '../../support/journey.ts';
+import { button, expect, menuItem, PHONE, PROJECTOR, waitForPlayground, test } from '../../support/journey.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
 
@@ -21,7 +21,7 @@ async function openNotes(page: Page): Promise<Page> {
 
 test('the notes follow and control the projected page, across reloads of either', async ({ open }) => {
   const { page } = await open('#/learn/03-leader-election?theme=projector', PROJECTOR);
-  await ready(page);
+  await waitForPlayground(page);
   await next(page).click();
   const notes = await openNotes(page);
   await waitForNotesCard(notes, 'Context · 2');
@@ -67,7 +67,7 @@ test('on another device, the notes work without a remote control and say so', as
 
 test('the stage loads a card’s run, and waits for Play', async ({ open }) => {
   const { page } = await open('#/learn/02-sharing-work?stage=observe&theme=projector', PROJECTOR);
-  await ready(page);
+  await waitForPlayground(page);
   const notes = await openNotes(page);
   for (const card of [2, 3, 4, 5]) {
     await next(notes).click();

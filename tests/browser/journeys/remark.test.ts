@@ -1,10 +1,10 @@
-import { button, expect, faster, LAPTOP, linkOf, microsOf, PHONE, ready, test } from '../../support/journey.ts';
+import { button, expect, speedUpPlayback, LAPTOP, getShareLink, getPositionMicros, PHONE, waitForPlayground, test } from '../../support/journey.ts';
 
 test('a remark pauses a shared run and highlights its targets; an earlier action marks it as stale', async ({
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=900', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await button(page, 'Add a remark').click();
   await page.getByRole('textbox', { name: 'Your remark' }).waitFor();
   await page.keyboard.type('Server 4 waits ');
@@ -17,7 +17,7 @@ test('a remark pauses a shared run and highlights its targets; an earlier action
   await page.getByText('Server 4 waits for a sign of life.').waitFor();
 
   // The link opens at that moment; played from the start, the run stops there.
-  const { page: reader } = await open(await linkOf(page), PHONE);
+  const { page: reader } = await open(await getShareLink(page), PHONE);
   const waitForRemark = async () => {
     await reader.getByText('Server 4 waits for a sign of life.').waitFor();
     await reader.locator('[data-address="server-4"] [data-meant]').waitFor({ state: 'attached' });
@@ -25,7 +25,7 @@ test('a remark pauses a shared run and highlights its targets; an earlier action
   await waitForRemark();
   await reader.locator('body').press('r');
   await reader.getByText('Server 4 waits for a sign of life.').waitFor({ state: 'detached' });
-  await faster(reader);
+  await speedUpPlayback(reader);
   await button(reader, 'Play').click();
   await waitForRemark();
   await button(reader, 'Play').waitFor();
@@ -48,5 +48,5 @@ test('a remark pauses a shared run and highlights its targets; an earlier action
   await button(page, 'Share').click();
   await page.getByText('One remark may no longer be true').waitFor();
   await button(page, 'Look at it').click();
-  await expect.poll(() => microsOf(page)).toBe(900_000);
+  await expect.poll(() => getPositionMicros(page)).toBe(900_000);
 });

@@ -1,20 +1,20 @@
 import type { Page } from 'playwright';
 import { type Box, overlap } from '../../../src/scene/parts/box.ts';
 import {
-  accessibilityFaults,
+  findAccessibilityViolations,
   action,
   button,
-  DOWN,
-  excessWidth,
+  CRASHED_LABEL,
+  getHorizontalOverflow,
   expect,
   LAPTOP,
   node,
   PHONE,
-  PHONE_ON_ITS_SIDE,
+  PHONE_LANDSCAPE,
   PROJECTOR,
-  ready,
+  waitForPlayground,
   scrubTo,
-  stageOf,
+  getStageRegion,
   test,
 } from '../../support/journey.ts';
 
@@ -23,7 +23,7 @@ const SCENARIOS = ['kill-the-leader', 'naive', 'kill-the-coordinator'];
 
 /** The bounding box of everything drawn on the stage, including text. */
 function getDrawnBounds(page: Page): Promise<Box> {
-  return stageOf(page).evaluate((stage) => {
+  return getStageRegion(page).evaluate((stage) => {
     const boxes = [...stage.querySelectorAll('svg :is(path, rect, circle, text)')]
       .map((mark) => mark.getBoundingClientRect())
       .filter(({ width, height }) => width + height > 0);
@@ -42,14 +42,14 @@ for (const [device, theme, options, minCoverage, discPx] of [
   ['a laptop', 'light', LAPTOP, 0.75, 96],
   ['a projector', 'projector', PROJECTOR, 0.8, 96],
   ['a phone', 'dark', PHONE, 0.6, 64],
-  ['a phone on its side', 'light', PHONE_ON_ITS_SIDE, 0.6, 48],
+  ['a phone on its side', 'light', PHONE_LANDSCAPE, 0.6, 48],
 ] as const) {
   test(`on ${device} the stage covers most of the page, and the scene fills it, in every world`, async ({ open }) => {
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}&theme=${theme}`, options);
-      await ready(page);
+      await waitForPlayground(page);
       const { width, height } = options.viewport;
-      const stage = (await stageOf(page).boundingBox())!;
+      const stage = (await getStageRegion(page).boundingBox())!;
       expect((stage.width * stage.height) / (width * height), scenario).toBeGreaterThanOrEqual(minCoverage);
       const spans = async () => {
         const drawn = await getDrawnBounds(page);
@@ -62,8 +62,8 @@ for (const [device, theme, options, minCoverage, discPx] of [
       }
       const kill = (await action(page, 'Kill').boundingBox())!;
       expect(kill.y + kill.height).toBeLessThanOrEqual(height);
-      expect(await excessWidth(page)).toBeLessThanOrEqual(0);
-      expect(await accessibilityFaults(page), scenario).toEqual([]);
+      expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
+      expect(await findAccessibilityViolations(page), scenario).toEqual([]);
       await page.close();
     }
   });
@@ -85,12 +85,12 @@ function getClippedActions(page: Page): Promise<readonly (string | null)[]> {
 
 for (const [device, viewport] of [
   ['a narrow phone', { width: 320, height: 640 }],
-  ['a phone on its side', PHONE_ON_ITS_SIDE.viewport],
+  ['a phone on its side', PHONE_LANDSCAPE.viewport],
 ] as const)
   test(`on ${device} the headline and the actions are not clipped, and nothing covers the nodes`, async ({ open }) => {
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}`, { ...PHONE, viewport });
-      await ready(page);
+      await waitForPlayground(page);
       expect(await getClippedActions(page), scenario).toEqual([]);
       const headline = page.locator('header p');
       const cut = await headline.evaluate((line) => [
@@ -104,7 +104,7 @@ for (const [device, viewport] of [
       await card.waitFor({ state: 'hidden' });
       await button(page, 'Lesson').click();
       await card.getByRole('button').nth(1).click();
-      const stage = (await stageOf(page).boundingBox())!;
+      const stage = (await getStageRegion(page).boundingBox())!;
       expect(overlap((await button(page, '.*You bet').boundingBox())!, stage), scenario).toBe(false);
 
       for (const one of [page.locator('[data-address]').first(), page.locator('[data-address]').last()]) {
@@ -120,7 +120,7 @@ for (const [device, viewport] of [
 
 test('on a phone, the action row still fits after a label changes', async ({ open }) => {
   const { page } = await open('#/play?s=retry-at-once&t=6000', PHONE);
-  await ready(page);
+  await waitForPlayground(page);
   await action(page, 'Photo store back').waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   await scrubTo(page, 1_000);
@@ -134,9 +134,9 @@ test('notices, bets and actions cause no layout shift; a drawer narrows the stag
 }) => {
   for (const options of [LAPTOP, PHONE]) {
     const { page } = await open('#/play?s=kill-the-leader&e=999', { ...options, serviceWorkers: 'allow' });
-    await ready(page);
-    const first = await stageOf(page).boundingBox();
-    const expectNoLayoutShift = async () => expect(await stageOf(page).boundingBox()).toEqual(first);
+    await waitForPlayground(page);
+    const first = await getStageRegion(page).boundingBox();
+    const expectNoLayoutShift = async () => expect(await getStageRegion(page).boundingBox()).toEqual(first);
     // Wait until all lazy chunks have been prefetched.
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await expectNoLayoutShift();
@@ -150,13 +150,13 @@ test('notices, bets and actions cause no layout shift; a drawer narrows the stag
     await button(page, 'Pause').waitFor();
     await expectNoLayoutShift();
     await action(page, 'Kill the leader').click();
-    await node(page, 'server-1', DOWN).waitFor();
+    await node(page, 'server-1', CRASHED_LABEL).waitFor();
     await expectNoLayoutShift();
     if (options === PHONE) await button(page, 'More').click();
     await button(page, 'Promises').click();
     const drawer = page.getByRole('complementary', { name: 'Promises' });
     await drawer.waitFor();
-    const beside = (await stageOf(page).boundingBox())!;
+    const beside = (await getStageRegion(page).boundingBox())!;
     expect(beside.height).toBe(first!.height);
     expect(first!.width - beside.width).toBe(options === PHONE ? 0 : (await drawer.boundingBox())!.width);
     await page.close();
@@ -168,13 +168,13 @@ test('a whole-run analysis leaves over half of the stage visible, and focus scro
 }) => {
   for (const options of [LAPTOP, PROJECTOR]) {
     const { page } = await open('#/play?s=exponential&set=workers:12', options);
-    await ready(page);
-    const { height } = (await stageOf(page).boundingBox())!;
+    await waitForPlayground(page);
+    const { height } = (await getStageRegion(page).boundingBox())!;
     await button(page, 'Promises').click();
     await button(page, 'Where is it weak').click();
     const answer = page.getByRole('region', { name: 'Where is it weak?' });
     await answer.getByText(/^In a red moment/).waitFor();
-    expect((await stageOf(page).boundingBox())!.height / height).toBeGreaterThan(0.5);
+    expect((await getStageRegion(page).boundingBox())!.height / height).toBeGreaterThan(0.5);
     const last = answer.getByRole('listitem').last().getByRole('button').first();
     await last.focus();
     const seen = (await answer.boundingBox())!;
@@ -187,7 +187,7 @@ test('a whole-run analysis leaves over half of the stage visible, and focus scro
 
 test('dragging the bottom sheet opens it halfway, then fully, then closes it', async ({ open }) => {
   const { page } = await open('#/play?s=naive', PHONE);
-  await ready(page);
+  await waitForPlayground(page);
   const rail = page.getByRole('navigation', { name: 'Drawers' });
   const dragTo = async (toY: number) => {
     const { x, y } = (await rail.boundingBox())!;
@@ -209,7 +209,7 @@ test('dragging the bottom sheet opens it halfway, then fully, then closes it', a
 
 test('full screen shows only the stage, the actions and the timeline', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await button(page, 'Full screen').click();
   await page.getByRole('heading', { level: 1 }).waitFor({ state: 'hidden' });
   expect(await page.getByRole('navigation', { name: 'Drawers' }).isVisible()).toBe(false);

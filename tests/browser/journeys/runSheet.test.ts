@@ -1,7 +1,7 @@
-import { openings } from '../../../src/worlds/openings.prepared.ts';
+import { lessonDefaults } from '../../../src/worlds/openings.prepared.ts';
 import { expect, test } from '../../support/journey.ts';
 
-for (const { id } of openings)
+for (const { id } of lessonDefaults)
   test(`the run sheet of ${id} prints on two pages`, async ({ open }) => {
     const { page } = await open(`#/run-sheet/${id}`);
     await page.getByRole('heading', { name: 'When this happens' }).waitFor();

@@ -2,19 +2,19 @@ import type { Locator, Page } from 'playwright';
 import {
   action,
   button,
-  excessWidth,
+  getHorizontalOverflow,
   expect,
   LAPTOP,
-  linkOf,
+  getShareLink,
   menuItem,
-  microsOf,
+  getPositionMicros,
   node,
   PHONE,
-  PHONE_ON_ITS_SIDE,
+  PHONE_LANDSCAPE,
   PROJECTOR,
-  playable,
-  ready,
-  stageOf,
+  waitUntilPlayable,
+  waitForPlayground,
+  getStageRegion,
   tapView,
   test,
 } from '../../support/journey.ts';
@@ -56,25 +56,25 @@ async function expectElection(page: Page, kill: () => Promise<void>): Promise<vo
 
 test('on a laptop, K in the States view turns a follower into a candidate and a leader', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await clickView(page, 'States');
   await expectElection(page, () => page.keyboard.press('k'));
 });
 
 test('on a phone, a tap on Kill does the same', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
-  await ready(page);
+  await waitForPlayground(page);
   await tapView(page, 'States');
   await expectElection(page, () => action(page, 'Kill').tap());
 });
 
 test('the arrows and Space drive the run after a click on the switch, and the switch after Tab', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await clickView(page, 'States');
   await chart(page).waitFor();
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => microsOf(page)).toBeGreaterThan(600_000);
+  await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(600_000);
   expect(await page.getByRole('radio', { name: 'States' }).isChecked()).toBe(true);
   await page.keyboard.press('Space');
   await button(page, 'Pause').waitFor();
@@ -83,18 +83,18 @@ test('the arrows and Space drive the run after a click on the switch, and the sw
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
-  await stageOf(page).waitFor();
+  await getStageRegion(page).waitFor();
 });
 
 test('“Show its states” opens the chart of that process, and so do its link, a reload and an embed', async ({
   open,
 }) => {
   const { page } = await open('#/play?s=naive&t=600', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await node(page, 'producer-1').click();
   await menuItem(page, /^Show its states/).click();
   await token(page, /^Producer 1:/).waitFor();
-  const link = await linkOf(page);
+  const link = await getShareLink(page);
   expect(link).toMatch(/sel=producer-1&view=states/);
 
   await expect.poll(() => page.url()).toContain('view=states');
@@ -110,7 +110,7 @@ test('“Show its states” opens the chart of that process, and so do its link,
 
 test('a process with a single state offers no chart', async ({ open }) => {
   const { page } = await open('#/play?s=poison&t=15000', LAPTOP);
-  await ready(page);
+  await waitForPlayground(page);
   await node(page, 'dead-letter-queue').press('Enter');
   await menuItem(page, /^Inspect/).waitFor();
   expect(await menuItem(page, /^Show its states/).count()).toBe(0);
@@ -122,7 +122,7 @@ test('a self-learner opens a card in the States view, and the next stage shows t
   await token(page, /^Worker 1:/).waitFor();
   await button(page, 'Lesson').tap();
   await button(page, 'Next: Discuss').tap();
-  await stageOf(page).waitFor();
+  await getStageRegion(page).waitFor();
   expect(page.url()).not.toContain('view=');
 });
 
@@ -140,14 +140,14 @@ test('the bar stays on one line at every width, with touch-sized targets on phon
   const { page } = await open('#/learn/04-consensus?stage=context&t=600', PHONE);
   const bar = page.locator('header', { has: page.getByRole('button', { name: 'Share' }) });
   await button(page, 'The stage shows').waitFor();
-  const sizes = [{ width: 320, height: 640 }, PHONE.viewport, PHONE_ON_ITS_SIDE.viewport];
+  const sizes = [{ width: 320, height: 640 }, PHONE.viewport, PHONE_LANDSCAPE.viewport];
   for (const size of [...sizes, { width: 740, height: 900 }, PROJECTOR.viewport]) {
     await page.setViewportSize(size);
     const control = sizes.includes(size) ? button(page, 'The stage shows') : bar.getByRole('radiogroup');
     const box = await control.boundingBox();
     expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     expect(await bar.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
-    expect(await excessWidth(page)).toBe(0);
+    expect(await getHorizontalOverflow(page)).toBe(0);
   }
 });
 
@@ -158,7 +158,7 @@ liveTest(
     await presenter.getByRole('dialog').waitFor();
     await presenter.keyboard.press('Escape');
     await presenter.evaluate(() => location.assign('#/play?s=naive&t=600'));
-    await playable(presenter);
+    await waitUntilPlayable(presenter);
     const phone = await room.openPhone();
     await expectSameRun(presenter, [phone]);
 
@@ -175,10 +175,10 @@ liveTest(
 
     await button(phone, 'On my own').tap();
     await clickView(presenter, 'Picture');
-    await stageOf(late).waitFor();
+    await getStageRegion(late).waitFor();
     expect(await chart(phone).isVisible()).toBe(true);
     await button(phone, 'With the wall').tap();
-    await stageOf(phone).waitFor();
+    await getStageRegion(phone).waitFor();
 
     // Opening a run resets a participant's view, although the presenter's view is unchanged.
     await clickView(presenter, 'States');
@@ -209,8 +209,8 @@ liveTest('a card switches presenter and participants to States, and its neighbou
   await presenter.keyboard.press('PageDown');
   await presenter.getByText('The old leader still wakes up').waitFor();
   await turn('PageDown', leaderState);
-  await turn('PageUp', stageOf);
+  await turn('PageUp', getStageRegion);
   await turn('PageDown', leaderState);
-  await turn('PageDown', stageOf);
+  await turn('PageDown', getStageRegion);
   expect(presenter.url()).toContain('stage=discuss');
 });

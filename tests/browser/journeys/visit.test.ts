@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, drawerOf, expect, menuItem, stopTheClock, test } from '../../support/journey.ts';
+import { button, readDrawer, expect, menuItem, freezeClock, test } from '../../support/journey.ts';
 
 const scrubBar = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 const isPlaying = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true }).isVisible();
@@ -17,7 +17,7 @@ async function seekTo(page: Page, ms: number): Promise<void> {
 
 /** The time at which worker 2 crashed, found by clicking its row in the log. */
 async function getCrashMicros(page: Page): Promise<string> {
-  await drawerOf(page, 'Story');
+  await readDrawer(page, 'Story');
   await page
     .getByRole('complementary', { name: 'Story' })
     .getByRole('button', { name: /Worker 2 crashes/i })
@@ -29,7 +29,7 @@ async function getCrashMicros(page: Page): Promise<string> {
 test('the URL includes a recent action while the run plays', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await ready(page);
-  await stopTheClock(page);
+  await freezeClock(page);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.clock.runFor(2_000);
   await page.locator('[data-address="worker-2"]').click();

@@ -4,7 +4,7 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inject } from 'vitest';
-import { button, expect, LAPTOP, newDevice, playable, ready, test as visit } from '../../support/journey.ts';
+import { button, expect, LAPTOP, newDevice, waitUntilPlayable, waitForPlayground, test as visit } from '../../support/journey.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const SAMPLES = join(ROOT, 'tests/cases/own');
@@ -75,8 +75,8 @@ test('the page plays the latest log in a folder, then each new one, and asks abo
 
 visit('a static site does not request logs', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await playable(page);
-  await ready(page);
+  await waitUntilPlayable(page);
+  await waitForPlayground(page);
   const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
   expect(requested.length).toBeGreaterThan(5);
   expect(requested.filter((name) => /watch/i.test(name))).toEqual([]);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { arrived, button, expect, LAPTOP, PHONE } from '../../support/journey.ts';
-import { expectSameRun, runOn, liveTest as test } from '../../support/liveRoom.ts';
+import { waitForSeek, button, expect, LAPTOP, PHONE } from '../../support/journey.ts';
+import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveRoom.ts';
 
 const ANSWER = 'In a table, and nobody would notice.';
 
@@ -41,14 +41,14 @@ test('a trainer leads Workshop 1 from the first card to the last, with six phone
   await notes.getByRole('switch', { name: 'Everyone may break it' }).click();
   await notes.getByRole('button', { name: 'Play' }).click();
   // The participant's run is playing too.
-  await expect.poll(() => runOn(first)).toBeUndefined();
+  await expect.poll(() => getRunFingerprint(first)).toBeUndefined();
   await button(first, 'Kill a worker').click();
   await presenter
     .getByRole('region', { name: 'What people do' })
     .getByText(/ crashed worker/)
     .waitFor();
   await notes.getByRole('button', { name: 'Pause' }).click();
-  await arrived(presenter);
+  await waitForSeek(presenter);
   await expectSameRun(presenter, phones);
 
   await nextUntil(notes, /^Discuss · 2/);

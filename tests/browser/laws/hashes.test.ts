@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import hashes from '../../laws/hashes.json';
-import { hashesOfFixedRuns } from '../../support/fixedRuns.ts';
+import { computeFixedRunHashes } from '../../support/fixedRuns.ts';
 
 it('every preset has the same hash in Chromium as in Node', () => {
-  expect(hashesOfFixedRuns()).toEqual(hashes);
+  expect(computeFixedRunHashes()).toEqual(hashes);
 });

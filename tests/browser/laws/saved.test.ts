@@ -1,8 +1,8 @@
 import { expect, inject, test } from 'vitest';
-import { rowsOfRuns } from '../../support/savedRows.ts';
+import { computeHindsightRows } from '../../support/savedRows.ts';
 
 test('“What would have saved it?” gives the same rows in Node and in Chromium', () => {
-  const browserRows = rowsOfRuns();
+  const browserRows = computeHindsightRows();
   expect(browserRows).toEqual(inject('nodeRows'));
   for (const rows of Object.values(browserRows)) expect(rows).not.toBe('[]');
 });

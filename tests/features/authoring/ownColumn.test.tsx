@@ -1,10 +1,10 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { OwnColumn } from '../../../src/features/authoring/lessons/OwnColumn.tsx';
-import { keepLesson, readLessons } from '../../../src/state/kept.ts';
+import { CustomLessonSidebar } from '../../../src/features/authoring/lessons/OwnColumn.tsx';
+import { saveLesson, readLessons } from '../../../src/state/kept.ts';
 import { setLessonPosition } from '../../../src/state/lessonPosition.ts';
-import { renderIn, sessionOf } from '../panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../panels/withSession.tsx';
 
 beforeEach(async () => {
   localStorage.clear();
@@ -20,12 +20,12 @@ const current = () => document.querySelector('[aria-current=step]');
 
 /** Renders a lesson of three cards, with the second one current. */
 function openLesson(): void {
-  keepLesson({
+  saveLesson({
     key: 'mine',
     lesson: { format: 1, title: 'Mine', cards: [{ say: 'One' }, { run: { preset: 'naive' } }, { say: 'Three' }] },
   });
   setLessonPosition({ key: 'mine', card: 1 });
-  renderIn(sessionOf('naive'), <OwnColumn onClose={() => {}} />);
+  renderWithSession(createTestSession('naive'), <CustomLessonSidebar onClose={() => {}} />);
 }
 
 test('removing the current card leaves no card selected', async () => {

@@ -1,9 +1,9 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import OwnPage from '../../../src/features/authoring/lessons/OwnPage.tsx';
-import { followOwn } from '../../../src/features/authoring/lessons/ofLink.ts';
+import CustomLessonPage from '../../../src/features/authoring/lessons/OwnPage.tsx';
+import { followCustomLesson } from '../../../src/features/authoring/lessons/ofLink.ts';
 import { linkToLesson, withoutPresenterNotes } from '../../../src/simulation/scenarios/customLesson.ts';
-import { keepLesson, readLessons } from '../../../src/state/kept.ts';
+import { saveLesson, readLessons } from '../../../src/state/kept.ts';
 import { getLessonPosition, setLessonPosition } from '../../../src/state/lessonPosition.ts';
 
 beforeEach(() => {
@@ -16,7 +16,7 @@ const LESSON = { format: 1, title: 'Where did invoice 17 go?', cards: [{ say: 'T
 function renderNamedLesson(name: string, response: Response) {
   const fetchMock = vi.fn(async (_: URL) => response);
   vi.stubGlobal('fetch', fetchMock);
-  render(<OwnPage name={name} query={new URLSearchParams()} />);
+  render(<CustomLessonPage name={name} query={new URLSearchParams()} />);
   return fetchMock;
 }
 
@@ -39,21 +39,21 @@ test.each([
 
 test('an author who opens their own link keeps the notes that the link omits', async () => {
   const lesson = { ...LESSON, format: 1 as const, cards: [{ say: 'Talk about it.', notes: 'Wait for the last row.' }] };
-  keepLesson({ key: 'mine', lesson });
+  saveLesson({ key: 'mine', lesson });
   const link = linkToLesson(withoutPresenterNotes(lesson))!;
-  render(<OwnPage name={undefined} query={new URLSearchParams(link.slice(link.indexOf('?')))} />);
+  render(<CustomLessonPage name={undefined} query={new URLSearchParams(link.slice(link.indexOf('?')))} />);
   await screen.findByRole('heading', { name: LESSON.title });
   expect(readLessons()).toEqual([{ key: 'mine', lesson }]);
 });
 
 test('a participant follows the presenter’s lesson, unless they are in their own', () => {
   const own = { id: 'own-a', link: linkToLesson({ ...LESSON, format: 1 })!, card: 0 };
-  followOwn(own, undefined);
+  followCustomLesson(own, undefined);
   expect(getLessonPosition()).toEqual({ key: 'link-wall-own-a', card: 0 });
   expect(readLessons()).toHaveLength(1);
-  followOwn(undefined, undefined);
+  followCustomLesson(undefined, undefined);
   expect(getLessonPosition()).toBeUndefined();
   // The presenter's next run changes the URL, which must not lose the participant's own position.
-  followOwn(own, { key: 'mine', card: 2 });
+  followCustomLesson(own, { key: 'mine', card: 2 });
   expect(getLessonPosition()).toEqual({ key: 'mine', card: 2 });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { getLessonSections } from '../../../src/curriculum/sections.ts';
-import { asOwnCards } from '../../../src/features/authoring/lessons/pieces.ts';
+import { toCustomCards } from '../../../src/features/authoring/lessons/pieces.ts';
 import { checkLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
-import { worldOfPreset } from '../../../src/worlds/worldIndex.ts';
+import { getWorldIdOfPreset } from '../../../src/worlds/worldIndex.ts';
 
 /** Section ids that custom lessons refer to, besides scenario ids. They must stay stable. */
 const STABLE_SECTION_IDS: { readonly [lesson: string]: readonly string[] } = {
@@ -38,7 +38,7 @@ const STABLE_SECTION_IDS: { readonly [lesson: string]: readonly string[] } = {
 describe.each(lessons)('the sections of $title', (lesson) => {
   it('are named after their first run, or have an id that no scenario has', async () => {
     const sections = getLessonSections(lesson, (await lesson.loadWords()).words);
-    const own = sections.filter(({ id }) => worldOfPreset(id) === undefined).map(({ id }) => id);
+    const own = sections.filter(({ id }) => getWorldIdOfPreset(id) === undefined).map(({ id }) => id);
     expect(own).toEqual(STABLE_SECTION_IDS[lesson.id]);
     for (const { id, cards } of sections)
       if (!own.includes(id)) expect(cards.flatMap(({ runs = [] }) => runs)[0]?.preset).toBe(id);
@@ -54,7 +54,7 @@ describe.each(lessons)('the sections of $title', (lesson) => {
   it('convert to custom cards that form a valid lesson', async () => {
     const { words } = await lesson.loadWords();
     const own = getLessonSections(lesson, words).flatMap((piece) => {
-      const cards = asOwnCards({ lesson, words, piece });
+      const cards = toCustomCards({ lesson, words, piece });
       return cards === undefined ? [] : [{ piece, cards }];
     });
     expect(own.length).toBeGreaterThan(8);

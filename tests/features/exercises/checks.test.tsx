@@ -1,10 +1,10 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { Checks } from '../../../src/features/exercises/Checks.tsx';
+import { CheckList } from '../../../src/features/exercises/Checks.tsx';
 import { onResult } from '../../../src/worlds/work-queue/exercises/onResult/index.ts';
 
 it('counts no check as passed before its situation has run', () => {
   const tried = { situations: new Map(), isOver: false };
-  render(<Checks exercise={onResult} tried={tried} onOpen={() => {}} />);
+  render(<CheckList exercise={onResult} tried={tried} onOpen={() => {}} />);
   expect(screen.getByRole('status')).toHaveTextContent(`0 of ${onResult.checks.length} hold.`);
 });

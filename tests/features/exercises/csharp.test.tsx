@@ -2,8 +2,8 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
 import program from '../../../docs/csharp/after-failure/Program.cs?raw';
-import CSharp from '../../../src/features/exercises/CSharp.tsx';
-import { addressOf } from '../../../src/features/exercises/packageAddress.ts';
+import CSharpExercise from '../../../src/features/exercises/CSharp.tsx';
+import { getPackageUrl } from '../../../src/features/exercises/packageAddress.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { generateRule } from '../../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
@@ -15,7 +15,7 @@ const atOnce = catalogue.presets.find(({ preset }) => preset === 'retry-at-once'
 
 test('offers one command to copy, which writes the program shown below it', async () => {
   const user = userEvent.setup();
-  render(<CSharp exercise={exercise} lines={generateRule(atOnce.parameters as Params).csharp} />);
+  render(<CSharpExercise exercise={exercise} lines={generateRule(atOnce.parameters as Params).csharp} />);
   screen.getByText(/^It writes this program into/);
   await user.click(screen.getByRole('button', { name: 'Copy the command' }));
   expect(await navigator.clipboard.readText()).toMatch(/ exercise (-- )?after-failure after-failure\.cs --watch$/);
@@ -25,7 +25,7 @@ test('offers one command to copy, which writes the program shown below it', asyn
 
 test('a program generated from the sliders must be saved first', async () => {
   const user = userEvent.setup();
-  render(<CSharp exercise={exercise} lines={['return Decision.GiveUp;']} />);
+  render(<CSharpExercise exercise={exercise} lines={['return Decision.GiveUp;']} />);
   screen.getByText(/^First save this program as/);
   await user.click(screen.getByRole('button', { name: 'Copy the program' }));
   expect(await navigator.clipboard.readText()).toContain('    {\n        return Decision.GiveUp;\n    }\n');
@@ -34,14 +34,14 @@ test('a program generated from the sliders must be saved first', async () => {
 test('reports when the browser blocks the clipboard', async () => {
   const user = userEvent.setup();
   vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValue(new Error('refused'));
-  render(<CSharp exercise={exercise} />);
+  render(<CSharpExercise exercise={exercise} />);
   await user.click(screen.getByRole('button', { name: 'Copy the command' }));
   await screen.findByRole('button', { name: /^Your browser blocked it/ });
 });
 
 test('derives the package URL from the homepage', () => {
   const about = { name: 'lockstep', version: '1.2.3' };
-  expect(addressOf(about)).toBe('');
+  expect(getPackageUrl(about)).toBe('');
   for (const homepage of ['https://example.org/a', 'https://example.org/a/'])
-    expect(addressOf({ ...about, homepage })).toBe('https://example.org/a/lockstep-1.2.3.tgz');
+    expect(getPackageUrl({ ...about, homepage })).toBe('https://example.org/a/lockstep-1.2.3.tgz');
 });

@@ -1,20 +1,20 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { Four } from '../../../src/features/exercises/Four.tsx';
-import { LessonRoom } from '../../../src/features/lessons/room.ts';
+import { MultipleChoice } from '../../../src/features/exercises/Four.tsx';
+import { LessonHostContext } from '../../../src/features/lessons/room.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
-import { renderIn, sessionOf } from '../panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../panels/withSession.tsx';
 
 it('grades the clicked version, and opens its failing run shortly before the failure', async () => {
   const exercise = exercises.find(({ id }) => id === 'accept')!;
   const opened: Scenario[] = [];
-  renderIn(
-    sessionOf('paused-zombie'),
-    <LessonRoom value={{ notes: false, onOpen: (scenario) => opened.push(scenario) }}>
-      <Four exercise={exercise} />
-    </LessonRoom>,
+  renderWithSession(
+    createTestSession('paused-zombie'),
+    <LessonHostContext value={{ notes: false, onOpen: (scenario) => opened.push(scenario) }}>
+      <MultipleChoice exercise={exercise} />
+    </LessonHostContext>,
   );
   const getCard = (version: string) => within(screen.getAllByRole('listitem')[exercise.four.indexOf(version)]!);
   await userEvent.click(getCard(exercise.starter.id).getByRole('button'));
@@ -29,11 +29,11 @@ it('grades the clicked version, and opens its failing run shortly before the fai
 });
 
 it('grades only the version clicked last', () => {
-  renderIn(
-    sessionOf('paused-zombie'),
-    <LessonRoom value={{ notes: false, onOpen: () => {} }}>
-      <Four exercise={exercises.find(({ id }) => id === 'admit')!} />
-    </LessonRoom>,
+  renderWithSession(
+    createTestSession('paused-zombie'),
+    <LessonHostContext value={{ notes: false, onOpen: () => {} }}>
+      <MultipleChoice exercise={exercises.find(({ id }) => id === 'admit')!} />
+    </LessonHostContext>,
   );
   for (const card of screen.getAllByRole('button', { pressed: false }).slice(0, 2)) fireEvent.click(card);
   expect(screen.getAllByText('Trying it …')).toHaveLength(1);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextHint, type TriedCode } from '../../../src/features/exercises/useTried.ts';
+import { getNextHint, type GradingState } from '../../../src/features/exercises/useTried.ts';
 import type { GradedSituation } from '../../../src/grader/gradeVersion.ts';
 import type { Hint } from '../../../src/worlds/exercise.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
@@ -16,9 +16,9 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
           { checks: about.map((check) => ({ id: check.id, fault: { atMicros: 0, because: 'It broke.' } })) },
         ]),
       ) as unknown as ReadonlyMap<string, GradedSituation>;
-      const tried: TriedCode = { situations, isOver: true };
+      const tried: GradingState = { situations, isOver: true };
       const given: Hint[] = [];
-      for (let next = nextHint(exercise, given, tried); next; next = nextHint(exercise, given, tried)) given.push(next);
+      for (let next = getNextHint(exercise, given, tried); next; next = getNextHint(exercise, given, tried)) given.push(next);
       expect(new Set(given)).toEqual(new Set(hints));
       const isAboutPassing = given.map(({ about }) => about === passing.id);
       expect(isAboutPassing).toEqual(isAboutPassing.toSorted());

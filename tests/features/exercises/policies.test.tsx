@@ -1,21 +1,21 @@
 import { screen } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
 import { runScenario } from '../../../src/analysis/run.ts';
-import { Policies } from '../../../src/features/exercises/Policies.tsx';
+import { PolicyTable } from '../../../src/features/exercises/Policies.tsx';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
-import { loadCatalogue, presetHere, worldOf } from '../../../src/state/catalogues.ts';
+import { loadCatalogue, getLoadedPreset, getLoadedWorld } from '../../../src/state/catalogues.ts';
 import { POLICY_BENCHMARK_MS, policyBenchmarks } from '../../../src/worlds/distribution/lesson/days.ts';
-import { renderIn, sessionOf } from '../panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../panels/withSession.tsx';
 
 beforeAll(() => loadCatalogue('distribution'));
 
 it('runs every policy on every day, and marks the best of each', async () => {
-  renderIn(sessionOf('one-slow-worker'), <Policies />);
+  renderWithSession(createTestSession('one-slow-worker'), <PolicyTable />);
   const rows = () => screen.getAllByRole('row').filter((row) => row.querySelectorAll('td').length === 6);
   await expect.poll(() => screen.queryAllByRole('table').length > 0 && rows().length).toBe(policyBenchmarks.length);
   for (const row of rows()) expect(row.querySelector('mark')).not.toBeNull();
 
-  const slow = { ...getSideScenario(presetHere('one-slow-worker')!, 'first'), untilMs: POLICY_BENCHMARK_MS };
-  const { longestWaitMs } = runScenario(slow, worldOf('distribution')!).measures;
+  const slow = { ...getSideScenario(getLoadedPreset('one-slow-worker')!, 'first'), untilMs: POLICY_BENCHMARK_MS };
+  const { longestWaitMs } = runScenario(slow, getLoadedWorld('distribution')!).measures;
   expect(rows()[0]!.querySelector('td')).toHaveTextContent((Number(longestWaitMs) / 1_000).toFixed(1));
 });

@@ -1,12 +1,12 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Build } from '../../../src/features/exercises/Build.tsx';
-import Editor from '../../../src/features/exercises/Editor.tsx';
+import { CodeExercise } from '../../../src/features/exercises/Build.tsx';
+import CodeEditor from '../../../src/features/exercises/Editor.tsx';
 import { Guess } from '../../../src/features/lessons/parts/Guess.tsx';
-import { LessonRoom } from '../../../src/features/lessons/room.ts';
+import { LessonHostContext } from '../../../src/features/lessons/room.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
-import { renderIn, sessionOf } from '../panels/withSession.tsx';
+import { renderWithSession, createTestSession } from '../panels/withSession.tsx';
 
 const exercise = exercises.find(({ id }) => id === 'admit')!;
 const KEY = `lockstep.rule.${exercise.id}`;
@@ -21,11 +21,11 @@ const rule = () => screen.getByRole<HTMLTextAreaElement>('textbox', { name: /^Yo
 const write = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
 
 async function openExercise(): Promise<void> {
-  renderIn(
-    sessionOf('paused-zombie'),
-    <LessonRoom value={{ notes: false, onOpen: () => {} }}>
-      <Build exercise={exercise} starter={exercise.starter} sliders={undefined} />
-    </LessonRoom>,
+  renderWithSession(
+    createTestSession('paused-zombie'),
+    <LessonHostContext value={{ notes: false, onOpen: () => {} }}>
+      <CodeExercise exercise={exercise} starter={exercise.starter} sliders={undefined} />
+    </LessonHostContext>,
   );
   await userEvent.click(screen.getByRole('button', { name: 'Plain text field' }));
 }
@@ -79,8 +79,8 @@ it('can restore another tab’s text that was overwritten before it was shown', 
 it('the editor does not call onChange when its value prop changes', () => {
   const onChange = vi.fn();
   const props = { label: 'Rule', language: 'typescript', onChange } as const;
-  const { rerender } = render(<Editor {...props} value="// old" />);
-  rerender(<Editor {...props} value="// from another tab" />);
+  const { rerender } = render(<CodeEditor {...props} value="// old" />);
+  rerender(<CodeEditor {...props} value="// from another tab" />);
   expect(screen.getByRole('textbox')).toHaveTextContent('// from another tab');
   expect(onChange).not.toHaveBeenCalled();
 });

@@ -2,23 +2,23 @@ import { act, render, renderHook, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { runScenario } from '../../../src/analysis/run.ts';
-import { hearKey } from '../../../src/app/playground/keyboard.ts';
+import { handleShortcut } from '../../../src/app/playground/keyboard.ts';
 import Game from '../../../src/features/game/Game.tsx';
-import { secondsOf } from '../../../src/features/game/round.ts';
+import { toScoreSeconds } from '../../../src/features/game/round.ts';
 import { useIsAnswered } from '../../../src/features/lessons/parts/useIsAnswered.ts';
-import { tap, tapNth } from '../../../src/features/panels/actions.ts';
+import { tapNode, tapNthNode } from '../../../src/features/panels/actions.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { loadCatalogue, presetHere, worldOf } from '../../../src/state/catalogues.ts';
-import { isOver } from '../../../src/state/isRound.ts';
+import { loadCatalogue, getLoadedPreset, getLoadedWorld } from '../../../src/state/catalogues.ts';
+import { isRoundOver } from '../../../src/state/isRound.ts';
 
 beforeAll(() => loadCatalogue('distribution'));
 
 const FRAME_MS = 16.7;
-const round = (): Scenario => presetHere('be-the-dispatcher')!;
+const round = (): Scenario => getLoadedPreset('be-the-dispatcher')!;
 const createGameSession = (scenario: Scenario): Session =>
-  createSession({ world: worldOf('distribution')!, scenario, now: () => 0 });
+  createSession({ world: getLoadedWorld('distribution')!, scenario, now: () => 0 });
 const getTotalWait = (session: Session): unknown => session.getState().frame.figures.get('totalWaitMs')?.value;
 
 /** Plays to the end frame by frame, calling `onFrame` after each. */
@@ -34,7 +34,7 @@ function playRoundRobin(session = createGameSession(round())): Session {
   let turn = 0;
   play(session, () => {
     const { scenario } = session.getState();
-    tapNth(session, (turn % 4) + 1);
+    tapNthNode(session, (turn % 4) + 1);
     if (session.getState().scenario !== scenario) turn++;
   });
   return session;
@@ -45,7 +45,7 @@ it('records one tap per job, rounded to 10 ms, and ends when the last job has st
   const taps = session.getState().scenario.script.filter((entry) => entry.do === 'assign');
   expect(taps).toHaveLength(24);
   for (const { atMs } of taps) expect(atMs % 10).toBe(0);
-  expect(isOver(session.getState())).toBe(true);
+  expect(isRoundOver(session.getState())).toBe(true);
   expect(session.getState().viewMicros).toBeLessThan(session.getState().untilMicros);
 });
 
@@ -53,17 +53,17 @@ it('scores the same in a replay, which ignores taps, and in a headless run', () 
   const session = playRoundRobin();
   const { scenario } = session.getState();
   const again = createGameSession(scenario);
-  play(again, () => tap(again, 'worker-3'));
+  play(again, () => tapNode(again, 'worker-3'));
   expect(again.getState().scenario).toBe(scenario);
   expect(getTotalWait(again)).toBe(getTotalWait(session));
-  expect(runScenario(scenario, worldOf('distribution')!).measures.totalWaitMs).toBe(getTotalWait(session));
+  expect(runScenario(scenario, getLoadedWorld('distribution')!).measures.totalWaitMs).toBe(getTotalWait(session));
 });
 
 it('ignores the K shortcut', () => {
   const session = createGameSession(round());
   const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, nextView() {}, isTimed: false };
   const press = (isGame: boolean) =>
-    hearKey(new KeyboardEvent('keydown', { code: 'KeyK', key: 'k' }), session, { ...room, isGame }, true);
+    handleShortcut(new KeyboardEvent('keydown', { code: 'KeyK', key: 'k' }), session, { ...room, isGame }, true);
   press(true);
   expect(session.getState().scenario.script).toEqual(round().script);
   expect(session.getState().playing).toBe(false);
@@ -79,7 +79,7 @@ it('shows the score, ranked among the policies on the same jobs', async () => {
       <Game {...props} />
     </SessionContext>,
   );
-  const seconds = String(secondsOf(getTotalWait(session)));
+  const seconds = String(toScoreSeconds(getTotalWait(session)));
   // The lesson text that follows the round is revealed.
   expect(renderHook(() => useIsAnswered('be-the-dispatcher')).result.current).toBe(true);
   expect(screen.getByRole('status')).toHaveTextContent(`Your customers waited ${seconds} seconds in all.`);
@@ -87,8 +87,8 @@ it('shows the score, ranked among the policies on the same jobs', async () => {
   expect(rungs).toHaveLength(7);
   expect(rungs).toContain(`You${seconds}`);
   const leastBusy = { ...round(), parameters: { ...round().parameters, dispatchPolicy: 'leastBusy' } };
-  const { totalWaitMs } = runScenario({ ...leastBusy, untilMs: 120_000 }, worldOf('distribution')!).measures;
-  expect(rungs).toContain(`Least busy first${secondsOf(totalWaitMs)}`);
+  const { totalWaitMs } = runScenario({ ...leastBusy, untilMs: 120_000 }, getLoadedWorld('distribution')!).measures;
+  expect(rungs).toContain(`Least busy first${toScoreSeconds(totalWaitMs)}`);
 
   await userEvent.click(screen.getByRole('button', { name: /^Watch/ }));
   expect(props.onOpen.mock.lastCall![0].compare.second.parameters).toEqual({ dispatchPolicy: 'leastBusy' });
@@ -98,7 +98,7 @@ it('shows the score, ranked among the policies on the same jobs', async () => {
 
 it('speeds up once every job is assigned, and shows the previous best score', async () => {
   const session = playRoundRobin();
-  const best = secondsOf(getTotalWait(session));
+  const best = toScoreSeconds(getTotalWait(session));
   render(
     <SessionContext value={session}>
       <Game onOpen={vi.fn()} onShare={vi.fn()} onClose={vi.fn()} />

@@ -4,9 +4,9 @@ import { type Card, type LessonContent, stageIds } from '../../../src/curriculum
 import { markupToPlainText, parseMarkup } from '../../../src/curriculum/markup.ts';
 import { formatScenarioValue, parseValueReference } from '../../../src/curriculum/scenarioValue.ts';
 import { CardBody, StageCards } from '../../../src/features/lessons/parts/Cards.tsx';
-import { runAt } from '../../../src/features/lessons/parts/cardRun.ts';
-import { type CardParts, LessonRoom, ReadingContext } from '../../../src/features/lessons/room.ts';
-import { headingAt } from '../../../src/features/presenter/cards.ts';
+import { findCardRun } from '../../../src/features/lessons/parts/cardRun.ts';
+import { type CardParts, LessonHostContext, LessonContentContext } from '../../../src/features/lessons/room.ts';
+import { getSectionHeading } from '../../../src/features/presenter/cards.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 import { getPreset } from '../../curriculum/support/library.ts';
@@ -31,9 +31,9 @@ const LESSON_CONTEXT = { notes: true, onOpen: () => {} };
 /** Renders a node and returns the text of its paragraphs and list items, in order. */
 function renderLines(words: LessonContent, node: React.ReactNode, notes = true): readonly string[] {
   const { container } = render(
-    <LessonRoom value={{ ...LESSON_CONTEXT, notes }}>
-      <ReadingContext value={{ words, parts: PARTS }}>{node}</ReadingContext>
-    </LessonRoom>,
+    <LessonHostContext value={{ ...LESSON_CONTEXT, notes }}>
+      <LessonContentContext value={{ words, parts: PARTS }}>{node}</LessonContentContext>
+    </LessonHostContext>,
   );
   const texts = [...container.querySelectorAll('p,li')].map((one) => one.textContent ?? '');
   cleanup();
@@ -87,8 +87,8 @@ describe.each(lessons)('$title', ({ world, loadWords }) => {
       if (card.exercise || card.attack || card.part === 'ladder' || card.part === 'policies') continue;
       const { more: _, ...open } = card;
       const text = [
-        headingAt(cards, at) ?? '',
-        ...renderLines(words, <CardBody card={open} run={runAt(cards, at)} isOnStage />, false),
+        getSectionHeading(cards, at) ?? '',
+        ...renderLines(words, <CardBody card={open} run={findCardRun(cards, at)} isOnStage />, false),
       ].join(' ');
       expect(text).not.toMatch(/[{}]/);
       expect(text.split(/\s+/).length, text).toBeLessThanOrEqual(MAX_WORDS);

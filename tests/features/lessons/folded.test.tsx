@@ -2,10 +2,10 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { Question } from '../../../src/app/playground/overlay/Question.tsx';
-import { Folded } from '../../../src/features/lessons/parts/Folded.tsx';
+import { Collapsible } from '../../../src/features/lessons/parts/Folded.tsx';
 import { markAnswered } from '../../../src/state/answeredStore.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { preset, renderIn, sessionOf } from '../panels/withSession.tsx';
+import { preset, renderWithSession, createTestSession } from '../panels/withSession.tsx';
 
 beforeAll(() => loadCatalogue('work-queue'));
 beforeEach(() => localStorage.clear());
@@ -14,14 +14,14 @@ const isOpen = () => screen.getByRole('group').hasAttribute('open');
 
 /** Renders the run `id` and a collapsed explanation of the run `after`. */
 function open(id: string, after: string) {
-  const session = sessionOf(id);
-  const { unmount } = renderIn(
+  const session = createTestSession(id);
+  const { unmount } = renderWithSession(
     session,
     <>
       <Question isPhone />
-      <Folded title="After the run" after={after}>
+      <Collapsible title="After the run" after={after}>
         Both of them.
-      </Folded>
+      </Collapsible>
     </>,
   );
   return { session, unmount };
@@ -58,7 +58,7 @@ it('can be expanded early, and collapsed again', async () => {
 });
 
 it('expands after a custom run regardless of its author, but not after another run of the same preset', () => {
-  const session = sessionOf('two-grab-one');
+  const session = createTestSession('two-grab-one');
   const { scenario } = session.getState();
   const own = { ...scenario, title: 'Mine', seed: scenario.seed + 1 };
   act(() => markAnswered({ ...own, by: 'Platform team' }));
@@ -66,11 +66,11 @@ it('expands after a custom run regardless of its author, but not after another r
     [own, true],
     [{ ...own, title: 'Other' }, false],
   ] as const) {
-    const { unmount } = renderIn(
+    const { unmount } = renderWithSession(
       session,
-      <Folded title="After the run" after={after}>
+      <Collapsible title="After the run" after={after}>
         Both of them.
-      </Folded>,
+      </Collapsible>,
     );
     expect(isOpen()).toBe(isSeen);
     unmount();

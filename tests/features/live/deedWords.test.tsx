@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { deedOf, deedWords } from '../../../src/features/live/deedWords.ts';
+import { getActionTemplate, describeParticipantAction } from '../../../src/features/live/deedWords.ts';
 import { getCommands } from '../../../src/simulation/scenarios/commands.ts';
 import { worlds } from '../../../src/worlds/index.ts';
 
 test('every command has a description, which uses only that command’s fields', () => {
   for (const world of worlds)
     for (const { do: verb, fields } of getCommands(world)) {
-      const template = deedOf(verb);
+      const template = getActionTemplate(verb);
       expect(template, `${world.id}: ${verb}`).toBeDefined();
       for (const [, field] of template!.matchAll(/\{(\w+)\}/g)) expect(fields.map(({ name }) => name)).toContain(field);
     }
@@ -14,6 +14,6 @@ test('every command has a description, which uses only that command’s fields',
 
 test('uses display names for targets and parameters', () => {
   const world = worlds.find(({ id }) => id === 'work-queue')!;
-  expect(deedWords({ do: 'crash', target: 'worker-2' }, world)).toBe('crashed worker 2');
-  expect(deedWords({ do: 'set', parameter: 'failureProbability', value: 0.5 }, world)).toBe('set failure rate to 50%');
+  expect(describeParticipantAction({ do: 'crash', target: 'worker-2' }, world)).toBe('crashed worker 2');
+  expect(describeParticipantAction({ do: 'set', parameter: 'failureProbability', value: 0.5 }, world)).toBe('set failure rate to 50%');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sentencesOf, writeKeepsake } from '../../../src/features/live/keepsake.ts';
+import { groupAnswersByQuestion, renderSessionSummary } from '../../../src/features/live/keepsake.ts';
 import { textFields } from '../../../src/worlds/textFields.prepared.ts';
 
 const UNSAFE_TEXT = '<img src=x onerror="alert(1)"> & "quotes"';
@@ -18,12 +18,12 @@ const parseHtml = (text: string) => new DOMParser().parseFromString(text, 'text/
 test('escapes user text, and links to the runs', () => {
   const [[field, question] = ['', '']] = Object.entries(textFields);
   const page = parseHtml(
-    writeKeepsake({
+    renderSessionSummary({
       title: UNSAFE_TEXT,
       date: new Date(0),
       runs: [RUN],
-      betWords: (bets) => `${bets} bet on it.`,
-      sentences: sentencesOf({ [field]: [UNSAFE_TEXT], unknown: ['asked by nobody'] }),
+      formatBets: (bets) => `${bets} bet on it.`,
+      sentences: groupAnswersByQuestion({ [field]: [UNSAFE_TEXT], unknown: ['asked by nobody'] }),
       rules: [{ question: UNSAFE_TEXT, words: UNSAFE_TEXT, link: RUN.opened, code: UNSAFE_TEXT }],
     }),
   );

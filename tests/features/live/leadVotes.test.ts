@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { leadVotes } from '../../../src/features/live/leadVotes.ts';
+import { createVoteCoordinator } from '../../../src/features/live/leadVotes.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
 const election = catalogue.presets.find(({ preset }) => preset === 'two-elections')!;
 const scenario: Scenario = { ...election, rule: { name: 'castVote', decisions: [] } };
-const open = () => createSession({ world: worldOf('replicated-queue')!, scenario, now: () => 0 });
+const open = () => createSession({ world: getWorld('replicated-queue')!, scenario, now: () => 0 });
 const getVotes = (session: Session) => session.getState().scenario.rule!.decisions;
 
 /** Plays until the run stays paused, calling `onPause` at each pause. */
@@ -23,7 +23,7 @@ async function play(session: Session, look: () => unknown): Promise<void> {
 
 it('votes by Raft’s rules for unassigned servers, and accepts each participant’s vote once', async () => {
   const session = open();
-  const { look, hear } = leadVotes();
+  const { look, hear } = createVoteCoordinator();
   const lookOn = () => look(session, ['Ada']);
   await play(session, lookOn);
   // Servers 2 and 5 have voted for server 3, which has refused server 1. Now it is Ada's turn.
@@ -40,7 +40,7 @@ it('votes by Raft’s rules for unassigned servers, and accepts each participant
 
 it('casts no votes without participants, and clears the assignments when another run opens', async () => {
   const session = open();
-  const { look } = leadVotes();
+  const { look } = createVoteCoordinator();
   await play(session, () => look(session, []));
   expect(getVotes(session)).toEqual([]);
   expect(look(session, []).asked).toMatchObject({ voter: 'server-2', number: 0 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { canBeBroken, letAct } from '../../../src/features/live/letAct.ts';
+import { acceptsParticipantActions, performParticipantAction } from '../../../src/features/live/letAct.ts';
 import type { Command } from '../../../src/simulation/kernel/types.ts';
-import { workQueueSession } from '../panels/Stage/support.ts';
+import { createWorkQueueSession } from '../panels/Stage/support.ts';
 
 const crash: Command = { do: 'crash', target: 'worker-1' };
 
 function createPlayingSession() {
-  const session = workQueueSession();
+  const session = createWorkQueueSession();
   session.getState().play();
   return session;
 }
@@ -17,7 +17,7 @@ test.each<[Command, string]>([
   [{ do: 'partition', sides: [['worker-1'], ['rest']] }, 'split the network'],
 ])('applies a participant’s command that the stage offers: %j', (command, description) => {
   const session = createPlayingSession();
-  expect(letAct(session, command)).toBe(description);
+  expect(performParticipantAction(session, command)).toBe(description);
   expect(session.getState().scenario.script).toMatchObject([command]);
 });
 
@@ -31,18 +31,18 @@ test.each<Command>([
 ])('rejects %j, so that no participant text gets into a link', (command) => {
   const session = createPlayingSession();
   const { scenario } = session.getState();
-  expect(letAct(session, command)).toBeUndefined();
+  expect(performParticipantAction(session, command)).toBeUndefined();
   expect(session.getState().scenario).toBe(scenario);
   // The presenter shows no notice for a rejected command.
   expect(session.getState().notice).toBeUndefined();
 });
 
 test('rejects commands while the presenter is paused or rewound', () => {
-  const session = workQueueSession({ atMs: 500 });
-  expect(letAct(session, crash)).toBeUndefined();
+  const session = createWorkQueueSession({ atMs: 500 });
+  expect(performParticipantAction(session, crash)).toBeUndefined();
   session.getState().seek(100_000);
   session.getState().play();
-  expect(canBeBroken(session)).toBe(false);
-  expect(letAct(session, crash)).toBeUndefined();
+  expect(acceptsParticipantActions(session)).toBe(false);
+  expect(performParticipantAction(session, crash)).toBeUndefined();
   expect(session.getState().scenario.script).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openLine } from '../../../src/features/live/line.ts';
+import { openLiveConnection } from '../../../src/features/live/line.ts';
 import type { SessionUpdate } from '../../../src/live-protocol/messages.ts';
 
 /** Connects to a fake server whose first response arrives in these chunks. Resolves when the client makes its next request. */
@@ -18,7 +18,7 @@ async function receive(chunks: readonly Uint8Array[]) {
   // The second request stays pending, which stops the client's loop.
   fetch.mockReturnValue(new Promise(() => {}));
   vi.stubGlobal('fetch', fetch);
-  openLine(
+  openLiveConnection(
     { name: 'workshop', key: 'key' },
     (message) => messages.push(message),
     () => {},

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { offeredActions } from '../../../src/features/panels/Actions/offered.ts';
-import { actHere } from '../../../src/features/panels/actions.ts';
-import { nodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
+import { getAvailableActions } from '../../../src/features/panels/Actions/offered.ts';
+import { performAtPlayhead } from '../../../src/features/panels/actions.ts';
+import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { Command, WorldView } from '../../../src/simulation/kernel/types.ts';
 import { cutOffCommand } from '../../../src/simulation/scenarios/cutOff.ts';
@@ -10,7 +10,7 @@ import { writeLink } from '../../../src/simulation/scenarios/linkPacking.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
-import { sessionOf } from './withSession.tsx';
+import { createTestSession } from './withSession.tsx';
 
 /** The commands of all stage actions: each button, each slider at both ends, and a partition of every size. */
 function getStageCommands(world: World, view: WorldView): readonly Command[] {
@@ -33,8 +33,8 @@ function getMenuCommands(session: Session): readonly Command[] {
   const all = view.addresses();
   const message = view.inFlight()[0]?.id;
   return [
-    ...offeredActions(world, view).map(({ command }) => command),
-    ...all.flatMap((address) => nodeActions(world, view, address).map(({ command }) => command)),
+    ...getAvailableActions(world, view).map(({ command }) => command),
+    ...all.flatMap((address) => getNodeActions(world, view, address).map(({ command }) => command)),
     ...(['cut', 'mend'] as const).flatMap((verb) => [
       { do: verb, from: all[0], to: all.at(-1) },
       { do: verb, from: all.at(-1), to: all[0], bothWays: false },
@@ -56,7 +56,7 @@ const SCENARIOS = catalogue.worlds.map((world) => ({
 
 /** Performs all the commands at four times in the run, then validates the resulting scenario. */
 function performAll({ preset, untilMs }: Scenario, getCommands: (session: Session) => readonly Command[]) {
-  const session = sessionOf(preset!);
+  const session = createTestSession(preset!);
   for (const share of [0, 0.1, 0.4, 0.8]) {
     session.getState().seek(untilMs * 1_000 * share);
     for (const command of getCommands(session)) {
@@ -89,7 +89,7 @@ describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('stag
 
   it('are available at some time in each scenario that lists them', () => {
     for (const { preset, untilMs, actions = world.actions.slice(0, 3).map((action) => action.id) } of presets) {
-      const session = sessionOf(preset!);
+      const session = createTestSession(preset!);
       const available = new Set<string>();
       for (const share of [0, 0.1, 0.2, 0.4, 0.6, 0.8, 1]) {
         session.getState().seek(untilMs * 1_000 * share);
@@ -104,10 +104,10 @@ describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('stag
 });
 
 it('a menu action at the end of a run extends the run and is applied', () => {
-  const session = sessionOf('naive');
+  const session = createTestSession('naive');
   const { untilMicros, seek } = session.getState();
   seek(untilMicros);
-  actHere(session, { do: 'crash', target: 'worker-1' });
+  performAtPlayhead(session, { do: 'crash', target: 'worker-1' });
   const after = session.getState();
   expect(after.notice).toBeUndefined();
   expect(after.untilMicros).toBeGreaterThan(untilMicros);
@@ -119,7 +119,7 @@ it.each([
   // Its 60-second session has to expire first.
   'defaults-etcd',
 ])('an action 11 ms before the end extends the run enough to show its result, also in the link: %s', (id) => {
-  const session = sessionOf(id);
+  const session = createTestSession(id);
   const { seek, perform } = session.getState();
   seek(session.getState().untilMicros - 11_000);
   const leaders = () => session.getState().frame.figures.get('leader')?.value;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clockWords } from '../../../src/features/panels/clockWords.ts';
+import { formatPlaybackClock } from '../../../src/features/panels/clockWords.ts';
 
 test.each([
   [1_999_999, 1, '1.9 s'],
@@ -8,5 +8,5 @@ test.each([
   [61_999_999, 1, '1:01.9'],
   [61_999_999, 0.5, '1:01.999'],
 ])('the clock rounds down: %i µs at speed %d is %s', (micros, speed, text) => {
-  expect(clockWords(micros, speed)).toBe(text);
+  expect(formatPlaybackClock(micros, speed)).toBe(text);
 });

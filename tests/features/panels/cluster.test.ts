@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { stepMoment } from '../../../src/features/panels/moments.ts';
-import { nodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
+import { stepToKeyMoment } from '../../../src/features/panels/moments.ts';
+import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
-import { preset, sessionOf } from './withSession.tsx';
+import { preset, createTestSession } from './withSession.tsx';
 
 /** Five servers with an established leader and no faults. */
 const createStableCluster = () =>
-  sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600, untilMs: 4_000 });
+  createTestSession('kill-the-leader', { script: [], stops: [], opensAtMs: 600, untilMs: 4_000 });
 const getLeader = (session: Session) =>
   session.getState().world.kernel.resolveRole('leader', session.getState().frame.view, () => 0);
 
@@ -17,25 +17,25 @@ describe('stepping through notable events', () => {
     const start = session.getState().viewMicros;
     const seen: number[] = [];
     for (let n = 0; n < 6; n++) {
-      stepMoment(session, 1);
+      stepToKeyMoment(session, 1);
       seen.push(session.getState().viewMicros);
     }
     const noted = session.getState().frontier.fold<LeadershipTimeline>('termTape').moments.toArray();
     const expected = noted.map(({ atMicros }) => atMicros).filter((micros) => micros > start);
     expect(seen).toEqual(expected.slice(0, 6));
-    stepMoment(session, -1);
+    stepToKeyMoment(session, -1);
     expect(session.getState().viewMicros).toBe(seen[4]);
   });
 
   it('stops at the end of the run', () => {
-    const session = sessionOf('kill-the-leader', {
+    const session = createTestSession('kill-the-leader', {
       script: [{ atMs: 0, do: 'partition', sides: [['server-1'], ['server-2'], ['rest']] }],
       parameters: { ...preset('kill-the-leader').parameters, servers: 2, workload: 'nothing' },
       stops: [],
       opensAtMs: 0,
       untilMs: 100,
     });
-    for (let n = 0; n < 4; n++) stepMoment(session, 1);
+    for (let n = 0; n < 4; n++) stepToKeyMoment(session, 1);
     expect(session.getState().viewMicros).toBe(100_000);
   });
 });
@@ -45,7 +45,7 @@ describe('the menu of a server', () => {
     const session = createStableCluster();
     const { world, frame } = session.getState();
     const leader = getLeader(session)!;
-    const verbs = (address: string) => nodeActions(world, frame.view, address).map((action) => action.do);
+    const verbs = (address: string) => getNodeActions(world, frame.view, address).map((action) => action.do);
     expect(verbs(leader)).not.toContain('transfer');
     expect(verbs(leader)).not.toContain('elect');
     const follower = leader === 'server-2' ? 'server-3' : 'server-2';
@@ -56,7 +56,7 @@ describe('the menu of a server', () => {
   it('corrects a skewed clock', () => {
     const session = createStableCluster();
     const skew = () =>
-      nodeActions(session.getState().world, session.getState().frame.view, 'server-2').filter(
+      getNodeActions(session.getState().world, session.getState().frame.view, 'server-2').filter(
         (action) => action.do === 'skew',
       );
     session.getState().perform(skew()[0]!.command);

@@ -2,7 +2,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { Controls } from '../../../src/features/panels/Controls/Controls.tsx';
-import { renderIn, sessionOf } from './withSession.tsx';
+import { renderWithSession, createTestSession } from './withSession.tsx';
 
 const SECOND = 1_000_000;
 const failureRate = () => screen.getByRole('slider', { name: 'Failure rate' });
@@ -14,7 +14,7 @@ function dragTo(slider: HTMLElement, ...values: readonly number[]) {
 
 describe('Controls', () => {
   it('shows the failure rate first, and collapses less relevant parameters', async () => {
-    renderIn(sessionOf('naive'), <Controls />);
+    renderWithSession(createTestSession('naive'), <Controls />);
     expect(screen.getAllByRole('slider')[0]).toBe(failureRate());
     expect(screen.queryByLabelText('Backoff cap')).toBeNull();
     await userEvent.click(screen.getByRole('button', { name: /^Retries/ }));
@@ -22,8 +22,8 @@ describe('Controls', () => {
   });
 
   it('commits a drag as one action, on release', () => {
-    const session = sessionOf('naive', { script: [] });
-    renderIn(session, <Controls />);
+    const session = createTestSession('naive', { script: [] });
+    renderWithSession(session, <Controls />);
     act(() => session.getState().seek(4 * SECOND));
     dragTo(failureRate(), 0.4, 0.5, 0.6);
     expect(session.getState().scenario.script).toEqual([]);
@@ -34,8 +34,8 @@ describe('Controls', () => {
   });
 
   it('edits the initial parameters before the run has started', () => {
-    const session = sessionOf('naive', { script: [] });
-    renderIn(session, <Controls />);
+    const session = createTestSession('naive', { script: [] });
+    renderWithSession(session, <Controls />);
     dragTo(failureRate(), 0.9);
     fireEvent.pointerUp(window);
     const { scenario } = session.getState();
@@ -44,10 +44,10 @@ describe('Controls', () => {
   });
 
   it('shows the values at the current playback time', () => {
-    const session = sessionOf('naive', {
-      parameters: { ...sessionOf('naive').getState().scenario.parameters, failureProbability: 0.1 },
+    const session = createTestSession('naive', {
+      parameters: { ...createTestSession('naive').getState().scenario.parameters, failureProbability: 0.1 },
     });
-    renderIn(session, <Controls />);
+    renderWithSession(session, <Controls />);
     act(() => session.getState().seek(4 * SECOND));
     act(() => session.getState().setParameter('failureProbability', 0.8));
     expect(failureRate()).toHaveValue('0.8');
@@ -56,8 +56,8 @@ describe('Controls', () => {
   });
 
   it('marks changed parameters, and resets them all at once', async () => {
-    const session = sessionOf('naive', { script: [] });
-    renderIn(session, <Controls />);
+    const session = createTestSession('naive', { script: [] });
+    renderWithSession(session, <Controls />);
     expect(screen.queryByRole('button', { name: 'Undo all changes' })).toBeNull();
     await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Retry strategy' }), 'requeue');
     expect(session.getState().edited).toBe(true);
@@ -68,8 +68,8 @@ describe('Controls', () => {
   });
 
   it('runs again with another seed, and keeps the old run', async () => {
-    const session = sessionOf('naive', { script: [] });
-    renderIn(session, <Controls />);
+    const session = createTestSession('naive', { script: [] });
+    renderWithSession(session, <Controls />);
     act(() => session.getState().seek(4 * SECOND));
     await userEvent.click(screen.getByRole('button', { name: /^Chance/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Another seed' }));

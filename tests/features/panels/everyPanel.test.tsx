@@ -1,11 +1,11 @@
 import { act, render } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { drawersOf } from '../../../src/features/panels/drawers.ts';
+import { getDrawers } from '../../../src/features/panels/drawers.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import type { Selection } from '../../../src/playback/types.ts';
 import { preloadModules } from '../../../src/ui/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
-import { sessionOf } from './withSession.tsx';
+import { createTestSession } from './withSession.tsx';
 
 /** The first, middle and last scenario of each world. */
 const SCENARIOS = catalogue.worlds.flatMap((world) => {
@@ -31,12 +31,12 @@ const IDENTIFIER = /^[a-z]+([A-Z]\w*)?$/;
 describe('every panel of every world', () => {
   it.each(SCENARIOS)('shows no raw ids or broken values at any time: %s', async (preset) => {
     await preloadModules();
-    const session = sessionOf(preset);
+    const session = createTestSession(preset);
     const { world, untilMicros } = session.getState();
     // Matches `worker-1` and `result-store`, but not a bare kind, which may be an ordinary word ("broker").
     const kinds = world.cast.map(({ kind }) => (kind.includes('-') ? kind : `${kind}-\\d+`));
     const address = new RegExp(`\\b(${kinds.join('|')})\\b`, 'i');
-    const panels = drawersOf(world).flatMap((drawer) => drawer.panels);
+    const panels = getDrawers(world).flatMap((drawer) => drawer.panels);
     const { container } = render(
       <SessionContext value={session}>
         {panels.map(({ id, Panel }) => (

@@ -6,18 +6,18 @@ import { createFixViewBuilder } from '../../../src/analysis/hindsight/fixView.ts
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { runScenario } from '../../../src/analysis/run.ts';
 import type { AnalysisResponse } from '../../../src/analysis/worker.ts';
-import { closeAsked } from '../../../src/features/panels/Hindsight/asking.ts';
+import { closeHindsight } from '../../../src/features/panels/Hindsight/asking.ts';
 import Hindsight from '../../../src/features/panels/Hindsight/Hindsight.tsx';
 import { useHindsightQuery } from '../../../src/features/panels/Hindsight/hindsightStore.ts';
-import { type SavedNews, searchSaved } from '../../../src/features/panels/Hindsight/search.ts';
-import { workWith } from '../../../src/features/panels/labWorker.ts';
-import { AnswersContext } from '../../../src/features/panels/opening.ts';
-import { Promises } from '../../../src/features/panels/Promises/Promises.tsx';
+import { type RepairProgress, searchRepairs } from '../../../src/features/panels/Hindsight/search.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
+import { CanRevealAnswersContext } from '../../../src/features/panels/opening.ts';
+import { Invariants } from '../../../src/features/panels/Promises/Promises.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
-import { preset, renderIn, sessionOf } from './withSession.tsx';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { preset, renderWithSession, createTestSession } from './withSession.tsx';
 
 const QUESTION = 'What would have saved it? No job is lost';
 
@@ -27,13 +27,13 @@ function Sheet({ onOpen }: { readonly onOpen: (scenario: Scenario, viewMicros?: 
 }
 
 function renderPanels() {
-  workWith(() => createLocalWorker(worldOf));
-  const session = sessionOf('naive');
+  setAnalysisWorkerFactory(() => createLocalWorker(getWorld));
+  const session = createTestSession('naive');
   const onOpen = vi.fn();
-  renderIn(
+  renderWithSession(
     session,
     <>
-      <Promises />
+      <Invariants />
       <Sheet onOpen={onOpen} />
     </>,
   );
@@ -53,7 +53,7 @@ it('lists the fixes for a broken run, and each row compares it with a run that k
     const [scenario, viewMicros] = onOpen.mock.lastCall!;
     expect(viewMicros).toBe(12_000_000);
     const [before, after] = (['first', 'second'] as const).map((side) => {
-      const { promises } = runScenario(getSideScenario(scenario, side), worldOf('work-queue')!);
+      const { promises } = runScenario(getSideScenario(scenario, side), getWorld('work-queue')!);
       return promises.find(({ id }) => id === 'noJobLost')!.kept;
     });
     expect([before, after], row.textContent!).toEqual([false, true]);
@@ -65,14 +65,14 @@ it('lists the fixes for a broken run, and each row compares it with a run that k
     const [scenario, viewMicros] = onOpen.mock.lastCall!;
     expect(viewMicros).toBe(session.getState().untilMicros);
     const [before, after] = (['first', 'second'] as const).map(
-      (side) => runScenario(getSideScenario(scenario, side), worldOf('work-queue')!).measures.lost,
+      (side) => runScenario(getSideScenario(scenario, side), getWorld('work-queue')!).measures.lost,
     );
     expect(late).toHaveAccessibleName(expect.stringContaining(`Lost: ${before} → ${after}, if done at`));
   }
 
   // The result is hidden in another run, and returns with this one.
   const here = session.getState().scenario;
-  act(() => session.getState().open(sessionOf('exponential').getState().scenario));
+  act(() => session.getState().open(createTestSession('exponential').getState().scenario));
   expect(screen.queryByRole('region', { name: 'What would have saved it?' })).toBeNull();
   act(() => session.getState().open(here));
   await userEvent.click(
@@ -82,27 +82,27 @@ it('lists the fixes for a broken run, and each row compares it with a run that k
 });
 
 it('is not offered before the run has answered its question', async () => {
-  const session = sessionOf('naive');
-  renderIn(
+  const session = createTestSession('naive');
+  renderWithSession(
     session,
-    <AnswersContext value={() => false}>
-      <Promises />
-    </AnswersContext>,
+    <CanRevealAnswersContext value={() => false}>
+      <Invariants />
+    </CanRevealAnswersContext>,
   );
   act(() => session.getState().seek(12_000_000));
   await waitFor(() => screen.getByRole('button', { name: 'Why is it broken? No job is lost' }));
   expect(screen.queryByRole('button', { name: QUESTION })).toBeNull();
-  closeAsked();
+  closeHindsight();
 });
 
 it('shows where a single fault violates an invariant, and a click plays that run', async () => {
-  workWith(() => createLocalWorker(worldOf));
-  const session = sessionOf('exponential', { untilMs: 6_000 });
+  setAnalysisWorkerFactory(() => createLocalWorker(getWorld));
+  const session = createTestSession('exponential', { untilMs: 6_000 });
   const onOpen = vi.fn();
-  renderIn(
+  renderWithSession(
     session,
     <>
-      <Promises />
+      <Invariants />
       <Sheet onOpen={onOpen} />
     </>,
   );
@@ -113,22 +113,22 @@ it('shows where a single fault violates an invariant, and a click plays that run
   await userEvent.click(red!);
   const [scenario, viewMicros] = onOpen.mock.lastCall!;
   expect(viewMicros).toBeGreaterThan(0);
-  const { promises } = runScenario(scenario, worldOf('work-queue')!);
+  const { promises } = runScenario(scenario, getWorld('work-queue')!);
   expect(promises.find(({ id }) => id === 'eachJobTakesEffectOnce')!.kept).toBe(false);
 
   await userEvent.click(within(sheet).getByRole('radio', { name: 'Pause' }));
   const next = screen.getByRole('region', { name: 'Where is it weak?' });
   await within(next).findByText(/^In a red moment/);
   expect(within(next).getByRole('radio', { name: 'Pause' })).toBeChecked();
-  closeAsked();
+  closeHindsight();
 });
 
 /** Runs the weak-spot search on a run that survives any single crash, then starts the multi-fault search. */
 async function startMultiFaultSearch(session: Session) {
-  renderIn(
+  renderWithSession(
     session,
     <>
-      <Promises />
+      <Invariants />
       <Sheet onOpen={(scenario) => session.getState().open(scenario)} />
     </>,
   );
@@ -137,21 +137,21 @@ async function startMultiFaultSearch(session: Session) {
 }
 
 it('tries several faults if a single one is harmless, and opens the shrunk failing run', async () => {
-  workWith(() => createLocalWorker(worldOf));
-  const session = sessionOf('idempotent', { parameters: { ...preset('idempotent').parameters, maxAttempts: 1 } });
+  setAnalysisWorkerFactory(() => createLocalWorker(getWorld));
+  const session = createTestSession('idempotent', { parameters: { ...preset('idempotent').parameters, maxAttempts: 1 } });
   await startMultiFaultSearch(session);
   await userEvent.click(await screen.findByRole('button', { name: 'Watch the short run' }));
   const { scenario } = session.getState();
   expect(scenario.watch).toMatch(/^It takes /);
-  const { promises } = runScenario(scenario, worldOf('work-queue')!);
+  const { promises } = runScenario(scenario, getWorld('work-queue')!);
   expect(promises.some(({ kept }) => kept === false)).toBe(true);
-  closeAsked();
+  closeHindsight();
 });
 
 it('reports how many runs were tried without a failure, and stops on request', async () => {
   let emit: (message: AnalysisResponse) => void = () => {};
   let id = 0;
-  workWith(() => ({
+  setAnalysisWorkerFactory(() => ({
     post(message) {
       if (message.kind === 'attack') id = message.id;
       if (message.kind === 'weak') emit({ kind: 'weak', id: message.id, strips: [], isWhole: true });
@@ -162,28 +162,28 @@ it('reports how many runs were tried without a failure, and stops on request', a
     stop() {},
   }));
   const respond = () => act(() => emit({ kind: 'attacked', id, short: undefined }));
-  await startMultiFaultSearch(sessionOf('idempotent'));
+  await startMultiFaultSearch(createTestSession('idempotent'));
   respond();
   respond();
   await screen.findByText('2 runs tried …');
   await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
   respond();
   screen.getByText(/^Nothing broke in 2 runs/);
-  closeAsked();
+  closeHindsight();
 });
 
 it('finds the same rows, in the same order, with four workers as with one', async () => {
   let workerCount = 0;
-  workWith(() => {
+  setAnalysisWorkerFactory(() => {
     workerCount++;
-    return createLocalWorker(worldOf);
+    return createLocalWorker(getWorld);
   });
   const cores = vi.spyOn(navigator, 'hardwareConcurrency', 'get').mockReturnValue(8);
   const scenario = preset('paused-zombie');
-  const world = worldOf(scenario.world)!;
-  const { rows, workers } = await new Promise<SavedNews & { workers: number }>((resolve, reject) => {
-    const onNews = (news: SavedNews) => news.isOver && resolve({ ...news, workers: workerCount });
-    searchSaved(scenario, world, 'noStaleWriteAccepted', onNews, reject);
+  const world = getWorld(scenario.world)!;
+  const { rows, workers } = await new Promise<RepairProgress & { workers: number }>((resolve, reject) => {
+    const onNews = (news: RepairProgress) => news.isOver && resolve({ ...news, workers: workerCount });
+    searchRepairs(scenario, world, 'noStaleWriteAccepted', onNews, reject);
   });
   cores.mockRestore();
   expect(workers).toBe(4);
@@ -194,12 +194,12 @@ it('finds the same rows, in the same order, with four workers as with one', asyn
 
 it('cancels the search when the run changes', async () => {
   const stop = vi.fn();
-  workWith(() => ({ post() {}, listen() {}, stop }));
-  const session = sessionOf('exponential');
-  renderIn(
+  setAnalysisWorkerFactory(() => ({ post() {}, listen() {}, stop }));
+  const session = createTestSession('exponential');
+  renderWithSession(
     session,
     <>
-      <Promises />
+      <Invariants />
       <Sheet onOpen={() => {}} />
     </>,
   );

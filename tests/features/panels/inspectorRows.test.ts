@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { rowsOf } from '../../../src/features/panels/Inspector/rowsOf.ts';
+import { toDataRows } from '../../../src/features/panels/Inspector/rowsOf.ts';
 import { NEW_DISK } from '../../../src/worlds/replicated-queue/protocol/boot.ts';
 
 test('shows only the log fields that a real server has', () => {
-  const logRows = rowsOf(NEW_DISK, 0).filter(({ path }) => path.startsWith('.log.'));
+  const logRows = toDataRows(NEW_DISK, 0).filter(({ path }) => path.startsWith('.log.'));
   expect(logRows.map(({ label }) => label)).toEqual([
     'snapshot index',
     'snapshot term',
@@ -22,5 +22,5 @@ test.each([
   [{ delayMicros: 1_500_000 }, 'delay', '1.5 s'],
   [{ votes: [] }, 'votes', 'none'],
 ])('shows %o as “%s: %s”', (data, label, words) => {
-  expect(rowsOf(data, 0)).toMatchObject([{ label, words }]);
+  expect(toDataRows(data, 0)).toMatchObject([{ label, words }]);
 });

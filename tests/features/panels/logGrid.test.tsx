@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { LogGrid } from '../../../src/features/panels/LogGrid/LogGrid.tsx';
 import type { Server } from '../../../src/worlds/replicated-queue/protocol/index.ts';
-import { preset, renderIn, sessionOf } from './withSession.tsx';
+import { preset, renderWithSession, createTestSession } from './withSession.tsx';
 
 const MS = 1_000;
 const row = (name: string) => screen.getByText(name).closest<HTMLElement>('[role="row"]')!;
@@ -14,8 +14,8 @@ const getServerNumber = (address: string) => Number(address.replace('server-', '
 
 describe('the log grid of Figure 7', () => {
   it('shows each server’s terms as in the paper', () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(10 * MS));
     const { logs } = session.getState().scenario.start as { readonly logs: Record<string, string> };
     for (const [address, terms] of Object.entries(logs)) {
@@ -25,8 +25,8 @@ describe('the log grid of Figure 7', () => {
   });
 
   it('shows as committed what each server knows to be committed, at any moment', () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <LogGrid />);
     for (const ms of [60, 120, 250, 390]) {
       act(() => session.getState().seek(ms * MS));
       for (const address of ['server-1', 'server-4', 'server-7']) {
@@ -40,8 +40,8 @@ describe('the log grid of Figure 7', () => {
   });
 
   it('crosses out overwritten entries, and removes them after a second of playback', () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(390 * MS));
     const narrated = session.getState().tell({ address: 'server-7' });
     const discarded = narrated.find(({ entry }) => entry.kind === 'entriesDiscarded')!.entry;
@@ -56,8 +56,8 @@ describe('the log grid of Figure 7', () => {
 
 describe('navigation', () => {
   it('arrow keys move between entries and servers, and describe the focused entry', async () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(10 * MS));
     await userEvent.tab();
     while (!document.activeElement?.matches('[role="gridcell"]')) await userEvent.tab();
@@ -71,8 +71,8 @@ describe('navigation', () => {
   });
 
   it('highlights the hovered entry on every server that has it', () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(10 * MS));
     const cell = getEntries(1)[3]!;
     fireEvent.pointerOver(cell);
@@ -82,8 +82,8 @@ describe('navigation', () => {
   });
 
   it('shows the leader and its view of each follower’s progress', () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(390 * MS));
     screen.getByText('Server 1 leads.');
     expect(row('Server 1')).not.toHaveTextContent('The leader');
@@ -95,7 +95,7 @@ describe('navigation', () => {
 
 describe('a long log', () => {
   it('renders only the visible columns, including the newest', () => {
-    const session = sessionOf('kill-the-leader-scripted', {
+    const session = createTestSession('kill-the-leader-scripted', {
       parameters: {
         ...preset('kill-the-leader-scripted').parameters,
         workload: 'writes',
@@ -104,7 +104,7 @@ describe('a long log', () => {
       },
       script: [{ atMs: 20, do: 'elect', target: 'server-1' }],
     });
-    renderIn(session, <LogGrid />);
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(1_500 * MS));
     const { log } = (session.getState().frame.view.process('server-1')!.data as Server).disk;
     expect(log.lastIndex).toBeGreaterThan(100);
@@ -116,8 +116,8 @@ describe('a long log', () => {
 
 describe('a crash', () => {
   it('keeps the persisted entries, and marks the server as down', () => {
-    const session = sessionOf('kill-the-leader-scripted');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('kill-the-leader-scripted');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(720 * MS));
     expect(row('Server 1')).toHaveTextContent('down');
     expect(getEntries(1)[0]).toHaveAccessibleName(/The server is down/);
@@ -125,8 +125,8 @@ describe('a crash', () => {
   });
 
   it('shows an empty state', () => {
-    const session = sessionOf('kill-the-leader-scripted');
-    renderIn(session, <LogGrid />);
+    const session = createTestSession('kill-the-leader-scripted');
+    renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(0));
     screen.getByText(/^All logs are empty/);
   });

@@ -8,8 +8,8 @@ import { askWhy, useWhyQuery, type WhyQuery } from '../../../src/features/panels
 import type { Answer } from '../../../src/narration/why.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
-import { giveRoom } from './Stage/support.ts';
-import { renderIn, sessionOf } from './withSession.tsx';
+import { mockStageSize } from './Stage/support.ts';
+import { renderWithSession, createTestSession } from './withSession.tsx';
 
 vi.mock('../../../src/features/panels/whyStore.ts');
 
@@ -17,7 +17,7 @@ const INSETS = { top: 52, bottom: 48 };
 
 /** Renders the Messages view at a given time, and waits for its narration. */
 async function renderMessages(preset: string, atMs: number) {
-  const session = sessionOf(preset);
+  const session = createTestSession(preset);
   session.getState().seek(atMs * 1_000);
   const panel = () => (
     <SessionContext value={session}>
@@ -45,7 +45,7 @@ function mockAnswer(one: Answer | undefined): void {
 
 describe('the Messages view', () => {
   beforeEach(() => {
-    giveRoom();
+    mockStageSize();
     mockAnswer(undefined);
     return () => vi.restoreAllMocks();
   });
@@ -137,8 +137,8 @@ describe('the Messages view', () => {
   });
 
   it('clears the timeline’s visible range on unmount', async () => {
-    const session = sessionOf('naive');
-    const { unmount } = renderIn(session, <Messages insets={INSETS} />);
+    const session = createTestSession('naive');
+    const { unmount } = renderWithSession(session, <Messages insets={INSETS} />);
     await vi.waitFor(() => expect(getVisibleRange()).toBeDefined());
     unmount();
     expect(getVisibleRange()).toBeUndefined();

@@ -2,15 +2,15 @@ import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { Operations } from '../../../src/features/panels/Operations/Operations.tsx';
-import { renderIn, sessionOf } from './withSession.tsx';
+import { renderWithSession, createTestSession } from './withSession.tsx';
 
 const MS = 1_000;
 const bars = (name: RegExp = /request/) => screen.queryAllByRole('button', { name });
 
 describe('the clients’ view', () => {
   it('has a bar for each visible operation, labelled with its outcome', async () => {
-    const session = sessionOf('kill-the-leader-scripted');
-    renderIn(session, <Operations />);
+    const session = createTestSession('kill-the-leader-scripted');
+    renderWithSession(session, <Operations />);
     await userEvent.click(screen.getByRole('radio', { name: '5 s' }));
     act(() => session.getState().seek(1_590 * MS));
     const value = (id: string) => session.getState().frame.figures.get(id)?.value;
@@ -22,16 +22,16 @@ describe('the clients’ view', () => {
   });
 
   it('after rewinding, shows operations that were pending then as unanswered', () => {
-    const session = sessionOf('kill-the-leader-scripted');
-    renderIn(session, <Operations />);
+    const session = createTestSession('kill-the-leader-scripted');
+    renderWithSession(session, <Operations />);
     act(() => session.getState().seek(1_590 * MS));
     act(() => session.getState().seek(760 * MS));
     expect(bars(/no answer yet/)).toHaveLength(session.getState().frame.figures.get('operationsOpen')!.value!);
   });
 
   it('arrow keys move between bars and describe each', async () => {
-    const session = sessionOf('kill-the-leader-scripted');
-    renderIn(session, <Operations />);
+    const session = createTestSession('kill-the-leader-scripted');
+    renderWithSession(session, <Operations />);
     act(() => session.getState().seek(690 * MS));
     act(() => bars().at(-1)!.focus());
     const last = document.activeElement!.getAttribute('aria-label');
@@ -44,8 +44,8 @@ describe('the clients’ view', () => {
   });
 
   it('arrow keys move to the next client’s operation that is nearest in time', async () => {
-    const session = sessionOf('cap-consistent');
-    renderIn(session, <Operations />);
+    const session = createTestSession('cap-consistent');
+    renderWithSession(session, <Operations />);
     act(() => session.getState().seek(session.getState().untilMicros));
     const [upper, lower] = screen
       .getAllByRole('listitem')
@@ -61,8 +61,8 @@ describe('the clients’ view', () => {
   });
 
   it('shows a period without answers as a gap, and the client’s side of the partition', () => {
-    const session = sessionOf('cap-consistent');
-    renderIn(session, <Operations />);
+    const session = createTestSession('cap-consistent');
+    renderWithSession(session, <Operations />);
     act(() => session.getState().seek(session.getState().untilMicros));
     const sides = screen.getAllByText(/^on the \w+ side$/).map(({ textContent }) => textContent);
     expect(sides).toContain('on the smaller side');
@@ -74,23 +74,23 @@ describe('the clients’ view', () => {
   });
 
   it('shows an empty state', () => {
-    const session = sessionOf('figure-7');
-    renderIn(session, <Operations />);
+    const session = createTestSession('figure-7');
+    renderWithSession(session, <Operations />);
     screen.getByText(/There are no clients/);
   });
 });
 
 describe('the verdict', () => {
   it('is “Kept” for a linearizable history', () => {
-    const session = sessionOf('kill-the-leader-scripted');
-    renderIn(session, <Operations />);
+    const session = createTestSession('kill-the-leader-scripted');
+    renderWithSession(session, <Operations />);
     act(() => session.getState().seek(1_000 * MS));
     screen.getByText('Kept');
   });
 
   it('outlines the contradicting operations, and gives the reason', () => {
-    const session = sessionOf('stale-read');
-    renderIn(session, <Operations />);
+    const session = createTestSession('stale-read');
+    renderWithSession(session, <Operations />);
     act(() => session.getState().seek(session.getState().untilMicros));
     const verdict = session.getState().frame.promises.find(({ id }) => id === 'linearizable')?.verdict;
     if (verdict?.kind !== 'broken') throw new Error('the stale read is linearizable');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { paintNow } from '../../../src/features/panels/Messages/paintNow.ts';
-import { Brush } from '../../../src/features/panels/Messages/paintPicture.ts';
+import { paintPlayhead } from '../../../src/features/panels/Messages/paintNow.ts';
+import { LanePainter } from '../../../src/features/panels/Messages/paintPicture.ts';
 import type { LaneLayout } from '../../../src/scene/spaceTime/lanes.ts';
 
 /** The labels painted on a 10-second, 1,000-pixel axis with the playhead at this time. */
@@ -15,8 +15,8 @@ function getAxisLabels(viewMicros: number): readonly string[] {
     ...{ lanes: [], positions: new Map(), step: 40, bandPx: 20, fontPx: 14 },
   } as LaneLayout;
   const window = { fromMicros: 0, toMicros: 10_000_000 };
-  const now = { window, viewMicros, frontierMicros: viewMicros, told: [], pointed: undefined, stop: undefined };
-  paintNow(new Brush(canvas as never, lanes, (colour) => colour), now);
+  const now = { window, viewMicros, frontierMicros: viewMicros, segments: [], hovered: undefined, cursor: undefined };
+  paintPlayhead(new LanePainter(canvas as never, lanes, (colour) => colour), now);
   return labels;
 }
 

@@ -8,13 +8,13 @@ import { Inspector } from '../../../src/features/panels/Inspector/Inspector.tsx'
 import { Jobs } from '../../../src/features/panels/Jobs/Jobs.tsx';
 import { Leadership } from '../../../src/features/panels/Leadership/Leadership.tsx';
 import { Log } from '../../../src/features/panels/Log/Log.tsx';
-import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
 import { PanelBoundary } from '../../../src/features/panels/PanelBoundary.tsx';
-import { Promises } from '../../../src/features/panels/Promises/Promises.tsx';
+import { Invariants } from '../../../src/features/panels/Promises/Promises.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
-import { renderIn, sessionOf } from './withSession.tsx';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { renderWithSession, createTestSession } from './withSession.tsx';
 
 const SECOND = 1_000_000;
 const WhyAnswer = () => {
@@ -25,12 +25,12 @@ const button = (name: string | RegExp) => screen.getByRole('button', { name });
 
 describe('Promises', () => {
   it('explains a violation', async () => {
-    workWith(() => createLocalWorker(worldOf));
-    const session = sessionOf('naive');
-    renderIn(
+    setAnalysisWorkerFactory(() => createLocalWorker(getWorld));
+    const session = createTestSession('naive');
+    renderWithSession(
       session,
       <>
-        <Promises />
+        <Invariants />
         <WhyAnswer />
       </>,
     );
@@ -44,8 +44,8 @@ describe('Promises', () => {
   });
 
   it('after rewinding, shows an invariant as kept until it breaks', () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Promises />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Invariants />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().seek(0));
     expect(screen.queryByText('Broken')).toBeNull();
@@ -55,10 +55,10 @@ describe('Promises', () => {
 
 describe('Jobs', () => {
   it('shows the same waiting, in flight, delayed and done counts as the metrics', () => {
-    const session = sessionOf('retry-at-once', {
-      parameters: { ...sessionOf('exponential').getState().scenario.parameters },
+    const session = createTestSession('retry-at-once', {
+      parameters: { ...createTestSession('exponential').getState().scenario.parameters },
     });
-    renderIn(session, <Jobs />);
+    renderWithSession(session, <Jobs />);
     act(() => session.getState().seek(8 * SECOND));
     const { figures } = session.getState().frame;
     for (const [title, id] of [
@@ -72,8 +72,8 @@ describe('Jobs', () => {
   });
 
   it('names the jobs that are lost, and who lost them', () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Jobs />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Jobs />);
     expect(screen.queryByRole('heading', { name: /^Lost/ })).toBeNull();
     act(() => session.getState().seek(4 * SECOND));
     const lost = screen.getByRole('heading', { name: 'Lost 1' }).closest('section')!;
@@ -82,8 +82,8 @@ describe('Jobs', () => {
   });
 
   it('shows a dead letter with its reason, and redrives it', async () => {
-    const session = sessionOf('dead-letters');
-    renderIn(session, <Jobs />);
+    const session = createTestSession('dead-letters');
+    renderWithSession(session, <Jobs />);
     act(() => session.getState().seek(8.5 * SECOND));
     const letter = screen.getAllByText(/^the file is broken/)[0]!.closest('li')!;
     await userEvent.click(within(letter).getByRole('button', { name: 'Redrive' }));
@@ -94,8 +94,8 @@ describe('Jobs', () => {
     ['kill-the-leader', 1.5, /^In flight|^Done/],
     ['kill-the-coordinator', 8, /^Waiting/],
   ])('uses the world’s own job locations: %s', (preset, seconds, place) => {
-    const session = sessionOf(preset);
-    renderIn(session, <Jobs />);
+    const session = createTestSession(preset);
+    renderWithSession(session, <Jobs />);
     act(() => session.getState().seek(seconds * SECOND));
     expect(screen.getAllByRole('heading', { name: place }).length).toBeGreaterThan(0);
   });
@@ -103,16 +103,16 @@ describe('Jobs', () => {
 
 describe('Leadership', () => {
   it('lists every leader, and overlapping leaders', () => {
-    const session = sessionOf('two-leaders');
-    renderIn(session, <Leadership />);
+    const session = createTestSession('two-leaders');
+    renderWithSession(session, <Leadership />);
     act(() => session.getState().seek(13 * SECOND));
     screen.getByText(/^Coordinator 1 .* with token \d+/);
     screen.getByText(/^Coordinator 1 and coordinator \d/);
   });
 
   it('lists terms, if the world has them, and leaderless periods', () => {
-    const session = sessionOf('kill-the-leader', { script: [] });
-    renderIn(session, <Leadership />);
+    const session = createTestSession('kill-the-leader', { script: [] });
+    renderWithSession(session, <Leadership />);
     act(() => session.getState().seek(SECOND));
     act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
     act(() => session.getState().seek(session.getState().untilMicros));
@@ -123,8 +123,8 @@ describe('Leadership', () => {
 
 describe('Log', () => {
   it('hides details by default, and all entries after the current time', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Log />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Log />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().seek(6 * SECOND));
     const narrated = session.getState().tell({ untilMicros: 6 * SECOND });
@@ -137,8 +137,8 @@ describe('Log', () => {
 
 describe('Inspector', () => {
   it('shows the state’s description from the machine definition', () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Inspector />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Inspector />);
     screen.getByText(/Nothing is selected/);
     act(() => session.getState().select({ kind: 'address', id: 'worker-1' }));
     screen.getByText('Waits for the next job from the queue.');
@@ -148,16 +148,16 @@ describe('Inspector', () => {
     [200, 'Its clock was set 200 ms ahead.'],
     [-200, 'Its clock was set 200 ms back.'],
   ])('shows a clock offset of %i ms', (offsetMs, sentence) => {
-    const session = sessionOf('elect', { script: [{ atMs: 100, do: 'skew', target: 'server-1', offsetMs }] });
+    const session = createTestSession('elect', { script: [{ atMs: 100, do: 'skew', target: 'server-1', offsetMs }] });
     session.getState().seek(SECOND);
     session.getState().select({ kind: 'address', id: 'server-1' });
-    renderIn(session, <Inspector />);
+    renderWithSession(session, <Inspector />);
     expect(screen.getByText(/^Its clock was set/)).toHaveTextContent(sentence);
   });
 
   it('lists a job’s history, and each row seeks to its time', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Inspector />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Inspector />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().select({ kind: 'item', id: 3 }));
     const narrated = session.getState().tell({ itemId: 3 });
@@ -170,8 +170,8 @@ describe('Inspector', () => {
 
 describe('Actions', () => {
   it('appends each action to the script, and offers its inverse', async () => {
-    const session = sessionOf('retry-at-once', { script: [] });
-    renderIn(session, <Actions />);
+    const session = createTestSession('retry-at-once', { script: [] });
+    renderWithSession(session, <Actions />);
     act(() => session.getState().seek(2 * SECOND));
     expect(screen.queryByRole('button', { name: 'Photo store back' })).toBeNull();
     await userEvent.click(button('Photo store down'));
@@ -187,8 +187,8 @@ describe('Actions', () => {
   });
 
   it('toggles an action with its checkbox, including the scenario’s own', async () => {
-    const session = sessionOf('worker-dies');
-    renderIn(session, <Actions />);
+    const session = createTestSession('worker-dies');
+    renderWithSession(session, <Actions />);
     act(() => session.getState().seek(SECOND));
     act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
     const original = session.getState().scenario;
@@ -209,11 +209,11 @@ describe('Actions', () => {
 describe('PanelBoundary', () => {
   it('contains a panel’s error, and the transport keeps working', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
-    const session = sessionOf('naive');
+    const session = createTestSession('naive');
     const Broken = (): never => {
       throw new Error('the panel fell over');
     };
-    renderIn(
+    renderWithSession(
       session,
       <>
         <PanelBoundary name="the panel “Broken”">

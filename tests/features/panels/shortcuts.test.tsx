@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { type KeyPress, shortcutOf, shortcuts } from '../../../src/features/panels/shortcuts.ts';
+import { type KeyPress, matchShortcut, shortcuts } from '../../../src/features/panels/shortcuts.ts';
 
 const press = (code: string, more: Partial<KeyPress> = {}): KeyPress => ({
   code,
@@ -25,17 +25,17 @@ afterEach(() => {
 
 describe('keyboard shortcuts', () => {
   it('match physical key codes, so that other layouts work', () => {
-    expect(shortcutOf(press('Space'))).toBe('playPause');
-    expect(shortcutOf(press('KeyK'))).toBe('mainAction');
-    expect(shortcutOf(press('ArrowRight'))).toBe('stepForward');
-    expect(shortcutOf(press('ArrowRight', { shiftKey: true }))).toBe('aLittleForward');
-    expect(shortcutOf(press('KeyR'))).toBe('restart');
+    expect(matchShortcut(press('Space'))).toBe('playPause');
+    expect(matchShortcut(press('KeyK'))).toBe('mainAction');
+    expect(matchShortcut(press('ArrowRight'))).toBe('stepForward');
+    expect(matchShortcut(press('ArrowRight', { shiftKey: true }))).toBe('aLittleForward');
+    expect(matchShortcut(press('KeyR'))).toBe('restart');
   });
 
   it('ignore the browser’s own shortcuts', () => {
-    expect(shortcutOf(press('KeyR', { ctrlKey: true }))).toBeUndefined();
-    expect(shortcutOf(press('KeyL', { metaKey: true }))).toBeUndefined();
-    expect(shortcutOf(press('ArrowLeft', { altKey: true }))).toBeUndefined();
+    expect(matchShortcut(press('KeyR', { ctrlKey: true }))).toBeUndefined();
+    expect(matchShortcut(press('KeyL', { metaKey: true }))).toBeUndefined();
+    expect(matchShortcut(press('ArrowLeft', { altKey: true }))).toBeUndefined();
   });
 
   it.each([
@@ -47,30 +47,30 @@ describe('keyboard shortcuts', () => {
     const target = renderTarget(html);
     for (const { codes, alt, ctrl } of shortcuts) {
       const where = { target, ctrlKey: ctrl === true };
-      if (alt === undefined) for (const code of codes) expect(shortcutOf(press(code, where))).toBeUndefined();
+      if (alt === undefined) for (const code of codes) expect(matchShortcut(press(code, where))).toBeUndefined();
     }
   });
 
   it('leave Space to a focused button, and arrows to a tab', () => {
     const button = renderTarget('<button><svg data-it></svg></button>');
-    expect(shortcutOf(press('Space', { target: button }))).toBeUndefined();
-    expect(shortcutOf(press('KeyR', { target: button }))).toBe('restart');
+    expect(matchShortcut(press('Space', { target: button }))).toBeUndefined();
+    expect(matchShortcut(press('KeyR', { target: button }))).toBe('restart');
     const tab = renderTarget('<div role="tab" data-it></div>');
-    expect(shortcutOf(press('ArrowRight', { target: tab }))).toBeUndefined();
+    expect(matchShortcut(press('ArrowRight', { target: tab }))).toBeUndefined();
   });
 
   it('handle letters on a slider, radio button or checkbox, but not arrows or Space', () => {
     for (const type of ['range', 'radio', 'checkbox']) {
       const target = renderTarget(`<input type="${type}" data-it>`);
-      expect(shortcutOf(press('KeyK', { target }))).toBe('mainAction');
-      expect(shortcutOf(press('ArrowRight', { target }))).toBeUndefined();
-      expect(shortcutOf(press('Space', { target }))).toBeUndefined();
+      expect(matchShortcut(press('KeyK', { target }))).toBe('mainAction');
+      expect(matchShortcut(press('ArrowRight', { target }))).toBeUndefined();
+      expect(matchShortcut(press('Space', { target }))).toBeUndefined();
     }
   });
 
   it('require Alt when single-key shortcuts are off', () => {
-    expect(shortcutOf(press('KeyK'), false)).toBeUndefined();
-    expect(shortcutOf(press('KeyK', { altKey: true }), false)).toBe('playPause');
+    expect(matchShortcut(press('KeyK'), false)).toBeUndefined();
+    expect(matchShortcut(press('KeyK', { altKey: true }), false)).toBe('playPause');
   });
 
   it('have no duplicate bindings', () => {

@@ -1,11 +1,11 @@
 import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
 import { Bands } from '../../../src/features/panels/Transport/Bands.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { renderIn, sessionOf } from './withSession.tsx';
+import { renderWithSession, createTestSession } from './withSession.tsx';
 
 const SECOND = 1_000_000;
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
@@ -29,8 +29,8 @@ beforeEach(() => {
 
 describe('Transport', () => {
   it('toggles playback with one button, labelled with its action', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     await userEvent.click(button('Play'));
     expect(session.getState().playing).toBe(true);
     await userEvent.click(button('Pause'));
@@ -40,8 +40,8 @@ describe('Transport', () => {
 
   it('Play cancels a long seek and continues from the time reached', async () => {
     let clockMs = 0;
-    const session = sessionOf('naive', {}, () => (clockMs += 8));
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive', {}, () => (clockMs += 8));
+    renderWithSession(session, <Transport />);
     act(() => session.getState().seek(40 * SECOND));
     screen.getByText('Going to 0:40');
     act(() => session.getState().advance(16));
@@ -52,8 +52,8 @@ describe('Transport', () => {
   });
 
   it('steps by events, forward and back to the same moment', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     for (let n = 0; n < 6; n++) await userEvent.click(button('Next event'));
     const { viewMicros, frame } = session.getState();
     expect(frame.eventCount).toBe(6);
@@ -64,8 +64,8 @@ describe('Transport', () => {
   });
 
   it('scrubbing pauses and seeks without changing the scenario', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     act(() => session.getState().seek(12 * SECOND));
     act(() => session.getState().play());
     const before = session.getState().scenario;
@@ -83,8 +83,8 @@ describe('Transport', () => {
   });
 
   it('offers a jump to the frontier only when rewound', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     act(() => session.getState().seek(10 * SECOND));
     expect(await openMenuItem(/\(L\)$/)).toBeNull();
     act(() => session.getState().seek(2.5 * SECOND));
@@ -93,8 +93,8 @@ describe('Transport', () => {
   });
 
   it('offers to extend the run only at its end', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     expect(await openMenuItem('Let the run continue')).toBeNull();
     const { untilMicros } = session.getState();
     act(() => session.getState().seek(untilMicros));
@@ -104,8 +104,8 @@ describe('Transport', () => {
   });
 
   it('changes the speed, and describes each option', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     await userEvent.click(button(/^Time and speed/));
     const slower = await screen.findByRole('menuitemradio', { name: '20× slower' });
     expect(slower).toHaveAccessibleDescription('1 s here = 50 ms');
@@ -115,8 +115,8 @@ describe('Transport', () => {
   });
 
   it('shows the effective speed if playback lags, and only while playing', () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     act(() => session.setState({ playing: true, speed: 100, effectiveSpeed: 40 }));
     expect(button(/^Time and speed/)).toHaveTextContent('only 40× faster');
     act(() => session.setState({ playing: false }));
@@ -124,8 +124,8 @@ describe('Transport', () => {
   });
 
   it('marks each action on the timeline, and removes it from the mark’s menu', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     act(() => session.getState().seek(3 * SECOND));
     act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
     await userEvent.click(await findButton(/^Crash worker 2 at 0:03/));
@@ -135,8 +135,8 @@ describe('Transport', () => {
   });
 
   it('marks an invariant violation, and seeks to it', async () => {
-    const session = sessionOf('naive');
-    renderIn(session, <Transport />);
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
     act(() => session.getState().seek(20 * SECOND));
     const verdict = session.getState().frame.promises.find(({ id }) => id === 'noJobLost')?.verdict;
     if (verdict?.kind !== 'broken') throw new Error('the naive distributor lost nothing in 20 seconds');
@@ -145,10 +145,10 @@ describe('Transport', () => {
   });
 
   it('clicking a leaderless band asks why, and clicking another band seeks to its start', async () => {
-    workWith(() => ({ post() {}, listen() {}, stop() {} }));
-    const session = sessionOf('kill-the-leader-scripted');
+    setAnalysisWorkerFactory(() => ({ post() {}, listen() {}, stop() {} }));
+    const session = createTestSession('kill-the-leader-scripted');
     session.getState().seek(2 * SECOND);
-    renderIn(session, <Transport />);
+    renderWithSession(session, <Transport />);
     await findButton(/^Crash/);
     // Lay out each band from its inline style, on a 1,000-pixel bar.
     vi.spyOn(HTMLElement.prototype, 'getBoundingClientRect').mockImplementation(function (this: HTMLElement) {
@@ -174,13 +174,13 @@ describe('Transport', () => {
 
   it('shortens a band’s label at a larger font size', () => {
     vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
-    const session = sessionOf('kill-the-leader');
+    const session = createTestSession('kill-the-leader');
     session.getState().seek(600_000);
-    const { unmount } = renderIn(session, <Bands />);
+    const { unmount } = renderWithSession(session, <Bands />);
     screen.getByText('term 1 · S1 leads');
     unmount();
     document.documentElement.style.fontSize = '32px';
-    renderIn(session, <Bands />);
+    renderWithSession(session, <Bands />);
     document.documentElement.style.fontSize = '';
     screen.getByText('T1 · S1');
   });

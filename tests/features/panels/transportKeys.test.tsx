@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { performTransport } from '../../../src/features/panels/transportKeys.ts';
-import { sessionOf } from './withSession.tsx';
+import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
+import { createTestSession } from './withSession.tsx';
 
 test.each([
   ['aLittleForward', { viewMicros: 1_100_000 }],
@@ -8,9 +8,9 @@ test.each([
   ['faster', { speed: 2 }],
   ['slower', { speed: 0.5 }],
 ] as const)('the shortcut %s leads from 1 s at normal speed to %o', (shortcut, expected) => {
-  const session = sessionOf('naive', { speed: 1 });
+  const session = createTestSession('naive', { speed: 1 });
   session.getState().seek(1_000_000);
-  performTransport(session, shortcut);
+  runTransportShortcut(session, shortcut);
   const { viewMicros, speed } = session.getState();
   expect({ viewMicros, speed }).toMatchObject(expected);
 });

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { deferPanelUpdates } from '../../../src/features/panels/sessionThrottle.ts';
 import { SessionContext, useFrame, useIsPlaying, useSession } from '../../../src/features/panels/useSession.ts';
 import type { Session } from '../../../src/playback/session.ts';
-import { sessionOf } from './withSession.tsx';
+import { createTestSession } from './withSession.tsx';
 
 let renders = 0;
 
@@ -27,7 +27,7 @@ function Playing() {
 }
 
 function renderSubscribers(): Session {
-  const session = sessionOf('one-is-not-enough');
+  const session = createTestSession('one-is-not-enough');
   render(
     <SessionContext value={session}>
       <StateSubscriber />

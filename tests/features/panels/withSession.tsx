@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
 export function preset(id: string): Scenario {
@@ -16,13 +16,13 @@ export function preset(id: string): Scenario {
  * Creates a session for a preset. No player drives it, so the test controls time. The default clock is frozen, so every
  * seek completes synchronously.
  */
-export function sessionOf(id: string, changes: Partial<Scenario> = {}, now = () => 0): Session {
+export function createTestSession(id: string, changes: Partial<Scenario> = {}, now = () => 0): Session {
   const scenario = { ...preset(id), ...changes };
-  const world = worldOf(scenario.world);
+  const world = getWorld(scenario.world);
   if (world === undefined) throw new Error(`there is no world ${scenario.world}`);
-  return createSession({ world, scenario, worldOf, now });
+  return createSession({ world, scenario, worldOf: getWorld, now });
 }
 
-export function renderIn(session: Session, panel: ReactNode) {
+export function renderWithSession(session: Session, panel: ReactNode) {
   return render(<SessionContext value={session}>{panel}</SessionContext>);
 }

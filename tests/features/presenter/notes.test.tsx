@@ -1,19 +1,19 @@
 import { act } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import type { Told } from '../../../src/features/presenter/notes.ts';
+import type { NotesUpdate } from '../../../src/features/presenter/notes.ts';
 import { getTabId, renewTabId } from '../../../src/features/presenter/projectorStore.ts';
-import { followTab, hostNotes } from '../../../src/features/presenter/remote.ts';
-import { rowNow } from '../../../src/features/presenter/rowNow.ts';
+import { connectToTab, hostNotes } from '../../../src/features/presenter/remote.ts';
+import { findRunSheetRow } from '../../../src/features/presenter/rowNow.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
-import { sessionOf } from '../panels/withSession.tsx';
+import { createTestSession } from '../panels/withSession.tsx';
 
 const CONTROLS = { own: undefined, onStep() {}, onOpen() {} };
 
 it('notes whose projected tab has closed follow a new tab, until the original returns', async () => {
-  hostNotes(sessionOf('naive'), CONTROLS);
-  const messages: Told[] = [];
+  hostNotes(createTestSession('naive'), CONTROLS);
+  const messages: NotesUpdate[] = [];
   const originalTab = getTabId();
-  const { stop } = followTab(originalTab, (one) => messages.push(one));
+  const { stop } = connectToTab(originalTab, (one) => messages.push(one));
   const title = () => {
     const last = messages.at(-1);
     return last?.do === 'follow' ? last.run?.title : last?.do;
@@ -22,8 +22,8 @@ it('notes whose projected tab has closed follow a new tab, until the original re
   act(() => void window.dispatchEvent(new Event('pagehide')));
   await vi.waitFor(() => expect(title()).toBe('leave'));
   renewTabId();
-  hostNotes(sessionOf('poison'), CONTROLS);
-  await vi.waitFor(() => expect(title()).toBe(sessionOf('poison').getState().opened.title));
+  hostNotes(createTestSession('poison'), CONTROLS);
+  await vi.waitFor(() => expect(title()).toBe(createTestSession('poison').getState().opened.title));
 
   const [lobbyChannel, tabChannel] = ['lockstep.projected', `lockstep.projected.${originalTab}`].map(
     (name) => new BroadcastChannel(name),
@@ -47,7 +47,7 @@ it.each(lessons.map((lesson) => [lesson.title, lesson] as const))(
       for (const row of rows.filter(({ presets }) => presets.length > 0)) {
         const at = cards.findIndex(({ runs = [] }) => runs.some(({ preset }) => preset === row.presets[0]));
         if (at < 0) continue;
-        for (const minute of [0, 89]) expect(rowNow(rows, cards, at, minute), row.do).toBe(row);
+        for (const minute of [0, 89]) expect(findRunSheetRow(rows, cards, at, minute), row.do).toBe(row);
       }
     }
   },

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
-import { besideAPolicy } from '../../../src/features/game/round.ts';
-import { authorOf } from '../../../src/features/share/authorOf.ts';
+import { createPolicyComparison } from '../../../src/features/game/round.ts';
+import { getScenarioAuthor } from '../../../src/features/share/authorOf.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { library } from '../../../src/worlds/released.ts';
 import { createCustomRuleScenario, createRungScenario, ladder } from '../../../src/worlds/work-queue/lesson/ladder.ts';
@@ -11,7 +11,7 @@ beforeAll(() =>
 );
 
 it('labels no built-in scenario as third-party', () => {
-  expect(library.filter((one) => authorOf(one) !== undefined)).toEqual([]);
+  expect(library.filter((one) => getScenarioAuthor(one) !== undefined)).toEqual([]);
 });
 
 const naive = () => preset('naive');
@@ -33,7 +33,7 @@ it.each([
     undefined,
   ],
 ])('%s', (_, overrides, author) => {
-  expect(authorOf({ ...naive(), ...overrides })).toBe(author);
+  expect(getScenarioAuthor({ ...naive(), ...overrides })).toBe(author);
 });
 
 it('labels no generated scenario as third-party', () => {
@@ -42,10 +42,10 @@ it('labels no generated scenario as third-party', () => {
     createCustomRuleScenario(first),
     ...ladder.rungs.map((_, rung) => createRungScenario(first, rung)),
   ];
-  expect(generated.filter((one) => authorOf(one) !== undefined)).toEqual([]);
-  expect(authorOf({ ...preset('your-queue'), title: 'day.csv' })).toBeUndefined();
-  expect(authorOf(besideAPolicy(preset('be-the-dispatcher')))).toBeUndefined();
+  expect(generated.filter((one) => getScenarioAuthor(one) !== undefined)).toEqual([]);
+  expect(getScenarioAuthor({ ...preset('your-queue'), title: 'day.csv' })).toBeUndefined();
+  expect(getScenarioAuthor(createPolicyComparison(preset('be-the-dispatcher')))).toBeUndefined();
   // A scenario found by a search.
   const { preset: _, question, answers, watch, ...found } = first;
-  expect(authorOf(found)).toBeUndefined();
+  expect(getScenarioAuthor(found)).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { framesOf, startOf } from '../../../src/features/share/clip/frames.ts';
+import { renderClipFrames, getClipStartMicros } from '../../../src/features/share/clip/frames.ts';
 import { createSession } from '../../../src/playback/session.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
@@ -19,7 +19,7 @@ function getFrameTimes(startMs: number): readonly number[] {
   const shown: number[] = [];
   const draw = () => shown.push(session.getState().viewMicros / 1000);
   const renderer = { session, advance: session.getState().advance, draw };
-  for (const share of framesOf(renderer, 10)) expect(share).toBeLessThanOrEqual(1);
+  for (const share of renderClipFrames(renderer, 10)) expect(share).toBeLessThanOrEqual(1);
   return shown;
 }
 
@@ -39,7 +39,7 @@ test('a clip that starts at a remark shows it first', () => {
 
 test('near the end of the run, a clip starts early enough to have its full length', () => {
   const run = { scenario, untilMicros: 20_000_000, speed: 1 };
-  expect(startOf({ ...run, viewMicros: 3_000_000 })).toBe(3_000_000);
-  expect(startOf({ ...run, viewMicros: 20_000_000 })).toBe(10_000_000);
-  expect(startOf({ ...run, viewMicros: 1_500_000, untilMicros: 2_000_000 })).toBe((scenario.opensAtMs ?? 0) * 1000);
+  expect(getClipStartMicros({ ...run, viewMicros: 3_000_000 })).toBe(3_000_000);
+  expect(getClipStartMicros({ ...run, viewMicros: 20_000_000 })).toBe(10_000_000);
+  expect(getClipStartMicros({ ...run, viewMicros: 1_500_000, untilMicros: 2_000_000 })).toBe((scenario.opensAtMs ?? 0) * 1000);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { embedHtml, forbidsFrames } from '../../../src/features/share/embedHtml.ts';
+import { embedHtml, findFrameBlockingHeader } from '../../../src/features/share/embedHtml.ts';
 
 test('escapes the title in the embed HTML', () => {
   const html = embedHtml('"><script>1 & 2</script>', 'https://example.org/#/play?s=naive&e=2');
@@ -25,5 +25,5 @@ test.for([
   [{ 'Content-Security-Policy': 'frame-ancestors https:', 'X-Frame-Options': 'DENY' }, undefined],
   [{ 'Content-Security-Policy': 'frame-ancestors *' }, undefined],
 ] as const)('%o: framing is forbidden by %s', ([headers, forbidding]) => {
-  expect(forbidsFrames(new Headers(headers))).toBe(forbidding);
+  expect(findFrameBlockingHeader(new Headers(headers))).toBe(forbidding);
 });

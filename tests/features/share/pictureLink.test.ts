@@ -1,7 +1,7 @@
 import { crc32, deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { linkIn, withLink } from '../../../src/features/share/pictureLink.ts';
+import { extractLinkFromPng, embedLinkInPng } from '../../../src/features/share/pictureLink.ts';
 
 const LINK = '#/play?s=naive&r=3&t=862.5&e=7';
 const FULL_URL = `https://example.org/lockstep/${LINK}`;
@@ -26,10 +26,10 @@ const withText = (text: string) =>
   Buffer.concat([PIXEL.subarray(0, 33), createChunk('tEXt', Buffer.from(text, 'latin1')), PIXEL.subarray(33)]);
 
 test('writes the link as a standard tEXt chunk, and reads it back', () => {
-  const picture = withLink(PIXEL, FULL_URL);
+  const picture = embedLinkInPng(PIXEL, FULL_URL);
   expect(Buffer.from(picture)).toEqual(withText(`URL\0${FULL_URL}`));
-  expect(linkIn(picture)).toBe(LINK);
-  expect(linkIn(PIXEL)).toBeUndefined();
+  expect(extractLinkFromPng(picture)).toBe(LINK);
+  expect(extractLinkFromPng(PIXEL)).toBeUndefined();
 });
 
 test.each([
@@ -39,17 +39,17 @@ test.each([
   ['a text of another kind', `Comment\0${FULL_URL}`],
   ['a link that is too long', `URL\0${FULL_URL}${'a'.repeat(30_000)}`],
 ])('rejects %s in a PNG', (_, text) => {
-  expect(linkIn(withText(text))).toBeUndefined();
+  expect(extractLinkFromPng(withText(text))).toBeUndefined();
 });
 
 test('for any bytes, the link starts with #/ and is printable ASCII', () => {
-  const whole = withLink(PIXEL, FULL_URL);
+  const whole = embedLinkInPng(PIXEL, FULL_URL);
   const damaged = fc
     .record({ at: fc.nat(whole.length), gone: fc.nat(20), instead: fc.uint8Array({ maxLength: 12 }) })
     .map(({ at, gone, instead }) => Buffer.concat([whole.subarray(0, at), instead, whole.subarray(at + gone)]));
   fc.assert(
     fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 200 })), (bytes) => {
-      expect(linkIn(bytes) ?? '#/').toMatch(/^#\/[!-~]*$/);
+      expect(extractLinkFromPng(bytes) ?? '#/').toMatch(/^#\/[!-~]*$/);
     }),
     { seed: 7, numRuns: 2_000 },
   );

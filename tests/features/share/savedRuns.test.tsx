@@ -1,14 +1,14 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, test } from 'vitest';
-import { Kept } from '../../../src/features/share/Kept.tsx';
-import { keepDraft, readDrafts } from '../../../src/state/drafts.ts';
+import { SavedRuns } from '../../../src/features/share/Kept.tsx';
+import { saveDraft, readDrafts } from '../../../src/state/drafts.ts';
 
 beforeEach(() => localStorage.clear());
 
 function renderWithSavedRuns(count: number): void {
-  for (let n = 1; n <= count; n++) keepDraft({ key: `${n}`, title: `Run ${n}`, link: `#/play?r=${n}`, savedAtMs: n });
-  render(<Kept title="Current run" link="#/play?s=naive" onOpen={() => {}} />);
+  for (let n = 1; n <= count; n++) saveDraft({ key: `${n}`, title: `Run ${n}`, link: `#/play?r=${n}`, savedAtMs: n });
+  render(<SavedRuns title="Current run" link="#/play?s=naive" onOpen={() => {}} />);
 }
 
 const getListedTitles = () => screen.getAllByRole('link').map((link) => link.textContent);

@@ -2,44 +2,44 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { narrate } from '../../../src/analysis/narrate.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
-import { linesOf } from '../../../src/worlds/told.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { captionRulesByWorld } from '../../../src/worlds/told.ts';
 import { lawOptions } from '../../support/generated.ts';
-import { distributionReadings } from './distribution.ts';
-import { FollowedRun } from './followed.ts';
-import { leaderElectionReadings } from './leaderElection.ts';
-import { isMiscounted } from './miscounted.ts';
-import { runsOfPeople } from './people.ts';
-import { replicatedQueueReadings } from './replicatedQueue.ts';
-import type { Readings } from './truth.ts';
-import { workQueueReadings } from './workQueue.ts';
+import { distributionVerifiers } from './distribution.ts';
+import { GroundTruthRun } from './followed.ts';
+import { leaderElectionVerifiers } from './leaderElection.ts';
+import { hasWrongPlural } from './miscounted.ts';
+import { arbitraryUserRun } from './people.ts';
+import { replicatedQueueVerifiers } from './replicatedQueue.ts';
+import type { ClaimVerifiers } from './truth.ts';
+import { workQueueVerifiers } from './workQueue.ts';
 
-const VERIFIERS: { readonly [world: string]: Readings } = {
-  'work-queue': workQueueReadings,
-  distribution: distributionReadings,
-  'leader-election': leaderElectionReadings,
-  'replicated-queue': replicatedQueueReadings,
+const VERIFIERS: { readonly [world: string]: ClaimVerifiers } = {
+  'work-queue': workQueueVerifiers,
+  distribution: distributionVerifiers,
+  'leader-election': leaderElectionVerifiers,
+  'replicated-queue': replicatedQueueVerifiers,
 };
 
 /** The captions of a run that are false, each with its claim. */
 function findFalseCaptions(scenario: Scenario): string[] {
-  const run = new FollowedRun(scenario);
-  return narrate(scenario, worldOf(scenario.world)!).flatMap(({ text, line, claim, atMs }) => {
+  const run = new GroundTruthRun(scenario);
+  return narrate(scenario, getWorld(scenario.world)!).flatMap(({ text, line, claim, atMs }) => {
     if (claim === undefined) return [];
-    const isTrue = VERIFIERS[scenario.world]![line]!(claim, run.runUntil(atMs)) && !isMiscounted(text);
+    const isTrue = VERIFIERS[scenario.world]![line]!(claim, run.runUntil(atMs)) && !hasWrongPlural(text);
     return isTrue ? [] : [`${atMs} ms, ${line}: “${text}” ${JSON.stringify(claim)}`];
   });
 }
 
-describe.each(Object.keys(linesOf))('captions of %s', (id) => {
+describe.each(Object.keys(captionRulesByWorld))('captions of %s', (id) => {
   test('have a verifier for each kind of claim', () => {
-    const kinds = new Set(linesOf[id]!.map((line) => line.id));
+    const kinds = new Set(captionRulesByWorld[id]!.map((line) => line.id));
     expect(Object.keys(VERIFIERS[id]!).toSorted()).toEqual([...kinds].toSorted());
   });
 
   test('are true under random user actions', () => {
     fc.assert(
-      fc.property(runsOfPeople(worldOf(id)!), (scenario) => {
+      fc.property(arbitraryUserRun(getWorld(id)!), (scenario) => {
         expect(findFalseCaptions(scenario)).toEqual([]);
       }),
       lawOptions(40),
@@ -47,11 +47,11 @@ describe.each(Object.keys(linesOf))('captions of %s', (id) => {
   });
 
   test('report events in order and promptly, at any speed', () => {
-    const counting = new Set(linesOf[id]!.filter(({ count }) => count !== undefined).map((line) => line.id));
+    const counting = new Set(captionRulesByWorld[id]!.filter(({ count }) => count !== undefined).map((line) => line.id));
     fc.assert(
-      fc.property(runsOfPeople(worldOf(id)!), fc.constantFrom(0.5, 1, 5, 20), (scenario, factor) => {
+      fc.property(arbitraryUserRun(getWorld(id)!), fc.constantFrom(0.5, 1, 5, 20), (scenario, factor) => {
         const speed = scenario.speed * factor;
-        const captions = narrate(scenario, worldOf(id)!, speed).filter(
+        const captions = narrate(scenario, getWorld(id)!, speed).filter(
           ({ line }) => line !== 'watch' && !counting.has(line),
         );
         const times = captions.map(({ ofMs }) => ofMs!);

@@ -6,10 +6,10 @@ import type { Fold, Micros } from '../../../src/simulation/kernel/types.ts';
 import type { Metric } from '../../../src/simulation/metrics/metric.ts';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf, worlds } from '../../../src/worlds/index.ts';
+import { getWorld, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generated.ts';
-import { runsOfPeople } from './people.ts';
+import { arbitraryUserRun } from './people.ts';
 
 /** The text and lists that the page derives from a run's folds at one instant. */
 function getDisplayedData(world: World, scenario: Scenario, run: Instant): unknown {
@@ -53,10 +53,10 @@ describe.each(worlds.map(({ id }) => id))('after any sequence of playback operat
     const others = catalogue.presets.filter(({ compare }) => compare === undefined);
     fc.assert(
       fc.property(
-        runsOfPeople(worldOf(id)!),
+        arbitraryUserRun(getWorld(id)!),
         fc.array(arbitraryOperation, { minLength: 4, maxLength: 12 }),
         (scenario, operations) => {
-          const session = createSession({ world: worldOf(id)!, scenario: { ...scenario, script: [] }, worldOf });
+          const session = createSession({ world: getWorld(id)!, scenario: { ...scenario, script: [] }, worldOf: getWorld });
           for (const one of operations) {
             const state = session.getState();
             if (one.what === 'play') {

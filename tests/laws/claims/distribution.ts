@@ -1,24 +1,24 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import { faultReadings } from './faults.ts';
-import type { Readings, Truth } from './truth.ts';
+import { faultVerifiers } from './faults.ts';
+import type { ClaimVerifiers, GroundTruth } from './truth.ts';
 
-const workers = (truth: Truth): readonly Address[] => truth.all('worker').map(({ address }) => address);
-const getQueue = (worker: Address, truth: Truth): readonly { id: number }[] => [
+const workers = (truth: GroundTruth): readonly Address[] => truth.all('worker').map(({ address }) => address);
+const getQueue = (worker: Address, truth: GroundTruth): readonly { id: number }[] => [
   ...((truth.process(worker).data as { queue?: Iterable<{ id: number }> } | undefined)?.queue ?? []),
 ];
 const toWorkerNumber = (worker: Address): number => Number(worker.split('-').at(-1));
-const isOut = (worker: Address, truth: Truth): boolean =>
+const isOut = (worker: Address, truth: GroundTruth): boolean =>
   truth.kept('dispatcher')?.health.get(toWorkerNumber(worker))?.isOut === true;
-const isAwaited = (job: number, truth: Truth): boolean => truth.kept('clients')?.waiting.has(job) === true;
+const isAwaited = (job: number, truth: GroundTruth): boolean => truth.kept('clients')?.waiting.has(job) === true;
 
 /** Facts of one kind per second, over the last two seconds. */
-const rate = (kind: string, truth: Truth): number =>
+const rate = (kind: string, truth: GroundTruth): number =>
   Math.round(truth.noted(kind).filter(({ atMicros }) => atMicros > (truth.nowMs - 2_000) * 1_000).length / 2);
 
-export const distributionReadings: Readings = {
-  ...faultReadings,
+export const distributionVerifiers: ClaimVerifiers = {
+  ...faultVerifiers,
   crashed: (claim, truth) =>
-    faultReadings.crashed!(claim, truth) &&
+    faultVerifiers.crashed!(claim, truth) &&
     (claim.stops?.stops !== 'itsJobs' || truth.has('jobLost', { address: claim.who[0] })) &&
     (claim.stops?.stops !== 'nothing' || truth.view.parameters.healthCheckMs === 0),
   first: ({ job, to }, truth) => truth.has('jobDispatched', { itemId: job, to }),

@@ -1,8 +1,8 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import type { Readings } from './truth.ts';
+import type { ClaimVerifiers } from './truth.ts';
 
 /** Verifiers for the captions that all worlds share: crashes, pauses, the network and settings. */
-export const faultReadings: Readings = {
+export const faultVerifiers: ClaimVerifiers = {
   crashed: ({ who }, truth) => who.every((one: Address) => truth.process(one).status === 'crashed'),
   restarted: ({ who }, truth) =>
     who.every((one: Address) => truth.isUp(one) && truth.has('restarted', { address: one })),

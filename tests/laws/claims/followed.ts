@@ -4,34 +4,34 @@ import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
 import type { WorldView } from '../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
-import { Truth } from './truth.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { GroundTruth } from './truth.ts';
 
 /**
  * Steps through a run while maintaining its ground truth. No process reports a lost job, so those entries come from a
  * recording of the run.
  */
-export class FollowedRun {
+export class GroundTruthRun {
   readonly simulation: Simulation;
-  readonly truth: Truth;
+  readonly truth: GroundTruth;
   private readonly losses: ReturnType<typeof recordRunCached>['entries'];
   private lost = 0;
 
   constructor(scenario: Scenario) {
-    const world = worldOf(scenario.world)!;
+    const world = getWorld(scenario.world)!;
     this.losses = recordRunCached(scenario, world).entries.filter(({ kind }) => kind === 'jobLost');
-    let truth: Truth | undefined;
-    const early: Parameters<Truth['add']>[0][] = [];
+    let truth: GroundTruth | undefined;
+    const early: Parameters<GroundTruth['add']>[0][] = [];
     this.simulation = startRun(scenario, world, {
       onEntry: (entry) => (truth === undefined ? early.push(entry) : truth.add(entry)),
     });
-    this.truth = new Truth(this.simulation.view as WorldView);
+    this.truth = new GroundTruth(this.simulation.view as WorldView);
     truth = this.truth;
     for (const entry of early) truth.add(entry);
   }
 
   /** Executes all events up to this time. */
-  runUntil(ms: number): Truth {
+  runUntil(ms: number): GroundTruth {
     this.simulation.runUntil(msToMicros(ms));
     return this.look();
   }
@@ -45,7 +45,7 @@ export class FollowedRun {
     return true;
   }
 
-  private look(): Truth {
+  private look(): GroundTruth {
     const { truth, simulation, losses } = this;
     truth.nowMs = microsToMs(simulation.nowMicros);
     // Compare by id, not time: the entry that causes a loss may still be pending at the same instant.

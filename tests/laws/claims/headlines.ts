@@ -1,13 +1,13 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import type { Truth } from './truth.ts';
+import type { GroundTruth } from './truth.ts';
 
 /**
  * The numbers that a headline must contain, in order. Undefined skips an aggregate over time that has its own tests.
  */
-export type Numbers = (truth: Truth, periods: Spells) => readonly (number | undefined)[];
+export type ExpectedNumbers = (truth: GroundTruth, periods: RunPeriods) => readonly (number | undefined)[];
 
 /** Measures the periods in which a condition holds. Call `look` after each event. */
-export class Spell {
+export class PeriodTracker {
   sinceMs: number | undefined;
   totalMs = 0;
   lastMs = 0;
@@ -29,9 +29,9 @@ export class Spell {
   nowMs = (at: number): number => (this.sinceMs === undefined ? 0 : at - this.sinceMs);
 }
 
-export class Spells {
-  readonly leaderless = new Spell();
-  readonly split = new Spell();
+export class RunPeriods {
+  readonly leaderless = new PeriodTracker();
+  readonly split = new PeriodTracker();
   /** The replicated queue's finished jobs, according to the server that has applied the most entries. */
   finished: { readonly applied: number; readonly jobs: readonly number[] } = { applied: 0, jobs: [] };
 
@@ -41,38 +41,38 @@ export class Spells {
   }
 }
 
-const distinct = (truth: Truth, kind: string): number => truth.jobs(kind).size;
-const count = (truth: Truth, kind: string, where = {}): number => truth.noted(kind, where).length;
-const countRepeatedEffects = (truth: Truth): number =>
+const distinct = (truth: GroundTruth, kind: string): number => truth.jobs(kind).size;
+const count = (truth: GroundTruth, kind: string, where = {}): number => truth.noted(kind, where).length;
+const countRepeatedEffects = (truth: GroundTruth): number =>
   truth.noted('effectApplied').filter(({ data }) => (data.times as number) > 1).length;
 
 // Work queue
 
-const submitted = (truth: Truth): number => distinct(truth, 'itemEnqueued');
+const submitted = (truth: GroundTruth): number => distinct(truth, 'itemEnqueued');
 /** The number of dead letters, excluding those that are back in the queue. */
-const letters = (truth: Truth): number => {
+const letters = (truth: GroundTruth): number => {
   const queued = new Set([...(truth.kept('broker')?.messages.values() ?? [])].map(({ item }) => item.id));
   const all: { item: { id: number }; redriveTries: number }[] = truth.kept('dead-letter-queue')?.letters ?? [];
   return all.filter(({ item, redriveTries }) => redriveTries === 0 || !queued.has(item.id)).length;
 };
-const done = (truth: Truth): number => distinct(truth, 'effectApplied');
-const lost = (truth: Truth): number => distinct(truth, 'jobLost');
+const done = (truth: GroundTruth): number => distinct(truth, 'effectApplied');
+const lost = (truth: GroundTruth): number => distinct(truth, 'jobLost');
 
 const workQueue = {
-  waiting: (truth: Truth) => [truth.kept('broker')?.line.size ?? 0, done(truth)],
-  duplicates: (truth: Truth) => [done(truth), countRepeatedEffects(truth)],
-  effects: (truth: Truth) => [
+  waiting: (truth: GroundTruth) => [truth.kept('broker')?.line.size ?? 0, done(truth)],
+  duplicates: (truth: GroundTruth) => [done(truth), countRepeatedEffects(truth)],
+  effects: (truth: GroundTruth) => [
     count(truth, 'effectApplied') + count(truth, 'duplicateRecognised'),
     count(truth, 'effectApplied'),
   ],
-  deliveries: (truth: Truth) => [count(truth, 'itemDelivered'), submitted(truth), letters(truth)],
-  letters: (truth: Truth) => [done(truth), submitted(truth), letters(truth)],
-  calls: (truth: Truth) => [done(truth), submitted(truth), lost(truth), rateOfCalls(truth)],
-  done: (truth: Truth) => [done(truth), submitted(truth), lost(truth)],
+  deliveries: (truth: GroundTruth) => [count(truth, 'itemDelivered'), submitted(truth), letters(truth)],
+  letters: (truth: GroundTruth) => [done(truth), submitted(truth), letters(truth)],
+  calls: (truth: GroundTruth) => [done(truth), submitted(truth), lost(truth), rateOfCalls(truth)],
+  done: (truth: GroundTruth) => [done(truth), submitted(truth), lost(truth)],
 };
 
 /** Calls per second over the last ten seconds. The window starts on a half-second boundary. */
-function rateOfCalls(truth: Truth): number {
+function rateOfCalls(truth: GroundTruth): number {
   const sinceMs = Math.max(0, Math.floor(truth.nowMs / 500) * 500 - 10_000);
   const calls = truth.noted('callArrived').filter(({ atMicros }) => atMicros >= sinceMs * 1_000).length;
   return truth.nowMs === sinceMs ? 0 : (calls * 1_000) / (truth.nowMs - sinceMs);
@@ -81,33 +81,33 @@ function rateOfCalls(truth: Truth): number {
 // Work distribution
 
 const distribution = {
-  inTime: (truth: Truth) => [count(truth, 'clientAnswered', { isDone: true }), count(truth, 'itemCreated')],
-  lost: (truth: Truth) => [count(truth, 'jobLost'), count(truth, 'workFinished')],
-  failed: (truth: Truth) => [count(truth, 'workFailed'), count(truth, 'workFinished')],
-  refused: (truth: Truth) => [count(truth, 'jobRefused'), undefined],
-  calls: (truth: Truth) => [undefined, count(truth, 'clientAnswered', { isDone: true })],
+  inTime: (truth: GroundTruth) => [count(truth, 'clientAnswered', { isDone: true }), count(truth, 'itemCreated')],
+  lost: (truth: GroundTruth) => [count(truth, 'jobLost'), count(truth, 'workFinished')],
+  failed: (truth: GroundTruth) => [count(truth, 'workFailed'), count(truth, 'workFinished')],
+  refused: (truth: GroundTruth) => [count(truth, 'jobRefused'), undefined],
+  calls: (truth: GroundTruth) => [undefined, count(truth, 'clientAnswered', { isDone: true })],
   totalWait: () => [undefined],
   longestWait: () => [undefined],
 };
 
 // Leader election
 
-export const acting = (truth: Truth): readonly Address[] =>
+export const getActingLeaders = (truth: GroundTruth): readonly Address[] =>
   truth
     .all('coordinator')
     .flatMap(({ address, status }) => (status === 'up' && truth.kept(address)?.isLeading ? [address] : []));
 
-const assignedTwice = (truth: Truth): number => count(truth, 'writeAccepted') - distinct(truth, 'writeAccepted');
+const assignedTwice = (truth: GroundTruth): number => count(truth, 'writeAccepted') - distinct(truth, 'writeAccepted');
 
 const leaderElection = {
-  splitBrain(truth: Truth, { split }: Spells) {
+  splitBrain(truth: GroundTruth, { split }: RunPeriods) {
     const isNow = split.sinceMs !== undefined;
     const totalMs = split.totalMs + split.nowMs(truth.nowMs);
     return [...(isNow || totalMs > 0 ? [totalMs / 1_000] : []), assignedTwice(truth)];
   },
-  watches: (truth: Truth) => [count(truth, 'watchFired'), countLeaderChanges(truth)],
-  suspicions: (truth: Truth) => [undefined, countLeaderChanges(truth)],
-  stale: (truth: Truth) => {
+  watches: (truth: GroundTruth) => [count(truth, 'watchFired'), countLeaderChanges(truth)],
+  suspicions: (truth: GroundTruth) => [undefined, countLeaderChanges(truth)],
+  stale: (truth: GroundTruth) => {
     const late = (kind: string): number =>
       truth.noted(kind).filter(({ id, data }) => {
         const before = truth.noted('writeAccepted').filter((one) => one.id < id);
@@ -115,9 +115,9 @@ const leaderElection = {
       }).length;
     return [late('writeAccepted'), late('writeRefused')];
   },
-  jobs: (truth: Truth) => [distinct(truth, 'effectApplied'), undefined, distinct(truth, 'jobLost')],
-  leaderless(truth: Truth, { leaderless }: Spells) {
-    const leaders = acting(truth);
+  jobs: (truth: GroundTruth) => [distinct(truth, 'effectApplied'), undefined, distinct(truth, 'jobLost')],
+  leaderless(truth: GroundTruth, { leaderless }: RunPeriods) {
+    const leaders = getActingLeaders(truth);
     if (leaders.length === 0) return [leaderless.nowMs(truth.nowMs) / 1_000, undefined];
     const [newest] = leaders.toSorted((a, b) => truth.kept(b).token - truth.kept(a).token);
     // The time before the first leader doesn't count as a gap.
@@ -126,18 +126,18 @@ const leaderElection = {
   },
 };
 
-const countLeaderChanges = (truth: Truth): number =>
+const countLeaderChanges = (truth: GroundTruth): number =>
   truth.noted('leadershipBegan').filter(({ address }, k, all) => k > 0 && all[k - 1]!.address !== address).length;
 
 // Raft
 
-const servers = (truth: Truth): readonly Address[] => truth.all('server').map(({ address }) => address);
-const getRaftLeaders = (truth: Truth): readonly Address[] =>
+const servers = (truth: GroundTruth): readonly Address[] => truth.all('server').map(({ address }) => address);
+const getRaftLeaders = (truth: GroundTruth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && truth.process(one).state === 'leader');
-const getTerm = (truth: Truth, server: Address): number => truth.kept(server).disk.currentTerm;
+const getTerm = (truth: GroundTruth, server: Address): number => truth.kept(server).disk.currentTerm;
 
 /** The leaders that can reach a majority of each voter set. */
-export const followed = (truth: Truth): readonly Address[] =>
+export const getLeadersWithQuorum = (truth: GroundTruth): readonly Address[] =>
   getRaftLeaders(truth).filter((leader) => {
     const { voters, outgoing } = truth.kept(leader).configuration as { voters: Address[]; outgoing?: Address[] };
     const follows = (voter: Address): boolean =>
@@ -146,36 +146,36 @@ export const followed = (truth: Truth): readonly Address[] =>
     return [voters, outgoing ?? voters].every((set) => set.filter(follows).length > set.length / 2);
   });
 
-const getLeadershipNumbers = (truth: Truth, { leaderless }: Spells): readonly number[] => {
+const getLeadershipNumbers = (truth: GroundTruth, { leaderless }: RunPeriods): readonly number[] => {
   const terms = getRaftLeaders(truth).map((one) => getTerm(truth, one));
   const disputed = terms.find((term, k) => terms.indexOf(term) !== k);
   if (disputed !== undefined) return [disputed];
-  const [newest] = followed(truth).toSorted((a, b) => getTerm(truth, b) - getTerm(truth, a));
+  const [newest] = getLeadersWithQuorum(truth).toSorted((a, b) => getTerm(truth, b) - getTerm(truth, a));
   return newest === undefined
     ? [leaderless.nowMs(truth.nowMs)]
     : [Number(newest.split('-')[1]), getTerm(truth, newest)];
 };
 /** Servers learn of a commit at different times, so the cluster's commit index is the highest one. */
-const commits = (truth: Truth): number => Math.max(0, ...truth.noted('committed').map(({ data }) => data.to as number));
+const commits = (truth: GroundTruth): number => Math.max(0, ...truth.noted('committed').map(({ data }) => data.to as number));
 
 const replicatedQueue = {
-  leaderless: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), commits(truth)],
-  operations(truth: Truth) {
+  leaderless: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), commits(truth)],
+  operations(truth: GroundTruth) {
     const ends = requests(truth).map(({ address, data: { number } }) => {
       if (truth.has('operationUnknown', { address, number })) return 'unknown';
       return truth.noted('operationReturned', { address, number })[0]?.data.status ?? 'open';
     });
     return ['ok', 'open', 'unknown'].map((end) => ends.filter((one) => one === end).length);
   },
-  terms: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), terms(truth)],
-  leaders(truth: Truth) {
+  terms: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), terms(truth)],
+  leaders(truth: GroundTruth) {
     const all = getRaftLeaders(truth);
     const disputed = all.map((one) => getTerm(truth, one)).find((term, k, known) => known.indexOf(term) !== k);
     return [...(disputed === undefined ? (all.length > 1 ? [all.length] : []) : [disputed]), commits(truth)];
   },
-  jobs: (_: Truth, { finished: { jobs } }: Spells) => [new Set(jobs).size, jobs.length - new Set(jobs).size],
-  queue: (truth: Truth) => [submits(truth), undefined],
-  reads(truth: Truth) {
+  jobs: (_: GroundTruth, { finished: { jobs } }: RunPeriods) => [new Set(jobs).size, jobs.length - new Set(jobs).size],
+  queue: (truth: GroundTruth) => [submits(truth), undefined],
+  reads(truth: GroundTruth) {
     const returned = (op: string) =>
       truth.noted('operationReturned', { status: 'ok' }).filter(({ address, data }) => {
         const [asked] = truth.noted('operationInvoked', { address, number: data.number });
@@ -189,22 +189,22 @@ const replicatedQueue = {
       Number((written?.data.operation as { value?: number } | undefined)?.value ?? 0),
     ];
   },
-  latency: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), undefined],
+  latency: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), undefined],
   available: () => [undefined, undefined],
-  transfer: (truth: Truth, periods: Spells) => [...getLeadershipNumbers(truth, periods), undefined, undefined],
+  transfer: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), undefined, undefined],
 };
 
-const terms = (truth: Truth): number =>
+const terms = (truth: GroundTruth): number =>
   new Set(truth.noted('electionStarted', { isPreVote: false }).map(({ data }) => data.term)).size;
 /** The clients' requests, excluding session registrations. */
-const requests = (truth: Truth) =>
+const requests = (truth: GroundTruth) =>
   truth
     .noted('operationInvoked')
     .filter(({ address, data }) => address.startsWith('client') && getOp(data) !== 'register');
 const getOp = (data: { readonly operation?: unknown }): string => (data.operation as { op: string }).op;
-const submits = (truth: Truth): number => requests(truth).filter(({ data }) => getOp(data) === 'submit').length;
+const submits = (truth: GroundTruth): number => requests(truth).filter(({ data }) => getOp(data) === 'submit').length;
 
-export const HEADLINES: { readonly [world: string]: { readonly [id: string]: Numbers } } = {
+export const EXPECTED_HEADLINES: { readonly [world: string]: { readonly [id: string]: ExpectedNumbers } } = {
   'work-queue': workQueue,
   distribution,
   'leader-election': leaderElection,
@@ -212,7 +212,7 @@ export const HEADLINES: { readonly [world: string]: { readonly [id: string]: Num
 };
 
 /** Call after each event: updates the leaderless and split-brain periods, and the replicated queue's finished jobs. */
-export function follow(world: string, truth: Truth, periods: Spells): void {
+export function updatePeriods(world: string, truth: GroundTruth, periods: RunPeriods): void {
   if (world !== 'leader-election' && world !== 'replicated-queue') return;
   const { leaderless, split } = periods;
   if (world === 'replicated-queue')
@@ -222,7 +222,7 @@ export function follow(world: string, truth: Truth, periods: Spells): void {
       const jobs = [...machine.queue.done.slice(0)].map(({ jobId }) => jobId);
       periods.finished = { applied: lastApplied, jobs };
     }
-  const leaders = world === 'leader-election' ? acting(truth) : followed(truth);
+  const leaders = world === 'leader-election' ? getActingLeaders(truth) : getLeadersWithQuorum(truth);
   leaderless.look(leaders.length === 0, truth.nowMs);
   split.look(leaders.length > 1, truth.nowMs);
 }

@@ -1,18 +1,18 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import { faultReadings } from './faults.ts';
-import type { Readings, Truth } from './truth.ts';
+import { faultVerifiers } from './faults.ts';
+import type { ClaimVerifiers, GroundTruth } from './truth.ts';
 
 /** The coordinators that consider themselves leader, including paused ones. */
-const leaders = (truth: Truth): readonly Address[] =>
+const leaders = (truth: GroundTruth): readonly Address[] =>
   truth
     .all('coordinator')
     .flatMap(({ address }) => (truth.process(address).data && truth.kept(address).isLeading ? [address] : []));
-const nobodyAssigns = (truth: Truth): boolean => !leaders(truth).some(truth.isUp);
+const nobodyAssigns = (truth: GroundTruth): boolean => !leaders(truth).some(truth.isUp);
 const haveSameMembers = (some: readonly Address[], others: readonly Address[]): boolean =>
   some.toSorted().join() === others.toSorted().join();
 
 /** The length of the leaderless period before the current leader, from the trace. */
-function lastGapMs(truth: Truth): number {
+function lastGapMs(truth: GroundTruth): number {
   const begins = truth.noted('leadershipBegan');
   const last = begins.at(-1)!;
   const ended = truth.entries.filter(
@@ -22,10 +22,10 @@ function lastGapMs(truth: Truth): number {
   return (last.atMicros - ended.at(-1)!.atMicros) / 1_000;
 }
 
-export const leaderElectionReadings: Readings = {
-  ...faultReadings,
+export const leaderElectionVerifiers: ClaimVerifiers = {
+  ...faultVerifiers,
   crashed: (claim, truth) =>
-    faultReadings.crashed!(claim, truth) && (claim.stops?.assigning !== 0 || nobodyAssigns(truth)),
+    faultVerifiers.crashed!(claim, truth) && (claim.stops?.assigning !== 0 || nobodyAssigns(truth)),
   opening: ({ leaders: seen }, truth) => haveSameMembers(seen, leaders(truth)),
   leads: ({ who, others, token }, truth) =>
     haveSameMembers([who, ...others], leaders(truth)) && (token === undefined || truth.kept(who).token === token),

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { getMetricValues } from '../../../src/analysis/run.ts';
 import type { MetricValue } from '../../../src/simulation/metrics/metric.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf, worlds } from '../../../src/worlds/index.ts';
+import { getWorld, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generated.ts';
-import { FollowedRun } from './followed.ts';
-import { follow, HEADLINES, Spells } from './headlines.ts';
-import { isMiscounted } from './miscounted.ts';
-import { runsOfPeople } from './people.ts';
-import { falseBands, falseNodes, falsePlaces, falseSides } from './present.ts';
+import { GroundTruthRun } from './followed.ts';
+import { updatePeriods, EXPECTED_HEADLINES, RunPeriods } from './headlines.ts';
+import { hasWrongPlural } from './miscounted.ts';
+import { arbitraryUserRun } from './people.ts';
+import { findFalseBands, findFalseNodeLabels, findMisplacedJobs, findFalseSideLabels } from './present.ts';
 
 /** After each user action, this many events are all checked. Otherwise only every tenth is. */
 const EVENTS_CHECKED_AFTER_ACTION = 60;
@@ -23,15 +23,15 @@ const matchesRounded = (displayed: number, expected: number): boolean =>
 
 /** Steps through a run and returns the first false statements about its current state. */
 function findFalseStatements(scenario: Scenario): string[] {
-  const world = worldOf(scenario.world)!;
-  const run = new FollowedRun(scenario);
+  const world = getWorld(scenario.world)!;
+  const run = new GroundTruthRun(scenario);
   const { truth, simulation } = run;
-  const periods = new Spells();
+  const periods = new RunPeriods();
   const found: string[] = [];
   const actionTimes = scenario.script.map(({ atMs }) => atMs);
   let eventsToCheck = EVENTS_CHECKED_AFTER_ACTION;
   for (let event = 0; run.step(scenario.untilMs) && found.length === 0; event++) {
-    follow(world.id, truth, periods);
+    updatePeriods(world.id, truth, periods);
     while (actionTimes.length > 0 && actionTimes[0]! <= truth.nowMs) {
       actionTimes.shift();
       eventsToCheck = EVENTS_CHECKED_AFTER_ACTION;
@@ -40,16 +40,16 @@ function findFalseStatements(scenario: Scenario): string[] {
     const figures = new Map(
       getMetricValues(simulation, world).map((figure): [string, MetricValue] => [figure.id, figure]),
     );
-    for (const [id, expected] of Object.entries(HEADLINES[world.id]!)) {
+    for (const [id, expected] of Object.entries(EXPECTED_HEADLINES[world.id]!)) {
       const text = world.headline(id, figures);
-      if (isMiscounted(text)) found.push(`headline ${id}: “${text}”`);
+      if (hasWrongPlural(text)) found.push(`headline ${id}: “${text}”`);
       const [displayed, wanted] = [extractNumbers(text), expected(truth, periods)];
       const isTrue = wanted.every(
         (one, k) => one === undefined || (displayed[k] !== undefined && matchesRounded(displayed[k], one)),
       );
       if (!isTrue) found.push(`${truth.nowMs} ms, headline ${id}: “${text}”, and right is ${wanted.join(', ')}`);
     }
-    for (const check of [falseSides, falseNodes, falsePlaces, falseBands])
+    for (const check of [findFalseSideLabels, findFalseNodeLabels, findMisplacedJobs, findFalseBands])
       found.push(...check(world, simulation, truth).map((one) => `${truth.nowMs} ms, ${one}`));
   }
   return found;
@@ -58,13 +58,13 @@ function findFalseStatements(scenario: Scenario): string[] {
 describe.each(worlds.map(({ id }) => id))('statements about the current state in %s', (id) => {
   test('every headline in the library has expected numbers', () => {
     const used = catalogue.presets.filter(({ world }) => world === id).map(({ headline }) => headline);
-    const known = Object.keys(HEADLINES[id]!);
+    const known = Object.keys(EXPECTED_HEADLINES[id]!);
     expect(used.filter((one) => one !== undefined && !known.includes(one))).toEqual([]);
   });
 
   test('are true after each event, under random user actions', () => {
     fc.assert(
-      fc.property(runsOfPeople(worldOf(id)!), (scenario) => {
+      fc.property(arbitraryUserRun(getWorld(id)!), (scenario) => {
         expect(findFalseStatements(scenario)).toEqual([]);
       }),
       lawOptions(10, 1),

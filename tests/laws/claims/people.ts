@@ -1,18 +1,18 @@
 import type fc from 'fast-check';
 import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
-import { played, storiesOf } from '../../support/peopleAct.ts';
+import { playUserStory, arbitraryUserStory } from '../../support/peopleAct.ts';
 
 /** Runs are cut to this much playback (wall-clock) time. */
 const MAX_PLAYBACK_MS = 40_000;
 
 /** A world's library scenarios with random user actions added. */
-export function runsOfPeople(world: World): fc.Arbitrary<Scenario> {
+export function arbitraryUserRun(world: World): fc.Arbitrary<Scenario> {
   const presets = catalogue.presets
     .filter((preset) => preset.world === world.id && preset.compare === undefined)
     .map((preset) => {
       const untilMs = Math.round(Math.min(preset.untilMs, (preset.opensAtMs ?? 0) + MAX_PLAYBACK_MS * preset.speed));
       return { ...preset, untilMs, script: preset.script.filter(({ atMs }) => atMs <= untilMs) };
     });
-  return storiesOf(presets).map((story) => played(story, world));
+  return arbitraryUserStory(presets).map((story) => playUserStory(story, world));
 }

@@ -4,9 +4,9 @@ import type { Band } from '../../../src/simulation/metrics/metric.ts';
 import type { World } from '../../../src/simulation/scenarios/types.ts';
 import { entriesFrom } from '../../../src/worlds/replicated-queue/protocol/log.ts';
 import { stages } from '../../support/stages.ts';
-import { acting, followed } from './headlines.ts';
-import { isMiscounted } from './miscounted.ts';
-import type { Truth } from './truth.ts';
+import { getActingLeaders, getLeadersWithQuorum } from './headlines.ts';
+import { hasWrongPlural } from './miscounted.ts';
+import type { GroundTruth } from './truth.ts';
 
 /** For each world, the kind of process that does the work and the process that it depends on. */
 const WORK_DEPENDENCIES: { readonly [world: string]: readonly [kind: string, needs: Address] } = {
@@ -16,7 +16,7 @@ const WORK_DEPENDENCIES: { readonly [world: string]: readonly [kind: string, nee
 };
 
 /** The labels of a partition's sides that are false. */
-export function falseSides(world: World, { view }: Simulation, truth: Truth): string[] {
+export function findFalseSideLabels(world: World, { view }: Simulation, truth: GroundTruth): string[] {
   const rule = view.rules().find((one) => one.kind === 'partition');
   const fold = (): never => {
     throw new Error('a side needs no fold');
@@ -35,7 +35,7 @@ export function falseSides(world: World, { view }: Simulation, truth: Truth): st
   });
 }
 
-function getExpectedSide([kind, needs]: readonly [string, Address], side: readonly Address[], truth: Truth) {
+function getExpectedSide([kind, needs]: readonly [string, Address], side: readonly Address[], truth: GroundTruth) {
   const all = truth.all(kind).map(({ address }) => address);
   const here = all.filter((one) => side.includes(one));
   const up = here.filter(truth.isUp);
@@ -43,7 +43,7 @@ function getExpectedSide([kind, needs]: readonly [string, Address], side: readon
   return { all: all.length, here: here.length, up: up.length, isAble };
 }
 
-function getExpectedClusterSide(side: readonly Address[], truth: Truth) {
+function getExpectedClusterSide(side: readonly Address[], truth: GroundTruth) {
   const servers = truth.all('server').filter(({ address }) => truth.isUp(address) && side.includes(address));
   const isAble = servers.some(({ address, data }) => {
     const { voters, outgoing } = (data as { configuration: { voters: Address[]; outgoing?: Address[] } }).configuration;
@@ -55,14 +55,14 @@ function getExpectedClusterSide(side: readonly Address[], truth: Truth) {
   return { isAble };
 }
 
-const wasShutDown = (address: Address, truth: Truth): boolean => {
+const wasShutDown = (address: Address, truth: GroundTruth): boolean => {
   const { causeId } = truth.noted('crashed', { address }).at(-1)!;
   const command = truth.noted('commandGiven').find(({ id }) => id === causeId)?.data.command;
   return (command as { do?: string } | undefined)?.do === 'stop';
 };
 
 /** The process labels that are false. */
-export function falseNodes(world: World, simulation: Simulation, truth: Truth): string[] {
+export function findFalseNodeLabels(world: World, simulation: Simulation, truth: GroundTruth): string[] {
   const { view } = simulation;
   const fold = <State>(id: string): State => simulation.foldState(id) as State;
   return view.addresses().flatMap((address) => {
@@ -75,15 +75,15 @@ export function falseNodes(world: World, simulation: Simulation, truth: Truth): 
       isDown === (status === 'crashed') &&
       /paused/.test(state) === (status === 'paused') &&
       !(isStopped && /crashed/.test(state)) &&
-      !isMiscounted(state) &&
-      !isMiscounted(holds) &&
+      !hasWrongPlural(state) &&
+      !hasWrongPlural(holds) &&
       !/^jobs \d+$/.test(holds);
     return isTrue ? [] : [`${address} “${state}”, “${holds}”, and it is ${status}`];
   });
 }
 
 /** Without idempotency keys, a client's retry enqueues its job a second time. */
-const isQueuedTwice = (jobId: number, truth: Truth): boolean =>
+const isQueuedTwice = (jobId: number, truth: GroundTruth): boolean =>
   truth.all('server').some(({ address }) => {
     const { log } = truth.kept(address).disk;
     const submits = entriesFrom(log, log.shift + 1, log.lastIndex).filter(
@@ -94,7 +94,7 @@ const isQueuedTwice = (jobId: number, truth: Truth): boolean =>
   });
 
 /** Finds jobs that appear in two lists, or in none. */
-export function falsePlaces(world: World, simulation: Simulation, truth: Truth): string[] {
+export function findMisplacedJobs(world: World, simulation: Simulation, truth: GroundTruth): string[] {
   const places = world.measures.flatMap(
     (metric) => metric.jobPlaces?.(simulation.view, simulation.foldState(metric.id)) ?? [],
   );
@@ -117,11 +117,11 @@ export function falsePlaces(world: World, simulation: Simulation, truth: Truth):
 }
 
 /** The leaders that can actually act as such. */
-const getLeaders = ({ id }: World, truth: Truth): readonly Address[] =>
-  id === 'leader-election' ? acting(truth) : followed(truth);
+const getLeaders = ({ id }: World, truth: GroundTruth): readonly Address[] =>
+  id === 'leader-election' ? getActingLeaders(truth) : getLeadersWithQuorum(truth);
 
 /** Finds open timeline bands that are false, and faults that have no band. */
-export function falseBands(world: World, simulation: Simulation, truth: Truth): string[] {
+export function findFalseBands(world: World, simulation: Simulation, truth: GroundTruth): string[] {
   const bands = world.measures.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
   const openBands = bands.filter(({ toMicros }) => toMicros === undefined);
   const isTrue = ({ kind, words }: Band): boolean => {

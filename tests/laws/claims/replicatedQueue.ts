@@ -1,23 +1,23 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import { faultReadings } from './faults.ts';
-import type { Readings, Truth } from './truth.ts';
+import { faultVerifiers } from './faults.ts';
+import type { ClaimVerifiers, GroundTruth } from './truth.ts';
 
 type Configuration = { voters: Address[]; outgoing?: Address[] };
 
 const haveSameMembers = (some: readonly Address[], others: readonly Address[]): boolean =>
   some.toSorted().join() === others.toSorted().join();
-const servers = (truth: Truth): readonly Address[] => truth.all('server').map(({ address }) => address);
-const leaders = (truth: Truth): readonly Address[] =>
+const servers = (truth: GroundTruth): readonly Address[] => truth.all('server').map(({ address }) => address);
+const leaders = (truth: GroundTruth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && truth.process(one).state === 'leader');
-const getTerm = (server: Address, truth: Truth): number =>
+const getTerm = (server: Address, truth: GroundTruth): number =>
   truth.kept(server)?.disk?.currentTerm ?? truth.kept(server)?.currentTerm;
 
 /** The running servers that `from` can reach, including itself if it is one. */
-const getReachable = (from: Address, truth: Truth): readonly Address[] =>
+const getReachable = (from: Address, truth: GroundTruth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && (one === from || truth.talk(from, one)));
 
 /** Whether a server reaches more than half of each voter set. */
-function hasMajority(server: Address, truth: Truth): boolean {
+function hasMajority(server: Address, truth: GroundTruth): boolean {
   const { voters, outgoing } = truth.process(server).data
     ? (truth.kept(server).configuration as Configuration)
     : { voters: [] };
@@ -28,11 +28,11 @@ function hasMajority(server: Address, truth: Truth): boolean {
     sets.every((set) => set.filter((one) => near.includes(one)).length > set.length / 2)
   );
 }
-const isServed = (client: Address, truth: Truth): boolean =>
+const isServed = (client: Address, truth: GroundTruth): boolean =>
   getReachable(client, truth).some((server) => hasMajority(server, truth));
 
 /** The length of the leaderless period before the current leader, from the trace. */
-function lastGapMs(truth: Truth): number {
+function lastGapMs(truth: GroundTruth): number {
   const [before, now] = truth.noted('leaderElected').slice(-2);
   const end = truth.entries.findLast(
     ({ kind, address, id }) => id < now!.id && ['steppedDown', 'crashed'].includes(kind) && address === before!.address,
@@ -40,16 +40,16 @@ function lastGapMs(truth: Truth): number {
   return (now!.atMicros - end!.atMicros) / 1_000;
 }
 
-const hasInvoked = (truth: Truth, who: Address, op: string) =>
+const hasInvoked = (truth: GroundTruth, who: Address, op: string) =>
   truth.noted('operationInvoked', { address: who }).some(({ data }) => (data.operation as { op: string }).op === op);
 
-const hasHungDisk = (server: Address, truth: Truth): boolean =>
+const hasHungDisk = (server: Address, truth: GroundTruth): boolean =>
   truth.entries.findLast(
     ({ kind, address }) => address === server && ['diskHung', 'diskFreed', 'crashed'].includes(kind),
   )?.kind === 'diskHung';
 
-export const replicatedQueueReadings: Readings = {
-  ...faultReadings,
+export const replicatedQueueVerifiers: ClaimVerifiers = {
+  ...faultVerifiers,
   opening: ({ leaders: seen, term }, truth) =>
     haveSameMembers(seen, leaders(truth)) && (seen.length !== 1 || getTerm(seen[0], truth) === term),
   asksForVotes({ who, term, why, reached: near, leader }, truth) {

@@ -6,7 +6,7 @@ type Where = Readonly<Record<string, unknown>>;
  * The ground truth of a run, straight from the kernel: the processes' memory and disks, the network rules and the trace
  * so far. Verifiers use only this, so that no fold is compared with itself.
  */
-export class Truth {
+export class GroundTruth {
   /** The current simulated time. */
   nowMs = 0;
   readonly entries: TraceEntry[] = [];
@@ -78,5 +78,5 @@ export class Truth {
 
 /** Checks a claim, the data form of a statement on the page, against the ground truth. */
 // biome-ignore lint/suspicious/noExplicitAny: a claim is plain data, and each kind has its own.
-export type Reading = (claim: any, truth: Truth) => boolean;
-export type Readings = { readonly [kind: string]: Reading };
+export type ClaimVerifier = (claim: any, truth: GroundTruth) => boolean;
+export type ClaimVerifiers = { readonly [kind: string]: ClaimVerifier };

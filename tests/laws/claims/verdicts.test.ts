@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf, worlds } from '../../../src/worlds/index.ts';
+import { getWorld, worlds } from '../../../src/worlds/index.ts';
 import { lawOptions } from '../../support/generated.ts';
-import { distributionPromises } from './verdicts/distribution.ts';
-import { libraryOf, runsOfEitherSide } from './verdicts/eitherSide.ts';
+import { distributionOracles } from './verdicts/distribution.ts';
+import { getLibrarySides, arbitraryUserRunOfAnySide } from './verdicts/eitherSide.ts';
 import { eventByEvent } from './verdicts/eventByEvent.ts';
-import { leaderElectionPromises } from './verdicts/leaderElection.ts';
+import { leaderElectionOracles } from './verdicts/leaderElection.ts';
 import { raftWithLongFaults } from './verdicts/longFaults.ts';
-import type { Promises } from './verdicts/reading.ts';
-import { replicatedQueuePromises } from './verdicts/replicatedQueue.ts';
+import type { InvariantOracles } from './verdicts/reading.ts';
+import { replicatedQueueOracles } from './verdicts/replicatedQueue.ts';
 import { raftWithoutRules } from './verdicts/withoutRules.ts';
-import { workQueuePromises } from './verdicts/workQueue.ts';
+import { workQueueOracles } from './verdicts/workQueue.ts';
 
-const ORACLES: { readonly [world: string]: Promises } = {
-  'work-queue': workQueuePromises,
-  distribution: distributionPromises,
-  'leader-election': leaderElectionPromises,
-  'replicated-queue': replicatedQueuePromises,
+const ORACLES: { readonly [world: string]: InvariantOracles } = {
+  'work-queue': workQueueOracles,
+  distribution: distributionOracles,
+  'leader-election': leaderElectionOracles,
+  'replicated-queue': replicatedQueueOracles,
 };
 
 /** A slider can make a run ten times as busy, so stop after this many events. */
@@ -25,7 +25,7 @@ const MAX_EVENTS = 3_000;
 
 /** The first disagreements between the checkers and the oracles in a run. */
 function findDisagreements(scenario: Scenario): readonly string[] {
-  const { id: world, watchers } = worldOf(scenario.world)!;
+  const { id: world, watchers } = getWorld(scenario.world)!;
   const oracles = new Map(watchers.map(({ id }) => [id, ORACLES[world]![id]!()]));
   const violated = new Map<string, boolean | undefined>(watchers.map(({ id }) => [id, false]));
   const found: string[] = [];
@@ -47,7 +47,7 @@ function findDisagreements(scenario: Scenario): readonly string[] {
 }
 
 describe.each(worlds.map(({ id }) => id))('the invariant verdicts of %s', (id) => {
-  const world = worldOf(id)!;
+  const world = getWorld(id)!;
 
   test('each have an independent oracle', () => {
     expect(Object.keys(ORACLES[id]!).toSorted()).toEqual(world.watchers.map((checker) => checker.id).toSorted());
@@ -55,7 +55,7 @@ describe.each(worlds.map(({ id }) => id))('the invariant verdicts of %s', (id) =
 
   test('match the oracles after each event, under random user actions', () => {
     fc.assert(
-      fc.property(runsOfEitherSide(world), (scenario) => {
+      fc.property(arbitraryUserRunOfAnySide(world), (scenario) => {
         expect(findDisagreements(scenario)).toEqual([]);
       }),
       lawOptions(10, 1),
@@ -63,7 +63,7 @@ describe.each(worlds.map(({ id }) => id))('the invariant verdicts of %s', (id) =
   });
 
   test('match the oracles in all library scenarios', () => {
-    for (const scenario of libraryOf(world)) expect(findDisagreements(scenario), scenario.title).toEqual([]);
+    for (const scenario of getLibrarySides(world)) expect(findDisagreements(scenario), scenario.title).toEqual([]);
   });
 });
 

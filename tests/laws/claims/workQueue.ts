@@ -1,24 +1,24 @@
-import { faultReadings } from './faults.ts';
-import type { Readings, Truth } from './truth.ts';
+import { faultVerifiers } from './faults.ts';
+import type { ClaimVerifiers, GroundTruth } from './truth.ts';
 
 const areAllIn = (ids: readonly number[], known: ReadonlySet<number>): boolean => ids.every((id) => known.has(id));
 
-const workers = (truth: Truth) => truth.all('worker');
+const workers = (truth: GroundTruth) => truth.all('worker');
 const isBusy = ({ data }: { data?: unknown }): boolean =>
   (data as { holding?: unknown } | undefined)?.holding !== undefined;
 /** The broker's messages in one state. */
-const messages = (truth: Truth, state: string): readonly { item: { id: number } }[] =>
+const messages = (truth: GroundTruth, state: string): readonly { item: { id: number } }[] =>
   [...(truth.kept('broker')?.messages.values() ?? [])].filter((one) => one.state === state);
-const lost = (truth: Truth): ReadonlySet<number> => truth.jobs('jobLost');
+const lost = (truth: GroundTruth): ReadonlySet<number> => truth.jobs('jobLost');
 
 /** How many times each job took effect, according to the result store. */
-const doneTimes = (truth: Truth): ReadonlyMap<number, number> =>
+const doneTimes = (truth: GroundTruth): ReadonlyMap<number, number> =>
   new Map([...(truth.kept('result-store')?.ledger.entries() ?? [])].map(([id, { times }]) => [id, times]));
 
-export const workQueueReadings: Readings = {
-  ...faultReadings,
+export const workQueueVerifiers: ClaimVerifiers = {
+  ...faultVerifiers,
   crashed: (claim, truth) =>
-    faultReadings.crashed!(claim, truth) &&
+    faultVerifiers.crashed!(claim, truth) &&
     (claim.stops?.job === undefined || truth.has('workStarted', { address: claim.who[0], itemId: claim.stops.job })) &&
     (claim.stops?.more ?? []).every((itemId: number) => truth.has('itemDelivered', { itemId, to: claim.who[0] })),
   lost({ ids, how }, truth) {

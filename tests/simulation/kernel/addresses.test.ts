@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { addressOf, compareAddresses, parseAddress } from '../../../src/simulation/kernel/addresses.ts';
+import { createAddress, compareAddresses, parseAddress } from '../../../src/simulation/kernel/addresses.ts';
 
 const kind = fc.constantFrom('worker', 'broker', 'dead-letter-queue', 'result-store', 'work', 'server');
 const number = fc.option(fc.integer({ min: 1, max: 10_000 }), { nil: undefined });
 const address = fc.oneof(
-  fc.tuple(kind, number).map(([k, n]) => addressOf(k, n)),
+  fc.tuple(kind, number).map(([k, n]) => createAddress(k, n)),
   fc.constantFrom('worker-02', 'worker-0', 'worker-', '-1', '', 'worker-1-2'),
 );
 
@@ -13,18 +13,18 @@ describe('addresses', () => {
   it('parse back into their kind and number', () => {
     fc.assert(
       fc.property(kind, number, (k, n) => {
-        expect(parseAddress(addressOf(k, n))).toEqual({ kind: k, number: n });
+        expect(parseAddress(createAddress(k, n))).toEqual({ kind: k, number: n });
       }),
     );
   });
 
   it('are formatted as kind-number, with numbers from 1', () => {
-    expect(addressOf('worker', 2)).toBe('worker-2');
-    expect(addressOf('broker')).toBe('broker');
+    expect(createAddress('worker', 2)).toBe('worker-2');
+    expect(createAddress('broker')).toBe('broker');
     expect(parseAddress('dead-letter-queue')).toEqual({ kind: 'dead-letter-queue', number: undefined });
     expect(parseAddress('worker-02')).toEqual({ kind: 'worker-02', number: undefined });
-    expect(() => addressOf('worker', 0)).toThrow();
-    expect(() => addressOf('worker', 1.5)).toThrow();
+    expect(() => createAddress('worker', 0)).toThrow();
+    expect(() => createAddress('worker', 1.5)).toThrow();
   });
 
   it('sort by kind, then numerically', () => {

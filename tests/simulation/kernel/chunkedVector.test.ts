@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type ChunkedVector, emptyVector, vectorOf } from '../../../src/simulation/kernel/chunkedVector.ts';
-import { objectsMade, reachableFrom } from '../../support/reach.ts';
+import { type ChunkedVector, emptyVector, createVector } from '../../../src/simulation/kernel/chunkedVector.ts';
+import { countNewObjects, reachableFrom } from '../../support/reach.ts';
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: 1, max: 3 }).map((count) => ({ do: 'append' as const, count })) },
@@ -73,7 +73,7 @@ describe('ChunkedVector', () => {
   it('grows past every level of its tree', () => {
     const count = 32 * 32 * 32 + 32 * 32 + 40;
     const items = Array.from({ length: count }, (_, i) => i * 2);
-    const vector = vectorOf(items);
+    const vector = createVector(items);
     expect(vector.toArray()).toEqual(items);
     for (const index of [0, 31, 32, 1023, 1024, 1055, 1056, 32_767, 32_768, 33_823, count - 1]) {
       expect(vector.get(index)).toBe(index * 2);
@@ -88,7 +88,7 @@ describe('ChunkedVector', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(500), { maxLength: 200 }), fc.nat(220), fc.nat(510), (values, dropped, wanted) => {
         const sorted = values.sort((a, b) => a - b);
-        const vector = vectorOf(sorted).dropFront(dropped);
+        const vector = createVector(sorted).dropFront(dropped);
         const found = sorted.findIndex((value, i) => i >= vector.firstIndex && value >= wanted);
         expect(vector.firstWhere((value) => value >= wanted)).toBe(found < 0 ? sorted.length : found);
       }),
@@ -97,22 +97,22 @@ describe('ChunkedVector', () => {
 
   it('throws on setLast when empty', () => {
     expect(() => emptyVector().setLast(1)).toThrow();
-    expect(() => vectorOf([1]).dropFront(1).setLast(1)).toThrow();
+    expect(() => createVector([1]).dropFront(1).setLast(1)).toThrow();
   });
 
   it('frees a full tree when only the tail is left', () => {
-    const left = vectorOf(Array.from({ length: 32 * 32 + 6 }, (_, n) => ({ n }))).dropFront(32 * 32 + 2);
+    const left = createVector(Array.from({ length: 32 * 32 + 6 }, (_, n) => ({ n }))).dropFront(32 * 32 + 2);
     expect([...reachableFrom(left)].filter((object) => 'n' in object)).toHaveLength(6);
   });
 
   it('shares structure, and frees dropped items in chunks', () => {
     const item = (n: number) => ({ n });
-    let vector = vectorOf(Array.from({ length: 40_000 }, (_, i) => item(i)));
+    let vector = createVector(Array.from({ length: 40_000 }, (_, i) => item(i)));
     // One path: at most 3 levels and a chunk, each an object and its array; the tail, the item, the vector.
     // 40,000 fills its last chunk, so the first append makes a path and the second only a tail.
     for (let i = 0; i < 2; i += 1) {
       const next = vector.append(item(i));
-      expect(objectsMade(vector, next)).toBeLessThanOrEqual(11);
+      expect(countNewObjects(vector, next)).toBeLessThanOrEqual(11);
       vector = next;
     }
     for (const count of [1, 30, 1, 1, 31, 5_000, 20_000, 14_000, 900]) {

@@ -9,16 +9,16 @@ import {
   toTrueTime,
 } from '../../../src/simulation/kernel/clock.ts';
 import type { Clock } from '../../../src/simulation/kernel/types.ts';
-import { ms, note, type PuppetState, persist, puppet, send, stage, timer, work } from '../../support/stage.ts';
+import { ms, note, type StubProcessState, persist, stubProcess, send, createKernelHarness, timer, work } from '../../support/stage.ts';
 
 /** The process's clock reading at its last event, in milliseconds. */
-const lastClockReadingMs = (world: ReturnType<typeof stage>, address: string) =>
-  (world.see(address).data as PuppetState).ownMs.at(-1);
+const lastClockReadingMs = (world: ReturnType<typeof createKernelHarness>, address: string) =>
+  (world.see(address).data as StubProcessState).ownMs.at(-1);
 
 /** Local clock = offset + rate × (true time − anchor). */
 describe('skew', () => {
   it('moves the reading by an offset, not the running timers', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() } })
       .tell('a', timer('alarm', 30))
       .tell('b', timer('alarm', 30))
       .runFor(10)
@@ -29,7 +29,7 @@ describe('skew', () => {
   });
 
   it('sets the offset relative to true time, so repeating it changes nothing', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .skew('a', { offsetMs: 50 })
       .runFor(10)
       .skew('a', { offsetMs: 50 })
@@ -40,7 +40,7 @@ describe('skew', () => {
   });
 
   it('changes the rate from now on, without a jump of the reading', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .runFor(100)
       .skew('a', { ratePpm: 1_500_000 })
       .tell('a', note('spoke'));
@@ -55,7 +55,7 @@ describe('skew', () => {
   });
 
   it('recomputes the true expiry of running timers at a new rate, and starts later ones by it', () => {
-    const world = stage({ cast: { fast: puppet(), slow: puppet(), right: puppet() } });
+    const world = createKernelHarness({ cast: { fast: stubProcess(), slow: stubProcess(), right: stubProcess() } });
     for (const address of ['fast', 'slow', 'right']) world.tell(address, timer('alarm', 100));
     world.runFor(40).skew('fast', { ratePpm: 2_000_000 }).skew('slow', { ratePpm: 500_000 });
     // The start time is kept, for progress indicators.
@@ -74,7 +74,7 @@ describe('skew', () => {
   });
 
   it('does not affect disk writes, messages, or a due timer that waits for a resume', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() }, diskSyncMs: 20 })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() }, diskSyncMs: 20 })
       .tell('a', timer('due', 5), persist(1, note('durable')), send('b', 'hello'))
       .pause('a')
       .runFor(6)
@@ -87,7 +87,7 @@ describe('skew', () => {
   });
 
   it('survives a crash', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .skew('a', { offsetMs: 500 })
       .crash('a')
       .restart('a')
@@ -157,7 +157,7 @@ describe('a clock', () => {
 
 describe('slow', () => {
   it('stretches work timers and disk writes, never protocol timers or messages', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() }, diskSyncMs: 20 })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() }, diskSyncMs: 20 })
       .slow('a', 3)
       .tell('a', timer('protocol', 20), work('labour', 20), persist(1), send('b', 'hello'))
       .runFor(200);
@@ -170,7 +170,7 @@ describe('slow', () => {
   });
 
   it('stretches the remainder of work in progress', () => {
-    const world = stage({ cast: { a: puppet() }, diskSyncMs: 40 })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 40 })
       .tell('a', work('labour', 40), timer('protocol', 40), persist(1, note('one')), persist(2, note('two')))
       .runFor(20)
       .slow('a', 5)
@@ -185,7 +185,7 @@ describe('slow', () => {
   });
 
   it('replaces an earlier factor and does not multiply with it', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .slow('a', 4)
       .tell('a', work('labour', 10))
       .runFor(20)
@@ -196,7 +196,7 @@ describe('slow', () => {
   });
 
   it('ends after forMs, also for work in progress, unless a newer slowdown replaces it', () => {
-    const world = stage({ cast: { a: puppet() }, diskSyncMs: 10 })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 10 })
       .slow('a', 10, 50)
       .tell('a', work('labour', 10), persist(1))
       .runFor(200);
@@ -212,7 +212,7 @@ describe('slow', () => {
   });
 
   it('combines with clock drift for work timers', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .skew('a', { ratePpm: 2_000_000 })
       .slow('a', 3)
       .tell('a', work('labour', 20), timer('protocol', 20))

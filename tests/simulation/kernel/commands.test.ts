@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { WorldView } from '../../../src/simulation/kernel/types.ts';
-import { leave, ms, note, puppet, send, stage, telling, timer } from '../../support/stage.ts';
+import { leave, ms, note, stubProcess, send, createKernelHarness, tellCommand, timer } from '../../support/stage.ts';
 
-const fourNodes = () => ({ 'node-1': puppet(), 'node-2': puppet(), 'node-3': puppet(), 'node-10': puppet() });
+const fourNodes = () => ({ 'node-1': stubProcess(), 'node-2': stubProcess(), 'node-3': stubProcess(), 'node-10': stubProcess() });
 
 const roles = {
   'any-node': (_: string, view: WorldView, random: () => number) => {
@@ -16,7 +16,7 @@ const roles = {
 /** A script entry's targets are resolved when it runs. */
 describe('a command', () => {
   it('is a root entry in the trace, and the cause of its effects', () => {
-    const world = stage({ cast: fourNodes() }).runFor(5).crash('node-2').runFor(1);
+    const world = createKernelHarness({ cast: fourNodes() }).runFor(5).crash('node-2').runFor(1);
     const [given] = world.trace('commandGiven');
     expect(given).toMatchObject({
       atMs: 5,
@@ -28,7 +28,7 @@ describe('a command', () => {
   });
 
   it('does not cut a link whose ends resolve to the same process', () => {
-    const world = stage({
+    const world = createKernelHarness({
       cast: fourNodes(),
       roles,
       script: [[5, { do: 'cut', from: 'oldest', to: 'oldest' }]],
@@ -40,13 +40,13 @@ describe('a command', () => {
   });
 
   it('runs before other events of the same microsecond, in script order', () => {
-    const world = stage({
+    const world = createKernelHarness({
       cast: fourNodes(),
       script: [
-        [0, telling('node-1', timer('alarm', 10), send('node-2', 'hello'))],
-        [10, telling('node-1', note('first'))],
+        [0, tellCommand('node-1', timer('alarm', 10), send('node-2', 'hello'))],
+        [10, tellCommand('node-1', note('first'))],
         [10, { do: 'crash', target: 'node-2' }],
-        [10, telling('node-3', note('second'))],
+        [10, tellCommand('node-3', note('second'))],
       ],
     }).runFor(50);
     const story = world.trace('first', 'second', 'crashed', 'timerFired', 'messageDropped');
@@ -60,7 +60,7 @@ describe('a command', () => {
   });
 
   it('without a valid target is reported as missed, and the run continues', () => {
-    const world = stage({ cast: fourNodes(), roles })
+    const world = createKernelHarness({ cast: fourNodes(), roles })
       .crash('node-7')
       .crash('nonsense')
       .crash('stranger')
@@ -94,7 +94,7 @@ describe('a command', () => {
 
 describe('a role', () => {
   it('is looked up when the entry runs, not when the script was written', () => {
-    const world = stage({
+    const world = createKernelHarness({
       cast: fourNodes(),
       roles,
       script: [
@@ -109,7 +109,7 @@ describe('a role', () => {
 
   it('with a random choice depends only on the seed and the time', () => {
     const chosen = (seed: number, atMs: number) =>
-      stage({ cast: fourNodes(), roles, seed })
+      createKernelHarness({ cast: fourNodes(), roles, seed })
         .runUntil(atMs)
         .crash('any-node')
         .trace('crashed')
@@ -122,19 +122,19 @@ describe('a role', () => {
   });
 
   it('with a random choice draws again when reused in the same microsecond', () => {
-    const world = stage({ cast: fourNodes(), roles }).crash('any-node').crash('any-node').crash('any-node').runFor(1);
+    const world = createKernelHarness({ cast: fourNodes(), roles }).crash('any-node').crash('any-node').crash('any-node').runFor(1);
     expect(new Set(world.trace('crashed').map(({ address }) => address)).size).toBe(3);
   });
 
   it('is shadowed by an address of the same name', () => {
-    const world = stage({ cast: { oldest: puppet(), younger: puppet() }, roles: { oldest: () => 'younger' } });
+    const world = createKernelHarness({ cast: { oldest: stubProcess(), younger: stubProcess() }, roles: { oldest: () => 'younger' } });
     expect(world.crash('oldest').trace('crashed')).toMatchObject([{ address: 'oldest' }]);
   });
 });
 
 describe('the sides of a partition', () => {
   it('may name addresses, roles and the rest', () => {
-    const world = stage({ cast: fourNodes(), roles }).crash('node-1').partition(['oldest', 'node-10'], ['rest']);
+    const world = createKernelHarness({ cast: fourNodes(), roles }).crash('node-1').partition(['oldest', 'node-10'], ['rest']);
     expect(world.rules()).toEqual([
       {
         id: 'partition-1',
@@ -157,7 +157,7 @@ describe('the sides of a partition', () => {
 
   it('resolve random roles to distinct processes that are not named explicitly', () => {
     for (let seed = 0; seed < 30; seed++) {
-      const world = stage({ cast: fourNodes(), roles, seed }).partition(
+      const world = createKernelHarness({ cast: fourNodes(), roles, seed }).partition(
         ['any-node', 'any-node'],
         ['node-3', 'any-node'],
       );
@@ -171,7 +171,7 @@ describe('the sides of a partition', () => {
   });
 
   it('are rejected if a process would be on two of them', () => {
-    const world = stage({ cast: fourNodes(), roles })
+    const world = createKernelHarness({ cast: fourNodes(), roles })
       .partition(['node-1'], ['node-1', 'node-2'])
       .partition(['oldest'], ['node-1'])
       .partition(['node-1', 'any-node', 'any-node', 'any-node'], ['any-node'])
@@ -186,7 +186,7 @@ describe('the sides of a partition', () => {
 });
 
 describe('drop and delay', () => {
-  const sent = () => stage({ cast: fourNodes() }).tell('node-1', send('node-2', 'hello'), send('node-3', 'hello'));
+  const sent = () => createKernelHarness({ cast: fourNodes() }).tell('node-1', send('node-2', 'hello'), send('node-3', 'hello'));
   const idOf = (world: ReturnType<typeof sent>) => world.trace('messageSent')[0]!.id;
 
   it('affect only the message with the given id', () => {
@@ -206,10 +206,10 @@ describe('drop and delay', () => {
   });
 
   it('can still catch a message in the microsecond of its arrival, since the script comes first', () => {
-    const world = stage({
+    const world = createKernelHarness({
       cast: fourNodes(),
       script: [
-        [0, telling('node-1', send('node-2', 'hello'))],
+        [0, tellCommand('node-1', send('node-2', 'hello'))],
         [10, { do: 'drop', message: 11 }],
       ],
     }).runUntil(20);
@@ -218,7 +218,7 @@ describe('drop and delay', () => {
   });
 
   it('affect all copies, and miss a message that has arrived at a paused process', () => {
-    const world = stage({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
+    const world = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
     const { id } = world.trace('messageSent')[0]!;
     world
       .pause('node-2')
@@ -227,7 +227,7 @@ describe('drop and delay', () => {
       .do({ do: 'delay', message: id, byMs: 5 })
       .runFor(1);
     expect(world.misses()).toEqual([`message ${id} is not on its way`, `message ${id} is not on its way`]);
-    const other = stage({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
+    const other = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
     other.do({ do: 'drop', message: id }).runFor(50);
     expect(other.trace('messageDropped')).toHaveLength(2);
     expect(other.heard('node-2')).toEqual([]);
@@ -235,11 +235,11 @@ describe('drop and delay', () => {
 });
 
 describe('drop and delay of the next message', () => {
-  const sendHello = (world: ReturnType<typeof stage>, ...to: readonly string[]) =>
+  const sendHello = (world: ReturnType<typeof createKernelHarness>, ...to: readonly string[]) =>
     world.tell('node-1', ...to.map((one) => send(one, 'hello'))).runFor(50);
 
   it('apply once, to the first matching message sent afterwards', () => {
-    const world = stage({ cast: fourNodes() })
+    const world = createKernelHarness({ cast: fourNodes() })
       .tell('node-1', send('node-2', 'hello'))
       .runFor(1)
       .do({ do: 'drop', kind: 'hello', from: 'node-1', to: 'node-2' })
@@ -258,7 +258,7 @@ describe('drop and delay of the next message', () => {
   });
 
   it('delay every copy, in addition to the link latency', () => {
-    const world = stage({ cast: fourNodes(), duplicationProbability: 1 }).do({ do: 'delay', to: 'node-2', byMs: 25 });
+    const world = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).do({ do: 'delay', to: 'node-2', byMs: 25 });
     sendHello(world, 'node-3', 'node-2', 'node-2');
     const affected = world.trace('messageSent')[1]!;
     expect(world.trace('messageDelayed')).toMatchObject([
@@ -268,7 +268,7 @@ describe('drop and delay of the next message', () => {
   });
 
   it('apply in the order given, to one message each', () => {
-    const world = stage({ cast: fourNodes() })
+    const world = createKernelHarness({ cast: fourNodes() })
       .do({ do: 'delay', from: 'node-1', byMs: 5 })
       .do({ do: 'drop', kind: 'hello' })
       .do({ do: 'delay', to: 'node-2', byMs: 70 });
@@ -283,7 +283,7 @@ describe('drop and delay of the next message', () => {
 
   it('resolve roles when the command runs', () => {
     let chief = 'node-2';
-    const world = stage({ cast: fourNodes(), roles: { chief: () => chief } })
+    const world = createKernelHarness({ cast: fourNodes(), roles: { chief: () => chief } })
       .do({ do: 'drop', to: 'chief' })
       .runFor(1);
     chief = 'node-3';
@@ -294,31 +294,31 @@ describe('drop and delay of the next message', () => {
 
   it('apply even to a message that the link would drop, and do not change the draws of other messages', () => {
     const options = { cast: fourNodes(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(40) } } as const;
-    const arrivals = (world: ReturnType<typeof stage>) => {
+    const arrivals = (world: ReturnType<typeof createKernelHarness>) => {
       sendHello(world, 'node-2', 'node-2', 'node-2');
       const sent = world.trace('messageSent').map(({ id }) => id);
       return Object.fromEntries(
         world.trace('messageDelivered').map(({ causeId, atMs }) => [sent.indexOf(causeId), atMs]),
       );
     };
-    const { 0: _, ...others } = arrivals(stage(options).heal());
-    expect(arrivals(stage(options).do({ do: 'drop', kind: 'hello' }))).toEqual(others);
+    const { 0: _, ...others } = arrivals(createKernelHarness(options).heal());
+    expect(arrivals(createKernelHarness(options).do({ do: 'drop', kind: 'hello' }))).toEqual(others);
     const cut = sendHello(
-      stage({ cast: fourNodes() }).cut('node-1', 'node-2').do({ do: 'drop', kind: 'hello' }),
+      createKernelHarness({ cast: fourNodes() }).cut('node-1', 'node-2').do({ do: 'drop', kind: 'hello' }),
       'node-2',
     );
     expect(cut.trace('messageDropped').map(({ reason }) => reason)).toEqual(['byHand']);
   });
 
   it('are included in snapshots, and can be removed by id before they apply', () => {
-    const world = stage({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' });
+    const world = createKernelHarness({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' });
     const snapshot = world.snapshot();
     sendHello(world, 'node-2', 'node-2');
     expect(world.heard('node-2')).toHaveLength(1);
     // The script replays: both messages are sent again, and one is dropped again.
     world.restore(snapshot).runFor(50);
     expect(world.heard('node-2')).toHaveLength(1);
-    const lifted = stage({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' }).heal().heal('drop-1');
+    const lifted = createKernelHarness({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' }).heal().heal('drop-1');
     expect(sendHello(lifted, 'node-2').heard('node-2')).toHaveLength(1);
     expect(lifted.trace('messageNotAwaited').map(({ id }) => id)).toEqual(['drop-1']);
     expect(lifted.misses()).toEqual(['there is nothing to lift']);
@@ -326,7 +326,7 @@ describe('drop and delay of the next message', () => {
 });
 
 describe('slowLink', () => {
-  const measureLatencies = (world: ReturnType<typeof stage>) => {
+  const measureLatencies = (world: ReturnType<typeof createKernelHarness>) => {
     world.tell('node-1', send('node-2', 'there')).tell('node-2', send('node-1', 'back')).runFor(100);
     return world
       .trace('messageDelivered')
@@ -338,7 +338,7 @@ describe('slowLink', () => {
   };
 
   it('slows a link in both directions or in one, and accumulates', () => {
-    const world = stage({ cast: fourNodes() }).do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 });
+    const world = createKernelHarness({ cast: fourNodes() }).do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 });
     expect(measureLatencies(world)).toEqual([
       ['node-2', 17],
       ['node-1', 17],
@@ -355,7 +355,7 @@ describe('slowLink', () => {
 
   it('is removed by mend along with cuts, or by its id', () => {
     const slow = () =>
-      stage({ cast: fourNodes() })
+      createKernelHarness({ cast: fourNodes() })
         .do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 })
         .do({ do: 'slowLink', from: 'node-1', to: 'node-3', byMs: 7 });
     const mended = slow().cut('node-2', 'node-1').mend('node-2', 'node-1').runFor(1);
@@ -367,7 +367,7 @@ describe('slowLink', () => {
   });
 
   it('is missed if both ends are the same, or one does not exist', () => {
-    const world = stage({ cast: fourNodes() })
+    const world = createKernelHarness({ cast: fourNodes() })
       .do({ do: 'slowLink', from: 'node-1', to: 'node-1', byMs: 7 })
       .do({ do: 'slowLink', from: 'node-1', to: 'nobody', byMs: 7 })
       .runFor(1);
@@ -389,9 +389,9 @@ describe('set', () => {
     const seen: unknown[] = [];
     const cast = {
       ...fourNodes(),
-      'node-2': puppet({ on: (_, env) => (seen.push(env.parameters.rate) > 0 ? [] : []) }),
+      'node-2': stubProcess({ on: (_, env) => (seen.push(env.parameters.rate) > 0 ? [] : []) }),
     };
-    const world = stage({ ...options(), cast })
+    const world = createKernelHarness({ ...options(), cast })
       .set('rate', 5)
       .runFor(1);
     expect(world.trace('parameterChanged')).toMatchObject([{ address: 'script', name: 'rate', value: 5 }]);
@@ -407,17 +407,17 @@ describe('set', () => {
   });
 
   it('does not notify other processes, or affect messages in flight', () => {
-    const world = stage(options()).tell('node-1', send('node-2', 'before')).set('latencyMs', 30);
+    const world = createKernelHarness(options()).tell('node-1', send('node-2', 'before')).set('latencyMs', 30);
     world.tell('node-1', send('node-2', 'after')).runFor(100);
     expect(world.trace('parameterHeard')).toEqual([]);
     expect(world.moments('messageDelivered')).toEqual([10, 30]);
   });
 
   it('keeps notifying after a process leaves in response', () => {
-    const quitter = puppet({ on: (event) => (event.type === 'parameterChanged' ? [leave] : []) });
-    const world = stage({
+    const quitter = stubProcess({ on: (event) => (event.type === 'parameterChanged' ? [leave] : []) });
+    const world = createKernelHarness({
       ...options(),
-      cast: { 'node-1': puppet(), 'node-2': quitter, 'node-3': puppet() },
+      cast: { 'node-1': stubProcess(), 'node-2': quitter, 'node-3': stubProcess() },
       present: (address, { rate }) => address !== 'node-2' || rate === 1,
     })
       .set('rate', 2)

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { note, persist, puppet, send, stage, timer } from '../../support/stage.ts';
+import { note, persist, stubProcess, send, createKernelHarness, timer } from '../../support/stage.ts';
 
 describe('the disk', () => {
   it('is replaced as a whole, and is durable after diskSyncMs', () => {
-    const world = stage({ cast: { a: puppet() }, diskSyncMs: 5 }).tell('a', persist({ term: 1, log: ['x'] }));
+    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 5 }).tell('a', persist({ term: 1, log: ['x'] }));
     expect(world.runFor(4.999).disk('a')).toBeUndefined();
     expect(world.runFor(0.001).disk('a')).toEqual({ term: 1, log: ['x'] });
     expect(
@@ -15,7 +15,7 @@ describe('the disk', () => {
   });
 
   it('completes writes in FIFO order, each diskSyncMs after its request', () => {
-    const world = stage({ cast: { a: puppet() }, diskSyncMs: 5 })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 5 })
       .tell('a', persist(1, note('wroteOne')), persist(2, note('wroteTwo')))
       .runFor(2)
       .tell('a', persist(3, note('wroteThree')))
@@ -29,7 +29,7 @@ describe('the disk', () => {
   });
 
   it('keeps writes in order even if it becomes faster', () => {
-    const world = stage({ cast: { a: puppet() }, parameters: { diskSyncMs: 50 } })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, parameters: { diskSyncMs: 50 } })
       .tell('a', persist('slow', note('wroteSlow')))
       .runFor(10)
       .set('diskSyncMs', 1)
@@ -47,7 +47,7 @@ describe('the disk', () => {
   });
 
   it('writes synchronously if diskSyncMs is zero, with `then` in effect order', () => {
-    const world = stage({ cast: { a: puppet() } }).tell(
+    const world = createKernelHarness({ cast: { a: stubProcess() } }).tell(
       'a',
       note('before'),
       persist('kept', note('durable')),
@@ -60,7 +60,7 @@ describe('the disk', () => {
   });
 
   it('defers `then` until the write is durable, but not other effects', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() }, diskSyncMs: 30 })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() }, diskSyncMs: 30 })
       .tell('a', persist('vote', send('b', 'granted')), send('b', 'hello'))
       .runFor(100);
     expect(world.trace('messageSent').map(({ atMs, message }) => [atMs, message])).toEqual([
@@ -71,11 +71,11 @@ describe('the disk', () => {
 
   it('notifies subscribed processes after `then`, and always records the sync', () => {
     const cast = {
-      deaf: puppet(),
-      keen: puppet({ hearsDiskSynced: true, on: (event) => (event.type === 'diskSynced' ? [note('heardIt')] : []) }),
+      deaf: stubProcess(),
+      keen: stubProcess({ hearsDiskSynced: true, on: (event) => (event.type === 'diskSynced' ? [note('heardIt')] : []) }),
     };
     for (const diskSyncMs of [0, 5]) {
-      const world = stage({ cast, diskSyncMs })
+      const world = createKernelHarness({ cast, diskSyncMs })
         .tell('deaf', persist(1))
         .tell('keen', persist(1, note('durable')))
         .runFor(10);
@@ -90,7 +90,7 @@ describe('the disk', () => {
   });
 
   it('loses incomplete writes and their `then` in a crash, and keeps what was durable', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() }, diskSyncMs: 5 })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() }, diskSyncMs: 5 })
       .tell('a', persist('first', note('wroteFirst')))
       .runFor(3)
       .tell('a', persist('second', note('wroteSecond'), send('b', 'second')))
@@ -104,20 +104,20 @@ describe('the disk', () => {
 
   it('boots a restarted process from what was durable, a wiped one from nothing', () => {
     const seen: unknown[] = [];
-    const a = puppet({
+    const a = stubProcess({
       onBoot: (disk) => {
         seen.push(disk);
         return [];
       },
     });
-    const world = stage({ cast: { a } }).tell('a', persist('kept')).crash('a').restart('a').crash('a');
+    const world = createKernelHarness({ cast: { a } }).tell('a', persist('kept')).crash('a').restart('a').crash('a');
     expect(world.see('a').disk).toBe('kept');
     world.wipeDisk('a').restart('a').runFor(1);
     expect(seen).toEqual([undefined, 'kept', undefined]);
   });
 
   it('completes writes while the process is paused, but `then` and diskSynced wait for the resume', () => {
-    const world = stage({ cast: { a: puppet({ hearsDiskSynced: true }) }, diskSyncMs: 5 })
+    const world = createKernelHarness({ cast: { a: stubProcess({ hearsDiskSynced: true }) }, diskSyncMs: 5 })
       .tell('a', persist('kept', note('durable')))
       .runFor(1)
       .pause('a')
@@ -132,7 +132,7 @@ describe('the disk', () => {
   });
 
   it('keeps what was written while paused, even if a crash comes before the resume; its `then` is lost', () => {
-    const world = stage({ cast: { a: puppet() }, diskSyncMs: 5 })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 5 })
       .tell('a', persist('kept', note('durable')))
       .pause('a')
       .runFor(50)
@@ -144,7 +144,7 @@ describe('the disk', () => {
   });
 
   it('can be wiped only while its process is crashed', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', persist('kept'))
       .wipeDisk('a')
       .runFor(1);
@@ -158,7 +158,7 @@ describe('the disk', () => {
   });
 
   it('ignores writes and sync notifications after `leave`', () => {
-    const world = stage({ cast: { a: puppet({ hearsDiskSynced: true }), b: puppet() }, present: onlyWhile('a') })
+    const world = createKernelHarness({ cast: { a: stubProcess({ hearsDiskSynced: true }), b: stubProcess() }, present: onlyWhile('a') })
       .set('a', false)
       .tell('a', persist(1), { kind: 'leave' }, persist(2), timer('late', 1), note('late'))
       .runFor(50);

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { decideDelivery, findBlockingRule } from '../../../src/simulation/kernel/network.ts';
 import { hashSubject } from '../../../src/simulation/kernel/random.ts';
 import type { Rule } from '../../../src/simulation/kernel/types.ts';
-import { ms, puppet, send, stage } from '../../support/stage.ts';
+import { ms, stubProcess, send, createKernelHarness } from '../../support/stage.ts';
 
 const SUBJECT = hashSubject('a message');
-const trio = () => ({ a: puppet(), b: puppet(), c: puppet() });
+const trio = () => ({ a: stubProcess(), b: stubProcess(), c: stubProcess() });
 const reliable = {
   latency: { kind: 'constant', micros: ms(10) },
   lossProbability: 0,
@@ -145,7 +145,7 @@ describe('the network model', () => {
 
 describe('a partition', () => {
   it('drops messages across it with its id, and lets others through', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .do({ do: 'partition', sides: [['a'], ['b']], id: 'fire' })
       .tell('a', send('b', 'across'), send('c', 'around'))
       .runFor(50);
@@ -156,7 +156,7 @@ describe('a partition', () => {
   });
 
   it('drops messages that were already in flight across it', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .tell('a', send('b', 'across'), send('c', 'around'))
       .runFor(5)
       .partition(['a', 'c'], ['b'])
@@ -168,7 +168,7 @@ describe('a partition', () => {
   });
 
   it('does not drop a message if it heals before the arrival', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .tell('a', send('b', 'across'))
       .runFor(2)
       .partition(['a'], ['b'])
@@ -179,7 +179,7 @@ describe('a partition', () => {
   });
 
   it('does not drop messages that had already reached a paused process', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .pause('b')
       .tell('a', send('b', 'in time'))
       .runFor(20)
@@ -192,7 +192,7 @@ describe('a partition', () => {
   });
 
   it('is healed by its id, or with all others if no id is given', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .do({ do: 'partition', sides: [['a'], ['b']], id: 'one' })
       .partition(['a'], ['c'])
       .partition(['b'], ['c'])
@@ -219,7 +219,7 @@ describe('a partition', () => {
   });
 
   it('replaces a partition with the same id, but no other kind of rule', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .do({ do: 'partition', sides: [['a'], ['b']], id: 'one' })
       .do({ do: 'partition', sides: [['a'], ['c']], id: 'one' })
       .cut('a', 'b')
@@ -235,14 +235,14 @@ describe('a partition', () => {
 
 describe('a cut', () => {
   it('is bidirectional by default or one-way on request, and so is mend', () => {
-    const chatter = (world: ReturnType<typeof stage>) =>
+    const chatter = (world: ReturnType<typeof createKernelHarness>) =>
       world.tell('a', send('b', 'there')).tell('b', send('a', 'back')).runFor(20);
-    const both = chatter(stage({ cast: trio() }).cut('a', 'b'));
+    const both = chatter(createKernelHarness({ cast: trio() }).cut('a', 'b'));
     expect(both.trace('messageDropped').map(({ reason, rule }) => [reason, rule])).toEqual([
       ['cut', 'cut-1'],
       ['cut', 'cut-1'],
     ]);
-    const oneWay = chatter(stage({ cast: trio() }).cut('a', 'b', false));
+    const oneWay = chatter(createKernelHarness({ cast: trio() }).cut('a', 'b', false));
     expect(oneWay.heard('b')).toEqual(['commanded']);
     expect(oneWay.heard('a')).toEqual(['commanded', 'message back from b']);
     // The opposite direction is a different cut.
@@ -252,7 +252,7 @@ describe('a cut', () => {
   });
 
   it('drops in-flight messages in its direction', () => {
-    const world = stage({ cast: trio() })
+    const world = createKernelHarness({ cast: trio() })
       .tell('a', send('b', 'there'))
       .tell('b', send('a', 'back'))
       .runFor(5)
@@ -265,7 +265,7 @@ describe('a cut', () => {
 
 describe('messages', () => {
   it('that are duplicated travel independently', () => {
-    const world = stage({
+    const world = createKernelHarness({
       cast: trio(),
       latency: { kind: 'uniform', minMicros: ms(10), maxMicros: ms(100) },
       duplicationProbability: 1,
@@ -284,7 +284,7 @@ describe('messages', () => {
   });
 
   it('may overtake one another where latency varies', () => {
-    const world = stage({ cast: trio(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(100) } })
+    const world = createKernelHarness({ cast: trio(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(100) } })
       .tell('a', ...Array.from({ length: 20 }, (_, n) => send('b', `n${n}`)))
       .runFor(200);
     const order = world.trace('messageDelivered').map(({ message }) => (message as { kind: string }).kind);
@@ -294,7 +294,7 @@ describe('messages', () => {
 
   it('get their latency from their key, or without one from their count per kind', () => {
     const latencies = (...kinds: (readonly [string, string | undefined])[]) =>
-      stage({ cast: trio(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(100) } })
+      createKernelHarness({ cast: trio(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(100) } })
         .tell('a', ...kinds.map(([kind, key]) => send('b', kind, { key })))
         .inFlight()
         .map(({ dueMicros }) => dueMicros);
@@ -310,12 +310,12 @@ describe('messages', () => {
   });
 
   it('to an unknown address are dropped with a reason', () => {
-    const world = stage({ cast: trio() }).tell('a', send('nobody', 'hello')).runFor(20);
+    const world = createKernelHarness({ cast: trio() }).tell('a', send('nobody', 'hello')).runFor(20);
     expect(world.trace('messageDropped')).toMatchObject([{ atMs: 10, reason: 'noSuchRecipient', address: 'nobody' }]);
   });
 
   it('to oneself go through the network like any other', () => {
-    expect(stage({ cast: trio() }).tell('a', send('a', 'note')).runFor(10).heard('a')).toEqual([
+    expect(createKernelHarness({ cast: trio() }).tell('a', send('a', 'note')).runFor(10).heard('a')).toEqual([
       'commanded',
       'message note from a',
     ]);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { dequeOf, emptyDeque, type PersistentDeque } from '../../../src/simulation/kernel/persistentDeque.ts';
-import { objectsMade, reachableFrom } from '../../support/reach.ts';
+import { createDeque, emptyDeque, type PersistentDeque } from '../../../src/simulation/kernel/persistentDeque.ts';
+import { countNewObjects, reachableFrom } from '../../support/reach.ts';
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.constant({ do: 'pushBack' as const }) },
@@ -60,18 +60,18 @@ describe('PersistentDeque', () => {
   it('returns undefined when empty', () => {
     expect(emptyDeque().popFront()).toBeUndefined();
     expect(emptyDeque().front).toBeUndefined();
-    expect(dequeOf([])).toBe(emptyDeque());
-    expect(dequeOf([1]).popFront()?.[1]).toBe(emptyDeque());
+    expect(createDeque([])).toBe(emptyDeque());
+    expect(createDeque([1]).popFront()?.[1]).toBe(emptyDeque());
   });
 
   it('can hold undefined items', () => {
-    const deque = dequeOf([undefined, 2]);
+    const deque = createDeque([undefined, 2]);
     expect(deque.popFront()?.[0]).toBeUndefined();
     expect(deque.popFront()?.[1].size).toBe(1);
   });
 
   it('returns the same deque if the filter keeps everything', () => {
-    const deque = dequeOf([1, 2, 3]).pushBack(4).pushFront(0);
+    const deque = createDeque([1, 2, 3]).pushBack(4).pushFront(0);
     expect(deque.filter(() => true)).toBe(deque);
   });
 
@@ -79,10 +79,10 @@ describe('PersistentDeque', () => {
     const item = (n: number) => ({ n });
     let deque = emptyDeque<{ n: number }>();
     for (let i = 0; i < 1_000; i += 1) deque = deque.pushBack(item(i));
-    expect(objectsMade(deque, deque.pushBack(item(1_000)))).toBeLessThanOrEqual(3);
-    expect(objectsMade(deque, deque.pushFront(item(-1)))).toBeLessThanOrEqual(3);
+    expect(countNewObjects(deque, deque.pushBack(item(1_000)))).toBeLessThanOrEqual(3);
+    expect(countNewObjects(deque, deque.pushFront(item(-1)))).toBeLessThanOrEqual(3);
     deque = deque.popFront()![1];
-    expect(objectsMade(deque, deque.popFront()![1])).toBe(1);
+    expect(countNewObjects(deque, deque.popFront()![1])).toBe(1);
     for (let left = 999; left > 1; left -= 1) {
       deque = deque.popFront()![1];
       const held = [...reachableFrom(deque)].filter((object) => 'n' in object).length;

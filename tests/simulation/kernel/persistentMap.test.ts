@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hashText32 } from '../../../src/simulation/kernel/mix32.ts';
-import { emptyMap, mapOf, type PersistentMap } from '../../../src/simulation/kernel/persistentMap.ts';
-import { objectsMade } from '../../support/reach.ts';
+import { emptyMap, createPersistentMap, type PersistentMap } from '../../../src/simulation/kernel/persistentMap.ts';
+import { countNewObjects } from '../../support/reach.ts';
 
 type Key = string | number;
 
@@ -78,14 +78,14 @@ describe('PersistentMap', () => {
         fc.infiniteStream(fc.nat()),
         fc.integer({ min: 0, max: 60 }),
         (entries, dice, detours) => {
-          const straight = mapOf(entries);
+          const straight = createPersistentMap(entries);
           const shuffled = entries
             .map((entry) => ({ entry, rank: dice.next().value as number }))
             .sort((a, b) => a.rank - b.rank)
             .map(({ entry }) => entry);
           // Reach the same contents another way: add extra keys first, and delete them last.
           const strangers = Array.from({ length: detours }, (_, i) => `stranger ${i}`);
-          let winding = mapOf<Key, number>(strangers.map((name) => [name, 0]));
+          let winding = createPersistentMap<Key, number>(strangers.map((name) => [name, 0]));
           for (const [k, v] of shuffled) winding = winding.set(k, -1).set(k, v);
           for (const name of strangers) winding = winding.delete(name);
           expect([...winding]).toEqual([...straight]);
@@ -113,16 +113,16 @@ describe('PersistentMap', () => {
   });
 
   it('returns the same map if nothing changes', () => {
-    const map = mapOf<Key, number>(Array.from({ length: 100 }, (_, i) => [`job:${i}`, i]));
+    const map = createPersistentMap<Key, number>(Array.from({ length: 100 }, (_, i) => [`job:${i}`, i]));
     expect(map.set('job:7', 7)).toBe(map);
     expect(map.delete('job:700')).toBe(map);
     expect(emptyMap().delete(1)).toBe(emptyMap());
     expect(map.set('nan', Number.NaN).set('nan', Number.NaN).size).toBe(101);
-    expect(mapOf([[1, 1]]).delete(1)).toBe(emptyMap());
+    expect(createPersistentMap([[1, 1]]).delete(1)).toBe(emptyMap());
   });
 
-  it('distinguishes 1 from "1", treats -0 as 0 and rejects NaN', () => {
-    const map = mapOf<Key, string>([
+  it('distinguishes 1 from "1", treats -0 and rejects NaN', () => {
+    const map = createPersistentMap<Key, string>([
       [1, 'number'],
       ['1', 'text'],
       [-0, 'zero'],
@@ -147,10 +147,10 @@ describe('PersistentMap', () => {
   });
 
   it('shares structure: a change among 20,000 keys copies one path', () => {
-    const map = mapOf<number, number>(Array.from({ length: 20_000 }, (_, i) => [i, i]));
+    const map = createPersistentMap<number, number>(Array.from({ length: 20_000 }, (_, i) => [i, i]));
     // A path has at most 7 branches, each an object and its array, then the map and a leaf.
-    expect(objectsMade(map, map.set(777, -1))).toBeLessThanOrEqual(16);
-    expect(objectsMade(map, map.set(99_999, 1))).toBeLessThanOrEqual(16);
-    expect(objectsMade(map, map.delete(777))).toBeLessThanOrEqual(16);
+    expect(countNewObjects(map, map.set(777, -1))).toBeLessThanOrEqual(16);
+    expect(countNewObjects(map, map.set(99_999, 1))).toBeLessThanOrEqual(16);
+    expect(countNewObjects(map, map.delete(777))).toBeLessThanOrEqual(16);
   });
 });

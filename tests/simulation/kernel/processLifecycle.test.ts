@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { cancel, leave, ms, note, persist, puppet, send, stage, timer } from '../../support/stage.ts';
+import { cancel, leave, ms, note, persist, stubProcess, send, createKernelHarness, timer } from '../../support/stage.ts';
 
 /** How crash, restart and pause affect a process. */
 describe('a crashed process', () => {
   it('drops incoming messages with a reason, and keeps only its disk', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() } })
       .tell('b', persist('kept'))
       .tell('a', send('b', 'hello'))
       .crash('b')
@@ -19,7 +19,7 @@ describe('a crashed process', () => {
   });
 
   it('does not get its timers back after a restart', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('alarm', 20))
       .crash('a')
       .runFor(5)
@@ -30,7 +30,7 @@ describe('a crashed process', () => {
   });
 
   it('still has its earlier messages delivered', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() } })
       .tell('a', send('b', 'last words'))
       .crash('a')
       .runFor(50);
@@ -38,7 +38,7 @@ describe('a crashed process', () => {
   });
 
   it('loses the mailbox that it filled while paused', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() } })
       .tell('b', timer('alarm', 5))
       .tell('a', send('b', 'hello'))
       .pause('b')
@@ -52,7 +52,7 @@ describe('a crashed process', () => {
   });
 
   it('receives no commands or parameter changes, and the command reports why', () => {
-    const world = stage({ cast: { a: puppet() }, hearers: { rate: ['a'] } })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, hearers: { rate: ['a'] } })
       .crash('a')
       .tell('a', note('never'))
       .set('rate', 5)
@@ -62,7 +62,7 @@ describe('a crashed process', () => {
   });
 
   it('boots again on restart, and re-enters its initial state', () => {
-    const world = stage({ cast: { a: puppet({ onBoot: () => [note('booted')] }) } })
+    const world = createKernelHarness({ cast: { a: stubProcess({ onBoot: () => [note('booted')] }) } })
       .runFor(5)
       .tell('a', note('spoke'))
       .crash('a')
@@ -82,7 +82,7 @@ describe('a crashed process', () => {
   });
 
   it('rejects commands that do not fit its status, with a reason', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .restart('a')
       .crash('a')
       .crash('a')
@@ -95,8 +95,8 @@ describe('a crashed process', () => {
 
 describe('a paused process', () => {
   it('handles nothing until it resumes, then everything in the original order', () => {
-    const world = stage({
-      cast: { a: puppet(), b: puppet() },
+    const world = createKernelHarness({
+      cast: { a: stubProcess(), b: stubProcess() },
       latency: { kind: 'constant', micros: ms(10) },
       hearers: { rate: ['b'] },
     })
@@ -125,8 +125,8 @@ describe('a paused process', () => {
   });
 
   it('handles script entries before other events of the same microsecond', () => {
-    const world = stage({
-      cast: { a: puppet() },
+    const world = createKernelHarness({
+      cast: { a: stubProcess() },
       script: [
         [0, { do: 'tell', target: 'a', effects: [{ kind: 'startTimer', name: 'alarm', afterMicros: ms(20) }] }],
         [1, { do: 'pause', target: 'a' }],
@@ -138,10 +138,10 @@ describe('a paused process', () => {
   });
 
   it('can still cancel or replace a timer that came due during the pause', () => {
-    const a = puppet({
+    const a = stubProcess({
       on: (event) => (event.type === 'message' ? [cancel('cancelled'), timer('replaced', 5)] : []),
     });
-    const world = stage({ cast: { a, b: puppet() } })
+    const world = createKernelHarness({ cast: { a, b: stubProcess() } })
       .tell('a', timer('cancelled', 20), timer('replaced', 20))
       .tell('b', send('a', 'stop'))
       .pause('a')
@@ -153,7 +153,7 @@ describe('a paused process', () => {
 
   it('resumes after forMs or on command, and ignores the scheduled resume of an earlier pause', () => {
     // The other process's timer keeps the stale resume event from being discarded early.
-    const world = stage({ cast: { a: puppet(), b: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() } })
       .tell('b', timer('alarm', 15))
       .pause('a', 20)
       .runFor(5);
@@ -161,7 +161,7 @@ describe('a paused process', () => {
     world.resume('a').runFor(5).pause('a', 50).runUntil(200);
     expect(world.moments('paused')).toEqual([0, 10]);
     expect(world.moments('resumed')).toEqual([5, 60]);
-    const crashed = stage({ cast: { a: puppet() } })
+    const crashed = createKernelHarness({ cast: { a: stubProcess() } })
       .pause('a', 20)
       .crash('a')
       .restart('a')
@@ -172,7 +172,7 @@ describe('a paused process', () => {
   });
 
   it('keeps its messages in flight, marked as held, until it handles them', () => {
-    const world = stage({ cast: { a: puppet(), b: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess(), b: stubProcess() } })
       .tell('a', send('b', 'hello'))
       .pause('b')
       .runFor(5);
@@ -187,7 +187,7 @@ describe('a paused process', () => {
   });
 
   it('sees the length of the pause on its clock when it resumes', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('alarm', 10))
       .pause('a')
       .runFor(300)
@@ -199,7 +199,7 @@ describe('a paused process', () => {
 
 describe('timers', () => {
   it('fire once, on time, caused by the entry that started them', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('alarm', 7))
       .runFor(100);
     expect(world.moments('timerFired')).toEqual([7]);
@@ -207,33 +207,33 @@ describe('timers', () => {
   });
 
   it('are replaced when restarted under the same name, and removed when cancelled', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('alarm', 7), timer('gone', 8), timer('alarm', 9), cancel('gone'))
       .runFor(100);
     expect(world.trace('timerFired').map(({ atMs, name }) => [atMs, name])).toEqual([[9, 'alarm']]);
   });
 
   it('that are due at the same time fire in start order', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('b', 5), timer('c', 5), timer('a', 5), timer('b', 5))
       .runFor(10);
     expect(world.heard('a').slice(1)).toEqual(['timer c', 'timer a', 'timer b']);
   });
 
   it('may have zero duration, but not a fractional one', () => {
-    const world = stage({ cast: { a: puppet() } })
+    const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('now', 0))
       .runFor(1);
     expect(world.moments('timerFired')).toEqual([0]);
     expect(() =>
-      stage({ cast: { a: puppet() } })
+      createKernelHarness({ cast: { a: stubProcess() } })
         .tell('a', { kind: 'startTimer', name: 'alarm', afterMicros: 0.5 })
         .runFor(1),
     ).toThrow(/whole number of microseconds/);
   });
 
   it('survive compaction of an event queue with thousands of cancelled timers', () => {
-    const restless = puppet({
+    const restless = stubProcess({
       on: (event) =>
         event.type === 'commanded'
           ? [
@@ -242,7 +242,7 @@ describe('timers', () => {
             ]
           : [],
     });
-    const world = stage({ cast: { a: restless, b: puppet() } })
+    const world = createKernelHarness({ cast: { a: restless, b: stubProcess() } })
       .tell('b', timer('other', 55), send('a', 'hello'))
       .tell('a')
       .runFor(100);
@@ -257,7 +257,7 @@ describe('the cast', () => {
     cast: Object.fromEntries(
       Array.from({ length: n }, (_, i) => [
         `worker-${i + 1}`,
-        puppet({ on: (event) => (event.type === 'timer' && event.name === 'done' ? [leave] : []) }),
+        stubProcess({ on: (event) => (event.type === 'timer' && event.name === 'done' ? [leave] : []) }),
       ]),
     ),
     present: (address: string, { workers }: { readonly [name: string]: unknown }) =>
@@ -266,7 +266,7 @@ describe('the cast', () => {
   });
 
   it('boots in natural address order at time 0, without a cause', () => {
-    const world = stage({ ...workers(12), parameters: { workers: 11 } });
+    const world = createKernelHarness({ ...workers(12), parameters: { workers: 11 } });
     expect(world.trace('started').map(({ address, causeId, atMs }) => [address, causeId, atMs])).toEqual(
       Array.from({ length: 11 }, (_, i) => [`worker-${i + 1}`, 0, 0]),
     );
@@ -274,7 +274,7 @@ describe('the cast', () => {
   });
 
   it('grows with its parameter, and the change is the cause of the new starts', () => {
-    const world = stage(workers(5)).set('workers', 5).runFor(1);
+    const world = createKernelHarness(workers(5)).set('workers', 5).runFor(1);
     expect(world.present()).toEqual(['worker-1', 'worker-2', 'worker-3', 'worker-4', 'worker-5']);
     const [change] = world.trace('parameterChanged');
     expect(
@@ -286,7 +286,7 @@ describe('the cast', () => {
   });
 
   it('asks the highest-numbered surplus processes to leave, and waits until they finish', () => {
-    const world = stage(workers(3)).set('workers', 1).runFor(1);
+    const world = createKernelHarness(workers(3)).set('workers', 1).runFor(1);
     expect(world.trace('leaveRequested').map(({ address }) => address)).toEqual(['worker-2', 'worker-3']);
     expect(world.present()).toHaveLength(3);
     world.tell('worker-3', timer('done', 5)).runFor(10);
@@ -298,27 +298,27 @@ describe('the cast', () => {
 
   it('grows when a process sets the parameter, and performs the remaining effects of that process', () => {
     const more = { kind: 'set', parameter: 'workers', value: 4 } as const;
-    const world = stage(workers(5)).tell('worker-1', more, note('ordered')).runFor(1);
+    const world = createKernelHarness(workers(5)).tell('worker-1', more, note('ordered')).runFor(1);
     expect(world.present()).toEqual(['worker-1', 'worker-2', 'worker-3', 'worker-4']);
     expect(world.trace('parameterChanged').map(({ address }) => address)).toEqual(['worker-1']);
     expect(world.trace('ordered')).toHaveLength(1);
   });
 
   it('removes a surplus process immediately if it is crashed, or when it crashes', () => {
-    const world = stage(workers(3)).crash('worker-3').set('workers', 1).runFor(1);
+    const world = createKernelHarness(workers(3)).crash('worker-3').set('workers', 1).runFor(1);
     expect(world.present()).toEqual(['worker-1', 'worker-2']);
     expect(world.crash('worker-2').runFor(1).present()).toEqual(['worker-1']);
     expect(world.restart('worker-2').runFor(1).misses()).toEqual(['nobody is worker-2 at this moment']);
   });
 
   it('asks a paused process to leave when it resumes', () => {
-    const world = stage(workers(2)).pause('worker-2').set('workers', 1).runFor(20);
+    const world = createKernelHarness(workers(2)).pause('worker-2').set('workers', 1).runFor(20);
     expect(world.trace('leaveRequested')).toEqual([]);
     expect(world.resume('worker-2').runFor(1).heard('worker-2')).toEqual(['leaveRequested']);
   });
 
   it('restarts a leaving process that is needed again, with an empty disk and a fresh state', () => {
-    const world = stage(workers(2)).tell('worker-2', persist('old'), timer('done', 20));
+    const world = createKernelHarness(workers(2)).tell('worker-2', persist('old'), timer('done', 20));
     world.set('workers', 1).runFor(5).set('workers', 3).runFor(50);
     expect(world.present()).toEqual(['worker-1', 'worker-2']);
     const again = world.trace('started').filter(({ address }) => address === 'worker-2');
@@ -328,7 +328,7 @@ describe('the cast', () => {
   });
 
   it('drops the mailbox of a process that has left, and later messages to it', () => {
-    const world = stage({ ...workers(2), parameters: { workers: 2 } })
+    const world = createKernelHarness({ ...workers(2), parameters: { workers: 2 } })
       .tell('worker-1', send('worker-2', 'first'), send('worker-2', 'second'))
       .tell('worker-2', timer('done', 5))
       .pause('worker-2')

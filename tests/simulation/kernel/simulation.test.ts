@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../../src/simulation/kernel/eventQueue.ts';
 import type { Fold, Process, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
-import { ms, note, type PuppetState, persist, puppet, send, stage, telling, timer } from '../../support/stage.ts';
+import { ms, note, type StubProcessState, persist, stubProcess, send, createKernelHarness, tellCommand, timer } from '../../support/stage.ts';
 
-const pair = () => ({ a: puppet(), b: puppet() });
+const pair = () => ({ a: stubProcess(), b: stubProcess() });
 
 describe('time', () => {
   it('advances to the requested time, and never goes back', () => {
-    const { simulation } = stage({ cast: pair() }).tell('a', timer('alarm', 5));
+    const { simulation } = createKernelHarness({ cast: pair() }).tell('a', timer('alarm', 5));
     simulation.runUntil(ms(3));
     expect([simulation.nowMicros, simulation.lastEventMicros]).toEqual([ms(3), 0]);
     simulation.runUntil(ms(9));
@@ -19,13 +19,13 @@ describe('time', () => {
   });
 
   it('includes the end instant of runUntil', () => {
-    const world = stage({ cast: pair() }).tell('a', timer('alarm', 5)).runUntil(4.999);
+    const world = createKernelHarness({ cast: pair() }).tell('a', timer('alarm', 5)).runUntil(4.999);
     expect(world.trace('timerFired')).toHaveLength(0);
     expect(world.runUntil(5).trace('timerFired')).toHaveLength(1);
   });
 
   it('reports the next event time, skipping cancelled events', () => {
-    const { simulation } = stage({ cast: pair(), script: [[30, { do: 'crash', target: 'b' }]] })
+    const { simulation } = createKernelHarness({ cast: pair(), script: [[30, { do: 'crash', target: 'b' }]] })
       .tell('a', timer('alarm', 5), timer('alarm', 20))
       .runFor(1);
     expect(simulation.nextAtMicros()).toBe(ms(20));
@@ -34,7 +34,7 @@ describe('time', () => {
   });
 
   it('rejects actions in the past, or at the time of the last event', () => {
-    const { simulation } = stage({ cast: pair() }).tell('a', timer('alarm', 5)).runUntil(9);
+    const { simulation } = createKernelHarness({ cast: pair() }).tell('a', timer('alarm', 5)).runUntil(9);
     const action = (atMs: number) => () =>
       simulation.schedule({ atMicros: ms(atMs), command: { do: 'crash', target: 'a' } });
     expect(action(5)).toThrow(/must come after/);
@@ -51,14 +51,14 @@ describe('time', () => {
       dataOf: () => undefined,
       inspect: () => null,
     });
-    const run = (afterMs: number) => () => stage({ cast: { a: restless(afterMs) } }).simulation.runUntil(ms(250));
+    const run = (afterMs: number) => () => createKernelHarness({ cast: { a: restless(afterMs) } }).simulation.runUntil(ms(250));
     expect(run(0)).toThrow(/time stands still at 0 ms/);
     expect(run(0.001)).not.toThrow();
   });
 
   it('rejects seeds that are out of range', () => {
-    for (const seed of [-1, 0.5, 2 ** 32, Number.NaN]) expect(() => stage({ cast: pair(), seed })).toThrow(/seed/);
-    for (const seed of [0, 2 ** 32 - 1]) expect(() => stage({ cast: pair(), seed })).not.toThrow();
+    for (const seed of [-1, 0.5, 2 ** 32, Number.NaN]) expect(() => createKernelHarness({ cast: pair(), seed })).toThrow(/seed/);
+    for (const seed of [0, 2 ** 32 - 1]) expect(() => createKernelHarness({ cast: pair(), seed })).not.toThrow();
   });
 });
 
@@ -97,11 +97,11 @@ describe('the trace', () => {
       start: 0,
       step(count, entry, view) {
         const { status, data, disk, pausedUntilMicros } = view.process(entry.address)!;
-        seen.push([entry.kind, status, (data as PuppetState | undefined)?.heard.length, disk, pausedUntilMicros]);
+        seen.push([entry.kind, status, (data as StubProcessState | undefined)?.heard.length, disk, pausedUntilMicros]);
         return (count as number) + 1;
       },
     };
-    const world = stage({ cast: pair(), folds: [watch] })
+    const world = createKernelHarness({ cast: pair(), folds: [watch] })
       .tell('a', send('b', 'hello'))
       .runFor(20)
       .tell('b', persist('kept'))
@@ -119,8 +119,8 @@ describe('the trace', () => {
   });
 
   it('records the new and previous state once for each change', () => {
-    const a = puppet({ stateName: ({ heard }) => (heard.length < 2 ? 'young' : 'old') });
-    const world = stage({ cast: { a } }).tell('a').tell('a').tell('a').runFor(1);
+    const a = stubProcess({ stateName: ({ heard }) => (heard.length < 2 ? 'young' : 'old') });
+    const world = createKernelHarness({ cast: { a } }).tell('a').tell('a').tell('a').runFor(1);
     expect(world.trace('stateEntered').map(({ state, from }) => [state, from])).toEqual([
       ['young', ''],
       ['old', 'young'],
@@ -131,7 +131,7 @@ describe('the trace', () => {
 
   it('carries facts under their own kind, with their fields', () => {
     expect(
-      stage({ cast: pair() })
+      createKernelHarness({ cast: pair() })
         .tell('a', note('workFailed', { item: 7 }))
         .trace('workFailed'),
     ).toMatchObject([{ address: 'a', item: 7 }]);
@@ -142,7 +142,7 @@ describe('the environment', () => {
   it('keeps a separate random stream for each purpose', () => {
     const drawing = (purposes: readonly string[]) => {
       const drawn: { [purpose: string]: number[] } = {};
-      const a = puppet({
+      const a = stubProcess({
         on: (_, env) => {
           for (const purpose of purposes) {
             drawn[purpose] ??= [];
@@ -151,7 +151,7 @@ describe('the environment', () => {
           return [];
         },
       });
-      stage({ cast: { a } }).tell('a').tell('a').tell('a').runFor(1);
+      createKernelHarness({ cast: { a } }).tell('a').tell('a').tell('a').runFor(1);
       return drawn;
     };
     const { jitter } = drawing(['jitter']);
@@ -163,13 +163,13 @@ describe('the environment', () => {
   it('gives every caller the same fate for a subject, depending on the seed', () => {
     const fates = (seed: number) => {
       const seen: number[] = [];
-      const asking = puppet({
+      const asking = stubProcess({
         on: (_, env) => {
           seen.push(env.fate('job:7:attempt:2'));
           return [];
         },
       });
-      stage({ cast: { a: asking, b: asking }, seed })
+      createKernelHarness({ cast: { a: asking, b: asking }, seed })
         .tell('a')
         .tell('a')
         .tell('b')
@@ -184,8 +184,8 @@ describe('the environment', () => {
 
 describe('a snapshot', () => {
   const createBusyRun = () =>
-    stage({
-      cast: { a: puppet({ hearsDiskSynced: true }), b: puppet(), c: puppet() },
+    createKernelHarness({
+      cast: { a: stubProcess({ hearsDiskSynced: true }), b: stubProcess(), c: stubProcess() },
       diskSyncMs: 7,
       hash: true,
       latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(50) },
@@ -233,17 +233,17 @@ describe('a snapshot', () => {
   });
 
   it('can be restored with another script, to branch the run', () => {
-    const world = stage({ cast: pair(), hash: true, script: [[20, { do: 'crash', target: 'b' }]] })
+    const world = createKernelHarness({ cast: pair(), hash: true, script: [[20, { do: 'crash', target: 'b' }]] })
       .tell('a', timer('alarm', 5))
       .runFor(10);
     const snapshot = world.snapshot();
     const actions = [
-      { atMicros: 0, command: telling('a', timer('alarm', 5)) },
+      { atMicros: 0, command: tellCommand('a', timer('alarm', 5)) },
       { atMicros: ms(15), command: { do: 'crash', target: 'a' } },
     ];
     world.restore(snapshot, actions).runUntil(50);
     expect(world.trace('crashed').map(({ address }) => address)).toEqual(['a']);
-    const fresh = stage({
+    const fresh = createKernelHarness({
       cast: pair(),
       hash: true,
       script: actions.map((d) => [d.atMicros / 1000, d.command] as const),

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { createSimulation } from '../../../src/simulation/kernel/simulation.ts';
 import { gossipWorld } from '../../support/gossip.ts';
-import { ms, note, persist, puppet, stage } from '../../support/stage.ts';
+import { ms, note, persist, stubProcess, createKernelHarness } from '../../support/stage.ts';
 
 /** A process that records the disk that it boots from. */
-const reader = () => puppet({ onBoot: (disk) => [note('booted', { disk: (disk as string | undefined) ?? 'empty' })] });
+const reader = () => stubProcess({ onBoot: (disk) => [note('booted', { disk: (disk as string | undefined) ?? 'empty' })] });
 const pair = () => ({ a: reader(), b: reader() });
-const disks = (world: ReturnType<typeof stage>) => world.trace('booted').map(({ address, disk }) => [address, disk]);
+const disks = (world: ReturnType<typeof createKernelHarness>) => world.trace('booted').map(({ address, disk }) => [address, disk]);
 
 describe('a start state', () => {
   it('provides the initial disks, and other processes boot with an empty one', () => {
-    const world = stage({ cast: pair(), start: { b: 'term 7' } });
+    const world = createKernelHarness({ cast: pair(), start: { b: 'term 7' } });
     expect(disks(world)).toEqual([
       ['a', 'empty'],
       ['b', 'term 7'],
@@ -23,7 +23,7 @@ describe('a start state', () => {
   });
 
   it('is durable like any other disk: a restart boots from it, a write replaces it', () => {
-    const world = stage({ cast: pair(), start: { b: 'term 7' } })
+    const world = createKernelHarness({ cast: pair(), start: { b: 'term 7' } })
       .crash('b')
       .restart('b')
       .tell('b', persist('term 8'))
@@ -37,7 +37,7 @@ describe('a start state', () => {
   });
 
   it('does not apply to processes that join or rejoin later', () => {
-    const world = stage({
+    const world = createKernelHarness({
       cast: { ...pair(), c: reader() },
       start: { b: 'term 7', c: 'term 9' },
       parameters: { late: false, gone: false },
@@ -55,9 +55,9 @@ describe('a start state', () => {
   });
 
   it('is overridden by a restored snapshot', () => {
-    const world = stage({ cast: pair(), start: { b: 'term 7' } }).tell('b', persist('term 8'));
+    const world = createKernelHarness({ cast: pair(), start: { b: 'term 7' } }).tell('b', persist('term 8'));
     const snapshot = world.snapshot();
-    const other = stage({ cast: pair(), start: { b: 'term 1' } }).restore(snapshot);
+    const other = createKernelHarness({ cast: pair(), start: { b: 'term 1' } }).restore(snapshot);
     expect(other.disk('b')).toBe('term 8');
   });
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { draw } from '../../../src/simulation/kernel/random.ts';
 import type { Effect, Env, Process, ProcessEvent } from '../../../src/simulation/kernel/types.ts';
 import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
-import { besideXState, Difference } from '../../support/besideXState.ts';
+import { compareWithXState, XStateMismatchError } from '../../support/besideXState.ts';
 import { EVENTS, randomMachine } from '../../support/randomMachine.ts';
 
 /** Totals over all machines, to check that the property is not vacuous. */
@@ -58,9 +58,9 @@ describe('randomly generated machines', () => {
       fc.property(fc.gen(), fc.nat(), picks, (g, seed, steps) => {
         const machine = randomMachine(g);
         try {
-          drive(besideXState(machineProcess({ machine }) as Process, machine), seed, steps);
+          drive(compareWithXState(machineProcess({ machine }) as Process, machine), seed, steps);
         } catch (error) {
-          if (error instanceof Difference || !isEndless(error as Error)) throw error;
+          if (error instanceof XStateMismatchError || !isEndless(error as Error)) throw error;
           totals.endless += 1;
         }
       }),

@@ -8,13 +8,13 @@ import { getDefaultParameters } from '../../../src/simulation/scenarios/paramete
 import { toKernelScript } from '../../../src/simulation/scenarios/scenario.ts';
 import { world as distribution } from '../../../src/worlds/distribution/index.ts';
 import * as sharing from '../../../src/worlds/distribution/protocol/index.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { world as replicatedQueue } from '../../../src/worlds/replicated-queue/index.ts';
 import * as raft from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import { world as workQueue } from '../../../src/worlds/work-queue/index.ts';
 import * as queue from '../../../src/worlds/work-queue/protocol/index.ts';
-import { besideXState } from '../../support/besideXState.ts';
+import { compareWithXState } from '../../support/besideXState.ts';
 
 const EXPORTED = [queue, sharing, raft].flatMap((protocol): readonly unknown[] => Object.values(protocol));
 
@@ -37,7 +37,7 @@ function withXStateComparison(process: Process): Process {
   if (!unwrapped.has(process)) return process;
   const known = paired.get(process);
   if (known !== undefined) return known;
-  const pair = besideXState(process, machine, (state) => seen.get(machine)?.add(state));
+  const pair = compareWithXState(process, machine, (state) => seen.get(machine)?.add(state));
   paired.set(process, pair);
   return pair;
 }
@@ -77,7 +77,7 @@ function repeatedLeaderCrashes(untilMs: number): readonly ScriptEntry[] {
 
 describe('every machine matches XState at every step of a full run', () => {
   it.each(catalogue.presets.map((preset) => [preset.preset!, preset] as const))('%s', (_, preset) => {
-    const world = worldOf(preset.world)!;
+    const world = getWorld(preset.world)!;
     const { parameters, seed, untilMs } = preset;
     compare(world.kernel, parameters, seed, toKernelScript(preset, world), Math.min(untilMs, PRESET_MS));
   });

@@ -3,7 +3,7 @@ import { assign, createMachine, not, raise, sendTo } from 'xstate';
 import type { Effect, Env, Process } from '../../../src/simulation/kernel/types.ts';
 import { describeStates, machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
 import type { MachineEvent } from '../../../src/simulation/machines/types.ts';
-import { refusalOf } from '../../support/refusals.ts';
+import { findUnsupportedFeature } from '../../support/refusals.ts';
 import { act, delay, when } from '../../support/untypedMachine.ts';
 
 type Counter = { readonly count: number };
@@ -238,7 +238,7 @@ describe('unsupported machine features are rejected', () => {
   ];
 
   it.each([...cases, ...more])('%s', (_, make, sentence) => {
-    expect(refusalOf(make() as never)).toMatch(sentence);
+    expect(findUnsupportedFeature(make() as never)).toMatch(sentence);
     expect(() => machineProcess({ machine: make() as never })).toThrow(/unsupported XState feature/);
   });
 });

@@ -16,7 +16,7 @@ import {
   off,
   type ParamsOf,
 } from '../../../src/simulation/scenarios/parameterBuilder.ts';
-import { besideXState } from '../../support/besideXState.ts';
+import { compareWithXState } from '../../support/besideXState.ts';
 
 const definitions = [
   ...group('A', { limit: count('', '', 1), mode: choice('', '', { fast: ['', ''], safe: ['', ''] }) }),
@@ -67,7 +67,7 @@ describe('a typed machine', () => {
         'timer.expire': { actions: 'expire' },
       },
     });
-    const process = besideXState(own, own.machine);
+    const process = compareWithXState(own, own.machine);
     const env: Env = {
       ...{ address: 'counter', nowMicros: 0, elapsedMicros: 0 },
       ...{ parameters: { limit: 2 }, random: () => 0, fate: () => 0 },

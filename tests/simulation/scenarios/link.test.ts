@@ -14,7 +14,7 @@ import {
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
-import { belfry, evening, fakeCatalogue, heardCatalogue, plainInput } from '../../support/fakeWorld.ts';
+import { belfry, evening, fakeCatalogue, catalogueWithStart, plainInput } from '../../support/fakeWorld.ts';
 
 const valid = (input: unknown): Scenario => {
   const checked = checkScenario(input, fakeCatalogue);
@@ -394,13 +394,13 @@ test('the home page accepts only appearance keys', () => {
 
 describe('an initial state', () => {
   const given = (fields: object): Scenario => {
-    const checked = checkScenario({ format: 1, preset: 'midnight', ...fields }, heardCatalogue);
+    const checked = checkScenario({ format: 1, preset: 'midnight', ...fields }, catalogueWithStart);
     if (!checked.ok) throw new Error(checked.problem.sentence);
     return checked.value;
   };
   const roundTrip = (fields: object) => {
-    const link = writeLink(given(fields), {}, heardCatalogue);
-    expect(readLink(link, heardCatalogue)).toMatchObject({ ok: true, value: { scenario: given(fields) } });
+    const link = writeLink(given(fields), {}, catalogueWithStart);
+    expect(readLink(link, catalogueWithStart)).toMatchObject({ ok: true, value: { scenario: given(fields) } });
     return link;
   };
 
@@ -414,7 +414,7 @@ describe('an initial state', () => {
     expect(roundTrip({ start: 99 })).toContain('&d=');
     expect(roundTrip({ start: null })).toContain('&d=');
     const { preset: _, ...rest } = given({ start: 99 });
-    const opened = readLink(writeLink(rest as Scenario, {}, heardCatalogue), heardCatalogue);
+    const opened = readLink(writeLink(rest as Scenario, {}, catalogueWithStart), catalogueWithStart);
     expect(opened).toMatchObject({ ok: true, value: { scenario: { start: 99 } } });
   });
 });

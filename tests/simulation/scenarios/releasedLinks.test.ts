@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseRoute } from '../../../src/app/route.ts';
-import { linkIn } from '../../../src/features/share/pictureLink.ts';
+import { extractLinkFromPng } from '../../../src/features/share/pictureLink.ts';
 import { gradeVersion } from '../../../src/grader/gradeVersion.ts';
 import { createScenarioFromLog, inferSettings, readLog } from '../../../src/log-parser/index.ts';
 import { type CustomLesson, readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
@@ -158,7 +158,7 @@ describe.each(readReleases<Released>('simulation/scenarios/links/pictures'))(
   'the picture of %s',
   (file, { link, view, opens }) => {
     test('opens the same run at the same moment', () => {
-      const embedded = linkIn(readFileSync(join(FOLDER, 'pictures', file.replace(/json$/, 'png'))));
+      const embedded = extractLinkFromPng(readFileSync(join(FOLDER, 'pictures', file.replace(/json$/, 'png'))));
       expect(embedded).toBe(link);
       expect(readLink(embedded, catalogue)).toMatchObject({ ok: true, value: { view, scenario: opens } });
     });

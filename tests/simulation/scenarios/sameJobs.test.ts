@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { everyFourthAVideo } from '../../../src/worlds/distribution/library/everyFourthAVideo.ts';
 import { distributionParameters } from '../../../src/worlds/distribution/parameters.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/watchedRun.ts';
 
 const policy = distributionParameters.find(({ name }) => name === 'dispatchPolicy')!;
 const policies = policy.kind === 'choice' ? policy.choices.map(({ value }) => value) : [];
@@ -10,7 +10,7 @@ const policies = policy.kind === 'choice' ? policy.choices.map(({ value }) => va
 function jobsUnder(dispatchPolicy: string, seed: number) {
   const { compare: _, ...scenario } = everyFourthAVideo;
   const parameters = { ...scenario.parameters, arrivals: 'poisson', itemSize: 'exponential', dispatchPolicy };
-  const run = new WatchedRun({ ...scenario, parameters }, seed).runUntil(20_000);
+  const run = new CheckedRun({ ...scenario, parameters }, seed).runUntil(20_000);
   return run.entries('itemCreated').map(({ atMicros, data }) => ({ atMicros, ...data }));
 }
 

@@ -15,7 +15,7 @@ import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '../../../src/sim
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
-import { belfry, fakeCatalogue, heardCatalogue, plainInput } from '../../support/fakeWorld.ts';
+import { belfry, fakeCatalogue, catalogueWithStart, plainInput } from '../../support/fakeWorld.ts';
 
 const check = (input: unknown) => checkScenario(input, fakeCatalogue);
 const errorFor = (input: unknown): string => {
@@ -427,7 +427,7 @@ describe('fuzzing', () => {
 
 describe('an initial state', () => {
   const outcome = (fields: object) => {
-    const checked = checkScenario({ format: 1, seed: 1, untilMs: 100, ...fields }, heardCatalogue);
+    const checked = checkScenario({ format: 1, seed: 1, untilMs: 100, ...fields }, catalogueWithStart);
     return checked.ok ? checked.value.start : checked.problem;
   };
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { library } from '../../../src/worlds/released.ts';
-import { AnswerShown } from '../../support/answerShown.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { AnswerRevealProbe } from '../../support/answerShown.ts';
+import { CheckedRun } from '../../support/watchedRun.ts';
 
 const byId = (id: string): Scenario => library.find(({ preset }) => preset === id)!;
 
@@ -29,8 +29,8 @@ describe('a run with a different outcome never reveals the answer', () => {
     ['fence-remembered', 'fence-forgotten'],
     ['herd-of-watchers', 'herd-cured'],
   ])('%s, %s', (asked, other) => {
-    const run = new WatchedRun(byId(other), byId(asked).seed);
-    const answer = new AnswerShown(run, byId(other), byId(asked));
+    const run = new CheckedRun(byId(other), byId(asked).seed);
+    const answer = new AnswerRevealProbe(run, byId(other), byId(asked));
     for (const [atMs, look] of answer.looks) {
       run.runUntil(atMs);
       look();

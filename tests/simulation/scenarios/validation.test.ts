@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { describeValue, editDistance, findClosestMatch, oneOf } from '../../../src/simulation/scenarios/validation.ts';
+import { describeValue, editDistance, findClosestMatch, formatAlternatives } from '../../../src/simulation/scenarios/validation.ts';
 
 test('edit distance is symmetric, zero only for equal words, and bounded by length', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });
@@ -38,8 +38,8 @@ test('describes any value briefly, on one line, without control characters', () 
 });
 
 test('formats lists of alternatives', () => {
-  expect(oneOf([])).toBe('');
-  expect(oneOf(['a'])).toBe('a');
-  expect(oneOf(['a', 'b', 'c'])).toBe('a, b or c');
-  expect(oneOf(['a', 'b', 'c', 'd'], 2)).toBe('a, b or one of 2 more');
+  expect(formatAlternatives([])).toBe('');
+  expect(formatAlternatives(['a'])).toBe('a');
+  expect(formatAlternatives(['a', 'b', 'c'])).toBe('a, b or c');
+  expect(formatAlternatives(['a', 'b', 'c', 'd'], 2)).toBe('a, b or one of 2 more');
 });

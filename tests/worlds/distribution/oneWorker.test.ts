@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { explain } from '../../../src/analysis/explain.ts';
 import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
-const world = worldOf('distribution')!;
+const world = getWorld('distribution')!;
 const preset = catalogue.presets.find(({ preset }) => preset === 'broken-worker')!;
 const parameters = { ...preset.parameters, dispatchPolicy: 'twoChoices', workers: 1 };
 const scenario = { ...preset, compare: undefined, script: [], untilMs: 10_000, parameters };

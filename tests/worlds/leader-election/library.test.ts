@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { library as leaderElectionLibrary } from '../../../src/worlds/leader-election/library/index.ts';
-import { killedAtAnyMoment } from '../../support/killedAtAnyMoment.ts';
+import { measureFailoverTimes } from '../../support/killedAtAnyMoment.ts';
 import { testLibrary } from '../../support/testLibrary.ts';
-import { missed, WatchedRun } from '../../support/watchedRun.ts';
+import { findUnmetExpectations, CheckedRun } from '../../support/watchedRun.ts';
 
 const byId = (id: string): Scenario => leaderElectionLibrary.find(({ preset }) => preset === id)!;
 
@@ -14,19 +14,19 @@ describe('fencing-off-chaos', () => {
   const chaos = byId('fencing-off-chaos');
 
   test('violates the invariant on its own seed', () => {
-    expect(missed(chaos, chaos.seed)).toEqual([]);
+    expect(findUnmetExpectations(chaos, chaos.seed)).toEqual([]);
   });
 
   test('holds the invariant on the same seed with fencing', () => {
     const fenced = { ...chaos, parameters: { ...chaos.parameters, storageChecksTokens: true } };
-    const run = new WatchedRun(fenced).runUntil(chaos.untilMs);
+    const run = new CheckedRun(fenced).runUntil(chaos.untilMs);
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
     expect(run.figure('staleWritesRefused')).toBeGreaterThan(0);
   });
 });
 
 test('kill-the-coordinator: nobody leads for 4 to 7 seconds, whenever it is killed', () => {
-  const gaps = killedAtAnyMoment(byId('kill-the-coordinator'), 1_000, 7_000);
+  const gaps = measureFailoverTimes(byId('kill-the-coordinator'), 1_000, 7_000);
   expect(Math.min(...gaps)).toBeGreaterThan(4_000);
   expect(Math.max(...gaps)).toBeLessThan(7_000);
 });
@@ -36,7 +36,7 @@ test('every scenario opens with coordinator 1 leading with token 33, except for 
   const others = { bully: [5, 33], 'different-views': [2, 34] };
   for (const scenario of leaderElectionLibrary) {
     for (const seed of [scenario.seed, 1, 2, 3]) {
-      const run = new WatchedRun(scenario, seed).runUntil(scenario.opensAtMs!);
+      const run = new CheckedRun(scenario, seed).runUntil(scenario.opensAtMs!);
       const expected = others[scenario.preset as keyof typeof others] ?? [1, 33];
       expect([run.figure('leader'), run.figure('token')], scenario.preset).toEqual(expected);
     }
@@ -46,7 +46,7 @@ test('every scenario opens with coordinator 1 leading with token 33, except for 
 describe('the broken rules that the lesson demonstrates', () => {
   const fenced = byId('paused-zombie-fenced');
   const under = (parameters: Scenario['parameters'], script = fenced.script) =>
-    new WatchedRun({ ...fenced, script, parameters: { ...fenced.parameters, ...parameters } }).runUntil(fenced.untilMs);
+    new CheckedRun({ ...fenced, script, parameters: { ...fenced.parameters, ...parameters } }).runUntil(fenced.untilMs);
 
   test('a token that does not rise protects nothing', () => {
     expect(under({ tokenRisesAtGrant: false }).verdict('noStaleWriteAccepted').kind).toBe('broken');
@@ -75,7 +75,7 @@ test('with fencing, two leaders duplicate only the writes made before storage sa
   const { parameters, ...rest } = byId('two-leaders');
   const under = (storageChecksTokens: boolean) => {
     const scenario = { ...rest, parameters: { ...parameters, storageChecksTokens } };
-    return new WatchedRun(scenario).runUntil(rest.untilMs);
+    return new CheckedRun(scenario).runUntil(rest.untilMs);
   };
   const [fenced, unfenced] = [under(true), under(false)];
   expect(fenced.verdict('noStaleWriteAccepted').kind).toBe('kept');

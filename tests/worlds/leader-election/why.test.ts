@@ -5,10 +5,10 @@ import type { RecordedRun } from '../../../src/narration/runHistory.ts';
 import { answerInWords, type Thing } from '../../../src/narration/why.ts';
 import type { Micros } from '../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
-const world = worldOf('leader-election')!;
+const world = getWorld('leader-election')!;
 const scenarioOf = (id: string, changes: Partial<Scenario> = {}): Scenario => ({
   ...catalogue.presets.find(({ preset }) => preset === id)!,
   ...changes,

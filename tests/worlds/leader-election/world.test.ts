@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { addressOf } from '../../../src/simulation/kernel/addresses.ts';
+import { createAddress } from '../../../src/simulation/kernel/addresses.ts';
 import { TRUE_RATE_PPM } from '../../../src/simulation/kernel/clock.ts';
 import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
 import { toKernelScript } from '../../../src/simulation/scenarios/scenario.ts';
@@ -97,7 +97,7 @@ describe('random faults', () => {
     const run = new ElectionRun(parameters, [], 3).runUntil(21_000);
     const { view } = run.simulation;
     expect(view.rules()).toEqual([]);
-    for (const address of [1, 2, 3].map((n) => addressOf('coordinator', n)).concat('lock-service', 'storage')) {
+    for (const address of [1, 2, 3].map((n) => createAddress('coordinator', n)).concat('lock-service', 'storage')) {
       const { status, clock } = view.process(address)!;
       expect([status, clock.ratePpm]).toEqual(['up', TRUE_RATE_PPM]);
     }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { answerQuestion, openQuestion } from '../../../src/playback/openQuestion.ts';
+import { answerQuestion, getOpenQuestion } from '../../../src/playback/openQuestion.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import { readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { twoElections } from '../../../src/worlds/replicated-queue/library/twoElections.ts';
 import type { CastVoteQuestion } from '../../../src/worlds/replicated-queue/protocol/rules.ts';
 import { getDefaultVote } from '../../../src/worlds/replicated-queue/votes.ts';
 
-const world = worldOf('replicated-queue')!;
+const world = getWorld('replicated-queue')!;
 const election = catalogue.presets.find(({ preset }) => preset === twoElections.preset)!;
 const asked: Scenario = { ...election, rule: { name: 'castVote', decisions: [] } };
 
@@ -19,7 +19,7 @@ const open = (scenario: Scenario) => createSession({ world, scenario, now: () =>
 function play(session: Session): CastVoteQuestion | undefined {
   session.getState().play();
   while (session.getState().playing) session.getState().advance(16);
-  return openQuestion(session) as CastVoteQuestion | undefined;
+  return getOpenQuestion(session) as CastVoteQuestion | undefined;
 }
 
 /** Plays to the end with these answers, and returns all questions. */
@@ -50,7 +50,7 @@ describe('when participants cast the votes', () => {
     expect(session.getState()).toMatchObject({ playing: false, notice: undefined });
     // While an earlier time is viewed, there is no question, and answers are ignored.
     session.getState().seek(30_000);
-    expect(openQuestion(session)).toBeUndefined();
+    expect(getOpenQuestion(session)).toBeUndefined();
     answerQuestion(session, true);
     expect(session.getState().scenario.rule!.decisions).toEqual([]);
     expect(play(session)).toEqual(question);

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { library as replicatedQueueLibrary } from '../../../src/worlds/replicated-queue/library/index.ts';
 import { killTheLeader } from '../../../src/worlds/replicated-queue/library/killTheLeader.ts';
-import { killedAtAnyMoment } from '../../support/killedAtAnyMoment.ts';
+import { measureFailoverTimes } from '../../support/killedAtAnyMoment.ts';
 import { testAnswer, testLibrary } from '../../support/testLibrary.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/watchedRun.ts';
 
 // The chaos scenario teaches no single point; other tests sweep it over many more seeds.
 testLibrary(replicatedQueueLibrary.filter(({ preset }) => preset !== 'chaos-raft'));
 describe('chaos-raft', () => testAnswer(replicatedQueueLibrary.find(({ preset }) => preset === 'chaos-raft')!));
 
 describe('outcomes quoted in the answers, each on its scenario’s seed', () => {
-  const runOf = (id: string) => new WatchedRun(replicatedQueueLibrary.find(({ preset }) => preset === id)!);
+  const runOf = (id: string) => new CheckedRun(replicatedQueueLibrary.find(({ preset }) => preset === id)!);
 
   test('kill-the-leader: nobody leads for 150 to 500 ms, whenever it is killed', () => {
-    const gaps = killedAtAnyMoment(killTheLeader, 600, 500);
+    const gaps = measureFailoverTimes(killTheLeader, 600, 500);
     expect(Math.min(...gaps)).toBeGreaterThan(150);
     expect(Math.max(...gaps)).toBeLessThan(500);
   });

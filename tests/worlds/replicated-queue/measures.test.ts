@@ -11,14 +11,14 @@ import { atLeastOnce } from '../../../src/worlds/replicated-queue/library/threeL
 import { transfer } from '../../../src/worlds/replicated-queue/library/transfer.ts';
 import { replicatedQueueMetric } from '../../../src/worlds/replicated-queue/metrics/index.ts';
 import type { ReplicatedQueueLedger } from '../../../src/worlds/replicated-queue/metrics/ledger.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/watchedRun.ts';
 
 const ms = (entry: { readonly atMicros: number }) => microsToMs(entry.atMicros);
 const crashAtMs = 700;
 
 describe('leaderless time', () => {
   it('runs from the crash until the next election, separately from the time before the first leader', () => {
-    const run = new WatchedRun(killTheLeaderScripted).runUntil(crashAtMs + 50);
+    const run = new CheckedRun(killTheLeaderScripted).runUntil(crashAtMs + 50);
     expect(run.figure('leaderlessNowMs')).toBe(50);
     run.runUntil(1_250);
     const [first, second] = run.entries('leaderElected').map(ms);
@@ -31,7 +31,7 @@ describe('leaderless time', () => {
   });
 
   it('starts when the leader is cut off from the majority, even if it does not know', () => {
-    const run = new WatchedRun(partition32).runUntil(690);
+    const run = new CheckedRun(partition32).runUntil(690);
     expect(run.figure('leadersNow')).toBe(1);
     expect(run.figure('leader')).toBe(0);
     expect(run.figure('leaderlessNowMs')).toBe(40);
@@ -44,14 +44,14 @@ describe('leaderless time', () => {
   it('does not start if the leader reaches a bare majority', () => {
     const script = ['server-2', 'server-3'].map((target) => ({ atMs: 300, do: 'crash', target }));
     const quiet = { ...killTheLeaderScripted, script: [...killTheLeaderScripted.script.slice(0, 1), ...script] };
-    expect(new WatchedRun(quiet).runUntil(900).figure('leaderlessLongestMs')).toBe(0);
+    expect(new CheckedRun(quiet).runUntil(900).figure('leaderlessLongestMs')).toBe(0);
     const script3 = [...script, { atMs: 600, do: 'crash', target: 'server-4' }];
     const silent = { ...quiet, script: [...killTheLeaderScripted.script.slice(0, 1), ...script3] };
-    expect(new WatchedRun(silent).runUntil(620).figure('leaderlessNowMs')).toBe(20);
+    expect(new CheckedRun(silent).runUntil(620).figure('leaderlessNowMs')).toBe(20);
   });
 
   it('measures a leadership transfer from its start to the election', () => {
-    const run = new WatchedRun(transfer).runUntil(1_000);
+    const run = new CheckedRun(transfer).runUntil(1_000);
     const gap = ms(run.entries('leaderElected')[1]!) - ms(run.entries('transferStarted')[0]!);
     expect(run.figure('transferGapMs')).toBeCloseTo(gap, 6);
   });
@@ -63,7 +63,7 @@ describe.each<[string, Scenario]>([
   ['partition-3-2', partition32],
   ['at-least-once', atLeastOnce],
 ])('%s: the metrics agree with the trace', (_, scenario) => {
-  const run = new WatchedRun(scenario).runUntil(scenario.untilMs);
+  const run = new CheckedRun(scenario).runUntil(scenario.untilMs);
   const ofClients = (kind: string) => run.entries(kind).filter(({ address }) => address.startsWith('client'));
   const isOk = ({ data }: { data: { readonly [field: string]: unknown } }) => data.status === 'ok';
   const registrations = new Set(
@@ -128,11 +128,11 @@ describe.each<[string, Scenario]>([
 test('a deposed leader’s later append does not replace the newer term’s entry at that index', () => {
   const isKept = ({ do: verb }: { readonly do: string }) => verb !== 'write' && verb !== 'heal';
   const quiet = { ...minorityWrites, script: minorityWrites.script.filter(isKept) };
-  const electedMs = ms(new WatchedRun(quiet).runUntil(1_200).entries('leaderElected')[1]!);
+  const electedMs = ms(new CheckedRun(quiet).runUntil(1_200).entries('leaderElected')[1]!);
   // The request reaches the old leader just after the new one has appended its no-op, and before that is committed.
   const write = { atMs: Math.round(electedMs) - 9, do: 'write', client: 'client-1', key: 'x', value: 1 };
   const script = [...quiet.script, write].sort((a, b) => a.atMs - b.atMs);
-  const run = new WatchedRun({ ...quiet, script }).runUntil(electedMs + 60);
+  const run = new CheckedRun({ ...quiet, script }).runUntil(electedMs + 60);
   const taken = run
     .entries('entryAppended')
     .slice(-2)
@@ -148,7 +148,7 @@ test('a deposed leader’s later append does not replace the newer term’s entr
 
 describe('jobs', () => {
   it('counts duplicates separately from completed jobs', () => {
-    const run = new WatchedRun(atLeastOnce).runUntil(atLeastOnce.untilMs);
+    const run = new CheckedRun(atLeastOnce).runUntil(atLeastOnce.untilMs);
     const figures = ['jobsSubmitted', 'jobsQueued', 'effects', 'jobsDone', 'jobsDoneTwice', 'acknowledgedLost'];
     expect(figures.map((id) => run.figure(id))).toEqual([6, 7, 7, 6, 1, 0]);
   });
@@ -159,7 +159,7 @@ describe('jobs', () => {
     );
     // A different entry is committed at that index.
     const later = { atMs: 520, do: 'submit', client: 'client-1', item: 1 };
-    const run = new WatchedRun({ ...membership, script: [...script, later] });
+    const run = new CheckedRun({ ...membership, script: [...script, later] });
     expect(run.runUntil(510).figure('operationsOk')).toBe(1);
     expect(run.figure('acknowledgedLost')).toBe(0);
     expect(run.runUntil(650).figure('acknowledgedLost')).toBe(1);
@@ -167,7 +167,7 @@ describe('jobs', () => {
 });
 
 describe('unavailability', () => {
-  const run = new WatchedRun(capConsistent).runUntil(1_290);
+  const run = new CheckedRun(capConsistent).runUntil(1_290);
 
   it('affects the small side throughout a partition, and the big side only during the election', () => {
     const [big, small] = [run.figure('bigSideUnavailableMs')!, run.figure('smallSideUnavailableMs')!];
@@ -194,7 +194,7 @@ function isOkReplyTo(client: string) {
 }
 
 test('every chart series has a value for every closed bucket', () => {
-  const run = new WatchedRun(killTheLeaderScripted).runUntil(1_600);
+  const run = new CheckedRun(killTheLeaderScripted).runUntil(1_600);
   const ledger = run.simulation.foldState(replicatedQueueMetric.id) as ReplicatedQueueLedger;
   const lines = replicatedQueueMetric.series!(ledger);
   expect(new Set(lines.map(({ id }) => id)).size).toBe(lines.length);

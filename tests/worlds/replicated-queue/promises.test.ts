@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Server } from '../../../src/worlds/replicated-queue/protocol/index.ts';
-import { disk, ELECTIONS_BY_HAND, logOf, type RaftServer, raftServer, voters } from '../../support/raftServer.ts';
-import { RaftWatching } from '../../support/raftWatching.ts';
+import { disk, MANUAL_ELECTIONS, parseLogTerms, type RaftServer, raftServer, voters } from '../../support/raftServer.ts';
+import { RaftCheckerHarness } from '../../support/raftWatching.ts';
 
 /*
  * Feeds each cluster checker the violation that it should detect. The last section covers legal behaviour that it must
@@ -9,20 +9,20 @@ import { RaftWatching } from '../../support/raftWatching.ts';
  */
 
 const serverAt = (n: number, log = '', term?: number): RaftServer =>
-  raftServer({ self: `server-${n}`, log, parameters: ELECTIONS_BY_HAND, ...(term !== undefined && { term }) });
+  raftServer({ self: `server-${n}`, log, parameters: MANUAL_ELECTIONS, ...(term !== undefined && { term }) });
 
 /** A server with a deliberately corrupted state. */
 const lying = ({ data, disk: kept }: RaftServer, change: Partial<Server>, log?: string) => {
   const changed = { ...data, ...change };
   return {
-    data: log === undefined ? changed : { ...changed, disk: { ...changed.disk, log: logOf(log) } },
+    data: log === undefined ? changed : { ...changed, disk: { ...changed.disk, log: parseLogTerms(log) } },
     disk: kept,
   };
 };
 
 /** Three servers with the same log, led by server 1. */
 function createLedCluster(log = '') {
-  const watching = new RaftWatching();
+  const watching = new RaftCheckerHarness();
   for (const n of [1, 2, 3]) watching.starts(n, log);
   const leader = serverAt(1, log).lead();
   watching.sees(1, leader);
@@ -66,7 +66,7 @@ describe('elections', () => {
   });
 
   it('oneVotePerTerm: a server votes twice in one term, counting its own vote', () => {
-    const watching = new RaftWatching().sees(
+    const watching = new RaftCheckerHarness().sees(
       2,
       raftServer({ self: 'server-2', term: 4, votedFor: 'server-1' }),
       'started',
@@ -79,7 +79,7 @@ describe('elections', () => {
   });
 
   it('rolesFollowTheRules: a follower becomes leader without being a candidate', () => {
-    const watching = new RaftWatching().starts(1);
+    const watching = new RaftCheckerHarness().starts(1);
     watching.hears('stateEntered', 'server-1', { state: 'candidate', from: 'follower' });
     watching.hears('stateEntered', 'server-1', { state: 'leader', from: 'candidate' });
     expect(watching.broken).toEqual([]);
@@ -88,7 +88,7 @@ describe('elections', () => {
   });
 
   it('termsNeverFall, messagesCarryOwnTerm', () => {
-    const watching = new RaftWatching().starts(1, '1', 5).sees(1, serverAt(1, '1', 4));
+    const watching = new RaftCheckerHarness().starts(1, '1', 5).sees(1, serverAt(1, '1', 4));
     expect(watching.broken).toEqual(['termsNeverFall']);
     watching.says(1, 2, { kind: 'appendEntries', term: 6 });
     expect(watching.broken).toEqual(['messagesCarryOwnTerm', 'termsNeverFall']);
@@ -97,14 +97,14 @@ describe('elections', () => {
 
 describe('logs', () => {
   it('logMatching: the same entry has different predecessors', () => {
-    const watching = new RaftWatching().starts(1, '1 2 3').starts(2, '1 1 3');
+    const watching = new RaftCheckerHarness().starts(1, '1 2 3').starts(2, '1 1 3');
     expect(watching.broken).toEqual(['logMatching']);
   });
 
   it('logMatching: the same index and term have different contents', () => {
-    const watching = new RaftWatching().starts(1, '1 2');
+    const watching = new RaftCheckerHarness().starts(1, '1 2');
     const other = serverAt(2).data;
-    const log = logOf('1');
+    const log = parseLogTerms('1');
     const entry = { index: 2, term: 2, kind: 'configuration' as const, configuration: voters(1) };
     const withOther = { ...log, lastIndex: 2, lastTerm: 2, entries: log.entries.append(entry) };
     const kept = disk('', { currentTerm: 2, log: withOther });
@@ -123,8 +123,8 @@ describe('logs', () => {
   });
 
   it('termsInLogRise: an older term follows a newer one, or an entry is newer than the server’s term', () => {
-    expect(new RaftWatching().starts(1, '1 3 2', 3).broken).toEqual(['termsInLogRise']);
-    const watching = new RaftWatching().sees(1, lying(serverAt(1, '', 1), {}, '1 2'), 'started');
+    expect(new RaftCheckerHarness().starts(1, '1 3 2', 3).broken).toEqual(['termsInLogRise']);
+    const watching = new RaftCheckerHarness().sees(1, lying(serverAt(1, '', 1), {}, '1 2'), 'started');
     expect(watching.broken).toEqual(['termsInLogRise']);
   });
 
@@ -197,10 +197,10 @@ describe('commitment', () => {
 describe('disks', () => {
   it('diskReturnsWhatWasAcknowledged: a vote or entry is acknowledged before it is persisted', () => {
     const voter = raftServer({ self: 'server-2', term: 3, votedFor: 'server-1' });
-    const watching = new RaftWatching().sees(2, { data: voter.data, disk: disk('', { currentTerm: 3 }) }, 'started');
+    const watching = new RaftCheckerHarness().sees(2, { data: voter.data, disk: disk('', { currentTerm: 3 }) }, 'started');
     watching.says(2, 1, { kind: 'requestVoteReply', term: 3, forTerm: 3, granted: true });
     expect(watching.broken).toEqual(['diskReturnsWhatWasAcknowledged']);
-    const writer = new RaftWatching().sees(2, { data: serverAt(2, '1 1').data, disk: disk('1') }, 'started');
+    const writer = new RaftCheckerHarness().sees(2, { data: serverAt(2, '1 1').data, disk: disk('1') }, 'started');
     writer.says(2, 1, { kind: 'appendEntriesReply', success: true, term: 1, matchIndex: 1 });
     expect(writer.broken).toEqual([]);
     writer.says(2, 1, { kind: 'appendEntriesReply', success: true, term: 1, matchIndex: 2 });
@@ -213,7 +213,7 @@ describe('disks', () => {
     ['an entry', raftServer({ self: 'server-2', log: '1', term: 3, votedFor: 'server-1' })],
   ])('diskReturnsWhatWasAcknowledged: a server restarts without %s', (_, back) => {
     const before = raftServer({ self: 'server-2', log: '1 1', term: 3, votedFor: 'server-1' });
-    const watching = new RaftWatching().sees(2, before, 'started');
+    const watching = new RaftCheckerHarness().sees(2, before, 'started');
     watching.says(2, 1, { kind: 'requestVoteReply', term: 3, forTerm: 3, granted: true });
     watching.says(2, 1, { kind: 'appendEntriesReply', success: true, term: 3, matchIndex: 2 });
     watching.hears('crashed', 'server-2').sees(2, before, 'restarted');
@@ -225,17 +225,17 @@ describe('disks', () => {
 
 describe('membership', () => {
   it('oneChangeAtATime: a second change while the first is pending, or one before the term’s first commit', () => {
-    const parameters = { ...ELECTIONS_BY_HAND, membershipMode: 'single', learnersFirst: false };
+    const parameters = { ...MANUAL_ELECTIONS, membershipMode: 'single', learnersFirst: false };
     const leader = raftServer({
       log: '1',
       term: 1,
       parameters: { ...parameters, changesAfterOwnCommit: false },
     }).lead();
-    const early = new RaftWatching().starts(1, '1').sees(1, leader);
+    const early = new RaftCheckerHarness().starts(1, '1').sees(1, leader);
     early.sees(1, leader.command('addServer', { server: 'server-4' }));
     expect(early.broken).toEqual(['oneChangeAtATime']);
     const patient = raftServer({ log: '1', term: 1, parameters }).lead();
-    const watching = new RaftWatching().starts(1, '1').sees(1, patient);
+    const watching = new RaftCheckerHarness().starts(1, '1').sees(1, patient);
     for (const n of [2, 3]) watching.sees(n, serverAt(n, '1').appendEntries('server-1', 2, [1, 1], '2'));
     watching.sees(1, patient.acknowledge('server-2', 2).acknowledge('server-3', 2));
     watching.sees(1, patient.command('addServer', { server: 'server-4' }));
@@ -258,11 +258,11 @@ describe('replies to clients', () => {
 
   const submit = { op: 'submit', jobId: 5 } as const;
   /** A single-server cluster that accepts every request. */
-  const alone = () => raftServer({ parameters: { ...ELECTIONS_BY_HAND, servers: 1 } }).lead();
+  const alone = () => raftServer({ parameters: { ...MANUAL_ELECTIONS, servers: 1 } }).lead();
 
   it('eachJobTakesEffectOnce: one job is completed twice, as two jobs', () => {
     const leader = alone();
-    const watching = new RaftWatching().starts(1).sees(1, leader);
+    const watching = new RaftCheckerHarness().starts(1).sees(1, leader);
     for (const [number, operation] of [submit, submit, { op: 'receive' }, { op: 'receive' }].entries()) {
       watching.sees(1, leader.request(operation as never, number));
     }
@@ -274,7 +274,7 @@ describe('replies to clients', () => {
 
   it('exactlyOnceInSession: a command is logged twice without its session', () => {
     const leader = alone();
-    const watching = new RaftWatching().starts(1).sees(1, leader);
+    const watching = new RaftCheckerHarness().starts(1).sees(1, leader);
     watching.sees(1, leader.request(submit, 1));
     expect(watching.broken).toEqual([]);
     expect(watching.sees(1, leader.request(submit, 1)).broken).toEqual(['exactlyOnceInSession']);
@@ -284,15 +284,15 @@ describe('replies to clients', () => {
 describe('legal behaviour that is not a violation', () => {
   it('an old leader lacks an even older entry that a newer leader has committed', () => {
     // Keyed by the entry's own term, Leader Completeness would report a violation here.
-    const watching = new RaftWatching();
+    const watching = new RaftCheckerHarness();
     for (const n of [1, 2, 3]) watching.starts(n);
     const first = serverAt(1).lead();
     watching.sees(1, first);
-    const third = raftServer({ self: 'server-3', term: 1, parameters: ELECTIONS_BY_HAND }).lead();
+    const third = raftServer({ self: 'server-3', term: 1, parameters: MANUAL_ELECTIONS }).lead();
     watching.sees(3, third);
     const again = serverAt(1, '1', 2).lead();
     watching.sees(1, serverAt(1, '1', 2), 'restarted').sees(1, again);
-    const second = raftServer({ self: 'server-2', parameters: ELECTIONS_BY_HAND }).appendEntries(
+    const second = raftServer({ self: 'server-2', parameters: MANUAL_ELECTIONS }).appendEntries(
       'server-1',
       3,
       [0, 0],
@@ -305,9 +305,9 @@ describe('legal behaviour that is not a violation', () => {
   });
 
   it('a removed server rejoins in the same term, and the leader starts from zero with it', () => {
-    const parameters = { ...ELECTIONS_BY_HAND, membershipMode: 'single', learnersFirst: false };
+    const parameters = { ...MANUAL_ELECTIONS, membershipMode: 'single', learnersFirst: false };
     const leader = raftServer({ log: '1', term: 1, parameters }).lead();
-    const watching = new RaftWatching().starts(1, '1').starts(3, '1').sees(1, leader);
+    const watching = new RaftCheckerHarness().starts(1, '1').starts(3, '1').sees(1, leader);
     const follower = serverAt(2, '1').appendEntries('server-1', 2, [1, 1], '2');
     watching.starts(2, '1').sees(2, follower).seesAnswerOf(2, 1, leader.acknowledge('server-2', 2));
     watching.sees(1, leader.command('removeServer', { server: 'server-3' }));
@@ -329,7 +329,7 @@ describe('legal behaviour that is not a violation', () => {
   });
 
   it('a reply is sent after its entry was legitimately overwritten in memory', () => {
-    const watching = new RaftWatching().starts(2, '1 1', 1);
+    const watching = new RaftCheckerHarness().starts(2, '1 1', 1);
     const now = serverAt(2, '1 1').appendEntries('server-3', 3, [1, 1], '3');
     watching.sees(2, { data: now.data, disk: disk('1 1', { currentTerm: 1 }) });
     watching.says(2, 1, { kind: 'appendEntriesReply', success: true, term: 1, matchIndex: 2 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { world } from '../../../src/worlds/replicated-queue/index.ts';
 import { library as replicatedQueueLibrary } from '../../../src/worlds/replicated-queue/library/index.ts';
 import type { RaftTraceEntry } from '../../../src/worlds/replicated-queue/types.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/watchedRun.ts';
 
 /** Every fact kind that servers, clients and workers emit. */
 const FACTS = [
@@ -12,7 +12,7 @@ const FACTS = [
   ...['operationRetried', 'workStarted', 'workSucceeded', 'diskHung', 'diskFreed'],
 ];
 
-const runs = replicatedQueueLibrary.map((scenario) => new WatchedRun(scenario).runUntil(scenario.untilMs));
+const runs = replicatedQueueLibrary.map((scenario) => new CheckedRun(scenario).runUntil(scenario.untilMs));
 
 test('every fact in the library’s runs is described by a complete sentence', () => {
   for (const kind of FACTS) {

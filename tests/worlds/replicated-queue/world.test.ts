@@ -12,7 +12,7 @@ import type { Params } from '../../../src/worlds/replicated-queue/parameters.ts'
 import type { RaftDisk } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import { termAt } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/watchedRun.ts';
 
 const defaults = getDefaultParameters(world) as Params;
 const bare = { ...partition32, parameters: {}, script: [], start: undefined };
@@ -64,7 +64,7 @@ describe('a start state', () => {
     fc.assert(
       fc.property(start, (given) => {
         expect(check(given)).toBeUndefined();
-        new WatchedRun({ ...bare, start: given }).runUntil(30);
+        new CheckedRun({ ...bare, start: given }).runUntil(30);
       }),
       { numRuns: 20 },
     );
@@ -82,7 +82,7 @@ describe('addresses and roles', () => {
     for (const { name } of world.roles) expect(isRole(world, name), name).toBe(true);
   });
 
-  const run = new WatchedRun(partition32).runUntil(1_200);
+  const run = new CheckedRun(partition32).runUntil(1_200);
   const resolve = (role: string, draw = 0) =>
     world.kernel.resolveRole(role, run.simulation.view as RaftView, () => draw);
 
@@ -95,7 +95,7 @@ describe('addresses and roles', () => {
     const target = ['server-2', 'server-4'].find((server) => server !== resolve('leader'))!;
     const transfer = { atMs: 1_150, do: 'transfer', target };
     const script = [...partition32.script.filter(({ atMs }) => atMs < 1_150), transfer];
-    const later = new WatchedRun({ ...partition32, script }).runUntil(1_400).simulation.view as RaftView;
+    const later = new CheckedRun({ ...partition32, script }).runUntil(1_400).simulation.view as RaftView;
     expect(world.kernel.resolveRole('leader', later, () => 0)).toBe(target);
     expect(world.kernel.resolveRole('old-leader', later, () => 0)).toBe('server-1');
   });
@@ -127,7 +127,7 @@ describe('commands without a valid target', () => {
     [{ do: 'read', client: 'client-1', key: 'x', at: 'candidate' }, 'there is no candidate at this moment'],
   ])('%j', (command, reason) => {
     const script = [{ atMs: 20, do: 'elect', target: 'server-1' }, { atMs: 300, ...command } as ScenarioEntry];
-    const run = new WatchedRun({ ...bare, parameters: { spareServers: 1 }, script }).runUntil(300);
+    const run = new CheckedRun({ ...bare, parameters: { spareServers: 1 }, script }).runUntil(300);
     expect(run.entries('commandMissed').map(({ data }) => data.reason)).toEqual([reason]);
   });
 });

@@ -8,7 +8,7 @@ import { getPhotoLayers } from '../../../src/scene/parts/photo.ts';
 import { microsToMs } from '../../../src/simulation/kernel/time.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../src/worlds/index.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { parseRecordedJobs } from '../../../src/worlds/shared/recordedJobs.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';
@@ -43,7 +43,7 @@ function attemptsIn(parameters?: object, script?: readonly object[]): readonly A
   if (!checked.ok) throw new Error(checked.problem.sentence);
   const attempts: Attempt[] = [];
   const begun = new Map<string, [number, number]>();
-  const run = startRun(checked.value, worldOf('work-queue')!, {
+  const run = startRun(checked.value, getWorld('work-queue')!, {
     onEntry({ kind, address, atMicros, data }) {
       const atMs = microsToMs(atMicros);
       if (kind === 'workStarted') begun.set(address, [data.itemId as number, atMs]);
@@ -103,7 +103,7 @@ test('under other settings a job keeps its duration and its number of failures',
 test('the first user action ends the replay at that time', () => {
   const checked = scenarioWith();
   if (!checked.ok) throw new Error(checked.problem.sentence);
-  const session = createSession({ world: worldOf('work-queue')!, scenario: checked.value });
+  const session = createSession({ world: getWorld('work-queue')!, scenario: checked.value });
   session.getState().seek(1_000_000);
   session.getState().setParameter('workers', 3);
   const [record, workers, ...others] = session.getState().scenario.script;
@@ -119,7 +119,7 @@ test('the first user action ends the replay at that time', () => {
 });
 
 const pictureOfRun = (scenario: Scenario) => {
-  const session = createSession({ world: worldOf('work-queue')!, scenario });
+  const session = createSession({ world: getWorld('work-queue')!, scenario });
   session.getState().seek(5_000_000);
   const { frame } = session.getState();
   const { view } = frame;
@@ -148,7 +148,7 @@ test('the scene contains no names, even if the record keeps them', () => {
 });
 
 test('the hindsight analysis uses the settings under which the jobs are lost', () => {
-  const world = worldOf('work-queue')!;
+  const world = getWorld('work-queue')!;
   const wordsOf = (parameters: object) => {
     const checked = scenarioWith({ ...NO_DELAY, ...parameters });
     if (!checked.ok) throw new Error(checked.problem.sentence);

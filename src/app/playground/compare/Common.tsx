@@ -1,11 +1,11 @@
-import { useSecondSide } from '../../../features/panels/useSecondSide.ts';
-import { useFrame, useTheSession } from '../../../features/panels/useSession.ts';
+import { useSecondSession } from '../../../features/panels/useSecondSide.ts';
+import { useFrame, useSessionStore } from '../../../features/panels/useSession.ts';
 import { formatCounted } from '../../../ui/index.ts';
 
 /** The top bar's headline in a comparison: what both sides have in common. Each side shows its own metric. */
-export function Common({ isShort }: { readonly isShort: boolean }) {
-  const session = useTheSession();
-  const second = useSecondSide(session);
+export function ComparisonHeadline({ isShort }: { readonly isShort: boolean }) {
+  const session = useSessionStore();
+  const second = useSecondSession(session);
   useFrame(250);
   const [count, other] = [session, second].map((side) => side?.getState().frame.figures.get('arrivals')?.value);
   return count === undefined || count === 0 || count !== other

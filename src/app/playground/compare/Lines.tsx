@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { useRoom } from '../../../features/panels/parts/useRoom.ts';
+import { useElementSize } from '../../../features/panels/parts/useRoom.ts';
 import { SessionContext, useSession } from '../../../features/panels/useSession.ts';
 import type { Session } from '../../../playback/session.ts';
 import { layoutChart } from '../../../scene/charts/charts.ts';
@@ -12,7 +12,7 @@ const HEIGHT = 3.75;
 const MARGIN = 1;
 
 /** Plots the headline metric of both sides over time in one chart. */
-export function Lines({ second }: { readonly second: Session }) {
+export function ComparisonChart({ second }: { readonly second: Session }) {
   const first = useHeadlineSeries();
   return (
     <SessionContext value={second}>
@@ -47,7 +47,7 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
   const sides = useSession((state) => state.scenario.compare);
   const untilMicros = useSession((state) => state.untilMicros);
   const viewMicros = useSession((state) => state.viewMicros);
-  const [box, { width, text }] = useRoom();
+  const [box, { width, fontSize: text }] = useElementSize();
   const innerWidth = Math.max(40, width - 2 * MARGIN * text);
   const height = HEIGHT * text;
   const chart = useMemo(

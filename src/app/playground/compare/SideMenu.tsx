@@ -1,4 +1,4 @@
-import { useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import type { ParameterDescription, Scenario, SideName, World } from '../../../simulation/scenarios/types.ts';
 import { MenuButton } from '../../../ui/index.ts';
 
@@ -12,7 +12,7 @@ export type SideMenuProps = {
 
 /** A side's name, with a menu to change what it compares or to show it in the drawers. */
 export function SideMenu({ side, isChosen, onChoose, className }: SideMenuProps) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const scenario = useSession((state) => state.scenario);
   const world = useSession((state) => state.world);
   const sideConfig = scenario.compare?.[side];

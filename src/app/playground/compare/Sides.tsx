@@ -1,18 +1,18 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
 import { Stage } from '../../../features/panels/Stage/index.ts';
-import { SessionContext, useFrame, useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import { SessionContext, useFrame, useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import type { Session } from '../../../playback/session.ts';
-import { whyNotTheSame } from '../../../playback/targets.ts';
+import { describeTargetMismatch } from '../../../playback/targets.ts';
 import type { SideName } from '../../../simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/isShown.ts';
 import { CloseIcon, cx, IconButton } from '../../../ui/index.ts';
 import { closeSide } from './alone.ts';
-import { Lines } from './Lines.tsx';
+import { ComparisonChart } from './Lines.tsx';
 import { SideMenu } from './SideMenu.tsx';
 import styles from './Sides.module.css';
 
-export type SidesProps = {
+export type ComparisonViewProps = {
   readonly second: Session;
   readonly isPhone: boolean;
   /** The side that the drawers show. */
@@ -21,7 +21,7 @@ export type SidesProps = {
 };
 
 /** Two runs on one clock, each with its name and headline metric: side by side, or stacked on a phone. */
-export default function Sides({ second, isPhone, chosen, onChoose }: SidesProps) {
+export default function ComparisonView({ second, isPhone, chosen, onChoose }: ComparisonViewProps) {
   useDivergenceNotice(second);
   return (
     <div className={cx(styles.sides, isPhone && styles.phone)}>
@@ -31,7 +31,7 @@ export default function Sides({ second, isPhone, chosen, onChoose }: SidesProps)
       </SessionContext>
       {!isPhone && (
         <PanelBoundary name="the chart of both runs">
-          <Lines second={second} />
+          <ComparisonChart second={second} />
         </PanelBoundary>
       )}
     </div>
@@ -40,13 +40,13 @@ export default function Sides({ second, isPhone, chosen, onChoose }: SidesProps)
 
 /** Shows a notice when an action hit different targets in the two runs, once both have reached it. */
 function useDivergenceNotice(second: Session): void {
-  const first = useTheSession();
+  const first = useSessionStore();
   const lastNotice = useRef<string>(undefined);
   const frame = useFrame(250);
   useEffect(() => {
     const [firstState, secondState] = [first.getState(), second.getState()];
     if (firstState.frame !== frame || firstState.viewMicros !== secondState.viewMicros) return;
-    const notice = whyNotTheSame(firstState, secondState);
+    const notice = describeTargetMismatch(firstState, secondState);
     if (notice !== undefined && notice !== lastNotice.current) first.setState({ notice });
     lastNotice.current = notice;
   }, [first, second, frame]);
@@ -56,8 +56,8 @@ function Side({
   side,
   chosen,
   onChoose,
-}: Pick<SidesProps, 'chosen' | 'onChoose'> & { readonly side: SideName }): ReactNode {
-  const session = useTheSession();
+}: Pick<ComparisonViewProps, 'chosen' | 'onChoose'> & { readonly side: SideName }): ReactNode {
+  const session = useSessionStore();
   const label = useSession(({ scenario }) => scenario.compare?.[side].label);
   const world = useSession((state) => state.world);
   const headline = useSession((state) => state.scenario.headline) ?? '';

@@ -1,10 +1,10 @@
 import { memo, type RefObject, useContext, useEffect, useLayoutEffect, useReducer, useRef, useState } from 'react';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from '../../../features/panels/actionIcons.tsx';
-import { act, actionsOf, pressAction, startToAct } from '../../../features/panels/actions.ts';
+import { performAndPlay, getStageActions, performStageAction, ensurePlaying } from '../../../features/panels/actions.ts';
 import { setCutPreview } from '../../../features/panels/cutPreviewStore.ts';
-import { AnswersContext } from '../../../features/panels/opening.ts';
+import { CanRevealAnswersContext } from '../../../features/panels/opening.ts';
 import { deferPanelUpdates } from '../../../features/panels/sessionThrottle.ts';
-import { useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { cutOffCommand } from '../../../simulation/scenarios/cutOff.ts';
 import { formatParameterValue, getUnitLabel } from '../../../simulation/scenarios/formatParameter.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
@@ -14,7 +14,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { Button, cx, IconButton, lazyComponent, Slider, type SliderProps } from '../../../ui/index.ts';
 import styles from './ActionRow.module.css';
 import type { RuleNoteProps } from './RuleNote.tsx';
-import { SmallSlider } from './SmallSlider.tsx';
+import { SliderPopover } from './SmallSlider.tsx';
 
 // Lazy, because it imports the exercises of every world.
 const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));
@@ -30,7 +30,7 @@ export const ActionRow = memo(function ActionRow({
   isOnStage = false,
   show,
 }: { readonly isOnStage?: boolean } & Pick<RuleNoteProps, 'show'>) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.opened);
   const canUndo = useSession((state) => state.canUndo);
@@ -39,13 +39,13 @@ export const ActionRow = memo(function ActionRow({
   // A run recorded with a custom rule can be changed only if the rule's code is allowed to run.
   const code = useSession(({ scenario }) => scenario.code);
   const isAllowed = useIsCodeAllowed(code);
-  const actions = isRecorded && !isAllowed ? [] : actionsOf(world, scenario);
+  const actions = isRecorded && !isAllowed ? [] : getStageActions(world, scenario);
   // Some labels change during a run, and the row must fit again then.
   const labels = useSession(({ frame }) =>
     actions.map((item) => item.kind === 'press' && item.labelNow?.(frame.view)).join(),
   );
   // No undo during an on-call round.
-  const mayAnswer = useContext(AnswersContext);
+  const mayAnswer = useContext(CanRevealAnswersContext);
   // Only the presenter can undo actions on the shared run.
   const { isFollowing } = useFollowing();
   const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isFollowing;
@@ -127,7 +127,7 @@ function Action({
 }
 
 function ButtonAction({ action, isShort }: { readonly action: ButtonStageAction; readonly isShort: boolean }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const isPossible = useSession(({ frame }) => action.command(frame.view) !== undefined);
   const label = useSession(({ frame }) => action.labelNow?.(frame.view) ?? action.label);
   const isHinted = useHint(action);
@@ -140,7 +140,7 @@ function ButtonAction({ action, isShort }: { readonly action: ButtonStageAction;
         aria-label={isShort ? label : undefined}
         aria-keyshortcuts={action.key}
         aria-disabled={!isPossible}
-        onClick={() => deferPanelUpdates(() => pressAction(session, action))}
+        onClick={() => deferPanelUpdates(() => performStageAction(session, action))}
       >
         {isShort ? (action.shortLabel ?? label) : label}
         {action.key !== undefined && (
@@ -187,7 +187,7 @@ function useHint(action: ButtonStageAction): boolean {
 }
 
 function ParameterAction({ action, isSmall }: { readonly action: OfKind<'parameter'>; readonly isSmall: boolean }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const parameter = useSession(({ world }) => world.parameters.find(({ name }) => name === action.parameter));
   const value = useSession(({ frame }) => frame.view.parameters[action.parameter]);
   if (parameter?.kind !== 'number') return null;
@@ -205,7 +205,7 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
       words={parameter.words}
       say={(item) => formatParameterValue(parameter, item)}
       onCommit={(next) => {
-        startToAct(session);
+        ensurePlaying(session);
         session.getState().setParameter(action.parameter, next);
       }}
     />
@@ -216,7 +216,7 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
  * Slider that partitions off a number of servers, the leader first. While it is dragged, the stage previews which ones.
  */
 function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; readonly isSmall: boolean }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const { most, of, now } = useSession(
     ({ frame }) => action.range(frame.view),
     (a, b) => a.most === b.most && a.of === b.of && a.now === b.now,
@@ -236,7 +236,7 @@ function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; 
       onCommit={(count) => {
         setCutPreview();
         const command = cutOffCommand(action, getView(), count);
-        if (command !== undefined) act(session, command);
+        if (command !== undefined) performAndPlay(session, command);
       }}
     />
   );
@@ -267,7 +267,7 @@ function SliderAction({
         <span>{action.shortLabel ?? action.label}</span> <strong>{slider.say?.(slider.value)}</strong>
       </Button>
       {anchor && (
-        <SmallSlider
+        <SliderPopover
           {...slider}
           label={action.label}
           description={action.sentence}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { subscribeThrottled } from '../../../features/panels/sessionThrottle.ts';
-import { useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { askWhy } from '../../../features/panels/whyStore.ts';
 import { PAUSED_WHILE_AWAY } from '../../../playback/player.ts';
 import type { Session } from '../../../playback/session.ts';
@@ -10,7 +10,7 @@ import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
 import { CloseIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import styles from './Caption.module.css';
 import { Narrator } from './narrator.ts';
-import type { Line } from './nextCaption.ts';
+import type { CaptionLine } from './nextCaption.ts';
 
 export type CaptionProps = {
   readonly link?: OpenedLink | undefined;
@@ -25,7 +25,7 @@ export type CaptionProps = {
  * pause, a link from another engine version), or else the run's narration.
  */
 export function Caption({ link, hasPicture = true, isAway = false }: CaptionProps) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const isPlaying = useSession((state) => state.playing);
   const hasRunA = useSession((state) => state.runA !== undefined);
   const notice = useNotice(link);
@@ -103,11 +103,11 @@ function openBesideRunA(session: Session): void {
   if (runA !== undefined) open(sideBySide(runA.scenario, scenario, { first: 'Before', second: 'Now' }), { viewMicros });
 }
 
-function useCaptionLine(): Line | undefined {
-  const session = useTheSession();
-  const [line, setLine] = useState<Line>();
+function useCaptionLine(): CaptionLine | undefined {
+  const session = useSessionStore();
+  const [line, setLine] = useState<CaptionLine>();
   useEffect(() => {
-    const update = () => setLine(narrator.look());
+    const update = () => setLine(narrator.update());
     const narrator = new Narrator(session, update);
     update();
     const unsubscribe = subscribeThrottled(session, update);
@@ -124,7 +124,7 @@ const NOTICE_TIMEOUT_MS = 6_000;
 
 /** Returns the session's notice or else the link's, until it is closed or the user acts. */
 function useNotice(link: OpenedLink | undefined) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const notice = useSession((state) => state.notice);
   const isPlaying = useSession((state) => state.playing);
   const isAsOpened = useSession((state) => state.scenario === state.opened);

@@ -1,8 +1,8 @@
 import { memo, useEffect } from 'react';
-import { AddRemark } from '../../../features/authoring/AddRemark.tsx';
-import { Remark } from '../../../features/authoring/Remark.tsx';
+import { AddRemarkButton } from '../../../features/authoring/AddRemark.tsx';
+import { RemarkEditor } from '../../../features/authoring/Remark.tsx';
 import { stopEditingRemark, useRemarkTargets } from '../../../features/panels/remarkStore.ts';
-import type { Show } from '../../../features/panels/Stage/index.ts';
+import type { SceneController } from '../../../features/panels/Stage/index.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../../features/panels/whyStore.ts';
 import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
@@ -16,13 +16,13 @@ import { Question } from './Question.tsx';
 import type { WhyProps } from './Why.tsx';
 import { Why } from './Why.tsx';
 
-export type OnStageProps = {
+export type StageOverlayProps = {
   readonly isPhone: boolean;
   readonly link: OpenedLink;
   /** The stage shows the picture view. */
   readonly hasPicture: boolean;
   /** The picture under the overlay, once it has rendered. */
-  readonly show: Pick<Show, 'quietPlace'> | undefined;
+  readonly show: Pick<SceneController, 'quietPlace'> | undefined;
   /** The portal target for the question's chip on a phone, or null while there is none. */
   readonly line: HTMLElement | null;
   /** The user is writing a rule, so the question is hidden. */
@@ -44,7 +44,7 @@ export const OnStage = memo(function StageOverlay({
   isBuilding,
   isLater,
   onOpen,
-}: OnStageProps) {
+}: StageOverlayProps) {
   const whyQuery = useWhyQuery();
   const presenter = usePresenter();
   const { canAct } = useFollowing();
@@ -68,9 +68,9 @@ export const OnStage = memo(function StageOverlay({
         {presenter && <presenter.RecentActions />}
       </div>
       <div className={styles.bottom}>
-        {isPaused && !isPhone && !isWriting && hasPicture && <AddRemark />}
+        {isPaused && !isPhone && !isWriting && hasPicture && <AddRemarkButton />}
         <Caption link={link} hasPicture={hasPicture} isAway={isWriting} />
-        {isWriting && <Remark />}
+        {isWriting && <RemarkEditor />}
         {!isPhone && !isBuilding && !isWriting && <Question {...{ hasPicture, show, isLater }} />}
       </div>
       {whyQuery && !isPhone && <Why asked={whyQuery} show={show} onOpen={onOpen} />}

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import type { Answer, Scenario } from '../../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, CrossIcon, cx, lazyComponent } from '../../../ui/index.ts';
-import { Place } from './Place.tsx';
+import { AnswerNumber } from './Place.tsx';
 import styles from './Question.module.css';
 import { RealOutage } from './RealOutage.tsx';
 
@@ -14,17 +14,17 @@ export type OutcomeProps = {
   /** The run has revealed the answer. Until then, the card shows only the user's bet. */
   readonly isAnswered: boolean;
   /** The bet still counts. */
-  readonly isOn: boolean;
+  readonly isBetValid: boolean;
   readonly bet: number | undefined;
   readonly hasPicture: boolean | undefined;
   readonly isFollowing: boolean;
-  readonly onAgain: () => void;
+  readonly onReplay: () => void;
   /** Called on mount, so that the card can be measured with its content. */
-  readonly onHere: () => void;
+  readonly onMount: () => void;
 };
 
 /** The content of the question card after betting has closed. */
-export function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, isFollowing, onAgain, onHere }: OutcomeProps) {
+export function Outcome({ scenario, isAnswered, isBetValid: isOn, bet, hasPicture, isFollowing, onReplay: onAgain, onMount: onHere }: OutcomeProps) {
   useLayoutEffect(() => onHere(), [onHere]);
   const { answers = [], preset, watch } = scenario;
   const chosen = bet === undefined ? undefined : answers[bet];
@@ -85,7 +85,7 @@ function AnswerItem({
     <li className={cx(styles.given, isBet && styles.chosen, isRight && styles.right)}>
       {isRight && <CheckIcon size={16} label="Right:" />}
       {isAnswered && isBet && !isRight && <CrossIcon size={14} label="Wrong:" />}
-      <Place at={place} />
+      <AnswerNumber at={place} />
       <span>{answer.text}</span>
       {isBet && <span className={styles.yours}>your bet</span>}
     </li>

@@ -1,7 +1,7 @@
 import styles from './Question.module.css';
 
 /** An answer's number, so that an audience can vote by holding up fingers. */
-export function Place({ at }: { readonly at: number }) {
+export function AnswerNumber({ at }: { readonly at: number }) {
   return (
     <span className={styles.place} aria-hidden="true">
       {at + 1}

@@ -1,21 +1,21 @@
 import { type ReactNode, useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { Signed } from '../../../features/authoring/Signed.tsx';
-import type { Show } from '../../../features/panels/Stage/index.ts';
+import { ScenarioByline } from '../../../features/authoring/Signed.tsx';
+import type { SceneController } from '../../../features/panels/Stage/index.ts';
 import { deferPanelUpdates } from '../../../features/panels/sessionThrottle.ts';
-import { useSession, useTheSession } from '../../../features/panels/useSession.ts';
-import { lastAction } from '../../../playback/hasShown.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
+import { findLastAction } from '../../../playback/hasShown.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { markAnswered } from '../../../state/answeredStore.ts';
-import { hasBet, keepBet, readBet } from '../../../state/bets.ts';
+import { hasBet, saveBet, readBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/isRound.ts';
-import { hasBegun, isShown } from '../../../state/isShown.ts';
+import { hasBegun, isAnswerRevealed } from '../../../state/isShown.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { CloseIcon, cx, IconButton, useEscape, VisuallyHidden } from '../../../ui/index.ts';
 import { Outcome } from './Outcome.tsx';
-import { Place } from './Place.tsx';
+import { AnswerNumber } from './Place.tsx';
 import styles from './Question.module.css';
 
 export type QuestionProps = {
@@ -23,7 +23,7 @@ export type QuestionProps = {
   /** The stage shows the picture view, so the `watch` hint applies. */
   readonly hasPicture?: boolean;
   /** The picture, used to position the card where it covers no process. Not used on a phone. */
-  readonly show?: Pick<Show, 'quietPlace'> | undefined;
+  readonly show?: Pick<SceneController, 'quietPlace'> | undefined;
   /** The portal target for the chip on a phone, or null while there is none. */
   readonly line?: HTMLElement | null | undefined;
   /** Start collapsed to a chip, because the user is reading about something else. */
@@ -59,7 +59,7 @@ function QuestionPrompt({
   line,
   isLater = false,
 }: QuestionProps & { readonly scenario: Scenario }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const live = useLiveSession();
   const { isFollowing } = useFollowing();
   const { question = '', answers = [] } = scenario;
@@ -68,7 +68,7 @@ function QuestionPrompt({
   const isBetValid = useMemo(() => hasBet(scenario, currentScenario), [scenario, currentScenario]);
   const isBegun = useSession(hasBegun);
   const isPlaying = useSession((state) => state.playing && currentScenario.compare === undefined);
-  const hasShown = useSession((state) => isShown(scenario, state));
+  const hasShown = useSession((state) => isAnswerRevealed(scenario, state));
   const [answered, setAnswered] = useState<{ readonly by: Scenario; readonly againFrom: Micros }>();
   // Once answered, the question stays answered even if the run is changed.
   if (answered === undefined && isBetValid && isBegun && hasShown)
@@ -166,27 +166,27 @@ function QuestionPrompt({
                 aria-keyshortcuts={String(place + 1)}
                 onClick={() => {
                   setBet(place);
-                  keepBet(scenario, place);
+                  saveBet(scenario, place);
                   if (live?.role === 'participant') live.placeBet(scenario, place);
                   setToggle(undefined);
                   if (!isFollowing) deferPanelUpdates(session.getState().play);
                 }}
               >
-                <Place at={place} />
+                <AnswerNumber at={place} />
                 {answer.text}
               </button>
             ))}
           </div>
           {!isFollowing && <p className={styles.hint}>Choose an answer to start the run.</p>}
-          {isPhone && <Signed />}
+          {isPhone && <ScenarioByline />}
         </>
       ) : (
         <Outcome
           isAnswered={phase === 'answered'}
-          onHere={onOutcomeShown}
-          isOn={isBetValid}
+          onMount={onOutcomeShown}
+          isBetValid={isBetValid}
           {...{ scenario, bet, hasPicture, isFollowing }}
-          onAgain={() => {
+          onReplay={() => {
             open(false);
             session.getState().seek(answered!.againFrom);
             session.getState().play();
@@ -276,7 +276,7 @@ function Card({
  */
 function getReplayStartMicros({ shownWhen }: Scenario, state: SessionState): Micros {
   const secondMicros = 1_000_000 * state.speed;
-  const action = shownWhen?.after === undefined ? undefined : lastAction(shownWhen.after, state);
+  const action = shownWhen?.after === undefined ? undefined : findLastAction(shownWhen.after, state);
   return action === undefined ? state.viewMicros - 4 * secondMicros : action.atMicros - secondMicros;
 }
 

@@ -1,17 +1,17 @@
 import { onCallPreset } from '../../../simulation/scenarios/onCall.ts';
-import { presetHere } from '../../../state/catalogues.ts';
+import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { LinkButton } from '../../../ui/index.ts';
-import { outageOf } from '../../../worlds/outages.ts';
+import { findOutage } from '../../../worlds/outages.ts';
 import styles from './Question.module.css';
 
 export type RealOutageProps = { readonly preset: string | undefined };
 
 /** For a scenario based on a real outage: how the real one differed, and a link to its postmortem. */
 export function RealOutage({ preset }: RealOutageProps) {
-  const outage = outageOf(preset);
+  const outage = findOutage(preset);
   if (outage === undefined) return null;
   const { at, date, report, different } = outage;
-  const round = presetHere(onCallPreset(outage.preset));
+  const round = getLoadedPreset(onCallPreset(outage.preset));
   return (
     <>
       <details className={styles.outage}>

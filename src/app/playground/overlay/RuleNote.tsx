@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import { decideAnew, recordAnew } from '../../../features/exercises/ownRule.ts';
-import { takeOver } from '../../../features/exercises/written.ts';
+import { rerecordRuleOnChange, rerecordRule } from '../../../features/exercises/ownRule.ts';
+import { importRuleCode } from '../../../features/exercises/written.ts';
 import { Votes } from '../../../features/live/votes/Votes.tsx';
-import type { QuietShow } from '../../../features/panels/standQuietly.ts';
-import { useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import type { OverlayHost } from '../../../features/panels/standQuietly.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { allowCode, useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { Button, PopoverButton } from '../../../ui/index.ts';
 import { exercises } from '../../../worlds/exercises.ts';
@@ -13,7 +13,7 @@ import styles from './RuleNote.module.css';
 export type RuleNoteProps = {
   readonly code: string | undefined;
   /** The picture under the overlay. */
-  readonly show?: QuietShow | undefined;
+  readonly show?: OverlayHost | undefined;
 };
 
 /** Shows what makes the decisions in a run with a custom rule: participants' votes, or code. */
@@ -27,17 +27,17 @@ export default function RuleNote({ code, show }: RuleNoteProps) {
  * changed like any other.
  */
 function CodeNote({ code }: { readonly code: string | undefined }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const name = useSession(({ scenario }) => scenario.rule?.name);
   const exercise = exercises.find(({ rule }) => rule === name);
   const isAllowed = useIsCodeAllowed(code);
-  useEffect(() => decideAnew(session), [session]);
+  useEffect(() => rerecordRuleOnChange(session), [session]);
   if (isAllowed) return null;
   if (code === undefined || exercise === undefined)
     return <p className={styles.note}>This run was recorded with a rule of its own.</p>;
   const run = () => {
     allowCode(code);
-    recordAnew(session, code, session.getState().playing);
+    rerecordRule(session, code, session.getState().playing);
   };
   return (
     <PopoverButton label="The rule of this run" title="The rule of this run">
@@ -49,7 +49,7 @@ function CodeNote({ code }: { readonly code: string | undefined }) {
             <Button size="small" onClick={run}>
               Run it
             </Button>
-            <Button size="small" onClick={() => takeOver(exercise, code)}>
+            <Button size="small" onClick={() => importRuleCode(exercise, code)}>
               Put it into my editor
             </Button>
           </p>

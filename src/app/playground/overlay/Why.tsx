@@ -1,18 +1,18 @@
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { ShrunkRun } from '../../../analysis/worker.ts';
-import { askSaved, closeAhead } from '../../../features/panels/Hindsight/asking.ts';
+import { queryRepairs, cancelHindsightPrefetch } from '../../../features/panels/Hindsight/asking.ts';
 import { useRepairQuery } from '../../../features/panels/Hindsight/hindsightStore.ts';
-import { askLab } from '../../../features/panels/labWorker.ts';
-import { AnswersContext } from '../../../features/panels/opening.ts';
-import { useJump } from '../../../features/panels/parts/useJump.ts';
-import type { Show } from '../../../features/panels/Stage/index.ts';
-import { standQuietly } from '../../../features/panels/standQuietly.ts';
-import { useTheSession } from '../../../features/panels/useSession.ts';
+import { requestAnalysis } from '../../../features/panels/labWorker.ts';
+import { CanRevealAnswersContext } from '../../../features/panels/opening.ts';
+import { usePauseAndSeek } from '../../../features/panels/parts/useJump.ts';
+import type { SceneController } from '../../../features/panels/Stage/index.ts';
+import { positionOverlay } from '../../../features/panels/standQuietly.ts';
+import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { closeWhy, type WhyQuery } from '../../../features/panels/whyStore.ts';
 import type { Answer } from '../../../narration/why.ts';
 import { splitTimeLinks } from '../../../narration/wording.ts';
-import { type Session, whenThere } from '../../../playback/session.ts';
-import { withTargetsOf } from '../../../playback/targets.ts';
+import { type Session, afterSeek } from '../../../playback/session.ts';
+import { withResolvedTargets } from '../../../playback/targets.ts';
 import type { Command, Micros, Parameters } from '../../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
@@ -24,7 +24,7 @@ import styles from './Why.module.css';
 export type WhyProps = {
   readonly asked: WhyQuery;
   /** The picture, used to position the card where it covers the least. */
-  readonly show?: Pick<Show, 'quietPlace'> | undefined;
+  readonly show?: Pick<SceneController, 'quietPlace'> | undefined;
   /** On a phone, the card is a bottom sheet that covers the controls instead of the stage. */
   readonly isSheet?: boolean;
   /** Opens another run in a new history entry, optionally at a given time. */
@@ -37,14 +37,14 @@ const CARD_WIDTHS_REM = [27, 24, 21, 18];
 /** The answer to *Why?*: up to three sentences whose times are seek links, and what would have helped. */
 export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
   const { about, answer, isLoading, hasFailed, scenario, side } = asked;
-  const mayAnswer = useContext(AnswersContext);
+  const mayAnswer = useContext(CanRevealAnswersContext);
   const id = useId();
   const card = useRef<HTMLElement>(null);
   const hasAnswer = answer !== undefined;
   useLayoutEffect(() => {
     const element = card.current!;
     if (hasAnswer) element.focus({ preventScroll: true });
-    if (show !== undefined) standQuietly(element, show, CARD_WIDTHS_REM);
+    if (show !== undefined) positionOverlay(element, show, CARD_WIDTHS_REM);
   }, [show, hasAnswer]);
   useEscape(closeWhy);
   return (
@@ -83,7 +83,7 @@ function Reasons({
   isSheet,
   onOpen,
 }: Pick<WhyProps, 'isSheet' | 'onOpen'> & { readonly answer: Answer }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   return (
     <>
       <ol className={styles.steps}>
@@ -117,11 +117,11 @@ function Reasons({
 
 /** Shows the first change found that would have preserved the invariant, and a button that lists all of them. */
 function RepairSuggestion({ promise }: { readonly promise: string }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const [first] = useRepairQuery(promise)?.rows ?? [];
   useEffect(() => {
-    askSaved(session, promise, true);
-    return closeAhead;
+    queryRepairs(session, promise, true);
+    return cancelHindsightPrefetch;
   }, [session, promise]);
   return (
     <>
@@ -131,7 +131,7 @@ function RepairSuggestion({ promise }: { readonly promise: string }) {
           {` would have saved it, ${first.when}.`}
         </p>
       )}
-      <Button size="small" onClick={() => askSaved(session, promise)}>
+      <Button size="small" onClick={() => queryRepairs(session, promise)}>
         What would have saved it?
       </Button>
     </>
@@ -156,7 +156,7 @@ function MinimalRun({ onOpen, ...request }: MinimalRunProps) {
         disabled={shrunk === 'looking'}
         onClick={() => {
           setShrunk('looking');
-          cancel.current = askLab({ kind: 'shrink', ...request }, (message) =>
+          cancel.current = requestAnalysis({ kind: 'shrink', ...request }, (message) =>
             setShrunk((message.kind === 'shrunk' && message.short) || 'none'),
           );
         }}
@@ -178,7 +178,7 @@ function MinimalRun({ onOpen, ...request }: MinimalRunProps) {
 
 /** Renders a sentence with each time as a seek link. */
 function Sentence({ text }: { readonly text: string }) {
-  const jump = useJump();
+  const jump = usePauseAndSeek();
   return splitTimeLinks(text).map(({ text: part, atMicros }) =>
     atMicros === undefined ? (
       part
@@ -195,7 +195,7 @@ function performAtFrontier(session: Session, command: Command): void {
   closeWhy();
   const { seek, frontierMicros } = session.getState();
   seek(frontierMicros);
-  whenThere(session, () => {
+  afterSeek(session, () => {
     session.getState().perform(command);
     session.getState().play();
   });
@@ -207,7 +207,7 @@ function createRemedyComparison(
   { set, label }: { readonly set: Parameters; readonly label: string },
 ): Scenario {
   const { scenario, side, frontier } = session.getState();
-  const current = withTargetsOf(frontier, getSideScenario(scenario, side));
+  const current = withResolvedTargets(frontier, getSideScenario(scenario, side));
   const other = { ...current, parameters: { ...current.parameters, ...set } };
   return sideBySide(current, other, { first: 'As it was', second: label });
 }

@@ -1,10 +1,10 @@
 import type { Session } from '../../../playback/session.ts';
-import type { Frame, SessionState, Told } from '../../../playback/types.ts';
+import type { Frame, SessionState, EventLogRow } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { hasBegun } from '../../../state/isShown.ts';
 import { formatDuration } from '../../../ui/index.ts';
-import { type Captions, isHeld, type Line, nextCaption, SILENCE } from './nextCaption.ts';
-import { Track } from './track.ts';
+import { type CaptionQueue, isHeld, type CaptionLine, nextCaption, EMPTY_CAPTION_QUEUE } from './nextCaption.ts';
+import { CaptionTrack } from './track.ts';
 
 /** Outcomes are compared only if the old run had continued at least this long after the edit, in wall-clock time. */
 const MIN_COMPARISON_MS = 2_000;
@@ -20,11 +20,11 @@ type ReplacedRun = { readonly atMicros: number; readonly words: string };
  * outcomes after an edit in the past. Selecting a job immediately shows its latest event.
  */
 export class Narrator {
-  private captions: Captions = SILENCE;
+  private captions: CaptionQueue = EMPTY_CAPTION_QUEUE;
   private before: SessionState;
-  private left: ReplacedRun | undefined;
+  private replacedRun: ReplacedRun | undefined;
   /** The text of the last caption taken from the track. */
-  private telling: string | undefined;
+  private lastCaptionText: string | undefined;
   /** Invariants whose violation has been announced, or was already visible when the scenario opened. */
   private broken: ReadonlySet<string>;
 
@@ -33,11 +33,11 @@ export class Narrator {
     /** Called when new captions are available. */
     onUpdate: () => void = () => {},
     private readonly nowMs: () => number = () => performance.now(),
-    private readonly track = new Track(session, onUpdate),
+    private readonly track = new CaptionTrack(session, onUpdate),
   ) {
     this.before = session.getState();
     // The run may have been opened at a remark.
-    this.captions = { ...SILENCE, shown: getPauseLines(this.before, { stoppedBecause: undefined })[0] };
+    this.captions = { ...EMPTY_CAPTION_QUEUE, shown: getPauseLines(this.before, { stoppedBecause: undefined })[0] };
     this.broken = new Set(getViolations(this.before.frame).map(({ id }) => id));
   }
 
@@ -46,17 +46,17 @@ export class Narrator {
   }
 
   /** Reads the session's current state and returns the sentence to show. */
-  look(): Line | undefined {
+  update(): CaptionLine | undefined {
     const state = this.session.getState();
     const { before } = this;
     this.before = state;
     if (state.opened !== before.opened) {
       Object.assign(this, new Narrator(this.session, undefined, this.nowMs, this.track));
-      return this.lineOf(state);
+      return this.selectLine(state);
     }
     const announcements = [
-      ...this.newlyBroken(state, before),
-      ...this.bothOutcomes(state, before),
+      ...this.getViolationLines(state, before),
+      ...this.getComparisonLines(state, before),
       ...getPauseLines(state, before),
     ];
     const hasMoved = state.viewMicros !== before.viewMicros;
@@ -64,20 +64,20 @@ export class Narrator {
     if (before.stoppedBecause !== undefined && state.stoppedBecause === undefined)
       if (this.captions.shown?.text === before.stoppedBecause) this.captions = { ...this.captions, shown: undefined };
     if (state.playing) {
-      if (state.viewMicros < before.viewMicros) this.captions = SILENCE;
+      if (state.viewMicros < before.viewMicros) this.captions = EMPTY_CAPTION_QUEUE;
       this.captions = nextCaption(this.captions, announcements, this.nowMs());
     } else if (before.playing || announcements.length > 0) {
       // On a pause, keep the latest announcement visible, so that it can be read and its button clicked.
       const held = isHeld(this.captions, this.nowMs()) ? this.captions.shown : undefined;
       const latest = [held, ...this.captions.waiting, ...announcements].findLast((line) => line?.isNews);
-      this.captions = { ...SILENCE, shown: latest };
-    } else if (hasMoved || state.scenario !== before.scenario) this.captions = SILENCE;
+      this.captions = { ...EMPTY_CAPTION_QUEUE, shown: latest };
+    } else if (hasMoved || state.scenario !== before.scenario) this.captions = EMPTY_CAPTION_QUEUE;
     if (state.selection !== before.selection && state.selection?.kind === 'item') this.showJob(state.selection.id);
-    return this.lineOf(state);
+    return this.selectLine(state);
   }
 
   /** Announcements take priority over the track's captions. */
-  private lineOf(state: SessionState): Line | undefined {
+  private selectLine(state: SessionState): CaptionLine | undefined {
     const { shown } = this.captions;
     if (shown !== undefined && (!state.playing || isHeld(this.captions, this.nowMs()))) return shown;
     if (!hasBegun(state)) return undefined;
@@ -85,8 +85,8 @@ export class Narrator {
     if (caption === undefined) return undefined;
     // Skip a caption that would expire before it could be read.
     const remainingMs = (caption.untilMs - state.viewMicros / 1_000) / state.speed;
-    if (state.playing && caption.text !== this.telling && remainingMs < MIN_READ_MS) return undefined;
-    this.telling = caption.text;
+    if (state.playing && caption.text !== this.lastCaptionText && remainingMs < MIN_READ_MS) return undefined;
+    this.lastCaptionText = caption.text;
     const { line, atMs, text, brokeMicros, isSilence } = caption;
     const broken = brokeMicros && getViolations(state.frame).find((violation) => violation.atMicros === brokeMicros);
     return {
@@ -107,19 +107,19 @@ export class Narrator {
     const side = getFirstSideLabel(this.session.getState());
     const text = side === undefined ? sentence.text : `${side}: ${sentence.text}`;
     const isEarlier = entry.atMicros < viewMicros;
-    const shown: Line = { id: entry.id, text, isEarlier, isNews: true, about: { kind: 'job', id: itemId } };
+    const shown: CaptionLine = { id: entry.id, text, isEarlier, isNews: true, about: { kind: 'job', id: itemId } };
     this.captions = { shown, sinceMs: this.nowMs(), waiting: [] };
   }
 
   /** Announces each violation once, only during playback, and only if no caption explains it. */
-  private newlyBroken(state: SessionState, before: SessionState): readonly Line[] {
+  private getViolationLines(state: SessionState, before: SessionState): readonly CaptionLine[] {
     const newViolations = getViolations(state.frame).filter(({ id }) => !this.broken.has(id));
     if (newViolations.length > 0) this.broken = new Set([...this.broken, ...newViolations.map(({ id }) => id)]);
     // Seeking past a violation doesn't announce it.
     if (!state.playing && !before.playing) return [];
     const side = getFirstSideLabel(state);
     return newViolations
-      .filter(({ atMicros }) => !this.track.tellsBreak(atMicros))
+      .filter(({ atMicros }) => !this.track.explainsViolation(atMicros))
       .map(({ id, title }) => ({
         id,
         text: `A promise is broken${side === undefined ? '' : ` in “${side}”`}: “${title}”.`,
@@ -129,16 +129,16 @@ export class Narrator {
   }
 
   /** Compares both outcomes once the current run has caught up with the one it replaced. */
-  private bothOutcomes(state: SessionState, before: SessionState): readonly Line[] {
+  private getComparisonLines(state: SessionState, before: SessionState): readonly CaptionLine[] {
     if (state.runA !== before.runA) {
       const { atMicros } = before.frontier;
       const isLong = atMicros - state.viewMicros >= MIN_COMPARISON_MS * 1_000 * state.speed;
-      this.left =
+      this.replacedRun =
         state.runA !== undefined && isLong ? { atMicros, words: formatOutcome(before, before.frontier) } : undefined;
     }
-    const { left } = this;
+    const { replacedRun: left } = this;
     if (left === undefined || state.viewMicros < left.atMicros) return [];
-    this.left = undefined;
+    this.replacedRun = undefined;
     const now = formatOutcome(state, state.frame);
     // The sentence stays up while the run continues, so it includes its time.
     const at = `At ${formatDuration(Math.round(left.atMicros / 100_000) * 100_000)}`;
@@ -155,13 +155,13 @@ const getFirstSideLabel = ({ scenario }: SessionState): string | undefined => sc
 function getPauseLines(
   { viewMicros, stoppedBecause, meant }: SessionState,
   before: Pick<SessionState, 'stoppedBecause'>,
-): readonly Line[] {
+): readonly CaptionLine[] {
   if (stoppedBecause === undefined || stoppedBecause === before.stoppedBecause) return [];
   return [{ id: `stop ${viewMicros}`, text: stoppedBecause, meant, isNews: true }];
 }
 
 /** Dropped messages are skipped because the stage already shows them. */
-const isNoteworthy = ({ entry, sentence }: Told): boolean =>
+const isNoteworthy = ({ entry, sentence }: EventLogRow): boolean =>
   sentence.level !== 'detail' && entry.kind !== 'messageDropped';
 
 function getViolations(frame: Frame) {

@@ -1,7 +1,7 @@
 import type { Thing } from '../../../narration/why.ts';
 
 /** A sentence shown in the caption area. */
-export type Line = {
+export type CaptionLine = {
   readonly id: string | number;
   readonly text: string;
   /** The processes that it refers to, for screen readers. The picture highlights them. */
@@ -14,23 +14,23 @@ export type Line = {
   readonly about?: Thing;
 };
 
-export type Captions = {
-  readonly shown: Line | undefined;
+export type CaptionQueue = {
+  readonly shown: CaptionLine | undefined;
   /** The wall-clock time at which `shown` appeared. */
   readonly sinceMs: number;
-  readonly waiting: readonly Line[];
+  readonly waiting: readonly CaptionLine[];
 };
 
-export const SILENCE: Captions = { shown: undefined, sinceMs: 0, waiting: [] };
+export const EMPTY_CAPTION_QUEUE: CaptionQueue = { shown: undefined, sinceMs: 0, waiting: [] };
 
 const MIN_DISPLAY_MS = 5_000;
 
 /** Whether the current sentence is still within its minimum display time. */
-export const isHeld = ({ shown, sinceMs }: Captions, nowMs: number): boolean =>
+export const isHeld = ({ shown, sinceMs }: CaptionQueue, nowMs: number): boolean =>
   shown !== undefined && nowMs - sinceMs < MIN_DISPLAY_MS;
 
 /** Enqueues new sentences, and advances to the next once the current one has been shown for `MIN_DISPLAY_MS`. */
-export function nextCaption(captions: Captions, incoming: readonly Line[], nowMs: number): Captions {
+export function nextCaption(captions: CaptionQueue, incoming: readonly CaptionLine[], nowMs: number): CaptionQueue {
   const waiting = [...captions.waiting, ...incoming];
   if (isHeld(captions, nowMs) || waiting.length === 0) return { ...captions, waiting };
   return { shown: waiting[0], sinceMs: nowMs, waiting: waiting.slice(1) };

@@ -1,11 +1,11 @@
-import { askLab } from '../../../features/panels/labWorker.ts';
+import { requestAnalysis } from '../../../features/panels/labWorker.ts';
 import type { Caption } from '../../../narration/commentator.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
-import { isReplaced, NewVersion } from '../../../ui/index.ts';
-import { keepTrying } from '../../../ui/keepTrying.ts';
+import { checkForNewVersion, NewVersionError } from '../../../ui/index.ts';
+import { retryWithBackoff } from '../../../ui/keepTrying.ts';
 
 type Narrate = (scenario: Scenario, world: World, speed: number) => readonly Caption[];
 
@@ -31,69 +31,69 @@ const isSameRequest = (a: NarrationRequest, b: NarrationRequest): boolean =>
  * The current run's captions, computed in a worker. A caption never depends on later events, so the whole run can be
  * narrated in advance. After an edit it is narrated again, and the captions before the edit stay the same.
  */
-export class Track {
+export class CaptionTrack {
   private captions: readonly Caption[] = [];
-  private wanted: NarrationRequest | undefined;
-  private unhear = () => {};
-  private readonly early: ReturnType<typeof setTimeout>;
+  private lastRequest: NarrationRequest | undefined;
+  private cancel = () => {};
+  private readonly prefetchTimer: ReturnType<typeof setTimeout>;
 
   constructor(
     private readonly session: Session,
     /** Called when new captions have arrived. */
-    private readonly onTold: () => void,
+    private readonly onUpdate: () => void,
   ) {
-    this.early = setTimeout(() => this.at(session.getState()), PREFETCH_DELAY_MS);
+    this.prefetchTimer = setTimeout(() => this.at(session.getState()), PREFETCH_DELAY_MS);
   }
 
   /** Returns the caption at the current playback time, requesting new captions if the run has changed. */
   at(state: SessionState): Caption | undefined {
-    if (this.wanted === undefined || !isSameRequest(this.wanted, state)) this.ask(state);
+    if (this.lastRequest === undefined || !isSameRequest(this.lastRequest, state)) this.request(state);
     const nowMs = state.viewMicros / 1_000;
     const last = this.captions.findLast(({ atMs }) => atMs <= nowMs);
     return last === undefined || last.untilMs < nowMs ? undefined : last;
   }
 
   /** Whether a caption explains an invariant violation at this time. */
-  tellsBreak(atMicros: Micros): boolean {
+  explainsViolation(atMicros: Micros): boolean {
     return this.captions.some(({ brokeMicros }) => brokeMicros === atMicros);
   }
 
   close(): void {
-    clearTimeout(this.early);
-    this.unhear();
+    clearTimeout(this.prefetchTimer);
+    this.cancel();
   }
 
-  private ask({ scenario: whole, untilMicros, speed }: SessionState): void {
-    this.wanted = { scenario: whole, untilMicros, speed };
+  private request({ scenario: whole, untilMicros, speed }: SessionState): void {
+    this.lastRequest = { scenario: whole, untilMicros, speed };
     const scenario = { ...whole, untilMs: Math.round(untilMicros / 1_000) };
     if (typeof Worker === 'undefined') {
       const { world } = this.session.getState();
       this.captions = narrateOnMainThread?.(scenario, world, speed) ?? [];
       return;
     }
-    this.unhear();
+    this.cancel();
     let unsubscribe = () => {};
     const narrate = () =>
       new Promise<readonly Caption[]>((resolve, reject) => {
-        unsubscribe = askLab({ kind: 'narrate', scenario, speed }, (message) => {
+        unsubscribe = requestAnalysis({ kind: 'narrate', scenario, speed }, (message) => {
           unsubscribe();
           if (message.kind === 'told') return resolve(message.captions);
           // Clear the captions, which may be from before an edit.
-          this.take([]);
-          isReplaced().then((isOutdated) =>
-            reject(isOutdated ? new NewVersion() : new Error('The run could not be told.')),
+          this.setCaptions([]);
+          checkForNewVersion().then((isOutdated) =>
+            reject(isOutdated ? new NewVersionError() : new Error('The run could not be told.')),
           );
         });
       });
-    const stop = keepTrying(narrate, (captions) => this.take(captions));
-    this.unhear = () => {
+    const stop = retryWithBackoff(narrate, (captions) => this.setCaptions(captions));
+    this.cancel = () => {
       stop();
       unsubscribe();
     };
   }
 
-  private take(captions: readonly Caption[]): void {
+  private setCaptions(captions: readonly Caption[]): void {
     this.captions = captions;
-    this.onTold();
+    this.onUpdate();
   }
 }

@@ -6,24 +6,24 @@ import {
 } from '../../../simulation/scenarios/customLesson.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { saveFile } from '../../../state/saveFile.ts';
-import { addressToKeep } from '../../../state/wholeAddress.ts';
+import { getPermanentUrl } from '../../../state/wholeAddress.ts';
 import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
-import { RoomCode } from '../../share/RoomCode.tsx';
-import { keepOwnName } from '../own.ts';
-import { visible } from '../plain.ts';
-import { asLesson } from './asLesson.ts';
+import { LessonQrDialog } from '../../share/RoomCode.tsx';
+import { saveAuthorName } from '../own.ts';
+import { replaceControlCharacters } from '../plain.ts';
+import { adaptCustomLesson } from './asLesson.ts';
 import styles from './Own.module.css';
-import type { OwnWork } from './useOwnLesson.ts';
+import type { CustomLessonEditor } from './useOwnLesson.ts';
 
 /** Controls for the whole lesson: title, author, sharing and deletion. */
-export function AuthorTools({ work }: { readonly work: OwnWork }) {
+export function AuthorTools({ work }: { readonly work: CustomLessonEditor }) {
   const live = useLiveSession();
   const [isCodeShown, setCodeShown] = useState(false);
-  const { here, card, change, say } = work;
+  const { current: here, card, change, setStatus: say } = work;
   const { lesson } = here!;
   const link = linkToLesson(withoutPresenterNotes(lesson));
   const copy = () =>
-    navigator.clipboard.writeText(addressToKeep(link!, live)).then(
+    navigator.clipboard.writeText(getPermanentUrl(link!, live)).then(
       () => say('Link copied.'),
       () => say('This browser can’t copy. Save the lesson as a file.'),
     );
@@ -34,7 +34,7 @@ export function AuthorTools({ work }: { readonly work: OwnWork }) {
         <input
           maxLength={MAX_LESSON_TEXT_LENGTHS.title}
           value={lesson.title}
-          onChange={({ target: { value } }) => value !== '' && change({ title: visible(value) }, card)}
+          onChange={({ target: { value } }) => value !== '' && change({ title: replaceControlCharacters(value) }, card)}
         />
       </label>
       <label className={styles.field}>
@@ -43,8 +43,8 @@ export function AuthorTools({ work }: { readonly work: OwnWork }) {
           maxLength={MAX_LESSON_TEXT_LENGTHS.by}
           value={lesson.by ?? ''}
           onChange={({ target: { value } }) => {
-            keepOwnName(visible(value));
-            change({ by: value === '' ? undefined : visible(value) }, card);
+            saveAuthorName(replaceControlCharacters(value));
+            change({ by: value === '' ? undefined : replaceControlCharacters(value) }, card);
           }}
         />
       </label>
@@ -61,11 +61,11 @@ export function AuthorTools({ work }: { readonly work: OwnWork }) {
         >
           Save as a file
         </Button>
-        <Button size="small" kind="danger" onClick={work.forget}>
+        <Button size="small" kind="danger" onClick={work.deleteLesson}>
           Delete this lesson
         </Button>
       </div>
-      {isCodeShown && <RoomCode lesson={asLesson(here!)} onClose={() => setCodeShown(false)} />}
+      {isCodeShown && <LessonQrDialog lesson={adaptCustomLesson(here!)} onClose={() => setCodeShown(false)} />}
     </>
   );
 }

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import type { CardRun, LessonContent } from '../../../curriculum/lesson.ts';
 import type { CustomCard } from '../../../simulation/scenarios/customLesson.ts';
-import { keepTrying } from '../../../ui/keepTrying.ts';
+import { retryWithBackoff } from '../../../ui/keepTrying.ts';
 import { lessonParts } from '../../exercises/lessonParts.ts';
 import { Cards } from '../../lessons/parts/Cards.tsx';
-import { ReadingContext } from '../../lessons/room.ts';
-import { WithWords } from '../../lessons/WithWords.tsx';
-import { cardsOf } from './asLesson.ts';
-import { type FoundPiece, pieceOf } from './pieces.ts';
+import { LessonContentContext } from '../../lessons/room.ts';
+import { LessonContentLoader } from '../../lessons/WithWords.tsx';
+import { toLessonCards } from './asLesson.ts';
+import { type ResolvedSection, loadSection } from './pieces.ts';
 
 const EMPTY_CONTENT: Pick<LessonContent, 'questions'> = { questions: [] };
 const CUSTOM_CARD_CONTEXT = { words: EMPTY_CONTENT as LessonContent, parts: lessonParts };
@@ -23,14 +23,14 @@ export function CardText({
 }) {
   if (typeof card === 'string') return <SectionText card={card} />;
   return (
-    <ReadingContext value={CUSTOM_CARD_CONTEXT}>
-      <Cards cards={cardsOf(card)} run={run} isOnStage />
-    </ReadingContext>
+    <LessonContentContext value={CUSTOM_CARD_CONTEXT}>
+      <Cards cards={toLessonCards(card)} run={run} isOnStage />
+    </LessonContentContext>
   );
 }
 
 function SectionText({ card }: { readonly card: string }) {
-  const found = usePiece(card);
+  const found = useLessonSection(card);
   if (found === undefined) return null;
   const { lesson, piece } = found;
   const [first, ...more] = piece.cards;
@@ -38,19 +38,19 @@ function SectionText({ card }: { readonly card: string }) {
   const { heading: _, ...rest } = first!;
   const isOneRun = piece.cards.flatMap(({ runs = [] }) => runs).length === 1;
   return (
-    <WithWords lesson={lesson} parts={lessonParts}>
+    <LessonContentLoader lesson={lesson} parts={lessonParts}>
       {() => <Cards cards={[rest, ...more]} isOnStage={isOneRun} />}
-    </WithWords>
+    </LessonContentLoader>
   );
 }
 
 /** Loads the lesson section that a string card refers to. Undefined until it has loaded. */
-export function usePiece(card: CustomCard | string | undefined): FoundPiece | undefined {
-  const [found, setFound] = useState<{ readonly card: string; readonly piece: FoundPiece | undefined }>();
+export function useLessonSection(card: CustomCard | string | undefined): ResolvedSection | undefined {
+  const [found, setFound] = useState<{ readonly card: string; readonly piece: ResolvedSection | undefined }>();
   useEffect(() => {
     if (typeof card !== 'string') return;
-    return keepTrying(
-      () => pieceOf(card),
+    return retryWithBackoff(
+      () => loadSection(card),
       (piece) => setFound({ card, piece }),
     );
   }, [card]);

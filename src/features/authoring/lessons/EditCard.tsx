@@ -5,16 +5,16 @@ import {
   MAX_LESSON_TEXT_LENGTHS,
 } from '../../../simulation/scenarios/customLesson.ts';
 import { Button } from '../../../ui/index.ts';
-import { visible } from '../plain.ts';
-import { usePiece } from './CardText.tsx';
+import { replaceControlCharacters } from '../plain.ts';
+import { useLessonSection } from './CardText.tsx';
 import styles from './Own.module.css';
-import { asOwnCards } from './pieces.ts';
+import { toCustomCards } from './pieces.ts';
 
 /**
  * Editor for the current card. `onWrite` receives the card after a text edit. `onChange` receives the new list of cards
  * and the current card's index in it.
  */
-export function EditCard({
+export function CardEditor({
   cards,
   at,
   runHere,
@@ -28,8 +28,8 @@ export function EditCard({
   readonly onChange: (cards: CustomLesson['cards'], at: number) => void;
 }) {
   const card = cards[at]!;
-  const found = usePiece(card);
-  const editableCards = found && asOwnCards(found);
+  const found = useLessonSection(card);
+  const editableCards = found && toCustomCards(found);
   const move = (offset: number) => {
     onChange(cards.toSpliced(at, 1).toSpliced(at + offset, 0, card), at + offset);
     // Moving the card remounts its buttons, so restore the focus.
@@ -81,7 +81,7 @@ function CardTextFields({
     const { [key]: _, ...rest } = card;
     // A text-only card must not become empty.
     if (value !== '' || key !== 'say' || card.run !== undefined)
-      onChange(value === '' ? rest : { ...card, [key]: visible(value) });
+      onChange(value === '' ? rest : { ...card, [key]: replaceControlCharacters(value) });
   };
   const field = (key: TextField, label: string) => (
     <label className={styles.field}>

@@ -1,17 +1,17 @@
 import { useState } from 'react';
 import { Button, PlusIcon, Select } from '../../../ui/index.ts';
-import { pieces } from '../../../worlds/pieces.prepared.ts';
+import { reusableSections } from '../../../worlds/pieces.prepared.ts';
 
 const NONE = '';
 const ALL = '*';
 
 /** Adds one section of a built-in workshop, or all its core sections, to the custom lesson. */
-export function FromWorkshop({ onTake }: { readonly onTake: (cards: readonly string[]) => void }) {
+export function SectionPicker({ onTake }: { readonly onTake: (cards: readonly string[]) => void }) {
   // Arrow keys change a select's value, so only the button adds the selection.
   const [value, setValue] = useState(NONE);
   const add = () => {
     const [id, sectionId] = value.split('/');
-    const workshop = pieces.find(({ lesson }) => lesson === id);
+    const workshop = reusableSections.find(({ lesson }) => lesson === id);
     if (workshop === undefined) return;
     const coreSections = workshop.pieces.filter(({ isDeeper }) => !isDeeper);
     setValue(NONE);
@@ -25,7 +25,7 @@ export function FromWorkshop({ onTake }: { readonly onTake: (cards: readonly str
         value={value}
         options={[
           { value: NONE, label: 'From a workshop …' },
-          ...pieces.flatMap(({ lesson, number, pieces: sections }) => {
+          ...reusableSections.flatMap(({ lesson, number, pieces: sections }) => {
             const group = `Workshop ${number}`;
             return [
               { value: `${lesson}/${ALL}`, label: `All of Workshop ${number}`, group },

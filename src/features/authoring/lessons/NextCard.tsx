@@ -4,12 +4,12 @@ import { useLessonPosition } from '../../../state/lessonPosition.ts';
 import { useStored } from '../../../state/storage.ts';
 import { Button, ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
 import { setOpenDrawer } from '../../panels/drawerStore.ts';
-import { useTheSession } from '../../panels/useSession.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
 import { openCard } from './cards.ts';
 
 /** Button next to the answer that advances to the next card of a custom lesson. */
-export default function NextCard() {
-  const session = useTheSession();
+export default function NextCardButton() {
+  const session = useSessionStore();
   const position = useLessonPosition();
   const isPhone = useIsPhone();
   const saved = useStored(readLessons).find(({ key }) => key === position?.key);

@@ -1,22 +1,22 @@
 import { useEffect, useRef, useState } from 'react';
-import { isFromLink, type KeptLesson } from '../../../state/kept.ts';
+import { isFromLink, type SavedLesson } from '../../../state/kept.ts';
 import { setLessonPosition } from '../../../state/lessonPosition.ts';
 import { Button, ChevronLeftIcon, PlayIcon, PlusIcon, Select, StatusLine, useIsPhone } from '../../../ui/index.ts';
 import { UndoIcon } from '../../panels/actionIcons.tsx';
 import { setOpenDrawer } from '../../panels/drawerStore.ts';
-import { useSession, useTheSession } from '../../panels/useSession.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { AuthorTools } from './AuthorTools.tsx';
-import { cardOf } from './cards.ts';
-import { EditCard } from './EditCard.tsx';
-import { FromWorkshop } from './FromWorkshop.tsx';
+import { createCustomCard } from './cards.ts';
+import { CardEditor } from './EditCard.tsx';
+import { SectionPicker } from './FromWorkshop.tsx';
 import styles from './Own.module.css';
-import { OwnHead, OwnList } from './OwnList.tsx';
-import { type OwnWork, useOwnLesson } from './useOwnLesson.ts';
+import { CustomLessonHeader, CustomCardList } from './OwnList.tsx';
+import { type CustomLessonEditor, useCustomLessonEditor } from './useOwnLesson.ts';
 
 /** Sidebar for reading or editing a custom lesson. */
-export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
-  const work = useOwnLesson();
-  const { kept, here, isOwn, said, before, undo, deleted, bringBack } = work;
+export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void }) {
+  const work = useCustomLessonEditor();
+  const { lessons: kept, current: here, isOwn, status: said, before, undo, deleted, restoreDeleted: bringBack } = work;
   const undoButtonRef = useRef<HTMLButtonElement>(null);
   // If the clicked button has been removed, move the focus to the undo button.
   useEffect(() => {
@@ -51,7 +51,7 @@ export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
           </p>
         </>
       ) : (
-        <OwnHead lesson={here.lesson} />
+        <CustomLessonHeader lesson={here.lesson} />
       )}
       <CardListEditor work={work} />
       {isOwn && here && <AuthorTools work={work} />}
@@ -78,12 +78,12 @@ export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Labels imported lessons, which may have the same title as the user's original. */
-const getLessonLabel = (kept: KeptLesson): string =>
+const getLessonLabel = (kept: SavedLesson): string =>
   isFromLink(kept) ? `${kept.lesson.title} (from ${kept.lesson.by ?? 'a link'})` : kept.lesson.title;
 
 /** The card list, with editing controls if the user is the author. */
-function CardListEditor({ work: { here, card, isOwn, open, change, changeCards } }: { readonly work: OwnWork }) {
-  const session = useTheSession();
+function CardListEditor({ work: { current: here, card, isOwn, open, change, changeCards } }: { readonly work: CustomLessonEditor }) {
+  const session = useSessionStore();
   const isPhone = useIsPhone();
   const scenario = useSession((state) => state.scenario);
   /** Index of the card being edited. */
@@ -100,14 +100,14 @@ function CardListEditor({ work: { here, card, isOwn, open, change, changeCards }
   return (
     <>
       {here && (
-        <OwnList lesson={here.lesson} current={card} onOpen={open}>
+        <CustomCardList lesson={here.lesson} current={card} onOpen={open}>
           {card !== undefined && (
             <>
               {isOwn && editingIndex === card && (
-                <EditCard
+                <CardEditor
                   cards={cards}
                   at={card}
-                  runHere={() => cardOf(session.getState().scenario)}
+                  runHere={() => createCustomCard(session.getState().scenario)}
                   onWrite={(next) => change({ cards: cards.with(card, next) }, card)}
                   onChange={(next, at) => {
                     setEditingIndex(at);
@@ -151,17 +151,17 @@ function CardListEditor({ work: { here, card, isOwn, open, change, changeCards }
               </div>
             </>
           )}
-        </OwnList>
+        </CustomCardList>
       )}
       {isOwn && (
         <div className={styles.buttons}>
-          <Button size="small" icon={<PlusIcon />} onClick={() => insertCard(cardOf(scenario))}>
+          <Button size="small" icon={<PlusIcon />} onClick={() => insertCard(createCustomCard(scenario))}>
             Add this run
           </Button>
           <Button size="small" onClick={() => insertCard({ say: 'Your words' })}>
             Add words
           </Button>
-          <FromWorkshop onTake={(more) => changeCards(cards.toSpliced((card ?? cards.length) + 1, 0, ...more), card)} />
+          <SectionPicker onTake={(more) => changeCards(cards.toSpliced((card ?? cards.length) + 1, 0, ...more), card)} />
         </div>
       )}
     </>

@@ -1,14 +1,14 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { CustomCard, CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
 import { cx } from '../../../ui/index.ts';
-import { keepTrying } from '../../../ui/keepTrying.ts';
-import { Author } from '../Author.tsx';
+import { retryWithBackoff } from '../../../ui/keepTrying.ts';
+import { Byline } from '../Author.tsx';
 import { CardText } from './CardText.tsx';
-import { type Head, headOf } from './cards.ts';
+import { type CardSummary, loadCardSummary } from './cards.ts';
 import styles from './Own.module.css';
 
 /** The ordered cards of a custom lesson. The author's text is never rendered as HTML. */
-export function OwnList({
+export function CustomCardList({
   lesson,
   current,
   onOpen,
@@ -74,18 +74,18 @@ function getIntroduction(card: CustomCard | string): CustomCard | undefined {
   return rest;
 }
 
-function useCardSummaries({ cards }: CustomLesson): readonly Head[] {
-  const [summaries, setSummaries] = useState<readonly Head[]>([]);
-  useEffect(() => keepTrying(() => Promise.all(cards.map(headOf)), setSummaries), [cards]);
+function useCardSummaries({ cards }: CustomLesson): readonly CardSummary[] {
+  const [summaries, setSummaries] = useState<readonly CardSummary[]>([]);
+  useEffect(() => retryWithBackoff(() => Promise.all(cards.map(loadCardSummary)), setSummaries), [cards]);
   return summaries;
 }
 
 /** The lesson's title and byline. */
-export function OwnHead({ lesson: { title, by } }: { readonly lesson: CustomLesson }) {
+export function CustomLessonHeader({ lesson: { title, by } }: { readonly lesson: CustomLesson }) {
   return (
     <header>
       <h2 className={styles.title}>{title}</h2>
-      <Author by={by} />
+      <Byline by={by} />
     </header>
   );
 }

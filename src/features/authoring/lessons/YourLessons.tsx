@@ -1,13 +1,13 @@
 import { readLessons } from '../../../state/kept.ts';
 import { useStored } from '../../../state/storage.ts';
-import { Author } from '../Author.tsx';
+import { Byline } from '../Author.tsx';
 
 /** Lists the custom lessons saved in this browser, for the start page. */
-export default function YourLessons() {
+export default function SavedLessons() {
   return useStored(readLessons).map(({ key, lesson: { title, by } }) => (
     <div key={key}>
       <a href={`#/lesson?kept=${encodeURIComponent(key)}`}>{title}</a>
-      <Author by={by} />
+      <Byline by={by} />
     </div>
   ));
 }

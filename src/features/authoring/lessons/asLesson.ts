@@ -5,15 +5,15 @@ import {
   linkToLesson,
   withoutPresenterNotes,
 } from '../../../simulation/scenarios/customLesson.ts';
-import type { KeptLesson } from '../../../state/kept.ts';
-import { toOwnLessonId } from '../../../state/lessonPosition.ts';
-import { headOf, ownRun } from './cards.ts';
-import { pieceOf } from './pieces.ts';
+import type { SavedLesson } from '../../../state/kept.ts';
+import { toCustomLessonId } from '../../../state/lessonPosition.ts';
+import { loadCardSummary, toCardRun } from './cards.ts';
+import { loadSection } from './pieces.ts';
 
 /** Converts a custom card to the card format of the built-in lessons. */
-export function cardsOf({ run, say, after, notes }: CustomCard, by?: string): readonly Card[] {
+export function toLessonCards({ run, say, after, notes }: CustomCard, by?: string): readonly Card[] {
   return [
-    { isTheirs: true, ...(say && { say }), ...(run && { runs: [ownRun(run, by)] }), ...(notes && { notes }) },
+    { isTheirs: true, ...(say && { say }), ...(run && { runs: [toCardRun(run, by)] }), ...(notes && { notes }) },
     ...(after === undefined ? [] : [{ isTheirs: true as const, waits: true as const, say: after }]),
   ];
 }
@@ -22,17 +22,17 @@ export function cardsOf({ run, say, after, notes }: CustomCard, by?: string): re
  * The content of a custom lesson, including imported sections. `placeOf` maps each card to the index of the custom card
  * it came from.
  */
-export type OwnWords = LessonContent & { readonly placeOf: ReadonlyMap<Card, number> };
+export type CustomLessonContent = LessonContent & { readonly placeOf: ReadonlyMap<Card, number> };
 
-async function loadCustomContent({ cards, by }: CustomLesson): Promise<OwnWords> {
+async function loadCustomContent({ cards, by }: CustomLesson): Promise<CustomLessonContent> {
   const from = new Map<Card, LessonContent>();
   const placeOf = new Map<Card, number>();
   const all = await Promise.all(
     cards.map(async (card, index) => {
-      const { title } = await headOf(card);
-      const found = typeof card === 'string' ? await pieceOf(card) : undefined;
+      const { title } = await loadCardSummary(card);
+      const found = typeof card === 'string' ? await loadSection(card) : undefined;
       const customCard = typeof card === 'string' ? { run: { preset: card.split('/')[1]! } } : card;
-      const [first, ...more] = found?.piece.cards ?? cardsOf(customCard, by);
+      const [first, ...more] = found?.piece.cards ?? toLessonCards(customCard, by);
       // Text-only cards continue under the previous heading.
       const hasHeading = found !== undefined || customCard.run !== undefined;
       const shown = [hasHeading ? { ...first, heading: title } : first!, ...more];
@@ -58,11 +58,11 @@ async function loadCustomContent({ cards, by }: CustomLesson): Promise<OwnWords>
 const lessonCache = new WeakMap<CustomLesson, Lesson>();
 
 /** Adapts a custom lesson to a one-stage `Lesson`, so that the presenter, notes and participant views can show it. */
-export function asLesson({ key, lesson }: KeptLesson): Lesson {
+export function adaptCustomLesson({ key, lesson }: SavedLesson): Lesson {
   const cached = lessonCache.get(lesson);
-  if (cached?.id === toOwnLessonId(key)) return cached;
+  if (cached?.id === toCustomLessonId(key)) return cached;
   const adapted: Lesson = {
-    id: toOwnLessonId(key),
+    id: toCustomLessonId(key),
     world: '',
     number: 0,
     title: lesson.title,

@@ -9,10 +9,10 @@ import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import { parseScenarioText } from '../../../simulation/scenarios/scenarioFile.ts';
 import type { Checked, Json } from '../../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../../simulation/scenarios/validation.ts';
-import { keyOfLink, keyOfSite, readLessons } from '../../../state/kept.ts';
+import { getLinkLessonKey, getSiteLessonKey, readLessons } from '../../../state/kept.ts';
 
 /** The lesson that a URL requests, and its storage key. */
-export type AskedLesson = { readonly key: string; readonly read: Checked<CustomLesson> };
+export type RequestedLesson = { readonly key: string; readonly read: Checked<CustomLesson> };
 
 const serialize = (lesson: CustomLesson) => sortedJson(lesson as unknown as Json);
 const isSameLesson = (a: CustomLesson, b: CustomLesson) => serialize(a) === serialize(b);
@@ -21,7 +21,7 @@ const isSameLesson = (a: CustomLesson, b: CustomLesson) => serialize(a) === seri
  * Reads the lesson from the URL, or from storage if the URL has only a key (a lesson too long for a link is opened as a
  * file).
  */
-function readLessonFromUrl(query: URLSearchParams): AskedLesson {
+function readLessonFromUrl(query: URLSearchParams): RequestedLesson {
   const savedKey = query.get('kept');
   const all = readLessons();
   const local = all.find(({ key }) => key === savedKey);
@@ -34,12 +34,12 @@ function readLessonFromUrl(query: URLSearchParams): AskedLesson {
       ({ lesson }) => isSameLesson(lesson, read.value) || isSameLesson(withoutPresenterNotes(lesson), read.value),
     );
   // Prefer the saved copy, which also has the presenter notes.
-  return original ? { key: original.key, read: accept(original.lesson) } : { key: keyOfLink(query), read };
+  return original ? { key: original.key, read: accept(original.lesson) } : { key: getLinkLessonKey(query), read };
 }
 
 /** Fetches a lesson that the site's operator has put in its `lessons` folder. */
-async function fetchSiteLesson(name: string): Promise<AskedLesson> {
-  const key = keyOfSite(name);
+async function fetchSiteLesson(name: string): Promise<RequestedLesson> {
+  const key = getSiteLessonKey(name);
   const file = `lessons/${encodeURIComponent(name)}.json`;
   const response = await fetch(new URL(file, document.baseURI)).catch(() => undefined);
   // Some servers answer a missing file with the app's HTML page.
@@ -51,9 +51,9 @@ async function fetchSiteLesson(name: string): Promise<AskedLesson> {
 }
 
 /** Returns undefined while the lesson is loading. */
-export function useAskedLesson(query: URLSearchParams, name: string | undefined): AskedLesson | undefined {
+export function useRequestedLesson(query: URLSearchParams, name: string | undefined): RequestedLesson | undefined {
   const local = useMemo(() => (name === undefined ? readLessonFromUrl(query) : undefined), [query, name]);
-  const [found, setFound] = useState<AskedLesson>();
+  const [found, setFound] = useState<RequestedLesson>();
   useEffect(() => {
     if (name === undefined) return;
     let isCancelled = false;
@@ -62,5 +62,5 @@ export function useAskedLesson(query: URLSearchParams, name: string | undefined)
       isCancelled = true;
     };
   }, [name]);
-  return local ?? (name !== undefined && found?.key === keyOfSite(name) ? found : undefined);
+  return local ?? (name !== undefined && found?.key === getSiteLessonKey(name) ? found : undefined);
 }

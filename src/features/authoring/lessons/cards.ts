@@ -5,32 +5,32 @@ import type { JsonObject } from '../../../simulation/scenarios/json.ts';
 import { diffFromPreset } from '../../../simulation/scenarios/scenario.ts';
 import type { StageView } from '../../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { readableLinkOf } from '../../../state/address.ts';
-import { loadCatalogue, presetHere } from '../../../state/catalogues.ts';
+import { createVerifiedLink } from '../../../state/address.ts';
+import { loadCatalogue, getLoadedPreset } from '../../../state/catalogues.ts';
 import { type LessonPosition, setLessonPosition } from '../../../state/lessonPosition.ts';
 import { longRuns } from '../../../state/longRuns.ts';
-import { pieces } from '../../../worlds/pieces.prepared.ts';
-import { worldOfPreset } from '../../../worlds/worldIndex.ts';
-import { loadRun } from '../../lessons/parts/cardRun.ts';
-import { pieceOf } from './pieces.ts';
+import { reusableSections } from '../../../worlds/pieces.prepared.ts';
+import { getWorldIdOfPreset } from '../../../worlds/worldIndex.ts';
+import { loadCardScenario } from '../../lessons/parts/cardRun.ts';
+import { loadSection } from './pieces.ts';
 
 /** The card's run, or undefined if it has none. */
 async function loadCardRun(card: CustomCard | string, by?: string): Promise<CardRun | undefined> {
-  if (typeof card === 'object') return card.run && ownRun(card.run, by);
-  const found = await pieceOf(card);
+  if (typeof card === 'object') return card.run && toCardRun(card.run, by);
+  const found = await loadSection(card);
   // A preset need not belong to any lesson section.
   return found === undefined ? { preset: card.split('/')[1]! } : found.piece.cards.flatMap(({ runs = [] }) => runs)[0];
 }
 
 /** A run without an author inherits the lesson's. */
-export const ownRun = (own: JsonObject, by: string | undefined): CardRun => ({
+export const toCardRun = (own: JsonObject, by: string | undefined): CardRun => ({
   preset: typeof own.preset === 'string' ? own.preset : '',
   own: by === undefined ? own : { by, ...own },
 });
 
 /** Creates a card for the scenario, stored as a diff from its preset if it has one. */
-export function cardOf(scenario: Scenario): CustomCard {
-  const preset = presetHere(scenario.preset);
+export function createCustomCard(scenario: Scenario): CustomCard {
+  const preset = getLoadedPreset(scenario.preset);
   const { format: _, ...whole } = scenario;
   const run = preset
     ? { preset: preset.preset, seed: scenario.seed, ...diffFromPreset(scenario, preset) }
@@ -39,7 +39,7 @@ export function cardOf(scenario: Scenario): CustomCard {
 }
 
 /** What the card list shows of a card. */
-export type Head = {
+export type CardSummary = {
   readonly title: string;
   readonly question?: string | undefined;
   readonly run?: CardRun | undefined;
@@ -54,17 +54,17 @@ function getExcerpt(say: string): string {
   return text.length > MAX_TITLE_LENGTH ? `${text.slice(0, MAX_TITLE_LENGTH - 2).trimEnd()} …` : text;
 }
 
-export async function headOf(card: CustomCard | string): Promise<Head> {
+export async function loadCardSummary(card: CustomCard | string): Promise<CardSummary> {
   const run = await loadCardRun(card);
   const sectionTitle = typeof card === 'string' ? getSectionTitle(card) : undefined;
   if (run === undefined) return { title: sectionTitle ?? getExcerpt((card as CustomCard).say ?? '') };
   const { preset, own = {} } = run;
   const { title, question } = own;
   // Only built-in presets have a catalogue to load.
-  const world = worldOfPreset(preset);
+  const world = getWorldIdOfPreset(preset);
   // If the world can't be loaded, the scenario's id stands in for its title.
   if (world !== undefined) await loadCatalogue(world).catch(() => {});
-  const builtIn = presetHere(preset);
+  const builtIn = getLoadedPreset(preset);
   return {
     run,
     title: sectionTitle ?? (typeof title === 'string' ? title : (builtIn?.title ?? preset)),
@@ -74,7 +74,7 @@ export async function headOf(card: CustomCard | string): Promise<Head> {
 
 function getSectionTitle(card: string): string | undefined {
   const [lesson, id] = card.split('/');
-  return pieces.find((one) => one.lesson === lesson)?.pieces.find((one) => one.id === id)?.title;
+  return reusableSections.find((one) => one.lesson === lesson)?.pieces.find((one) => one.id === id)?.title;
 }
 
 /**
@@ -110,18 +110,18 @@ export async function openCard(
   const nearest = await findNearestRun(lesson, place.card);
   const isAlreadyOpen =
     from !== undefined && nearest.of !== place.card && (await findNearestRun(lesson, from)).of === nearest.of;
-  const checked = isAlreadyOpen ? undefined : await loadRun(nearest.run);
+  const checked = isAlreadyOpen ? undefined : await loadCardScenario(nearest.run);
   // The user navigated elsewhere while the run was loading.
   if (requestId !== latestRequestId || initialHash !== location.hash) return undefined;
   if (checked === undefined) setLessonPosition(place);
   else if (!checked.ok) return checked.problem.sentence;
-  else openRun(checked.value, { ...place, isRead: nearest.of !== place.card }, nearest.run.view);
+  else openLessonRun(checked.value, { ...place, isRead: nearest.of !== place.card }, nearest.run.view);
   return undefined;
 }
 
 /** Opens a scenario as the given card of a lesson. */
-export function openRun(scenario: Scenario, place: LessonPosition, stageView?: StageView): void {
-  const link = readableLinkOf(scenario, { stageView });
+export function openLessonRun(scenario: Scenario, place: LessonPosition, stageView?: StageView): void {
+  const link = createVerifiedLink(scenario, { stageView });
   if (link === undefined) longRuns.open(scenario);
   else location.hash = link;
   setLessonPosition(place);

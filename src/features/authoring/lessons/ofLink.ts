@@ -1,32 +1,32 @@
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import type { PresenterLocation } from '../../../live-protocol/messages.ts';
 import { readLesson } from '../../../simulation/scenarios/customLesson.ts';
-import { isFromWall, type KeptLesson, keepLesson, keyOfLink, keyOfWall } from '../../../state/kept.ts';
+import { isPresenterLessonKey, type SavedLesson, saveLesson, getLinkLessonKey, getPresenterLessonKey } from '../../../state/kept.ts';
 import { getLessonPosition, type LessonPosition, setLessonPosition } from '../../../state/lessonPosition.ts';
-import { asLesson } from './asLesson.ts';
+import { adaptCustomLesson } from './asLesson.ts';
 
 type PresentedLesson = NonNullable<PresenterLocation['own']>;
 
-const cache = new Map<string, KeptLesson | undefined>();
+const cache = new Map<string, SavedLesson | undefined>();
 
 const parseQuery = (link: string) => new URLSearchParams(link.slice(link.indexOf('?') + 1));
 
 /** Parses a custom lesson's link, with caching. Returns undefined if the link is invalid. */
-function parseLessonLink(link: string): KeptLesson | undefined {
+function parseLessonLink(link: string): SavedLesson | undefined {
   if (!cache.has(link)) {
     const query = parseQuery(link);
     const lesson = readLesson(query);
     // Bound the cache: the link changes with every keystroke while the author edits.
     if (cache.size > 10) cache.clear();
-    cache.set(link, lesson.ok ? { key: keyOfLink(query), lesson: lesson.value } : undefined);
+    cache.set(link, lesson.ok ? { key: getLinkLessonKey(query), lesson: lesson.value } : undefined);
   }
   return cache.get(link);
 }
 
 /** The presenter's custom lesson, for the notes page. */
-export function ownOnWall(link: string): Lesson | undefined {
+export function getPresentedLesson(link: string): Lesson | undefined {
   const saved = parseLessonLink(link);
-  return saved && asLesson(saved);
+  return saved && adaptCustomLesson(saved);
 }
 
 /** The last saved link of each presented lesson, by storage key. */
@@ -36,10 +36,10 @@ const savedLinks = new Map<string, string>();
  * Moves a participant to the presenter's card, and saves the latest version of the lesson on their device. A
  * participant who is in a lesson of their own stays there: `before` is their previous position.
  */
-export function followOwn(presented: PresentedLesson | undefined, before: LessonPosition | undefined): void {
+export function followCustomLesson(presented: PresentedLesson | undefined, before: LessonPosition | undefined): void {
   const current = getLessonPosition();
   const position = current ?? before;
-  if (position !== undefined && !isFromWall(position.key)) {
+  if (position !== undefined && !isPresenterLessonKey(position.key)) {
     // The presenter's next run changed the URL, which cleared the position.
     if (current === undefined) setLessonPosition(position);
     return;
@@ -49,8 +49,8 @@ export function followOwn(presented: PresentedLesson | undefined, before: Lesson
     if (current) setLessonPosition(undefined);
     return;
   }
-  const key = keyOfWall(presented.id);
-  if (savedLinks.get(key) !== presented.link) keepLesson({ key, lesson: saved.lesson });
+  const key = getPresenterLessonKey(presented.id);
+  if (savedLinks.get(key) !== presented.link) saveLesson({ key, lesson: saved.lesson });
   savedLinks.set(key, presented.link);
   if (current?.key !== key || current.card !== presented.card) setLessonPosition({ key, card: presented.card });
 }

@@ -3,17 +3,17 @@ import { formatScenarioValue, parseValueReference } from '../../../curriculum/sc
 import { getLessonSections, type LessonSection } from '../../../curriculum/sections.ts';
 import type { CustomCard } from '../../../simulation/scenarios/customLesson.ts';
 import type { JsonObject } from '../../../simulation/scenarios/json.ts';
-import { presetHere } from '../../../state/catalogues.ts';
+import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { lessons } from '../../../worlds/lessons.ts';
 import { getLessonText } from '../../lessons/words.ts';
 
 /** A section of a built-in lesson, with that lesson and its content. */
-export type FoundPiece = { readonly lesson: Lesson; readonly words: LessonContent; readonly piece: LessonSection };
+export type ResolvedSection = { readonly lesson: Lesson; readonly words: LessonContent; readonly piece: LessonSection };
 
 /**
  * Loads the section that a reference such as `04-consensus/partition-3-2` names. Returns undefined if there is none.
  */
-export async function pieceOf(card: string): Promise<FoundPiece | undefined> {
+export async function loadSection(card: string): Promise<ResolvedSection | undefined> {
   const [id, name] = card.split('/');
   const lesson = lessons.find((one) => one.id === id);
   if (lesson === undefined) return undefined;
@@ -31,7 +31,7 @@ const VALUE_REFERENCE_PATTERN = /\{([\w.-]+(?: as \w+)?)\}/g;
 function toEditableMarkup(text: string, ownPreset: string | undefined): string {
   return text.replace(LINK_PATTERN, '$1').replace(VALUE_REFERENCE_PATTERN, (match, reference) => {
     const { preset, of, as } = parseValueReference(reference);
-    const scenario = presetHere(preset ?? ownPreset);
+    const scenario = getLoadedPreset(preset ?? ownPreset);
     if (preset === undefined || preset === ownPreset)
       return `{${of.replace(/^parameters\./, '')}${as ? ` as ${as}` : ''}}`;
     return (scenario && formatScenarioValue(scenario, of, as)) ?? match;
@@ -51,7 +51,7 @@ const toCustomRun = ({ preset, parameters, seed, rule }: CardRun, title: string 
 /**
  * Converts a section to editable custom cards. Returns undefined if it uses features that only built-in lessons have.
  */
-export function asOwnCards({ words, piece }: FoundPiece): readonly CustomCard[] | undefined {
+export function toCustomCards({ words, piece }: ResolvedSection): readonly CustomCard[] | undefined {
   // Skip question cards: the stage asks the run's question itself.
   const cards = piece.cards.filter(({ asks }) => asks === undefined);
   const runs = cards.flatMap((card) => card.runs ?? []);

@@ -3,23 +3,23 @@ import type { Session } from '../../../playback/session.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { Button } from '../../../ui/index.ts';
-import { askSaved, askWeak } from '../../panels/Hindsight/asking.ts';
-import { useTheSession } from '../../panels/useSession.ts';
-import { useLessonRoom } from '../room.ts';
-import { useScenarioOf } from './cardRun.ts';
+import { queryRepairs, queryWeakSpots } from '../../panels/Hindsight/asking.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
+import { useLessonHost } from '../room.ts';
+import { useCardScenario } from './cardRun.ts';
 import styles from './parts.module.css';
 
 /** Button that opens a run at its end and starts an analysis: what would have saved it, or where it is weak. */
-export function Ask({ ask }: { readonly ask: CardAnalysis }) {
+export function AnalysisButton({ ask }: { readonly ask: CardAnalysis }) {
   const { promise, fault = 'crash', label } = ask;
-  const scenario = useScenarioOf(ask);
-  const session = useTheSession();
-  const { onOpen } = useLessonRoom();
+  const scenario = useCardScenario(ask);
+  const session = useSessionStore();
+  const { onOpen } = useLessonHost();
   if (scenario === undefined) return null;
   const show = () => {
     // Start one microsecond early, so that playback reaches the end by itself.
     onOpen(scenario, scenario.untilMs * 1_000 - 1);
-    whenAtEnd(session, scenario, () => (promise === undefined ? askWeak(session, fault) : askSaved(session, promise)));
+    whenAtEnd(session, scenario, () => (promise === undefined ? queryWeakSpots(session, fault) : queryRepairs(session, promise)));
   };
   return (
     <Button className={styles.open} onClick={show}>

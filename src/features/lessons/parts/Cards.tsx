@@ -1,41 +1,41 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Card, CardRun, CollapsedCards, StageContent } from '../../../curriculum/lesson.ts';
-import { ReadingContext, useReading } from '../room.ts';
-import { runAt, useScenarioOf } from './cardRun.ts';
-import { Folded } from './Folded.tsx';
-import { Names } from './Names.tsx';
+import { LessonContentContext, useLessonContent } from '../room.ts';
+import { findCardRun, useCardScenario } from './cardRun.ts';
+import { Collapsible } from './Folded.tsx';
+import { TermComparison } from './Names.tsx';
 import { Notes, Question } from './Notes.tsx';
-import { Photo } from './Photo.tsx';
-import { TheirWords, Words } from './Words.tsx';
+import { PhotoUploadFigure } from './Photo.tsx';
+import { UntrustedMarkup, LessonMarkup } from './Words.tsx';
 
 /** All cards of a lesson stage, for reading. */
 export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: StageContent }) {
   return (
     <>
       <Cards cards={cards} />
-      <Deeper more={deeper} />
+      <GoDeeper more={deeper} />
     </>
   );
 }
 
 /** Optional material beyond the stage's time budget. */
-export const Deeper = ({ more }: { readonly more: readonly CollapsedCards[] }) =>
+export const GoDeeper = ({ more }: { readonly more: readonly CollapsedCards[] }) =>
   more.map(({ title, cards }) => (
-    <Folded key={title} title={`Go deeper: ${title}`}>
+    <Collapsible key={title} title={`Go deeper: ${title}`}>
       <Cards cards={cards} />
-    </Folded>
+    </Collapsible>
   ));
 
 /** A list of cards. Those that would give away a run's answer stay collapsed until the run has shown it. */
 export function Cards({ cards, run: precedingRun, isOnStage = false }: CardsProps) {
   return groupByWait(cards).map(({ waits, after, cards: group }, index) => {
     const shown = group.map((card, row) => (
-      <CardView key={row} card={card} run={runAt(cards, cards.indexOf(card)) ?? precedingRun} isOnStage={isOnStage} />
+      <CardView key={row} card={card} run={findCardRun(cards, cards.indexOf(card)) ?? precedingRun} isOnStage={isOnStage} />
     ));
     return waits === undefined ? (
       shown
     ) : (
-      <AfterRun key={index} title={whenOf(waits)} run={after ?? precedingRun}>
+      <AfterRun key={index} title={getWaitLabel(waits)} run={after ?? precedingRun}>
         {shown}
       </AfterRun>
     );
@@ -43,7 +43,7 @@ export function Cards({ cards, run: precedingRun, isOnStage = false }: CardsProp
 }
 
 export function CardNotes({ card: { notes, isTheirs } }: { readonly card: Card }) {
-  const Text = isTheirs ? TheirWords : Words;
+  const Text = isTheirs ? UntrustedMarkup : LessonMarkup;
   return (
     notes && (
       <Notes>
@@ -72,7 +72,7 @@ type RunProps = {
 type CardsProps = RunProps & { readonly cards: readonly Card[] };
 type CardProps = RunProps & { readonly card: Card };
 
-export const whenOf = (waits: NonNullable<Card['waits']>): string => (waits === true ? 'After the run' : waits);
+export const getWaitLabel = (waits: NonNullable<Card['waits']>): string => (waits === true ? 'After the run' : waits);
 
 /**
  * A custom run is matched exactly, not by preset: a lesson may have several variants of one preset, each with its own
@@ -87,11 +87,11 @@ function AfterRun({
   readonly run: CardRun | undefined;
   readonly children: ReactNode;
 }) {
-  const own = useScenarioOf(run?.own && run);
+  const own = useCardScenario(run?.own && run);
   return (
-    <Folded title={title} after={run?.own ? own : run?.preset}>
+    <Collapsible title={title} after={run?.own ? own : run?.preset}>
       {children}
-    </Folded>
+    </Collapsible>
   );
 }
 
@@ -111,11 +111,11 @@ function groupByWait(cards: readonly Card[]): readonly Group[] {
 
 /** A card without its heading and its notes. */
 export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
-  const { words: lessonContent, parts } = useReading();
+  const { words: lessonContent, parts } = useLessonContent();
   const words = lessonContent.from?.get(card) ?? lessonContent;
   const { say, isTheirs, part, question, guess, guessAgain, exercise, attack, runs = [], asks = [], more = [] } = card;
-  const run = useScenarioOf(cardRun);
-  const Text = isTheirs ? TheirWords : Words;
+  const run = useCardScenario(cardRun);
+  const Text = isTheirs ? UntrustedMarkup : LessonMarkup;
   const below = (
     <>
       {!isOnStage && runs.map((one) => <parts.Open key={`${one.preset} ${one.label}`} run={one} />)}
@@ -123,18 +123,18 @@ export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
         <parts.Ask key={`${one.preset} ${one.label}`} ask={one} />
       ))}
       {more.map(({ title, cards }) => (
-        <Folded key={title} title={title}>
+        <Collapsible key={title} title={title}>
           <Cards cards={cards} run={cardRun} />
-        </Folded>
+        </Collapsible>
       ))}
     </>
   );
   const asked = words.questions.find(({ n }) => n === question);
   return (
-    <ReadingContext value={useMemo(() => ({ words, parts }), [words, parts])}>
+    <LessonContentContext value={useMemo(() => ({ words, parts }), [words, parts])}>
       {say && <Text run={run}>{say}</Text>}
-      {part === 'photo' && <Photo />}
-      {part === 'names' && words.names && <Names {...words.names} />}
+      {part === 'photo' && <PhotoUploadFigure />}
+      {part === 'names' && words.names && <TermComparison {...words.names} />}
       {part === 'ladder' && <parts.Ladder />}
       {part === 'policies' && <parts.Policies />}
       {part === 'hundred' && words.challenge && <parts.Hundred challenge={words.challenge} />}
@@ -147,6 +147,6 @@ export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
       )}
       {attack && <parts.Attack exercise={attack} />}
       {asked ? <Question asked={asked}>{below}</Question> : below}
-    </ReadingContext>
+    </LessonContentContext>
   );
 }

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import type { RunResult } from '../../../analysis/run.ts';
 import type { Challenge } from '../../../curriculum/challenge.ts';
-import { worldOf } from '../../../state/catalogues.ts';
-import { LampGlyph } from '../../../ui/index.ts';
+import { getLoadedWorld } from '../../../state/catalogues.ts';
+import { StatusIcon } from '../../../ui/index.ts';
 import { ParameterControl } from '../../panels/Controls/ParameterControl.tsx';
-import { choose, presetOfGoal, scenarioOf, useChosen } from '../chosen.ts';
-import { runMany } from '../lab.ts';
-import { OpenScenario } from './Open.tsx';
+import { saveChallengeSetting, getGoalPreset, getGoalScenario, useChallengeSettings } from '../chosen.ts';
+import { runBatch } from '../lab.ts';
+import { OpenScenarioButton } from './Open.tsx';
 import styles from './parts.module.css';
 
 const DEBOUNCE_MS = 300;
@@ -15,10 +15,10 @@ const DEBOUNCE_MS = 300;
  * Controls for a challenge's settings. After each change, runs every goal once with its own seed and shows which checks
  * pass.
  */
-export function Choose({ challenge }: { readonly challenge: Challenge }) {
+export function ChallengeSettings({ challenge }: { readonly challenge: Challenge }) {
   const { choices, goals, readout } = challenge;
-  const settings = useChosen(challenge);
-  const world = worldOf(presetOfGoal(goals[0]!).world);
+  const settings = useChallengeSettings(challenge);
+  const world = getLoadedWorld(getGoalPreset(goals[0]!).world);
   const [met, setMet] = useState<readonly (readonly boolean[] | undefined)[]>([]);
   const [errorMessage, setErrorMessage] = useState<string>();
   useEffect(() => {
@@ -27,8 +27,8 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
     setErrorMessage(undefined);
     const runAll = async () => {
       for (const [goalIndex, goal] of challenge.goals.entries()) {
-        const scenario = scenarioOf(challenge, goal, settings);
-        await runMany(
+        const scenario = getGoalScenario(challenge, goal, settings);
+        await runBatch(
           scenario,
           [{ seed: scenario.seed, vary: {} }],
           (line) => {
@@ -61,12 +61,12 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
               parameter={parameter}
               value={settings[name] ?? parameter.default}
               changed={false}
-              onCommit={(value) => choose(challenge, name, value)}
+              onCommit={(value) => saveChallengeSetting(challenge, name, value)}
             />
           )
         );
       })}
-      {readout && <p role="status">{readout(scenarioOf(challenge, goals[0]!, settings))}</p>}
+      {readout && <p role="status">{readout(getGoalScenario(challenge, goals[0]!, settings))}</p>}
       {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
       <div className={styles.goals}>
         {goals.map((goal, goalIndex) => (
@@ -77,7 +77,7 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
                 const isMet = met[goalIndex]?.[index];
                 return (
                   <li key={check.sentence}>
-                    <LampGlyph state={isMet === undefined ? 'pending' : isMet ? 'kept' : 'broken'} />
+                    <StatusIcon state={isMet === undefined ? 'pending' : isMet ? 'kept' : 'broken'} />
                     <span>
                       {check.sentence}
                       <span className={styles.soft}>
@@ -88,7 +88,7 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
                 );
               })}
             </ul>
-            <OpenScenario scenario={scenarioOf(challenge, goal, settings)}>Watch it with these settings</OpenScenario>
+            <OpenScenarioButton scenario={getGoalScenario(challenge, goal, settings)}>Watch it with these settings</OpenScenarioButton>
           </section>
         ))}
       </div>

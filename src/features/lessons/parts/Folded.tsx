@@ -5,10 +5,10 @@ import styles from './parts.module.css';
 import { useIsAnswered } from './useIsAnswered.ts';
 
 /** Whether the enclosing section has been expanded. Exercises don't start until then. */
-export const IsUnfolded = createContext(true);
+export const ExpandedContext = createContext(true);
 
 /** A collapsed section that opens by itself once the run `after` has shown its answer. The user can open it earlier. */
-export function Folded({
+export function Collapsible({
   title,
   after,
   children,
@@ -31,7 +31,7 @@ export function Folded({
         {title}
       </summary>
       <div className={styles.unfolded}>
-        <IsUnfolded value={wasExpanded}>{children}</IsUnfolded>
+        <ExpandedContext value={wasExpanded}>{children}</ExpandedContext>
       </div>
     </details>
   );

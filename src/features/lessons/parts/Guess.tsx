@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { isString, readStored, useStored, writeStored } from '../../../state/storage.ts';
 import type { TextFieldProps } from '../room.ts';
-import { NotKept } from './NotKept.tsx';
+import { UnsavedWarning } from './NotKept.tsx';
 import styles from './parts.module.css';
 
 const getStorageKey = (id: string) => `lockstep.guess.${id}`;
@@ -32,7 +32,7 @@ export function Guess({ id, children }: TextFieldProps) {
         value={text}
         onChange={({ target }) => writeStored(getStorageKey(id), target.value === '' ? undefined : target.value)}
       />
-      <NotKept storedAs={getStorageKey(id)}>Your answer</NotKept>
+      <UnsavedWarning storedAs={getStorageKey(id)}>Your answer</UnsavedWarning>
       {live && <live.SendButton field={id} text={text} />}
     </div>
   );

@@ -2,9 +2,9 @@ import { useEffect, useRef, useState } from 'react';
 import type { RunResult } from '../../../analysis/run.ts';
 import type { Challenge, Goal } from '../../../curriculum/challenge.ts';
 import { Button, PlayIcon } from '../../../ui/index.ts';
-import { testScenarioOf, useChosen } from '../chosen.ts';
-import { runMany } from '../lab.ts';
-import { OpenScenario } from './Open.tsx';
+import { getGoalTestScenario, useChallengeSettings } from '../chosen.ts';
+import { runBatch } from '../lab.ts';
+import { OpenScenarioButton } from './Open.tsx';
 import styles from './parts.module.css';
 
 /** One goal's results: for each check, how many runs met it and the first seed that didn't. */
@@ -17,9 +17,9 @@ const createTallies = (goals: readonly Goal[]): readonly Tally[] =>
   goals.map((goal) => ({ runs: 0, checks: goal.checks.map(() => ({ met: 0 })) }));
 
 /** Runs the chosen settings with many seeds, and shows how often each check passes. */
-export function Hundred({ challenge }: { readonly challenge: Challenge }) {
+export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
   const { goals, runCount } = challenge;
-  const settings = useChosen(challenge);
+  const settings = useChallengeSettings(challenge);
   const [tallies, setTallies] = useState(() => createTallies(goals));
   const [state, setState] = useState<'idle' | 'running' | 'done'>('idle');
   const [errorMessage, setErrorMessage] = useState<string>();
@@ -42,10 +42,10 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
     setState('running');
     try {
       for (const [goalIndex, goal] of goals.entries()) {
-        const scenario = testScenarioOf(challenge, goal, settings, 1);
+        const scenario = getGoalTestScenario(challenge, goal, settings, 1);
         const variations = Array.from({ length: runCount }, (_, k) => ({ seed: k + 1, vary: {} }));
         let tally: Tally = createTallies([goal])[0]!;
-        await runMany(
+        await runBatch(
           scenario,
           variations,
           (line) => {
@@ -110,9 +110,9 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
                       <span style={{ width: `${((tally.runs - met) / runCount) * 100}%` }} />
                     </span>
                     {firstMiss !== undefined && (
-                      <OpenScenario scenario={testScenarioOf(challenge, goal, settings, firstMiss)}>
+                      <OpenScenarioButton scenario={getGoalTestScenario(challenge, goal, settings, firstMiss)}>
                         {`Watch seed ${firstMiss}, where it failed`}
-                      </OpenScenario>
+                      </OpenScenarioButton>
                     )}
                   </li>
                 );

@@ -2,7 +2,7 @@ import type { LessonContent } from '../../../curriculum/lesson.ts';
 import styles from './parts.module.css';
 
 /** Maps Lockstep's terms to those of systems that the reader may know. */
-export function Names({ pairs, beside }: NonNullable<LessonContent['names']>) {
+export function TermComparison({ pairs, beside }: NonNullable<LessonContent['names']>) {
   return (
     <dl className={styles.names}>
       {pairs.map(({ ours, theirs, is }) => (

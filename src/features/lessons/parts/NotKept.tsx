@@ -2,7 +2,7 @@ import { useIsUnsaved } from '../../../state/storage.ts';
 import styles from './parts.module.css';
 
 /** Warns if the value under a storage key could not be saved. */
-export function NotKept({ storedAs, children }: { readonly storedAs: string; readonly children: string }) {
+export function UnsavedWarning({ storedAs, children }: { readonly storedAs: string; readonly children: string }) {
   const isUnsaved = useIsUnsaved(storedAs);
   return (
     <p role="status" className={styles.unkept}>

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import type { DiscussionQuestion } from '../../../curriculum/lesson.ts';
-import { useLessonRoom } from '../room.ts';
+import { useLessonHost } from '../room.ts';
 import styles from './parts.module.css';
 
 /** Facilitator notes. Rendered only on the notes page, never for the audience. */
 export function Notes({ children }: { readonly children: ReactNode }) {
-  return useLessonRoom().notes ? <div className={styles.notes}>{children}</div> : null;
+  return useLessonHost().notes ? <div className={styles.notes}>{children}</div> : null;
 }
 
 /** A discussion question. Its note and misconception appear only on the notes page. */
@@ -16,7 +16,7 @@ export function Question({
   readonly asked: DiscussionQuestion;
   readonly children: ReactNode;
 }) {
-  const { notes } = useLessonRoom();
+  const { notes } = useLessonHost();
   return (
     <section className={styles.question} aria-label={`Question ${n}`}>
       <span className={styles.n} aria-hidden="true">

@@ -5,24 +5,24 @@ import type { StageView } from '../../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, PlayIcon } from '../../../ui/index.ts';
 import { useSession } from '../../panels/useSession.ts';
-import { useLessonRoom } from '../room.ts';
-import { useScenarioOf } from './cardRun.ts';
+import { useLessonHost } from '../room.ts';
+import { useCardScenario } from './cardRun.ts';
 import styles from './parts.module.css';
 
 /** Button that opens a card's run, paused. */
-export function Open({ run }: { readonly run: CardRun }) {
-  const scenario = useScenarioOf(run);
+export function OpenRunButton({ run }: { readonly run: CardRun }) {
+  const scenario = useCardScenario(run);
   return (
     scenario && (
-      <OpenScenario scenario={scenario} view={run.view}>
+      <OpenScenarioButton scenario={scenario} view={run.view}>
         {run.label ?? scenario.title}
-      </OpenScenario>
+      </OpenScenarioButton>
     )
   );
 }
 
 /** Button that opens a scenario, and appears pressed while that scenario is on the stage. */
-export function OpenScenario({
+export function OpenScenarioButton({
   scenario,
   view,
   size,
@@ -33,7 +33,7 @@ export function OpenScenario({
   readonly size?: 'small';
   readonly children: ReactNode;
 }) {
-  const { onOpen } = useLessonRoom();
+  const { onOpen } = useLessonHost();
   const isOpen = useSession(
     (state) => isSameScenario(state.opened, scenario) && (view === undefined || view === state.stageView),
   );

@@ -9,7 +9,7 @@ const STEPS: readonly { readonly who: string; readonly does: string }[] = [
 ];
 
 /** Illustrates the steps behind a photo upload. */
-export function Photo() {
+export function PhotoUploadFigure() {
   return (
     <figure className={styles.photo}>
       <svg viewBox="0 0 96 72" aria-hidden="true" className={styles.picture}>

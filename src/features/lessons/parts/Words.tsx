@@ -6,12 +6,12 @@ import { usePreset } from '../../../state/useCatalogue.ts';
 import { Concept } from './Concept.tsx';
 
 /** Renders a card's markup. `{placeholders}` refer to `run` unless they name another preset. */
-export function Words({ children, run }: { readonly children: string; readonly run?: Scenario | undefined }) {
+export function LessonMarkup({ children, run }: { readonly children: string; readonly run?: Scenario | undefined }) {
   return <Markup text={children} run={run} link={TrustedLink} />;
 }
 
 /** Renders user-written markup, in which links stay plain text. */
-export function TheirWords({ children, run }: { readonly children: string; readonly run?: Scenario | undefined }) {
+export function UntrustedMarkup({ children, run }: { readonly children: string; readonly run?: Scenario | undefined }) {
   return <Markup text={children} run={run} link={LiteralLink} />;
 }
 

@@ -7,22 +7,22 @@ import type { Checked, Scenario } from '../../../simulation/scenarios/types.ts';
 import { accept } from '../../../simulation/scenarios/validation.ts';
 import { loadCatalogue } from '../../../state/catalogues.ts';
 import { useCatalogue } from '../../../state/useCatalogue.ts';
-import { worldOfInput } from '../../../worlds/inputWorld.ts';
-import { worldOfPreset } from '../../../worlds/worldIndex.ts';
+import { getWorldIdFromInput } from '../../../worlds/inputWorld.ts';
+import { getWorldIdOfPreset } from '../../../worlds/worldIndex.ts';
 
 /** A custom run as input for scenario validation. */
-export const inputOf = (own: JsonObject): JsonObject => ({ format: 1, ...own });
+export const toScenarioInput = (own: JsonObject): JsonObject => ({ format: 1, ...own });
 
 /** The id of the run's world, or a validation problem. */
 function getRunWorldId({ own, preset }: CardRun): Checked<string> {
-  const world = own === undefined ? worldOfPreset(preset) : undefined;
-  return world === undefined ? worldOfInput(own ? inputOf(own) : { format: 1, preset }) : accept(world);
+  const world = own === undefined ? getWorldIdOfPreset(preset) : undefined;
+  return world === undefined ? getWorldIdFromInput(own ? toScenarioInput(own) : { format: 1, preset }) : accept(world);
 }
 
 /** Builds and validates a card's scenario from its world's catalogue. */
 function checkRun(run: CardRun, catalogue: Catalogue): Checked<Scenario> {
   const { own, preset, parameters, seed, rule } = run;
-  if (own) return checkScenario(inputOf(own), catalogue);
+  if (own) return checkScenario(toScenarioInput(own), catalogue);
   const found = findPreset(catalogue, preset);
   if (!found.ok) return found;
   return checkScenario(
@@ -37,13 +37,13 @@ function checkRun(run: CardRun, catalogue: Catalogue): Checked<Scenario> {
 }
 
 /** Loads the run's world, then builds its scenario. */
-export async function loadRun(run: CardRun): Promise<Checked<Scenario>> {
+export async function loadCardScenario(run: CardRun): Promise<Checked<Scenario>> {
   const world = getRunWorldId(run);
   return world.ok ? checkRun(run, await loadCatalogue(world.value)) : world;
 }
 
 /** Hook version of `loadCardScenario`. Undefined while the world is loading. */
-export function useRun(run: CardRun | undefined): Checked<Scenario> | undefined {
+export function useCheckedCardScenario(run: CardRun | undefined): Checked<Scenario> | undefined {
   const world = useMemo(() => run && getRunWorldId(run), [run]);
   const catalogue = useCatalogue(world?.ok ? world.value : undefined);
   return useMemo(() => {
@@ -53,11 +53,11 @@ export function useRun(run: CardRun | undefined): Checked<Scenario> | undefined 
 }
 
 /** The card's scenario, or undefined if it is loading or invalid. */
-export function useScenarioOf(run: CardRun | undefined): Scenario | undefined {
-  const checked = useRun(run);
+export function useCardScenario(run: CardRun | undefined): Scenario | undefined {
+  const checked = useCheckedCardScenario(run);
   return checked?.ok ? checked.value : undefined;
 }
 
 /** The run that a card's text refers to: its own, or the nearest before it. */
-export const runAt = (cards: readonly Card[], index: number): CardRun | undefined =>
+export const findCardRun = (cards: readonly Card[], index: number): CardRun | undefined =>
   cards.slice(0, index + 1).findLast(({ runs = [] }) => runs.length > 0)?.runs?.[0];

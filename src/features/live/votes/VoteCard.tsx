@@ -3,7 +3,7 @@ import { capitalise } from '../../../narration/wording.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import { Button, cx, isTyping } from '../../../ui/index.ts';
 import type { CastVoteQuestion } from '../../../worlds/replicated-queue/protocol/rules.ts';
-import { type QuietShow, standQuietly } from '../../panels/standQuietly.ts';
+import { type OverlayHost, positionOverlay } from '../../panels/standQuietly.ts';
 import styles from './VoteCard.module.css';
 
 /** Candidate widths, widest first. */
@@ -21,7 +21,7 @@ export function VoteCard({
   /** Render as a bottom sheet. */
   readonly isSheet?: boolean;
   /** The scene whose processes the card must not cover. Not used for a sheet. */
-  readonly show?: QuietShow | undefined;
+  readonly show?: OverlayHost | undefined;
   /** Names the voters, if they are not this page's user. */
   readonly children?: ReactNode;
   readonly onVote: (isGranted: boolean) => void;
@@ -30,7 +30,7 @@ export function VoteCard({
   const { votedFor } = me;
   const card = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (show !== undefined) standQuietly(card.current!, show, WIDTHS_REM);
+    if (show !== undefined) positionOverlay(card.current!, show, WIDTHS_REM);
   }, [show]);
   // Take the focus, unless the user is typing.
   useEffect(() => {

@@ -1,20 +1,20 @@
-import { answerQuestion, openQuestion } from '../../../playback/openQuestion.ts';
+import { answerQuestion, getOpenQuestion } from '../../../playback/openQuestion.ts';
 import { usePresenter } from '../../../state/liveSession.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import type { CastVoteQuestion } from '../../../worlds/replicated-queue/protocol/rules.ts';
-import type { QuietShow } from '../../panels/standQuietly.ts';
-import { useSession, useTheSession } from '../../panels/useSession.ts';
+import type { OverlayHost } from '../../panels/standQuietly.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { VoteCard } from './VoteCard.tsx';
 
 /**
  * Shows the open vote request in a run where people vote as the servers. The local user or the live participants answer
  * it.
  */
-export function Votes({ show }: { readonly show: QuietShow | undefined }) {
-  const session = useTheSession();
+export function Votes({ show }: { readonly show: OverlayHost | undefined }) {
+  const session = useSessionStore();
   const isPhone = useIsPhone();
   const presenter = usePresenter();
-  const question = useSession(() => openQuestion(session)) as CastVoteQuestion | undefined;
+  const question = useSession(() => getOpenQuestion(session)) as CastVoteQuestion | undefined;
   if (question === undefined) return null;
   return (
     <VoteCard {...{ question, show }} isSheet={isPhone} onVote={(isGranted) => answerQuestion(session, isGranted)}>

@@ -1,19 +1,19 @@
-import type { Mark, OffMark } from '../../../playback/types.ts';
+import type { Mark, DisabledMark } from '../../../playback/types.ts';
 import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
-import { Button, cx, formatTime, Panel, Tick } from '../../../ui/index.ts';
-import { Moments } from '../parts/Moments.tsx';
+import { Button, cx, formatTime, Panel, Checkbox } from '../../../ui/index.ts';
+import { EventList } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';
-import { useFrame, useSession, useTheSession } from '../useSession.ts';
-import { offeredActions } from './offered.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
+import { getAvailableActions } from './offered.ts';
 
 /** The Actions panel: the available actions, and those performed so far. Unticking one replays the run without it. */
 export function Actions() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const marks = useSession((state) => state.marks);
   const offMarks = useSession((state) => state.offMarks);
   const { view } = useFrame();
-  const all: (Mark | OffMark)[] = [...marks];
+  const all: (Mark | DisabledMark)[] = [...marks];
   for (const offMark of offMarks) all.splice(offMark.place, 0, offMark);
   const moments = all.map((mark, key) => {
     const { atMicros, command, own } = mark;
@@ -28,7 +28,7 @@ export function Actions() {
       level: 'action' as const,
       isOff: !isOn,
       before: (
-        <Tick
+        <Checkbox
           label={`${description} at ${formatTime(atMicros)}`}
           isLabelHidden
           checked={isOn}
@@ -42,7 +42,7 @@ export function Actions() {
   return (
     <Panel question="What should happen next?">
       <p className={shared.buttons}>
-        {offeredActions(world, view).map(({ label, sentence, command }) => (
+        {getAvailableActions(world, view).map(({ label, sentence, command }) => (
           <Button key={label} size="small" title={sentence} onClick={() => session.getState().perform(command)}>
             {label}
           </Button>
@@ -54,13 +54,13 @@ export function Actions() {
       {own.length > 0 && (
         <section className={shared.section}>
           <h3 className={shared.head}>Your actions</h3>
-          <Moments moments={own} />
+          <EventList moments={own} />
         </section>
       )}
       {others.length > 0 && (
         <details className={shared.section}>
           <summary className={shared.head}>Actions of the scenario</summary>
-          <Moments moments={others} />
+          <EventList moments={others} />
         </details>
       )}
     </Panel>

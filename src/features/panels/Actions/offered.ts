@@ -3,13 +3,13 @@ import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulati
 import type { World } from '../../../simulation/scenarios/types.ts';
 
 /** An action that is available now and needs no target. */
-export type Offered = { readonly label: string; readonly sentence: string; readonly command: Command };
+export type AvailableAction = { readonly label: string; readonly sentence: string; readonly command: Command };
 
 /**
  * The world's stage actions, its commands without required fields, and the recovery actions (heal, restart). Actions on
  * a single process are in that node's menu.
  */
-export function offeredActions(world: World, view: WorldView): readonly Offered[] {
+export function getAvailableActions(world: World, view: WorldView): readonly AvailableAction[] {
   const onStage = world.actions.flatMap((action) => {
     const command = action.kind === 'press' ? action.command(view) : undefined;
     if (action.kind !== 'press' || command === undefined) return [];
@@ -33,7 +33,7 @@ export function offeredActions(world: World, view: WorldView): readonly Offered[
       command: { do: 'restart', target: address },
     })),
   ];
-  const isFirst = ({ command }: Offered, index: number) =>
+  const isFirst = ({ command }: AvailableAction, index: number) =>
     all.findIndex((other) => JSON.stringify(other.command) === JSON.stringify(command)) === index;
   return all.filter(isFirst);
 }

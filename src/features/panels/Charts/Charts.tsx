@@ -3,8 +3,8 @@ import { layoutChart, valueAt } from '../../../scene/charts/charts.ts';
 import type { ChartSeries, MetricUnit } from '../../../simulation/metrics/metric.ts';
 import { formatDuration, formatNumber, formatShare, Panel, VisuallyHidden } from '../../../ui/index.ts';
 import shared from '../parts/shared.module.css';
-import { useJump } from '../parts/useJump.ts';
-import { useRoom } from '../parts/useRoom.ts';
+import { usePauseAndSeek } from '../parts/useJump.ts';
+import { useElementSize } from '../parts/useRoom.ts';
 import { useSession } from '../useSession.ts';
 import styles from './Charts.module.css';
 
@@ -42,8 +42,8 @@ type ChartProps = {
 };
 
 function Chart({ title, series, ghost }: ChartProps) {
-  const jump = useJump();
-  const [box, { width, text }] = useRoom();
+  const jump = usePauseAndSeek();
+  const [box, { width, fontSize: text }] = useElementSize();
   const untilMicros = useSession((state) => state.untilMicros);
   const innerWidth = Math.max(40, width - (MARGIN.left + MARGIN.right) * text);
   const innerHeight = (HEIGHT - MARGIN.top - MARGIN.bottom) * text;

@@ -2,16 +2,16 @@ import { type ReactNode, useMemo, useState } from 'react';
 import type { Json } from '../../../simulation/kernel/types.ts';
 import type { ParameterDescription, Scenario, World } from '../../../simulation/scenarios/types.ts';
 import { Button, ChevronDownIcon, ChevronRightIcon, NumberField, Panel, RestartIcon } from '../../../ui/index.ts';
-import { isShallowSame, useSession, useTheSession } from '../useSession.ts';
+import { isShallowEqual, useSession, useSessionStore } from '../useSession.ts';
 import styles from './Controls.module.css';
 import { ParameterControl } from './ParameterControl.tsx';
 
 /** The "What if?" panel: the world's parameters, with those relevant to the scenario at the top. */
 export function Controls() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const opened = useSession((state) => state.opened);
-  const values = useSession((state) => state.frame.view.parameters, isShallowSame);
+  const values = useSession((state) => state.frame.view.parameters, isShallowEqual);
   const seed = useSession((state) => state.scenario.seed);
   const featuredNames = useMemo(() => getFeaturedParameters(world, opened), [world, opened]);
   const parameters = getApplicableParameters(world, opened);

@@ -1,9 +1,9 @@
 import type { HindsightQuery } from './hindsightStore.ts';
-import { Saved } from './Saved.tsx';
+import { RepairResults } from './Saved.tsx';
 import type { HindsightProps } from './types.ts';
-import { Weak } from './Weak.tsx';
+import { WeakSpotResults } from './Weak.tsx';
 
 /** Shows the answer to a question about the whole run. */
 export default function Hindsight({ asked: query, ...props }: HindsightProps & { readonly asked: HindsightQuery }) {
-  return query.question === 'saved' ? <Saved asked={query} {...props} /> : <Weak asked={query} {...props} />;
+  return query.question === 'saved' ? <RepairResults asked={query} {...props} /> : <WeakSpotResults asked={query} {...props} />;
 }

@@ -5,11 +5,11 @@ import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { formatDuration } from '../../../ui/index.ts';
-import { besideIt } from './besideIt.ts';
+import { compareWithFix } from './besideIt.ts';
 import styles from './Hindsight.module.css';
 import type { HindsightProps } from './types.ts';
 
-export type LateChangesProps = Pick<HindsightProps, 'onOpen'> & {
+export type PartialFixBandProps = Pick<HindsightProps, 'onOpen'> & {
   readonly row: FixView;
   readonly late: PartialFixView;
   readonly run: Scenario;
@@ -21,7 +21,7 @@ export type LateChangesProps = Pick<HindsightProps, 'onOpen'> & {
  * The fading end of a band, where a fix helps only partly. A click compares both runs at their end, with the fix
  * applied at the nearest sampled time.
  */
-export function LateChanges({ row, late: { changes }, run, toFraction, onOpen }: LateChangesProps) {
+export function PartialFixBand({ row, late: { changes }, run, toFraction, onOpen }: PartialFixBandProps) {
   const from = toFraction(row.untilMicros);
   const until = toFraction(changes.at(-1)!.atMicros);
   const gradientStops = changes.map(({ atMicros, share: saved }) => {
@@ -50,7 +50,7 @@ export function LateChanges({ row, late: { changes }, run, toFraction, onOpen }:
           onClick={() => {
             const name = `${row.words}, at ${formatDuration(atMicros)}`;
             const scenario = applyInterventionAt(run, row.change, atMicros);
-            onOpen(besideIt(run, { words: name, scenario }), msToMicros(run.untilMs));
+            onOpen(compareWithFix(run, { words: name, scenario }), msToMicros(run.untilMs));
           }}
         />
       ))}

@@ -4,12 +4,12 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import { Button, formatDuration } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
-import { besideIt } from './besideIt.ts';
+import { compareWithFix } from './besideIt.ts';
 import styles from './Hindsight.module.css';
 import type { RepairQuery } from './hindsightStore.ts';
-import { LateChanges } from './LateChanges.tsx';
-import { Sheet } from './Sheet.tsx';
-import { actionLike, microsOf, triedWords } from './triedWords.ts';
+import { PartialFixBand } from './LateChanges.tsx';
+import { HindsightContainer } from './Sheet.tsx';
+import { findMatchingAction, getEntryMicros, describeRescueAttempt } from './triedWords.ts';
 import type { HindsightProps } from './types.ts';
 
 /** If a band ends after this fraction of the run, its label does not fit behind it. */
@@ -19,16 +19,16 @@ const LATE_BAND_THRESHOLD = 0.55;
  * "What would have saved it?": a row per fix, with a band for the period in which it works. Clicking a row compares
  * both runs.
  */
-export function Saved({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: RepairQuery }) {
+export function RepairResults({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: RepairQuery }) {
   const { rows, state, run, title, breaksMicros, tried: attempt } = query;
   const world = useSession((session) => session.world);
   const untilMicros = useSession((session) => session.untilMicros);
   const viewMicros = useSession((session) => session.viewMicros);
   const toFraction = (micros: Micros) => Math.min(1, micros / untilMicros);
   const latest = toFraction(Math.max(breaksMicros, ...rows.map((row) => row.untilMicros)));
-  const own = attempt && triedWords(attempt, rows, world);
+  const own = attempt && describeRescueAttempt(attempt, rows, world);
   return (
-    <Sheet
+    <HindsightContainer
       question={own?.title ?? 'What would have saved it?'}
       status={[own?.sentence, describeStatus(query)].filter(Boolean).join(' ')}
       isBusy={state === 'looking'}
@@ -49,14 +49,14 @@ export function Saved({ asked: query, isSheet, onOpen }: HindsightProps & { read
             <FixRow
               row={row}
               toFraction={toFraction}
-              own={attempt && actionLike(row, attempt)}
-              onPress={() => onOpen(besideIt(run, row), Math.max(viewMicros, breaksMicros))}
+              own={attempt && findMatchingAction(row, attempt)}
+              onPress={() => onOpen(compareWithFix(run, row), Math.max(viewMicros, breaksMicros))}
             />
-            {row.late && <LateChanges row={row} late={row.late} run={run} toFraction={toFraction} onOpen={onOpen} />}
+            {row.late && <PartialFixBand row={row} late={row.late} run={run} toFraction={toFraction} onOpen={onOpen} />}
           </li>
         ))}
       </ul>
-    </Sheet>
+    </HindsightContainer>
   );
 }
 
@@ -79,7 +79,7 @@ function FixRow({
       <span className={styles.track}>
         <span className={styles.band} style={band} aria-hidden="true" />
         {own && (
-          <span className={styles.own} style={{ '--at': toFraction(microsOf(own)) } as CSSProperties}>
+          <span className={styles.own} style={{ '--at': toFraction(getEntryMicros(own)) } as CSSProperties}>
             you
           </span>
         )}

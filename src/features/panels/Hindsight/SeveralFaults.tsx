@@ -4,7 +4,7 @@ import { getDefaultFaultMix } from '../../../analysis/randomFaults.ts';
 import type { ShrunkRun } from '../../../analysis/worker.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { Button } from '../../../ui/index.ts';
-import { askLab } from '../labWorker.ts';
+import { requestAnalysis } from '../labWorker.ts';
 import { useSession } from '../useSession.ts';
 import styles from './Hindsight.module.css';
 
@@ -17,13 +17,13 @@ type Search = {
   readonly found?: ShrunkRun;
 };
 
-export type SeveralFaultsProps = {
+export type RandomFaultSearchProps = {
   readonly run: Scenario;
   readonly onOpen: (scenario: Scenario) => void;
 };
 
 /** Offered if no single fault breaks an invariant: tries other seeds with random faults until one does. */
-export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
+export function RandomFaultSearch({ run, onOpen }: RandomFaultSearchProps) {
   const world = useSession((state) => state.world);
   const invariants = useSession((state) => state.frontier.promises);
   const mix = getDefaultFaultMix(run, world);
@@ -34,7 +34,7 @@ export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
   const trySeed = (seed: number) => {
     setSearch({ tried: seed - 1, state: 'trying' });
     const holdingIds = invariants.flatMap(({ id, verdict }) => (verdict.kind === 'broken' ? [] : [id]));
-    cancel.current = askLab({ kind: 'attack', scenario: run, promises: holdingIds, mix, seed }, (message) => {
+    cancel.current = requestAnalysis({ kind: 'attack', scenario: run, promises: holdingIds, mix, seed }, (message) => {
       cancel.current();
       if (message.kind !== 'attacked') setSearch({ tried: seed - 1, state: 'failed' });
       else if (message.short) setSearch({ tried: seed, state: 'over', found: message.short });

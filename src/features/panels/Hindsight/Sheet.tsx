@@ -1,9 +1,9 @@
 import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { CloseIcon, cx, IconButton, useEscape } from '../../../ui/index.ts';
-import { closeAsked } from './asking.ts';
+import { closeHindsight } from './asking.ts';
 import styles from './Hindsight.module.css';
 
-export type SheetProps = {
+export type HindsightContainerProps = {
   readonly question: string;
   /** A one-sentence summary of the results so far. */
   readonly status: string;
@@ -17,9 +17,9 @@ export type SheetProps = {
 };
 
 /** The container for an answer about the whole run. It is above the timeline and uses the same scale. */
-export function Sheet({ question, status, isBusy, isSheet, controls, className, style, children }: SheetProps) {
+export function HindsightContainer({ question, status, isBusy, isSheet, controls, className, style, children }: HindsightContainerProps) {
   const sheet = useRef<HTMLElement>(null);
-  useEscape(closeAsked);
+  useEscape(closeHindsight);
   useLayoutEffect(() => sheet.current!.focus({ preventScroll: true }), []);
   useTimelineAlignment(sheet, isSheet);
   return (
@@ -35,7 +35,7 @@ export function Sheet({ question, status, isBusy, isSheet, controls, className, 
         <h2>{question}</h2>
         <p role="status">{status}</p>
         {controls}
-        <IconButton label="Close" size="small" icon={<CloseIcon />} onClick={closeAsked} />
+        <IconButton label="Close" size="small" icon={<CloseIcon />} onClick={closeHindsight} />
       </header>
       {children}
     </section>

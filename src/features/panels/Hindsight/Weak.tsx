@@ -2,12 +2,12 @@ import type { CSSProperties } from 'react';
 import type { SingleFault } from '../../../analysis/hindsight/singleFault.ts';
 import type { VulnerabilityStripView, VulnerablePeriodView } from '../../../analysis/hindsight/stripView.ts';
 import { formatDuration, formatShare, Segmented } from '../../../ui/index.ts';
-import { useSession, useTheSession } from '../useSession.ts';
-import { askWeak } from './asking.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
+import { queryWeakSpots } from './asking.ts';
 import styles from './Hindsight.module.css';
 import type { WeakSpotQuery } from './hindsightStore.ts';
-import { SeveralFaults } from './SeveralFaults.tsx';
-import { Sheet } from './Sheet.tsx';
+import { RandomFaultSearch } from './SeveralFaults.tsx';
+import { HindsightContainer } from './Sheet.tsx';
 import type { HindsightProps } from './types.ts';
 
 const FAULTS: readonly { readonly value: SingleFault; readonly label: string }[] = [
@@ -23,12 +23,12 @@ const LEAD_IN_MICROS = 500_000;
  * "Where is it weak?": a strip per process, red where a single fault breaks an invariant. Clicking a red period plays
  * that run.
  */
-export function Weak({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
+export function WeakSpotResults({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
   const { fault, strips, state, run } = query;
-  const session = useTheSession();
+  const session = useSessionStore();
   const untilMicros = useSession(({ untilMicros }) => untilMicros);
   return (
-    <Sheet
+    <HindsightContainer
       question="Where is it weak?"
       status={describeStatus(query)}
       isBusy={state === 'looking'}
@@ -39,7 +39,7 @@ export function Weak({ asked: query, isSheet, onOpen }: HindsightProps & { reado
           hideLabel
           options={FAULTS}
           value={fault}
-          onChange={(next) => askWeak(session, next)}
+          onChange={(next) => queryWeakSpots(session, next)}
         />
       }
     >
@@ -61,8 +61,8 @@ export function Weak({ asked: query, isSheet, onOpen }: HindsightProps & { reado
           </li>
         ))}
       </ul>
-      {state === 'over' && !hasWeakSpots(query) && <SeveralFaults run={run} onOpen={onOpen} />}
-    </Sheet>
+      {state === 'over' && !hasWeakSpots(query) && <RandomFaultSearch run={run} onOpen={onOpen} />}
+    </HindsightContainer>
   );
 }
 

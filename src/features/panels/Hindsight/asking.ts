@@ -1,10 +1,10 @@
 import type { SingleFault } from '../../../analysis/hindsight/singleFault.ts';
 import type { Session } from '../../../playback/session.ts';
-import { withTargetsOf } from '../../../playback/targets.ts';
+import { withResolvedTargets } from '../../../playback/targets.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { askOwnLab } from '../labWorker.ts';
+import { requestDedicatedAnalysis } from '../labWorker.ts';
 import { closeWhy } from '../whyStore.ts';
 import {
   getHindsightQuery,
@@ -20,7 +20,7 @@ let cancelQuery = () => {};
  * Pauses the run and asks which single changes would have kept a broken invariant. With `isPrefetch`, it only starts
  * the search in the background.
  */
-export function askSaved(session: Session, invariantId: string, isPrefetch = false): void {
+export function queryRepairs(session: Session, invariantId: string, isPrefetch = false): void {
   const { frontier } = session.getState();
   const status = frontier.promises.find(({ id }) => id === invariantId);
   if (status?.verdict.kind !== 'broken') return;
@@ -29,15 +29,15 @@ export function askSaved(session: Session, invariantId: string, isPrefetch = fal
     return;
   }
   const { title, verdict } = status;
-  searchRows(
+  startRepairSearch(
     session,
     { promise: invariantId, title, breaksMicros: verdict.atMicros, isAhead: isPrefetch },
-    runIn(session),
+    getSessionRun(session),
   );
 }
 
 /** Starts the search for changes that would have kept the invariant in this run. */
-export function searchRows(
+export function startRepairSearch(
   session: Session,
   about: Pick<RepairQuery, 'promise' | 'title' | 'breaksMicros' | 'isAhead' | 'tried'>,
   run: Scenario,
@@ -45,8 +45,8 @@ export function searchRows(
   const { world } = session.getState();
   const { promise: invariantId } = about;
   startQuery<RepairQuery>(session, { ...about, question: 'saved', rows: [] }, run, async (update) => {
-    const { searchSaved } = await import('./search.ts');
-    return searchSaved(
+    const { searchRepairs } = await import('./search.ts');
+    return searchRepairs(
       run,
       world,
       invariantId,
@@ -57,11 +57,11 @@ export function searchRows(
 }
 
 /** Asks at which times a single fault would break an invariant that currently holds. */
-export function askWeak(session: Session, fault: SingleFault): void {
+export function queryWeakSpots(session: Session, fault: SingleFault): void {
   const initial = { question: 'weak', fault, strips: [], isAhead: false } as const;
-  const run = runIn(session);
+  const run = getSessionRun(session);
   startQuery<WeakSpotQuery>(session, initial, run, async (update) => {
-    return askOwnLab({ kind: 'weak', fault, scenario: run }, (message) => {
+    return requestDedicatedAnalysis({ kind: 'weak', fault, scenario: run }, (message) => {
       if (message.kind !== 'weak') update({ state: 'failed' });
       else update({ strips: message.strips, ...(message.isWhole && { state: 'over' }) });
     });
@@ -70,13 +70,13 @@ export function askWeak(session: Session, fault: SingleFault): void {
 
 function isCached(session: Session, invariantId: string): boolean {
   const query = getHindsightQuery();
-  return query?.question === 'saved' && query.promise === invariantId && isSameScenario(query.run, runIn(session));
+  return query?.question === 'saved' && query.promise === invariantId && isSameScenario(query.run, getSessionRun(session));
 }
 
 /** This session's scenario, without the other side of a comparison. */
-export function runIn(session: Session): Scenario {
+export function getSessionRun(session: Session): Scenario {
   const { scenario, side, frontier } = session.getState();
-  return withTargetsOf(frontier, getSideScenario(scenario, side));
+  return withResolvedTargets(frontier, getSideScenario(scenario, side));
 }
 
 function showQuery(session: Session, patch: Partial<HindsightQuery>): void {
@@ -92,7 +92,7 @@ function startQuery<Query extends HindsightQuery>(
   /** Starts the search, which may be lazily imported, and resolves to a function that cancels it. */
   search: (update: (patch: Partial<Query>) => void) => Promise<() => void>,
 ): void {
-  closeAsked();
+  closeHindsight();
   const initial = { ...start, scenario: session.getState().scenario, run, state: 'looking' } as unknown as Query;
   if (start.isAhead) setHindsightQuery(initial);
   else showQuery(session, initial);
@@ -103,7 +103,7 @@ function startQuery<Query extends HindsightQuery>(
   const unsubscribe = session.subscribe((state) => {
     const isChanged = state.opened === opened && state.scenario !== scenario;
     if (!isChanged) return;
-    if (getHindsightQuery()?.state === 'looking') closeAsked();
+    if (getHindsightQuery()?.state === 'looking') closeHindsight();
     else stopSearch();
   });
   cancelQuery = () => {
@@ -123,13 +123,13 @@ function startQuery<Query extends HindsightQuery>(
   );
 }
 
-export function closeAsked(): void {
+export function closeHindsight(): void {
   cancelQuery();
   cancelQuery = () => {};
   setHindsightQuery(undefined);
 }
 
 /** Cancels a prefetch that the user has not asked for. */
-export function closeAhead(): void {
-  if (getHindsightQuery()?.isAhead) closeAsked();
+export function cancelHindsightPrefetch(): void {
+  if (getHindsightQuery()?.isAhead) closeHindsight();
 }

@@ -2,19 +2,19 @@ import type { FixView } from '../../../analysis/hindsight/fixView.ts';
 import { countSearchParts, type SearchPart, selectFixes } from '../../../analysis/hindsight/searchParts.ts';
 import { type AnalysisWorker, runInPool } from '../../../analysis/pool.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
-import { askOwnLab, newLabWorker, workerCount } from '../labWorker.ts';
+import { requestDedicatedAnalysis, createAnalysisWorker, getAnalysisWorkerCount } from '../labWorker.ts';
 
-export type SavedNews = { readonly rows: readonly FixView[]; readonly isOver: boolean };
+export type RepairProgress = { readonly rows: readonly FixView[]; readonly isOver: boolean };
 
 /**
  * Searches a worker pool for changes that would have kept an invariant, then measures how much each still helps when
  * applied later. Returns a function that cancels the search.
  */
-export function searchSaved(
+export function searchRepairs(
   scenario: Scenario,
   world: World,
   invariantId: string,
-  onProgress: (progress: SavedNews) => void,
+  onProgress: (progress: RepairProgress) => void,
   onError: () => void,
 ): () => void {
   const count = countSearchParts(scenario, world);
@@ -24,7 +24,7 @@ export function searchSaved(
   let cancelLateSearch = () => {};
   const searchLateFixes = (rows: readonly FixView[]) => {
     const ends = rows.map(({ change, untilMicros }) => ({ change, untilMicros }));
-    cancelLateSearch = askOwnLab({ kind: 'late', scenario, promise: invariantId, rows: ends }, (message) => {
+    cancelLateSearch = requestDedicatedAnalysis({ kind: 'late', scenario, promise: invariantId, rows: ends }, (message) => {
       cancelLateSearch();
       // On failure, the rows are still valid without this detail.
       if (message.kind !== 'late') return;
@@ -40,11 +40,11 @@ export function searchSaved(
     },
     {
       createWorker() {
-        const worker = newLabWorker();
+        const worker = createAnalysisWorker();
         workers.push(worker);
         return worker;
       },
-      workerCount: workerCount(),
+      workerCount: getAnalysisWorkerCount(),
       isCancelled: () => isOver,
       onLine(part) {
         if (isOver) return;

@@ -7,7 +7,7 @@ import { formatDuration } from '../../../ui/index.ts';
 import type { RescueAttempt } from './hindsightStore.ts';
 
 /** Finds the user's action that corresponds to a fix, ignoring the value of a parameter. */
-export const actionLike = (
+export const findMatchingAction = (
   { change }: Pick<FixView, 'change'>,
   { actions }: Pick<RescueAttempt, 'actions'>,
 ): ScenarioEntry | undefined =>
@@ -28,16 +28,16 @@ const isSameCommand = (one: Command, other: Command): boolean =>
 /** Formats a duration to two significant digits. */
 const formatRoughDuration = (micros: Micros): string => formatDuration(Number(micros.toPrecision(2)));
 
-export const microsOf = ({ atMs }: ScenarioEntry): Micros => Math.round(atMs * 1_000);
+export const getEntryMicros = ({ atMs }: ScenarioEntry): Micros => Math.round(atMs * 1_000);
 
 /** A title and a sentence for the outcome of the user's rescue attempt, based on the fixes found so far. */
-export function triedWords(
+export function describeRescueAttempt(
   attempt: Pick<RescueAttempt, 'actions' | 'end'>,
   rows: readonly FixView[],
   world: World,
 ): { readonly title: string; readonly sentence: string } {
   const { actions, end } = attempt;
-  const done = actions.map((action) => `${formatCommand(action, world)}, at ${formatDuration(microsOf(action))}`);
+  const done = actions.map((action) => `${formatCommand(action, world)}, at ${formatDuration(getEntryMicros(action))}`);
   const sentence = done.length === 0 ? 'You did nothing.' : `You did this: ${done.join('; ')}.`;
   if (end === 'dear')
     return {
@@ -47,7 +47,7 @@ export function triedWords(
   const getLateness = (matches: typeof isSimilarCommand): number | undefined => {
     const late = rows.flatMap(({ change, untilMicros }) => {
       const action = actions.find((one) => getInterventionCommands(change).some((command) => matches(command, one)));
-      return action === undefined ? [] : [microsOf(action) - untilMicros];
+      return action === undefined ? [] : [getEntryMicros(action) - untilMicros];
     });
     return late.length === 0 ? undefined : Math.min(...late);
   };

@@ -2,14 +2,14 @@ import { useState } from 'react';
 import type { Micros, ProcessView, RunningTimer } from '../../../simulation/kernel/types.ts';
 import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { Button, CloseIcon, formatCounted, formatDuration, formatTime, IconButton, Panel } from '../../../ui/index.ts';
-import { nodeActions } from '../NodeMenu/nodeActions.ts';
+import { getNodeActions } from '../NodeMenu/nodeActions.ts';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
-import { Moments, momentOf } from '../parts/Moments.tsx';
+import { EventList, toEventListItem } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';
-import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { describeState } from './describe.ts';
 import styles from './Inspector.module.css';
-import { rowsOf } from './rowsOf.ts';
+import { toDataRows } from './rowsOf.ts';
 
 /** The Inspector panel: the state and data of the selected process, or the history of the selected job. */
 export function Inspector() {
@@ -20,7 +20,7 @@ export function Inspector() {
 }
 
 function CloseButton() {
-  const session = useTheSession();
+  const session = useSessionStore();
   return (
     <IconButton size="small" label="Close" icon={<CloseIcon />} onClick={() => session.getState().select(undefined)} />
   );
@@ -40,17 +40,17 @@ function EventHistory({
 }: {
   readonly of: { readonly itemId?: number; readonly address?: string };
 }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   useFrame(1_000);
   const rows = session.getState().tell(itemId === undefined ? { address, last: MAX_HISTORY_ROWS } : { itemId });
   if (rows.length === 0) return <p className={shared.soft}>Nothing yet.</p>;
-  return <Moments moments={rows.map(momentOf)} />;
+  return <EventList moments={rows.map(toEventListItem)} />;
 }
 
 const MAX_HISTORY_ROWS = 100;
 
 function ProcessInspector({ address }: { readonly address: string }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const { view, atMicros } = useFrame();
   const world = useSession((state) => state.world);
   const [expandedAddress, setExpandedAddress] = useState<string>();
@@ -75,7 +75,7 @@ function ProcessInspector({ address }: { readonly address: string }) {
       ))}
       <KeyFacts process={process} className={styles.facts} />
       <p className={styles.actions}>
-        {nodeActions(world, view, address).map(({ command, label, sentence }) => (
+        {getNodeActions(world, view, address).map(({ command, label, sentence }) => (
           <Button
             key={JSON.stringify(command)}
             size="small"
@@ -113,7 +113,7 @@ type DataSectionProps = {
 
 function DataSection({ title, value, nowMicros, isOpen }: DataSectionProps) {
   const world = useSession((state) => state.world);
-  const rows = value === undefined ? [] : rowsOf(value, nowMicros);
+  const rows = value === undefined ? [] : toDataRows(value, nowMicros);
   if (rows.length === 0) return null;
   return (
     <details className={shared.section} open={isOpen}>

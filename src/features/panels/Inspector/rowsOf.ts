@@ -1,7 +1,7 @@
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { formatCounted, formatDuration, formatNumber, formatTime } from '../../../ui/index.ts';
 
-export type Row = { readonly path: string; readonly label: string; readonly depth: number; readonly words: string };
+export type DataRow = { readonly path: string; readonly label: string; readonly depth: number; readonly words: string };
 
 const MAX_ROWS = 60;
 const MAX_DEPTH = 3;
@@ -13,8 +13,8 @@ const INTERNAL_FIELDS = ['outbox', 'shift', 'configuredUpTo'];
  * Flattens a process's data into display rows. Long lists become counts, and a field's suffix (`Micros`, `Ms`)
  * determines its unit.
  */
-export function rowsOf(value: unknown, nowMicros: Micros): readonly Row[] {
-  const rows: Row[] = [];
+export function toDataRows(value: unknown, nowMicros: Micros): readonly DataRow[] {
+  const rows: DataRow[] = [];
   const walk = (node: unknown, name: string, path: string, depth: number): void => {
     if (rows.length >= MAX_ROWS) return;
     const words = formatLeaf(node, name, nowMicros);

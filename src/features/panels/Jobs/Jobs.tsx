@@ -3,7 +3,7 @@ import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { Button, formatDuration, Panel } from '../../../ui/index.ts';
 import { AddressChip, ItemChip } from '../parts/ItemChip.tsx';
 import shared from '../parts/shared.module.css';
-import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import styles from './Jobs.module.css';
 
 /** The Jobs panel: the jobs at each location, as reported by the world's metrics. */
@@ -74,7 +74,7 @@ function Job({ job, atMicros }: { readonly job: ListedJob; readonly atMicros: nu
 }
 
 function ActionButton({ action: { label, command } }: { readonly action: JobAction }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   return (
     <Button size="small" onClick={() => session.getState().perform(command)}>
       {label}

@@ -1,22 +1,22 @@
 import { isLeadershipBand } from '../../../scene/charts/timelineBands.ts';
 import { Panel } from '../../../ui/index.ts';
-import { bandsOf, bandWords } from '../bandWords.ts';
-import { Moments } from '../parts/Moments.tsx';
+import { getBands, describeBand } from '../bandWords.ts';
+import { EventList } from '../parts/Moments.tsx';
 import { useFrame, useSession } from '../useSession.ts';
 
 /** The Leaders panel: who led and for how long, latest first. */
 export function Leadership() {
   const frame = useFrame(250);
   const world = useSession((state) => state.world);
-  const bands = bandsOf(world, frame).filter(isLeadershipBand);
+  const bands = getBands(world, frame).filter(isLeadershipBand);
   return (
     <Panel question="Who led, and for how long?" empty={bands.length === 0 && 'Nobody has led yet. Press Play.'}>
-      <Moments
+      <EventList
         moments={bands
           .map((band, k) => ({
             key: k,
             atMicros: band.fromMicros,
-            text: bandWords(world, band, frame.atMicros),
+            text: describeBand(world, band, frame.atMicros),
             level: band.kind === 'leader' ? ('milestone' as const) : ('trouble' as const),
           }))
           .reverse()}

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Panel, Select } from '../../../ui/index.ts';
-import { Moments, momentOf } from '../parts/Moments.tsx';
-import { useFrame, useTheSession } from '../useSession.ts';
+import { EventList, toEventListItem } from '../parts/Moments.tsx';
+import { useFrame, useSessionStore } from '../useSession.ts';
 
 type Level = 'worth' | 'trouble' | 'action' | 'all';
 
@@ -16,7 +16,7 @@ const MAX_ROWS = 300;
 
 /** The Log panel: the run's events in plain sentences, latest first. */
 export function Log() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const { eventCount } = useFrame(250);
   const [level, setLevel] = useState<Level>('worth');
   const { tell, viewMicros } = session.getState();
@@ -34,7 +34,7 @@ export function Log() {
     >
       {/* Not a live region: during playback, every row would be announced. */}
       <div role="log" aria-live="off" aria-label="What happened, latest first">
-        <Moments moments={rows.map(momentOf)} />
+        <EventList moments={rows.map(toEventListItem)} />
       </div>
     </Panel>
   );

@@ -10,13 +10,13 @@ import {
 } from '../../../worlds/replicated-queue/logGrid.ts';
 import { type Discard, recentDiscards } from '../../../worlds/replicated-queue/metrics/discards.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/view.ts';
-import { useRoom } from '../parts/useRoom.ts';
+import { useElementSize } from '../parts/useRoom.ts';
 import { useFrame, useSession } from '../useSession.ts';
 import { LogLegend } from './Legend.tsx';
 import styles from './LogGrid.module.css';
-import { type Cell, LogRowOf } from './LogRowOf.tsx';
-import { COLUMN_REM, columnsInSight, placeOfColumn } from './places.ts';
-import { marksInWords, placeInWords } from './words.ts';
+import { type Cell, ServerLogRow } from './LogRowOf.tsx';
+import { COLUMN_REM, getVisibleColumns, getColumnOffsetRem } from './places.ts';
+import { describeReplicationProgress, describeLogCell } from './words.ts';
 
 const QUESTION = 'What do the servers agree on?';
 
@@ -31,7 +31,7 @@ export function LogGrid() {
   const frame = useFrame();
   const world = useSession((state) => state.world);
   const speed = useSession((state) => state.speed);
-  const [box, { width, text }] = useRoom();
+  const [box, { width, fontSize: text }] = useElementSize();
   const discarded = {
     discards: frame.fold<readonly Discard[] | undefined>(recentDiscards.id) ?? [],
     atMicros: frame.atMicros,
@@ -77,9 +77,9 @@ function Rows({
   const [hovered, setHovered] = useState<Cell>();
   const [pendingFocus, setPendingFocus] = useState<Cell>();
   const { firstIndex, lastIndex, leader } = plan;
-  const columns = columnsInSight(plan, { widthPx, scrollPx, remPx, isAtEnd: isAtEnd.current });
+  const columns = getVisibleColumns(plan, { widthPx, scrollPx, remPx, isAtEnd: isAtEnd.current });
   const { rows } = gridOf(columns);
-  const widthRem = placeOfColumn(lastIndex + 1, plan) + COLUMN_REM;
+  const widthRem = getColumnOffsetRem(lastIndex + 1, plan) + COLUMN_REM;
 
   // Follow the newest entries until the user scrolls back.
   useLayoutEffect(() => {
@@ -108,7 +108,7 @@ function Rows({
     const element = scroller.current;
     isAtEnd.current = position.index === lastIndex;
     if (element !== null && element.clientWidth > 0) {
-      const from = placeOfColumn(position.index, plan) * remPx;
+      const from = getColumnOffsetRem(position.index, plan) * remPx;
       const visibleWidth = element.clientWidth;
       if (from < element.scrollLeft) element.scrollLeft = from;
       else if (from + COLUMN_REM * remPx > element.scrollLeft + visibleWidth)
@@ -161,7 +161,7 @@ function Rows({
         >
           <IndexRow plan={plan} columns={columns} />
           {rows.map((row, at) => (
-            <LogRowOf
+            <ServerLogRow
               key={row.address}
               world={world}
               plan={plan}
@@ -169,8 +169,8 @@ function Rows({
               at={at}
               columns={columns}
               isLeader={row.address === leader}
-              read={active === undefined ? undefined : { index: active.index, term: activeTerm }}
-              stop={tabStop.row === at ? tabStop.index : undefined}
+              activeEntry={active === undefined ? undefined : { index: active.index, term: activeTerm }}
+              tabStop={tabStop.row === at ? tabStop.index : undefined}
             />
           ))}
         </div>
@@ -179,8 +179,8 @@ function Rows({
         {active === undefined || activeRow === undefined
           ? 'Point at an entry, or move to it with the arrow keys, to read it.'
           : [
-              placeInWords(activeRow, active.index, withDisplayNamesCapitalised(world, activeRow.address)),
-              marksInWords(activeRow) && withDisplayNames(world, marksInWords(activeRow)!),
+              describeLogCell(activeRow, active.index, withDisplayNamesCapitalised(world, activeRow.address)),
+              describeReplicationProgress(activeRow) && withDisplayNames(world, describeReplicationProgress(activeRow)!),
             ]
               .filter(Boolean)
               .join(' ')}
@@ -216,7 +216,7 @@ function IndexRow({ plan, columns }: { readonly plan: LogPlan; readonly columns:
           role="columnheader"
           aria-colindex={index + 1}
           className={styles.index}
-          style={{ left: `${placeOfColumn(index, plan)}rem`, width: `${COLUMN_REM}rem` }}
+          style={{ left: `${getColumnOffsetRem(index, plan)}rem`, width: `${COLUMN_REM}rem` }}
         >
           {index}
         </div>

@@ -12,8 +12,8 @@ import type {
 } from '../../../worlds/replicated-queue/logGrid.ts';
 import { AddressChip } from '../parts/ItemChip.tsx';
 import styles from './LogGrid.module.css';
-import { COLUMN_REM, placeOfColumn } from './places.ts';
-import { marksInWords, placeInWords, roleInWords } from './words.ts';
+import { COLUMN_REM, getColumnOffsetRem } from './places.ts';
+import { describeReplicationProgress, describeLogCell, formatServerRole } from './words.ts';
 
 /** A position in the grid. */
 export type Cell = { readonly row: number; readonly index: number };
@@ -26,17 +26,17 @@ type RowProps = {
   readonly columns: LogColumnRange;
   readonly isLeader: boolean;
   /** The hovered or focused entry. It is highlighted on every server that has it. */
-  readonly read: { readonly index: number; readonly term: number | undefined } | undefined;
+  readonly activeEntry: { readonly index: number; readonly term: number | undefined } | undefined;
   /** The index of the tab stop, if it is in this row. */
-  readonly stop: number | undefined;
+  readonly tabStop: number | undefined;
 };
 
 /**
  * One server's row: its name, snapshot, entries and commit index, with the leader's `matchIndex` and `nextIndex` below.
  */
-export function LogRowOf({ world, plan, row, at: rowIndex, columns, isLeader, read, stop }: RowProps) {
+export function ServerLogRow({ world, plan, row, at: rowIndex, columns, isLeader, activeEntry: read, tabStop: stop }: RowProps) {
   const name = withDisplayNamesCapitalised(world, row.address);
-  const left = (index: number) => `${placeOfColumn(index, plan)}rem`;
+  const left = (index: number) => `${getColumnOffsetRem(index, plan)}rem`;
   const { snapshot, commitIndex, marks } = row;
   const isShown = (index: number) => index >= columns.from - 1 && index <= columns.to + 1;
   const indexes = Array.from({ length: Math.max(0, columns.to - columns.from + 1) }, (_, k) => columns.from + k);
@@ -52,9 +52,9 @@ export function LogRowOf({ world, plan, row, at: rowIndex, columns, isLeader, re
         <AddressChip address={row.address} />
         <span className={styles.role}>
           {isLeader && <span aria-hidden="true">♛ </span>}
-          {roleInWords(row)}, <span className={styles.term} style={getHueStyle(row.term)}>{`term ${row.term}`}</span>
+          {formatServerRole(row)}, <span className={styles.term} style={getHueStyle(row.term)}>{`term ${row.term}`}</span>
         </span>
-        {marks !== undefined && <VisuallyHidden>{marksInWords(row)}</VisuallyHidden>}
+        {marks !== undefined && <VisuallyHidden>{describeReplicationProgress(row)}</VisuallyHidden>}
       </div>
       <div className={styles.track}>
         {snapshot !== undefined && (
@@ -76,7 +76,7 @@ export function LogRowOf({ world, plan, row, at: rowIndex, columns, isLeader, re
               left={left(index)}
               cell={cell}
               struck={struck.get(index)}
-              words={placeInWords(row, index, name)}
+              words={describeLogCell(row, index, name)}
               isRead={read !== undefined && read.index === index && cell !== undefined && cell.term === read.term}
               isStop={stop === index}
             />

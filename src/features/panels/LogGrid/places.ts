@@ -8,19 +8,19 @@ const SNAPSHOT_REM = 3.5;
 const FALLBACK_WIDTH_REM = 41;
 
 /** A column's left edge, in rem. */
-export function placeOfColumn(index: number, { firstIndex, hasSnapshot }: LogPlan): number {
+export function getColumnOffsetRem(index: number, { firstIndex, hasSnapshot }: LogPlan): number {
   return (hasSnapshot ? SNAPSHOT_REM : 0) + (index - firstIndex) * COLUMN_REM;
 }
 
 /** The visible columns, plus one of overscan on each side. */
-export function columnsInSight(
+export function getVisibleColumns(
   plan: LogPlan,
   viewport: { readonly widthPx: number; readonly scrollPx: number; readonly remPx: number; readonly isAtEnd: boolean },
 ): LogColumnRange {
   const { firstIndex, lastIndex } = plan;
   const widthRem = viewport.widthPx > 0 ? viewport.widthPx / viewport.remPx : FALLBACK_WIDTH_REM;
   const count = Math.ceil(widthRem / COLUMN_REM) + 2;
-  const scrolled = Math.floor((viewport.scrollPx / viewport.remPx - placeOfColumn(firstIndex, plan)) / COLUMN_REM);
+  const scrolled = Math.floor((viewport.scrollPx / viewport.remPx - getColumnOffsetRem(firstIndex, plan)) / COLUMN_REM);
   const from = Math.max(firstIndex, viewport.isAtEnd ? lastIndex - count + 1 : firstIndex + scrolled - 1);
   return { from, to: Math.min(lastIndex, from + count) };
 }

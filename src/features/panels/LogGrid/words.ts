@@ -1,7 +1,7 @@
 import type { LogEntryStatus, LogRow } from '../../../worlds/replicated-queue/logGrid.ts';
 
 /** Describes one cell of a server's row. `name` is the server's display name. */
-export function placeInWords(row: LogRow, index: number, name: string): string {
+export function describeLogCell(row: LogRow, index: number, name: string): string {
   const cell = row.cells.find((entry) => entry.index === index);
   const struck = row.struck.find((entry) => entry.index === index);
   const discardNote =
@@ -26,7 +26,7 @@ const STATUS_DESCRIPTIONS: { readonly [standing in LogEntryStatus]: string } = {
 };
 
 /** A server's role or status, as a short label. */
-export function roleInWords({ status, role }: LogRow): string {
+export function formatServerRole({ status, role }: LogRow): string {
   if (status === 'crashed') return 'down';
   if (status === 'paused') return 'paused';
   return ROLE_LABELS[role] ?? role;
@@ -35,7 +35,7 @@ export function roleInWords({ status, role }: LogRow): string {
 const ROLE_LABELS: { readonly [state: string]: string } = { preCandidate: 'asking', off: 'not started yet' };
 
 /** Describes the leader's replication progress for a follower. */
-export function marksInWords({ marks }: LogRow): string | undefined {
+export function describeReplicationProgress({ marks }: LogRow): string | undefined {
   if (marks === undefined) return undefined;
   const has =
     marks.matchIndex === 0

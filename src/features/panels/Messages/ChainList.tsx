@@ -3,13 +3,13 @@ import { useStore } from 'zustand';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import type { TraceEntry } from '../../../simulation/kernel/types.ts';
 import { formatTime, VisuallyHidden } from '../../../ui/index.ts';
-import { useTheSession } from '../useSession.ts';
-import type { Sheet } from './sheet.ts';
-import { wordsOf } from './words.ts';
+import { useSessionStore } from '../useSession.ts';
+import type { DiagramController } from './sheet.ts';
+import { describeDiagramEntry } from './words.ts';
 
 /** The causal chain of a "Why?" answer as a list for screen readers. Each entry is a button that seeks to it. */
-export function ChainList({ diagram, world }: { readonly diagram: Sheet; readonly world: LaneWorld }) {
-  const session = useTheSession();
+export function ChainList({ diagram, world }: { readonly diagram: DiagramController; readonly world: LaneWorld }) {
+  const session = useSessionStore();
   const heading = useId();
   const chain = useStore(diagram.store, (state) => state.chain);
   const [entries, setEntries] = useState<readonly TraceEntry[]>([]);
@@ -31,7 +31,7 @@ export function ChainList({ diagram, world }: { readonly diagram: Sheet; readonl
           <li key={entry.id}>
             {/* Not a tab stop: the answer card already has visible buttons for these times. */}
             <button type="button" tabIndex={-1} onClick={() => session.getState().seek(entry.atMicros)}>
-              {`${formatTime(entry.atMicros)}: ${wordsOf(session, world, diagram.getSegments(), entry)}`}
+              {`${formatTime(entry.atMicros)}: ${describeDiagramEntry(session, world, diagram.getSegments(), entry)}`}
             </button>
           </li>
         ))}

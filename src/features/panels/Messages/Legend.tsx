@@ -1,7 +1,7 @@
 import type { ReactNode, Ref } from 'react';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getMessageColour, SYMBOL_SIZES } from '../../../scene/spaceTime/messageLines.ts';
-import { marksOf } from '../Stage/faces.ts';
+import { createMessageMarks } from '../Stage/faces.ts';
 import { SvgMarks } from '../Stage/Marks.tsx';
 import styles from './Messages.module.css';
 
@@ -30,7 +30,7 @@ export function Legend({ world, bottom, ref }: LegendProps) {
               </LegendSymbol>
             ) : (
               <LegendSymbol width={SYMBOL_SIZES[face.form].width}>
-                <SvgMarks marks={marksOf(face, 1, false)} />
+                <SvgMarks marks={createMessageMarks(face, 1, false)} />
               </LegendSymbol>
             )}
             {says}

@@ -3,24 +3,24 @@ import type { Viewport } from '../../../scene/scene.ts';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';
-import type { Show } from '../Stage/index.ts';
-import { createResolve, onNewLook } from '../Stage/resolve.ts';
-import { useRoom } from '../Stage/useRoom.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import type { SceneController } from '../Stage/index.ts';
+import { createStyleResolver, onThemeOrFontChange } from '../Stage/resolve.ts';
+import { useViewport } from '../Stage/useRoom.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import { useVisibleRangeStore } from '../visibleRangeStore.ts';
 import { useWhyQuery } from '../whyStore.ts';
 import { ChainList } from './ChainList.tsx';
 import { Legend } from './Legend.tsx';
 import styles from './Messages.module.css';
-import { createSheet, type Sheet } from './sheet.ts';
-import { type Tip, useGestures } from './useGestures.ts';
-import { useWalking } from './useWalking.ts';
+import { createDiagramController, type DiagramController } from './sheet.ts';
+import { type TooltipState, useGestures } from './useGestures.ts';
+import { useDiagramKeyboard } from './useWalking.ts';
 
 export type MessagesProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets: Viewport['insets'];
   /** Receives the means to position an overlay so that it does not cover the answer. */
-  readonly onShow?: ((notify: Pick<Show, 'quietPlace'>) => void) | undefined;
+  readonly onShow?: ((notify: Pick<SceneController, 'quietPlace'>) => void) | undefined;
 };
 
 /** The Messages view: a sequence diagram of the run, with a lane for each process. */
@@ -35,24 +35,24 @@ export default function Messages(props: MessagesProps) {
 }
 
 function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly world: LaneWorld }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const heading = useId();
   const box = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
   const probe = useRef<HTMLElement>(null);
   const legend = useRef<HTMLDivElement>(null);
   const [picture, chain, now] = [useCanvasRef(), useCanvasRef(), useCanvasRef()];
-  const viewport = useRoom(box, ruler, insets);
-  const [diagram, setDiagram] = useState<Sheet>();
+  const viewport = useViewport(box, ruler, insets);
+  const [diagram, setDiagram] = useState<DiagramController>();
   const whyQuery = useWhyQuery();
   const steps = whyQuery?.answer?.steps;
   const queriedId = whyQuery?.about.kind === 'entry' ? whyQuery.about.id : undefined;
 
   useLayoutEffect(() => {
-    const { resolve, forget: clearStyleCache } = createResolve(probe.current!);
+    const { resolve, forget: clearStyleCache } = createStyleResolver(probe.current!);
     const canvases = { picture: picture.current!, chain: chain.current!, now: now.current! };
-    const created = createSheet(session, world, canvases, resolve);
-    const unsubscribe = onNewLook(() => {
+    const created = createDiagramController(session, world, canvases, resolve);
+    const unsubscribe = onThemeOrFontChange(() => {
       clearStyleCache();
       created.repaint();
     });
@@ -83,7 +83,7 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
   }, []);
 
   const { tip, isOver, handlers } = useGestures(session, diagram, box, world);
-  const { announcement, onKeyDown } = useWalking(session, diagram, world);
+  const { announcement, onKeyDown } = useDiagramKeyboard(session, diagram, world);
   return (
     <section
       ref={box}
@@ -113,14 +113,14 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
 }
 
 /** A tooltip below a point of the diagram. */
-const Tooltip = ({ words, at }: Tip) => (
+const Tooltip = ({ words, at }: TooltipState) => (
   <p className={styles.tip} aria-hidden="true" style={{ '--x': `${at.x}px`, top: at.y } as CSSProperties}>
     {words}
   </p>
 );
 
 /** The tooltip of the keyboard cursor. It follows when the diagram pans or zooms. */
-function CursorTooltip({ diagram, words }: { readonly diagram: Sheet; readonly words: string }) {
+function CursorTooltip({ diagram, words }: { readonly diagram: DiagramController; readonly words: string }) {
   useVisibleRangeStore((state) => state.range);
   const stop = diagram.getCursor();
   const at = stop && diagram.getPoint(stop.address, stop.atMicros);

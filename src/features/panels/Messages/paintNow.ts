@@ -6,22 +6,22 @@ import type { TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import type { TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { formatTime } from '../../../ui/index.ts';
-import { type Brush, timesOn } from './paintPicture.ts';
+import { type LanePainter, getAxisTicks } from './paintPicture.ts';
 
-export type Now = {
+export type PlayheadState = {
   readonly window: TimeWindow;
   readonly viewMicros: Micros;
   readonly frontierMicros: Micros;
-  readonly told: readonly TraceSegment[];
-  readonly pointed: DiagramTarget | undefined;
-  readonly stop: LaneStop | undefined;
+  readonly segments: readonly TraceSegment[];
+  readonly hovered: DiagramTarget | undefined;
+  readonly cursor: LaneStop | undefined;
 };
 
 /** The opacity of the overlay that fades everything after the playhead. */
 const FUTURE_OVERLAY_OPACITY = 0.62;
 
 /** Paints the playhead, the hovered message and the keyboard cursor. */
-export function paintNow(painter: Brush, state: Now): void {
+export function paintPlayhead(painter: LanePainter, state: PlayheadState): void {
   const { pen: ctx, lanes, unit } = painter;
   const { at } = createTimeScale(lanes, state.window);
   const playhead = at(state.viewMicros);
@@ -34,10 +34,10 @@ export function paintNow(painter: Brush, state: Now): void {
     painter.area(from, to);
     ctx.globalAlpha = 1;
   }
-  painter.inside(() => {
+  painter.clipped(() => {
     const link =
-      state.pointed?.kind === 'entry' && state.pointed.isMessage
-        ? findChainMessage(state.told, state.pointed.id)
+      state.hovered?.kind === 'entry' && state.hovered.isMessage
+        ? findChainMessage(state.segments, state.hovered.id)
         : undefined;
     const [fromLane, toLane] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
     if (link !== undefined && fromLane !== undefined && toLane !== undefined) {
@@ -46,9 +46,9 @@ export function paintNow(painter: Brush, state: Now): void {
       painter.stroke('var(--accent)', 3 * unit);
       painter.line(at(link.sentMicros), fromLane, at(link.endMicros), toLane);
     }
-    const across = state.stop && lanes.positions.get(state.stop.address);
-    if (state.stop !== undefined && across !== undefined) {
-      painter.dot(at(state.stop.atMicros), across, 9 * unit);
+    const across = state.cursor && lanes.positions.get(state.cursor.address);
+    if (state.cursor !== undefined && across !== undefined) {
+      painter.dot(at(state.cursor.atMicros), across, 9 * unit);
       painter.stroke('var(--surface)', 6 * unit);
       ctx.stroke();
       painter.stroke('var(--accent)', 3 * unit);
@@ -66,7 +66,7 @@ export function paintNow(painter: Brush, state: Now): void {
 }
 
 /** Paints the playhead's time label. Returns its extent along the time axis. */
-function paintClock(painter: Brush, playhead: number, viewMicros: Micros): Span {
+function paintClock(painter: LanePainter, playhead: number, viewMicros: Micros): Span {
   const { pen: ctx, lanes, unit } = painter;
   const isHorizontal = lanes.axis === 'x';
   const seconds = (Math.floor(viewMicros / 1_000) / 1_000).toFixed(3);
@@ -85,7 +85,7 @@ function paintClock(painter: Brush, playhead: number, viewMicros: Micros): Span 
   ctx.fill();
   painter.font(px, 600, true);
   ctx.textAlign = 'center';
-  painter.words(label, x, y, 'var(--surface)');
+  painter.text(label, x, y, 'var(--surface)');
   const half = (isHorizontal ? width : height) / 2;
   return { from: along - half, to: along + half };
 }
@@ -93,16 +93,16 @@ function paintClock(painter: Brush, playhead: number, viewMicros: Micros): Span 
 type Span = { readonly from: number; readonly to: number };
 
 /** Paints the tick labels, except those that would overlap the playhead's label. */
-function paintTickLabels(painter: Brush, window: TimeWindow, clock: Span | undefined): void {
+function paintTickLabels(painter: LanePainter, window: TimeWindow, clock: Span | undefined): void {
   const { pen: ctx, lanes, unit } = painter;
   const isHorizontal = lanes.axis === 'x';
   const px = Math.max(isHorizontal ? 14 : 12, 13 * unit);
   painter.font(px, 450, true);
   ctx.textAlign = isHorizontal ? 'center' : 'right';
-  for (const { along, words: label } of timesOn(lanes, window)) {
+  for (const { along, words: label } of getAxisTicks(lanes, window)) {
     const half = (isHorizontal ? estimateNumberWidth(label, px) : px) / 2 + 3 * unit;
     if (clock !== undefined && along + half > clock.from && along - half < clock.to) continue;
-    if (!isHorizontal) painter.words(label, lanes.top - 8 * unit, along, 'var(--ink-soft)');
-    else if (lanes.end - along >= 22 * unit) painter.words(label, along, lanes.top - 14 * unit, 'var(--ink-soft)');
+    if (!isHorizontal) painter.text(label, lanes.top - 8 * unit, along, 'var(--ink-soft)');
+    else if (lanes.end - along >= 22 * unit) painter.text(label, along, lanes.top - 14 * unit, 'var(--ink-soft)');
   }
 }

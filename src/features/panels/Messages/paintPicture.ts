@@ -13,8 +13,8 @@ import {
 } from '../../../scene/spaceTime/messageLines.ts';
 import { getTimeTicks, type TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { marksOf } from '../Stage/faces.ts';
-import { paint, type Resolve } from '../Stage/paint.ts';
+import { createMessageMarks } from '../Stage/faces.ts';
+import { paintMarks, type StyleResolver } from '../Stage/paint.ts';
 
 /** The spacing between ticks for each orientation, in units. */
 const TICK_SPACING = { x: 150, y: 64 } as const;
@@ -28,7 +28,7 @@ const MIN_DENSE_OPACITY = 0.4;
 /** Message symbols are smaller than on the stage. */
 const SYMBOL_SCALE = 0.72;
 
-export type Seen = {
+export type DiagramContent = {
   readonly lanes: LaneLayout;
   readonly window: TimeWindow;
   /** Periods without a leader. */
@@ -38,26 +38,26 @@ export type Seen = {
 };
 
 /** Draws in coordinates along and across the time axis, which may be horizontal or vertical. */
-export class Brush {
+export class LanePainter {
   readonly unit: number;
-  private readonly isWide: boolean;
+  private readonly isHorizontal: boolean;
 
   constructor(
     readonly pen: CanvasRenderingContext2D,
     readonly lanes: LaneLayout,
-    readonly resolve: Resolve,
+    readonly resolve: StyleResolver,
   ) {
     this.unit = lanes.unit;
-    this.isWide = lanes.axis === 'x';
+    this.isHorizontal = lanes.axis === 'x';
   }
 
   moveTo(along: number, across: number): void {
-    if (this.isWide) this.pen.moveTo(along, across);
+    if (this.isHorizontal) this.pen.moveTo(along, across);
     else this.pen.moveTo(across, along);
   }
 
   lineTo(along: number, across: number): void {
-    if (this.isWide) this.pen.lineTo(along, across);
+    if (this.isHorizontal) this.pen.lineTo(along, across);
     else this.pen.lineTo(across, along);
   }
 
@@ -72,14 +72,14 @@ export class Brush {
   bar(from: number, to: number, across: number, thickness: number, corner: number): void {
     const [along, height] = [Math.max(0, to - from), thickness];
     this.pen.beginPath();
-    if (this.isWide) this.pen.roundRect(from, across - thickness / 2, along, height, Math.min(corner, along / 2));
+    if (this.isHorizontal) this.pen.roundRect(from, across - thickness / 2, along, height, Math.min(corner, along / 2));
     else this.pen.roundRect(across - thickness / 2, from, height, along, Math.min(corner, along / 2));
   }
 
   /** Fills a time range across all lanes. */
   area(from: number, to: number): void {
     const { top, bottom } = this.lanes;
-    if (this.isWide) this.pen.fillRect(from, top, to - from, bottom - top);
+    if (this.isHorizontal) this.pen.fillRect(from, top, to - from, bottom - top);
     else this.pen.fillRect(top, from, bottom - top, to - from);
   }
 
@@ -104,7 +104,7 @@ export class Brush {
   }
 
   /** Draws text at a point, with a halo in the background colour if one is given. */
-  words(text: string, x: number, y: number, textColour: string, background?: string): void {
+  text(text: string, x: number, y: number, textColour: string, background?: string): void {
     this.pen.textBaseline = 'middle';
     if (background !== undefined) {
       this.stroke(background, 4 * this.unit);
@@ -116,11 +116,11 @@ export class Brush {
   }
 
   /** Runs `draw` clipped to the time axis. */
-  inside(draw: () => void): void {
+  clipped(draw: () => void): void {
     const { start, end, top, bottom } = this.lanes;
     this.pen.save();
     this.pen.beginPath();
-    if (this.isWide) this.pen.rect(start, top - 40, end - start, bottom - top + 80);
+    if (this.isHorizontal) this.pen.rect(start, top - 40, end - start, bottom - top + 80);
     else this.pen.rect(top - 40, start, bottom - top + 80, end - start);
     this.pen.clip();
     draw();
@@ -129,12 +129,12 @@ export class Brush {
 }
 
 /** Paints the lanes, their state bands and all messages. `labels` are those of the causal chain, if one is shown. */
-export function paintPicture(painter: Brush, content: Seen, labels: readonly ChainLabel[] | undefined): void {
+export function paintDiagram(painter: LanePainter, content: DiagramContent, labels: readonly ChainLabel[] | undefined): void {
   const isDimmed = labels !== undefined;
   const { pen } = painter;
   paintGridLines(painter, content.window);
   paintLanes(painter, content);
-  painter.inside(() => {
+  painter.clipped(() => {
     paintLeaderless(painter, content);
     for (const band of content.bands) paintBand(painter, band);
     const { strokes, losses, symbols: shapes, density } = content.messageLines;
@@ -166,7 +166,7 @@ export function paintPicture(painter: Brush, content: Seen, labels: readonly Cha
 }
 
 /** The ticks of a time window, with their positions and labels. */
-export function timesOn(
+export function getAxisTicks(
   lanes: LaneLayout,
   window: TimeWindow,
 ): readonly { readonly along: number; readonly words: string }[] {
@@ -177,13 +177,13 @@ export function timesOn(
     .filter(({ along }) => along >= start && along <= end);
 }
 
-function paintGridLines(painter: Brush, window: TimeWindow): void {
+function paintGridLines(painter: LanePainter, window: TimeWindow): void {
   const { top, bottom } = painter.lanes;
   painter.stroke('var(--line)', 1, [2 * painter.unit, 4 * painter.unit]);
-  for (const { along } of timesOn(painter.lanes, window)) painter.line(along, top, along, bottom);
+  for (const { along } of getAxisTicks(painter.lanes, window)) painter.line(along, top, along, bottom);
 }
 
-function paintLanes(painter: Brush, { lanes }: Seen): void {
+function paintLanes(painter: LanePainter, { lanes }: DiagramContent): void {
   const { start, end, step } = lanes;
   painter.stroke('var(--line)', Math.max(1, Math.min(2, step / 12)) * painter.unit);
   painter.pen.beginPath();
@@ -196,7 +196,7 @@ function paintLanes(painter: Brush, { lanes }: Seen): void {
 
 const LEADERLESS_OPACITY = 0.45;
 
-function paintLeaderless(painter: Brush, { lanes, window, leaderless }: Seen): void {
+function paintLeaderless(painter: LanePainter, { lanes, window, leaderless }: DiagramContent): void {
   const { at } = createTimeScale(lanes, window);
   painter.fill('var(--state-failed-soft)');
   painter.pen.globalAlpha = LEADERLESS_OPACITY;
@@ -207,7 +207,7 @@ function paintLeaderless(painter: Brush, { lanes, window, leaderless }: Seen): v
 const WHY_PROMPTS = ['nobody leads · why?', 'why?'];
 
 /** Paints a "why?" prompt between the middle lanes of each leaderless period that has space for it. */
-function paintWhyPrompts(painter: Brush, { lanes, window, leaderless }: Seen): void {
+function paintWhyPrompts(painter: LanePainter, { lanes, window, leaderless }: DiagramContent): void {
   const { unit } = painter;
   const { at } = createTimeScale(lanes, window);
   const middle = Math.floor(lanes.lanes.length / 2);
@@ -228,7 +228,7 @@ const getBandFill = ({ hue, tone = 'waiting' }: LaneStatus): string =>
 const getBandStroke = ({ hue, tone = 'waiting' }: LaneStatus): string =>
   hue === undefined ? `var(--state-${tone})` : getStrokeColour(hue);
 
-function paintBand(painter: Brush, { standing, from, to, across }: LaneBand): void {
+function paintBand(painter: LanePainter, { standing, from, to, across }: LaneBand): void {
   const { pen, lanes, unit } = painter;
   const { bandPx } = lanes;
   painter.fill(getBandFill(standing));
@@ -256,7 +256,7 @@ function paintBand(painter: Brush, { standing, from, to, across }: LaneBand): vo
 }
 
 function paintBandLabel(
-  painter: Brush,
+  painter: LanePainter,
   { standing, words, from, to, across }: LaneBand,
   labels: readonly ChainLabel[],
 ): void {
@@ -275,11 +275,11 @@ function paintBandLabel(
   pen.save();
   pen.translate(x, y);
   if (lanes.axis === 'y') pen.rotate(Math.PI / 2);
-  painter.words(words, 0, 0, textColour, standing.isDown ? 'var(--surface)' : getBandFill(standing));
+  painter.text(words, 0, 0, textColour, standing.isDown ? 'var(--surface)' : getBandFill(standing));
   pen.restore();
 }
 
-function paintNames(painter: Brush, { lanes, bands }: Seen): void {
+function paintNames(painter: LanePainter, { lanes, bands }: DiagramContent): void {
   const { pen, unit } = painter;
   const isWide = lanes.axis === 'x';
   painter.font(lanes.fontPx, 650);
@@ -288,12 +288,12 @@ function paintNames(painter: Brush, { lanes, bands }: Seen): void {
     if (name === undefined) continue;
     const last = bands.findLast((band) => band.address === address && band.to > lanes.end - 1);
     const textColour = last?.standing.tone === 'failed' ? 'var(--state-failed-text)' : 'var(--ink)';
-    if (isWide) painter.words(name, lanes.start - 12 * unit, at, textColour);
-    else painter.words(name, at, lanes.start - 12 * unit, textColour);
+    if (isWide) painter.text(name, lanes.start - 12 * unit, at, textColour);
+    else painter.text(name, at, lanes.start - 12 * unit, textColour);
   }
 }
 
-function paintLosses(painter: Brush, losses: readonly number[]): void {
+function paintLosses(painter: LanePainter, losses: readonly number[]): void {
   const r = 4 * painter.unit;
   painter.stroke('var(--state-failed)', 2 * painter.unit);
   painter.pen.lineCap = 'round';
@@ -309,12 +309,12 @@ function paintLosses(painter: Brush, losses: readonly number[]): void {
   painter.pen.lineCap = 'butt';
 }
 
-function paintShape({ pen, unit, resolve }: Brush, { face, x, y }: MessageSymbol): void {
+function paintShape({ pen, unit, resolve }: LanePainter, { face, x, y }: MessageSymbol): void {
   pen.save();
   pen.translate(x, y);
   pen.scale(SYMBOL_SCALE, SYMBOL_SCALE);
   pen.textBaseline = 'alphabetic';
-  paint(pen, marksOf(face, unit, false), resolve);
+  paintMarks(pen, createMessageMarks(face, unit, false), resolve);
   pen.restore();
 }
 
@@ -324,7 +324,7 @@ const MAX_DENSITY_OPACITY = 0.55;
  * Paints traffic that is too dense for lines as a heat map. Each count is one pixel, stretched between its lanes,
  * because thousands of rectangles would be ten times slower.
  */
-function paintDensity(painter: Brush, { steps, gaps, counts, maxCount: peak }: Density, opacity: number): void {
+function paintDensity(painter: LanePainter, { steps, gaps, counts, maxCount: peak }: Density, opacity: number): void {
   const { pen, lanes } = painter;
   const heatMap = document.createElement('canvas');
   [heatMap.width, heatMap.height] = [steps, gaps];
@@ -349,11 +349,11 @@ function paintDensity(painter: Brush, { steps, gaps, counts, maxCount: peak }: D
 }
 
 /** Paints the causal chain of a "Why?" answer in bold. */
-export function paintChain(painter: Brush, chain: CausalChain, window: TimeWindow): void {
+export function paintChain(painter: LanePainter, chain: CausalChain, window: TimeWindow): void {
   const { pen, lanes, unit } = painter;
   const { at } = createTimeScale(lanes, window);
   const getLanePosition = (address: string) => lanes.positions.get(address) ?? lanes.top;
-  painter.inside(() => {
+  painter.clipped(() => {
     pen.lineCap = 'round';
     for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
       const across = getLanePosition(address);
@@ -374,8 +374,8 @@ export function paintChain(painter: Brush, chain: CausalChain, window: TimeWindo
 }
 
 function paintLink(
-  painter: Brush,
-  { from, to, sentMicros, endMicros, isLost, told: segment, row }: ChainMessage,
+  painter: LanePainter,
+  { from, to, sentMicros, endMicros, isLost, segment, row }: ChainMessage,
   at: (micros: Micros) => number,
 ) {
   const { lanes, unit, pen } = painter;
@@ -393,7 +393,7 @@ function paintLink(
 }
 
 /** Paints the chain's step numbers and silence durations, on top of everything else. */
-export function paintSigns(painter: Brush, labels: readonly ChainLabel[]): void {
+export function paintChainLabels(painter: LanePainter, labels: readonly ChainLabel[]): void {
   const { pen, unit, lanes } = painter;
   for (const label of labels) {
     const { x, y } = toDiagramPoint(lanes, label.along, label.across);
@@ -405,7 +405,7 @@ export function paintSigns(painter: Brush, labels: readonly ChainLabel[]): void 
       painter.stroke('var(--surface)', 2.5 * unit);
       pen.stroke();
       painter.font(14 * unit, 700);
-      painter.words(label.words, x, y, 'var(--surface)');
+      painter.text(label.words, x, y, 'var(--surface)');
     } else paintPill(painter, { x, y }, label.size, label.words, 'suspect');
   }
 }
@@ -416,7 +416,7 @@ const PILL_FONT_SIZE = 14;
 const PILL_PADDING = 12;
 
 /** Paints a pill-shaped label. */
-function paintPill(painter: Brush, { x, y }: Point, width: number, words: string, tone: 'failed' | 'suspect'): void {
+function paintPill(painter: LanePainter, { x, y }: Point, width: number, words: string, tone: 'failed' | 'suspect'): void {
   const { pen, unit } = painter;
   pen.beginPath();
   pen.roundRect(x - width / 2, y - (PILL_HEIGHT / 2) * unit, width, PILL_HEIGHT * unit, (PILL_HEIGHT / 2) * unit);
@@ -426,5 +426,5 @@ function paintPill(painter: Brush, { x, y }: Point, width: number, words: string
   pen.stroke();
   painter.font(PILL_FONT_SIZE * unit, 650);
   pen.textAlign = 'center';
-  painter.words(words, x, y, `var(--state-${tone}-text)`);
+  painter.text(words, x, y, `var(--state-${tone}-text)`);
 }

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Step } from '../../../narration/why.ts';
-import { Retelling } from '../../../playback/retelling.ts';
+import { TraceReplay } from '../../../playback/retelling.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { Sides } from '../../../scene/islands.ts';
 import type { Box, Point, Size } from '../../../scene/parts/box.ts';
@@ -40,11 +40,11 @@ import {
 import { getLastPartition, TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
 import { distributionMean } from '../../../simulation/kernel/distributions.ts';
 import type { Address, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { bandsOf } from '../bandWords.ts';
-import type { Resolve } from '../Stage/paint.ts';
+import { getBands } from '../bandWords.ts';
+import type { StyleResolver } from '../Stage/paint.ts';
 import { setVisibleRange } from '../visibleRangeStore.ts';
-import { paintNow } from './paintNow.ts';
-import { Brush, paintChain, paintPicture, paintSigns } from './paintPicture.ts';
+import { paintPlayhead } from './paintNow.ts';
+import { LanePainter, paintChain, paintDiagram, paintChainLabels } from './paintPicture.ts';
 
 /** The initial window spans this many seconds of playback. */
 const INITIAL_WINDOW_S = 6;
@@ -61,7 +61,7 @@ const REORDER_DELAY_MS = 300;
 /** The margin between the diagram's edge and an overlay, in units. */
 const OVERLAY_MARGIN = 8;
 
-export type Canvases = {
+export type DiagramCanvases = {
   readonly picture: HTMLCanvasElement;
   readonly chain: HTMLCanvasElement;
   readonly now: HTMLCanvasElement;
@@ -72,9 +72,9 @@ export type Canvases = {
  * rates: lanes and messages (when the window moves or more has been replayed), the causal chain (when there is an
  * answer), and the playhead (every frame).
  */
-export function createSheet(session: Session, world: LaneWorld, canvases: Canvases, resolve: Resolve) {
+export function createDiagramController(session: Session, world: LaneWorld, canvases: DiagramCanvases, resolve: StyleResolver) {
   const faces = new Map<string, MessageAppearance>();
-  const replay = new Retelling(session, () => new TraceSegment(world, faces));
+  const replay = new TraceReplay(session, () => new TraceSegment(world, faces));
   let viewport: Viewport | undefined;
   let axis: 'x' | 'y' = 'x';
   let window: TimeWindow = getInitialWindow();
@@ -124,12 +124,12 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   /** The leaderless periods up to a time, except the one with which every run starts. */
   function getLeaderlessPeriods(untilMicros: Micros): readonly TimeWindow[] {
     const { world: definition, frontier } = session.getState();
-    return bandsOf(definition, frontier)
+    return getBands(definition, frontier)
       .filter(({ kind, fromMicros }) => kind === 'nobody' && fromMicros > 0 && fromMicros < untilMicros)
       .map(({ fromMicros, toMicros = untilMicros }) => ({ fromMicros, toMicros: Math.min(toMicros, untilMicros) }));
   }
 
-  const getSegments = () => replay.heard();
+  const getSegments = () => replay.collectors();
   const prefersReducedMotion = () => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? true;
 
   function getLineOptions(): MessageLineOptions {
@@ -139,8 +139,8 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     const latencies = new Map<string, Micros>();
     return {
       knownMicros: frontierMicros,
-      dueOf: (id) => dues.get(id),
-      latencyOf(from, to) {
+      getDueMicros: (id) => dues.get(id),
+      getLatencyMicros(from, to) {
         const key = `${from} ${to}`;
         let mean = latencies.get(key);
         if (mean === undefined) {
@@ -167,7 +167,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     const shown = isNarrow ? [...all].filter((address) => chain!.addresses.has(address)) : all;
     const first = chain?.addresses;
     return layoutLanes(sortByCast(shown, definition.cast), viewport!, axis, {
-      nameOf: world.shortName,
+      getName: world.shortName,
       sides,
       ...(first !== undefined && { first }),
     });
@@ -231,8 +231,8 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     const ids = [...steps.flatMap(({ entryIds }) => entryIds), ...(queriedId === undefined ? [] : [queriedId])];
     const silences = steps.flatMap(({ silence }) => (silence ? [silence.sinceMicros, silence.untilMicros] : []));
     if (ids.length + silences.length === 0) return;
-    const [from, to] = ids.length > 0 ? replay.stretchWith(ids) : [Number.POSITIVE_INFINITY, 0];
-    if (!replay.tell(Math.min(from, ...silences), Math.max(to, ...silences), REPLAY_BUDGET_MS)) return requestDraw();
+    const [from, to] = ids.length > 0 ? replay.getTimeRange(ids) : [Number.POSITIVE_INFINITY, 0];
+    if (!replay.replayRange(Math.min(from, ...silences), Math.max(to, ...silences), REPLAY_BUDGET_MS)) return requestDraw();
     chain = buildCausalChain(steps, getSegments(), queriedId);
     isStale = true;
     const span = getChainTimeSpan(chain);
@@ -275,7 +275,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     const isDue = isStale || performance.now() - drawnMs > REDRAW_INTERVAL_MS;
     if (!isReplayed && !(isDue && hasNewSegments)) {
       const overscan = OVERSCAN * getWindowWidth(window);
-      isReplayed = replay.tell(window.fromMicros - overscan, window.toMicros + overscan, REPLAY_BUDGET_MS);
+      isReplayed = replay.replayRange(window.fromMicros - overscan, window.toMicros + overscan, REPLAY_BUDGET_MS);
       hasNewSegments = !isReplayed;
       if (!isReplayed) return requestDraw();
       isStale = true;
@@ -310,13 +310,13 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     const overlayContext = inputs.some((one, k) => one !== playheadInputs[k]) ? resetCanvas(canvases.now) : null;
     playheadInputs = inputs;
     if (overlayContext !== null)
-      paintNow(new Brush(overlayContext, lanes!, resolve), {
+      paintPlayhead(new LanePainter(overlayContext, lanes!, resolve), {
         window,
         viewMicros,
         frontierMicros,
-        told: getSegments(),
-        pointed: hovered,
-        stop: cursor,
+        segments: getSegments(),
+        hovered,
+        cursor,
       });
     if (playing || animation !== undefined || !isReplayed) requestDraw();
   }
@@ -325,13 +325,13 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     isPainted = true;
     const picture = resetCanvas(canvases.picture);
     const inputs = { lanes: lanes!, window, leaderless, bands, messageLines: messageLines! };
-    if (picture !== null) paintPicture(new Brush(picture, lanes!, resolve), inputs, chain && chainLabels);
+    if (picture !== null) paintDiagram(new LanePainter(picture, lanes!, resolve), inputs, chain && chainLabels);
     canvases.chain.hidden = chain === undefined;
     const overlayContext = chain && resetCanvas(canvases.chain);
     if (!overlayContext || chain === undefined) return;
-    const painter = new Brush(overlayContext, lanes!, resolve);
+    const painter = new LanePainter(overlayContext, lanes!, resolve);
     paintChain(painter, chain, window);
-    paintSigns(painter, chainLabels);
+    paintChainLabels(painter, chainLabels);
   }
 
   function requestDraw(): void {
@@ -381,7 +381,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
      */
     loadEntries(ids: readonly number[], onEntries: (entries: readonly TraceEntry[]) => void): () => void {
       let next: number | undefined;
-      const steps = replay.recall(ids);
+      const steps = replay.findEntries(ids);
       const runSlice = () => {
         const startedMs = performance.now();
         while (performance.now() - startedMs < REPLAY_BUDGET_MS) {
@@ -454,4 +454,4 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   };
 }
 
-export type Sheet = ReturnType<typeof createSheet>;
+export type DiagramController = ReturnType<typeof createDiagramController>;

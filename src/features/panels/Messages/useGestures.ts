@@ -5,8 +5,8 @@ import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import type { DiagramTarget } from '../../../scene/spaceTime/navigation.ts';
 import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import { askWhy, closeWhy } from '../whyStore.ts';
-import type { Sheet } from './sheet.ts';
-import { wordsOf } from './words.ts';
+import type { DiagramController } from './sheet.ts';
+import { describeDiagramEntry } from './words.ts';
 
 /** The hit-test radius for each pointer type. */
 const HIT_RADIUS_PX = { mouse: 8, touch: 16 } as const;
@@ -15,7 +15,7 @@ const DRAG_THRESHOLD_PX = 5;
 /** The zoom factor per pixel of wheel movement. */
 const ZOOM_PER_PX = 1.0016;
 
-export type Tip = { readonly words: string; readonly at: Point };
+export type TooltipState = { readonly words: string; readonly at: Point };
 
 type PointerPosition = { x: number; y: number };
 
@@ -25,11 +25,11 @@ type PointerPosition = { x: number; y: number };
  */
 export function useGestures(
   session: Session,
-  diagram: Sheet | undefined,
+  diagram: DiagramController | undefined,
   box: RefObject<HTMLElement | null>,
   world: LaneWorld,
 ) {
-  const [tip, setTip] = useState<Tip>();
+  const [tip, setTip] = useState<TooltipState>();
   const [isOver, setOver] = useState(false);
   const pointers = useRef(new Map<number, PointerPosition>());
   /** Cancels the pending lookup for the previous tooltip. */
@@ -76,7 +76,7 @@ export function useGestures(
     cancelTooltip.current();
     if (hit?.kind !== 'entry') return setTip(undefined);
     cancelTooltip.current = diagram!.loadEntries([hit.id], ([entry]) => {
-      const words = entry && wordsOf(session, world, diagram!.getSegments(), entry);
+      const words = entry && describeDiagramEntry(session, world, diagram!.getSegments(), entry);
       setTip(words ? { words, at } : undefined);
     });
   };
@@ -159,7 +159,7 @@ export function useGestures(
 const panWindow = (window: TimeWindow, byMicros: number, untilMicros: number): TimeWindow =>
   createTimeWindow(window.fromMicros + byMicros, getWindowWidth(window), untilMicros);
 
-function isOnAxis(diagram: Sheet, { x, y }: Point): boolean {
+function isOnAxis(diagram: DiagramController, { x, y }: Point): boolean {
   const { axis, top, start } = diagram.lanes()!;
   return axis === 'x' ? y < top && x > start : x < top && y > start;
 }

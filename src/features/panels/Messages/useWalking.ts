@@ -5,8 +5,8 @@ import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '../../../sce
 import { zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { askWhy } from '../whyStore.ts';
-import type { Sheet } from './sheet.ts';
-import { wordsOf } from './words.ts';
+import type { DiagramController } from './sheet.ts';
+import { describeDiagramEntry } from './words.ts';
 
 const ZOOM_FACTOR = 0.6;
 
@@ -14,7 +14,7 @@ const ZOOM_FACTOR = 0.6;
  * Keyboard navigation for the diagram: along a lane, to the adjacent lane, to the other end of a message, and zoom. The
  * playhead follows the cursor.
  */
-export function useWalking(session: Session, diagram: Sheet | undefined, world: LaneWorld) {
+export function useDiagramKeyboard(session: Session, diagram: DiagramController | undefined, world: LaneWorld) {
   /** A description of the entry under the cursor. */
   const [announcement, setAnnouncement] = useState<string>();
   const cancelLookup = useRef(() => {});
@@ -43,7 +43,7 @@ export function useWalking(session: Session, diagram: Sheet | undefined, world: 
     cancelLookup.current();
     cancelLookup.current = diagram.loadEntries(
       [to.id],
-      ([entry]) => entry && setAnnouncement(wordsOf(session, world, diagram.getSegments(), entry)),
+      ([entry]) => entry && setAnnouncement(describeDiagramEntry(session, world, diagram.getSegments(), entry)),
     );
   }
 

@@ -8,7 +8,7 @@ import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulati
 import { formatDuration } from '../../../ui/index.ts';
 
 /** "Server 4 to server 2: Request for a vote in term 2 (takes 11 ms)". */
-export function wordsOf(
+export function describeDiagramEntry(
   session: Session,
   world: LaneWorld,
   segments: readonly TraceSegment[],

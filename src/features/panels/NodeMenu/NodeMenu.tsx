@@ -19,7 +19,7 @@ import {
   StatesIcon,
   TrashIcon,
 } from '../../../ui/index.ts';
-import { nodeActions } from './nodeActions.ts';
+import { getNodeActions } from './nodeActions.ts';
 
 export type NodeMenuProps = {
   readonly world: World;
@@ -79,7 +79,7 @@ export function NodeMenu({
   onFollow,
   onClose,
 }: NodeMenuProps) {
-  const items: (MenuItem | 'line')[] = nodeActions(world, view, address).map((action) => ({
+  const items: (MenuItem | 'line')[] = getNodeActions(world, view, address).map((action) => ({
     id: JSON.stringify(action.command),
     label: action.label,
     sentence: action.sentence,

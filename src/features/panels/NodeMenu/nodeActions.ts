@@ -18,7 +18,7 @@ const SLOW_FACTOR = 4;
 const REDRIVE_PER_SECOND = 1;
 
 /** The commands for this kind of node that apply in its current state. */
-export function nodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
+export function getNodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
   const process = view.process(address);
   if (process === undefined) return [];
   const descriptions = getCommands(world).filter((item) => item.on?.includes(process.kind));

@@ -7,7 +7,7 @@ import { cx, formatDuration } from '../../../ui/index.ts';
 import type { ClientLane, OperationBar, UnavailabilityGap } from '../../../worlds/replicated-queue/operationBars.ts';
 import { AddressChip } from '../parts/ItemChip.tsx';
 import styles from './Operations.module.css';
-import { MARKS, operationInWords, shortWords } from './words.ts';
+import { OUTCOME_SYMBOLS, describeClientOperation, formatOperationLabel } from './words.ts';
 
 /** The height of one line of bars. Must match the stylesheet. */
 const LINE_REM = 2.5;
@@ -20,16 +20,16 @@ type LaneProps = {
   /** Shown below the name: the client's side of the partition, and how long it waited for answers. */
   readonly notes: readonly string[];
   readonly window: ReadonlySet<number>;
-  readonly chosen: number | undefined;
+  readonly selected: number | undefined;
   /** The serial of the operation that is the tab stop. */
-  readonly stop: number | undefined;
+  readonly tabStop: number | undefined;
   readonly remPx: number;
-  readonly onChoose: (serial: number) => void;
-  readonly onPoint: (serial: number | undefined) => void;
+  readonly onSelect: (serial: number) => void;
+  readonly onHover: (serial: number | undefined) => void;
 };
 
 /** One client's operations as bars. Concurrent ones are stacked, and periods without answers are drawn behind them. */
-export function Lane({ world, lane, viewMicros, notes, window, chosen, stop, remPx, onChoose, onPoint }: LaneProps) {
+export function Lane({ world, lane, viewMicros, notes, window, selected: chosen, tabStop: stop, remPx, onSelect: onChoose, onHover: onPoint }: LaneProps) {
   const clientName = withDisplayNamesCapitalised(world, lane.client);
   return (
     <li className={styles.lane}>
@@ -52,7 +52,7 @@ export function Lane({ world, lane, viewMicros, notes, window, chosen, stop, rem
               key={serial}
               bar={bar}
               remPx={remPx}
-              words={operationInWords(bar.operation, bar.look, clientName, viewMicros)}
+              words={describeClientOperation(bar.operation, bar.look, clientName, viewMicros)}
               isInWindow={window.has(entryId)}
               isChosen={chosen === serial}
               isStop={stop === serial}
@@ -90,7 +90,7 @@ const Bar = memo(
   function Bar({ bar, words, remPx, isInWindow, isChosen, isStop, onChoose, onPoint }: BarProps) {
     const { operation, look, x, width, line, ticks, markX } = bar;
     const { serial } = operation;
-    const shortLabel = shortWords(operation, look);
+    const shortLabel = formatOperationLabel(operation, look);
     const labelFits = estimateTextWidth(shortLabel, (LABEL_FONT_PX * remPx) / 16) <= width - 8;
     return (
       <>
@@ -126,7 +126,7 @@ const Bar = memo(
             style={{ left: markX, top: `${line * LINE_REM}rem` }}
             aria-hidden="true"
           >
-            {MARKS[look]}
+            {OUTCOME_SYMBOLS[look]}
           </span>
         )}
       </>

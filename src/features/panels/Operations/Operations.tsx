@@ -3,7 +3,7 @@ import type { Frame } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { Button, formatDuration, formatTime, Lamp, Panel, Segmented } from '../../../ui/index.ts';
+import { Button, formatDuration, formatTime, StatusIndicator, Panel, Segmented } from '../../../ui/index.ts';
 import type { ReplicatedQueueLedger } from '../../../worlds/replicated-queue/metrics/ledger.ts';
 import {
   operationsInOrder,
@@ -20,13 +20,13 @@ import {
 } from '../../../worlds/replicated-queue/operationBars.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/view.ts';
 import { Legend, LegendItem } from '../parts/Legend.tsx';
-import { useJump } from '../parts/useJump.ts';
-import { useRoom } from '../parts/useRoom.ts';
+import { usePauseAndSeek } from '../parts/useJump.ts';
+import { useElementSize } from '../parts/useRoom.ts';
 import { useFrame, useSession } from '../useSession.ts';
-import { judgedAt } from './judged.ts';
+import { getLinearizabilityStatus } from './judged.ts';
 import { Lane } from './Lane.tsx';
 import styles from './Operations.module.css';
-import { LOOKS, MARKS, operationInWords } from './words.ts';
+import { OUTCOME_LEGEND, OUTCOME_SYMBOLS, describeClientOperation } from './words.ts';
 
 const QUESTION = 'What did the clients see?';
 
@@ -48,7 +48,7 @@ export function Operations() {
   const frame = useFrame();
   const world = useSession((state) => state.world);
   const [span, setSpan] = useState<Span>('1000');
-  const [containerRef, { width, text: remPx }] = useRoom();
+  const [containerRef, { width, fontSize: remPx }] = useElementSize();
   const [selected, setSelected] = useState<number>();
   const [hovered, setHovered] = useState<number>();
   const select = useCallback((serial: number) => setSelected(serial), []);
@@ -63,7 +63,7 @@ export function Operations() {
   const timeoutMicros = msToMicros(getRaftView(world, frame.view)?.parameters.clientTimeoutMs ?? 0);
   const lanes = operationLanes(operations, clients, { window, widthPx: plotPx, viewMicros, timeoutMicros });
   const visibleBars = lanes.flatMap(({ bars }) => bars);
-  const linearizability = judgedAt(frame);
+  const linearizability = getLinearizabilityStatus(frame);
   const isSelectedVisible = visibleBars.some(({ operation }) => operation.serial === selected);
   const activeBar = visibleBars.find(({ operation }) => operation.serial === (hovered ?? selected));
 
@@ -96,11 +96,11 @@ export function Operations() {
               viewMicros={viewMicros}
               notes={getClientNotes(lane.client, frame)}
               window={linearizability.window}
-              chosen={selected}
-              stop={isSelectedVisible ? selected : visibleBars.at(-1)?.operation.serial}
+              selected={selected}
+              tabStop={isSelectedVisible ? selected : visibleBars.at(-1)?.operation.serial}
               remPx={remPx}
-              onChoose={select}
-              onPoint={hover}
+              onSelect={select}
+              onHover={hover}
             />
           ))}
           <Cursor window={window} plotPx={plotPx} />
@@ -110,7 +110,7 @@ export function Operations() {
       <p className={styles.readout}>
         {activeBar === undefined
           ? 'Point at a bar, or move to it with the arrow keys, to read it.'
-          : operationInWords(
+          : describeClientOperation(
               activeBar.operation,
               activeBar.look,
               withDisplayNamesCapitalised(world, activeBar.operation.client),
@@ -118,12 +118,12 @@ export function Operations() {
             )}
       </p>
       <Legend>
-        {LOOKS.map(({ look, words }) => (
+        {OUTCOME_LEGEND.map(({ look, words }) => (
           <LegendItem
             key={look}
             mark={
               <span className={styles.swatch} data-look={look}>
-                {MARKS[look]}
+                {OUTCOME_SYMBOLS[look]}
               </span>
             }
           >
@@ -145,16 +145,16 @@ function Verdict({
   linearizability: { lamp: status, window },
 }: {
   readonly frame: Frame;
-  readonly linearizability: ReturnType<typeof judgedAt>;
+  readonly linearizability: ReturnType<typeof getLinearizabilityStatus>;
 }) {
-  const jump = useJump();
+  const jump = usePauseAndSeek();
   const finalVerdict = useSession((state) => state.frontier.promises.find(({ id }) => id === status?.id)?.verdict);
   if (status === undefined) return null;
   const { verdict } = status;
   const breaksLater = verdict.kind !== 'broken' && finalVerdict?.kind === 'broken' ? finalVerdict : undefined;
   return (
     <div className={styles.verdict}>
-      <Lamp
+      <StatusIndicator
         state={verdict.kind}
         label={status.title}
         detail={

@@ -1,12 +1,12 @@
-import type { Frame, PromiseLamp } from '../../../playback/types.ts';
+import type { Frame, InvariantStatus } from '../../../playback/types.ts';
 import { getHistoryVerdict, type History } from '../../../simulation/invariants/linearizability/index.ts';
 
 /** The id of the linearizability invariant, in every world that has one. */
 const LINEARIZABLE = 'linearizable';
 
-export type Judged = {
+export type LinearizabilityStatus = {
   /** Undefined if the world does not have this invariant. */
-  readonly lamp: PromiseLamp | undefined;
+  readonly lamp: InvariantStatus | undefined;
   /** The trace entry ids of the invocations in the smallest violating window that was found. */
   readonly window: ReadonlySet<number>;
 };
@@ -14,7 +14,7 @@ export type Judged = {
 const NONE: ReadonlySet<number> = new Set();
 
 /** Whether the history up to this frame is linearizable, and if not, which operations violate it. */
-export function judgedAt(frame: Frame): Judged {
+export function getLinearizabilityStatus(frame: Frame): LinearizabilityStatus {
   const lamp = frame.promises.find(({ id }) => id === LINEARIZABLE);
   if (lamp?.verdict.kind !== 'broken') return { lamp, window: NONE };
   const { history } = frame.fold<{ readonly history: History<unknown, unknown, unknown> }>(LINEARIZABLE);

@@ -5,14 +5,14 @@ import type { ClientOperation, OperationEnd } from '../../../worlds/replicated-q
 import type { OperationStatus } from '../../../worlds/replicated-queue/operationBars.ts';
 
 /** A symbol for each outcome, so that colour is not the only cue. */
-export const MARKS: { readonly [status in OperationStatus]: string } = {
+export const OUTCOME_SYMBOLS: { readonly [status in OperationStatus]: string } = {
   ok: '✓',
   refused: '✕',
   unknown: '?',
   open: '…',
 };
 
-export const LOOKS: readonly { readonly look: OperationStatus; readonly words: string }[] = [
+export const OUTCOME_LEGEND: readonly { readonly look: OperationStatus; readonly words: string }[] = [
   { look: 'ok', words: 'done' },
   { look: 'refused', words: 'failed: it did not happen' },
   { look: 'unknown', words: 'unknown: it may have happened' },
@@ -27,7 +27,7 @@ const UNKNOWN_OUTCOME_REASONS: Readonly<Record<NonNullable<OperationEnd['because
 };
 
 /** Describes an operation as its client knows it at the playhead. */
-export function operationInWords(
+export function describeClientOperation(
   record: ClientOperation,
   look: OperationStatus,
   clientName: string,
@@ -47,7 +47,7 @@ export function operationInWords(
 }
 
 /** A label short enough for a bar: "write x = 4", "read x → 4". */
-export function shortWords({ operation, end }: ClientOperation, look: OperationStatus): string {
+export function formatOperationLabel({ operation, end }: ClientOperation, look: OperationStatus): string {
   if (operation.op === 'read' && look === 'ok' && end?.result !== undefined && 'value' in end.result) {
     return `${formatOperation(operation)} → ${end.result.value ?? 'not set'}`;
   }

@@ -1,11 +1,11 @@
 import { useContext } from 'react';
-import type { PromiseLamp } from '../../../playback/types.ts';
-import { Button, formatTime, Lamp, Panel } from '../../../ui/index.ts';
-import { askSaved, askWeak } from '../Hindsight/asking.ts';
-import { AnswersContext } from '../opening.ts';
+import type { InvariantStatus } from '../../../playback/types.ts';
+import { Button, formatTime, StatusIndicator, Panel } from '../../../ui/index.ts';
+import { queryRepairs, queryWeakSpots } from '../Hindsight/asking.ts';
+import { CanRevealAnswersContext } from '../opening.ts';
 import shared from '../parts/shared.module.css';
-import { useJump } from '../parts/useJump.ts';
-import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { usePauseAndSeek } from '../parts/useJump.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { askWhy } from '../whyStore.ts';
 import styles from './Promises.module.css';
 
@@ -13,12 +13,12 @@ import styles from './Promises.module.css';
  * The "Promises" panel: the status of each invariant. Those that break in this run come first, with a button that seeks
  * to the violation.
  */
-export function Promises() {
+export function Invariants() {
   const { promises: invariants } = useFrame();
   const frontier = useSession((state) => state.frontier.promises);
-  const session = useTheSession();
+  const session = useSessionStore();
   const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
-  const canRevealAnswers = useContext(AnswersContext);
+  const canRevealAnswers = useContext(CanRevealAnswersContext);
   const all = invariants.map((now, k) => ({ now, finalVerdict: frontier[k]!.verdict }));
   const broken = all.filter(({ finalVerdict }) => finalVerdict.kind === 'broken');
   const others = all.filter(({ finalVerdict }) => finalVerdict.kind !== 'broken');
@@ -33,7 +33,7 @@ export function Promises() {
         ))}
       </ul>
       {broken.length === 0 && !isRecorded && canRevealAnswers() && (
-        <Button size="small" onClick={() => askWeak(session, 'crash')}>
+        <Button size="small" onClick={() => queryWeakSpots(session, 'crash')}>
           Where is it weak?
         </Button>
       )}
@@ -41,18 +41,18 @@ export function Promises() {
   );
 }
 
-type InvariantItemProps = PromiseLamp & { readonly finalVerdict: PromiseLamp['verdict'] };
+type InvariantItemProps = InvariantStatus & { readonly finalVerdict: InvariantStatus['verdict'] };
 
 function InvariantItem({ id, title, sentence, verdict, finalVerdict }: InvariantItemProps) {
-  const jump = useJump();
-  const session = useTheSession();
+  const jump = usePauseAndSeek();
+  const session = useSessionStore();
   // A run with a learner's rule replays recorded decisions, and a variant of it would need new ones.
   const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
-  const canRevealAnswers = useContext(AnswersContext);
+  const canRevealAnswers = useContext(CanRevealAnswersContext);
   if (verdict.kind !== 'kept')
     return (
       <>
-        <Lamp state={verdict.kind} label={title} detail={toSentence(verdict.because)} />
+        <StatusIndicator state={verdict.kind} label={title} detail={toSentence(verdict.because)} />
         {verdict.kind === 'broken' && (
           <div className={styles.questions}>
             <Button
@@ -66,7 +66,7 @@ function InvariantItem({ id, title, sentence, verdict, finalVerdict }: Invariant
               <Button
                 size="small"
                 aria-label={`What would have saved it? ${title}`}
-                onClick={() => askSaved(session, id)}
+                onClick={() => queryRepairs(session, id)}
               >
                 What would have saved it?
               </Button>
@@ -79,7 +79,7 @@ function InvariantItem({ id, title, sentence, verdict, finalVerdict }: Invariant
     <>
       <details>
         <summary>
-          <Lamp state="kept" label={title} />
+          <StatusIndicator state="kept" label={title} />
         </summary>
         <p className={shared.soft}>{sentence}</p>
       </details>
@@ -97,4 +97,4 @@ function toSentence(text: string): string {
   return capitalised.endsWith('.') ? capitalised : `${capitalised}.`;
 }
 
-export default Promises;
+export default Invariants;

@@ -1,10 +1,10 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { Mark } from '../../../scene/scene.ts';
-import { drawMarks } from './drawMarks.ts';
+import { reconcileMarks } from './drawMarks.ts';
 
 /** Renders marks as SVG elements, outside React's reconciliation. */
 export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
   const group = useRef<SVGGElement>(null);
-  useLayoutEffect(() => drawMarks(group.current!, marks), [marks]);
+  useLayoutEffect(() => reconcileMarks(group.current!, marks), [marks]);
   return <g ref={group} />;
 });

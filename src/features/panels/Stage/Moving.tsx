@@ -2,17 +2,17 @@ import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../../scene/parts/box.ts';
 import type { Scene, SceneNode } from '../../../scene/scene.ts';
 import { cx, useMediaQuery } from '../../../ui/index.ts';
-import { useTheSession } from '../useSession.ts';
+import { useSessionStore } from '../useSession.ts';
 import { useWhyQuery } from '../whyStore.ts';
-import { createCanvas } from './canvas.ts';
-import type { FromDrawing } from './drawing.ts';
-import { createHandOver } from './handOver.ts';
-import { type Moves, moveNodes } from './moves.ts';
-import { PULSE_MS, pulsesBetween } from './pulses.ts';
-import { createResolve, onNewLook } from './resolve.ts';
+import { createRendererClient } from './canvas.ts';
+import type { RendererEvent } from './drawing.ts';
+import { createShapeHandoff } from './handOver.ts';
+import { type NodeAnimation, animateNodeMoves } from './moves.ts';
+import { PULSE_MS, findPulses } from './pulses.ts';
+import { createStyleResolver, onThemeOrFontChange } from './resolve.ts';
 import styles from './Stage.module.css';
-import type { Show } from './show.ts';
-import { type Drawing, startDrawing } from './startDrawing.ts';
+import type { SceneController } from './show.ts';
+import { type RendererHandle, startRenderer } from './startDrawing.ts';
 
 /** Above this playback speed, cards jump instead of animating, because the animation would lag behind the run. */
 const MAX_ANIMATED_SPEED = 4;
@@ -26,11 +26,11 @@ type CanvasHandle = {
   readonly draw: () => void;
   /** Redraws after discarding all cached styles and images. */
   readonly redrawAll: () => void;
-  readonly onMessage: (message: FromDrawing) => void;
+  readonly onMessage: (message: RendererEvent) => void;
 };
 
-export type MovingProps = {
-  readonly controller: Show;
+export type StageCanvasProps = {
+  readonly controller: SceneController;
   /** The SVG that contains the node elements, and the nodes that it currently shows. */
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly nodes: readonly SceneNode[];
@@ -40,8 +40,8 @@ export type MovingProps = {
 };
 
 /** The stage's canvas, which draws everything animated. During playback it also draws the shapes. */
-export function Moving({ controller, svg, nodes, size, isDim }: MovingProps) {
-  const session = useTheSession();
+export function StageCanvas({ controller, svg, nodes, size, isDim }: StageCanvasProps) {
+  const session = useSessionStore();
   const host = useRef<HTMLDivElement>(null);
   const probe = useRef<HTMLElement>(null);
   const move = useCanvas(controller, host, probe);
@@ -76,11 +76,11 @@ const roundToDevicePixels = ({ width, height }: Size): Size => ({
 
 /** Draws outside React's render cycle: whenever the playhead moves, and while a node pulses or changes position. */
 function useCanvas(
-  controller: Show,
+  controller: SceneController,
   host: RefObject<HTMLElement | null>,
   probe: RefObject<HTMLElement | null>,
 ): AnimateNodes {
-  const session = useTheSession();
+  const session = useSessionStore();
   const prefersReducedMotion = useMediaQuery('(prefers-reduced-motion: reduce)');
   const handle = useRef<CanvasHandle>(undefined);
   const whyQuery = useWhyQuery();
@@ -88,9 +88,9 @@ function useCanvas(
   const queriedId = isOnThisSide ? whyQuery.about.id : undefined;
   const highlightedId = useRef(queriedId);
 
-  const rendererRef = useRef<Drawing>(undefined);
+  const rendererRef = useRef<RendererHandle>(undefined);
   useLayoutEffect(() => {
-    rendererRef.current = startDrawing(
+    rendererRef.current = startRenderer(
       host.current!,
       () => handle.current?.redrawAll(),
       (message) => handle.current?.onMessage(message),
@@ -100,15 +100,15 @@ function useCanvas(
 
   useLayoutEffect(() => {
     const renderer = rendererRef.current!;
-    const { resolve, forget: clearStyleCache } = createResolve(probe.current!);
-    const client = createCanvas(renderer, resolve);
+    const { resolve, forget: clearStyleCache } = createStyleResolver(probe.current!);
+    const client = createRendererClient(renderer, resolve);
     let sentScene: Scene | undefined;
     let paintedScene: Scene | undefined;
     let { opened } = session.getState();
-    let moves: Moves | undefined;
+    let moves: NodeAnimation | undefined;
     let pulsesEndMs: number | undefined;
     let frame: number | undefined;
-    const handoff = createHandOver({
+    const handoff = createShapeHandoff({
       stage: host.current!.parentElement!,
       updateSvg: controller.renew,
       clearCanvas() {
@@ -152,7 +152,7 @@ function useCanvas(
         viewMicros,
         inSteps: prefersReducedMotion && playing,
         isMoving: playing,
-        areMoving: moves !== undefined,
+        areNodesMoving: moves !== undefined,
       });
       // During playback, the session already triggers a draw in every frame.
       if (moves !== undefined || (pulsesEndMs !== undefined && !playing))
@@ -163,7 +163,7 @@ function useCanvas(
       draw();
     };
     const pulse = (before: Scene, after: Scene) => {
-      const pulses = pulsesBetween(before.nodes, after.nodes);
+      const pulses = findPulses(before.nodes, after.nodes);
       if (pulses.length === 0) return;
       pulsesEndMs = performance.now() + PULSE_MS;
       renderer.tell({ is: 'pulses', pulses });
@@ -183,7 +183,7 @@ function useCanvas(
         else handoff.onCleared();
       },
       move(svg, before, after) {
-        const next = prefersReducedMotion || handoff.isOnCanvas() ? undefined : moveNodes(svg, before, after);
+        const next = prefersReducedMotion || handoff.isOnCanvas() ? undefined : animateNodeMoves(svg, before, after);
         if (next === undefined) return;
         moves = next;
         draw();
@@ -200,7 +200,7 @@ function useCanvas(
         )
           draw();
       }),
-      onNewLook(redrawAll),
+      onThemeOrFontChange(redrawAll),
     ];
     draw();
     return () => {

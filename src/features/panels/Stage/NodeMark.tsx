@@ -5,16 +5,16 @@ import { cx } from '../../../ui/index.ts';
 import { SvgMarks } from './Marks.tsx';
 import styles from './Stage.module.css';
 
-export type NodeMarkProps = {
+export type StageNodeProps = {
   readonly node: SceneNode;
   readonly unit: number;
   /** Whether this node is the stage's tab stop. */
-  readonly isStop: boolean;
+  readonly isTabStop: boolean;
   readonly isSelected: boolean;
   /** Whether releasing the partition slider now would cut this node off. */
-  readonly isApart: boolean;
+  readonly isCutOff: boolean;
   /** Whether the current remark refers to this node. */
-  readonly isMeant: boolean;
+  readonly isHighlighted: boolean;
   /** The callbacks must be referentially stable, because the component is memoised. */
   readonly onPress: (address: Address) => void;
   readonly onKey: (event: KeyboardEvent<SVGGElement>, address: Address) => void;
@@ -25,8 +25,8 @@ export type NodeMarkProps = {
  * A node on the stage: a button that opens the node's menu. Its accessible name repeats its visible text in reading
  * order.
  */
-export const StageNode = memo(function StageNode(props: NodeMarkProps) {
-  const { node, unit, isStop, isSelected, isApart, isMeant, onPress, onKey, onFocus } = props;
+export const StageNode = memo(function StageNode(props: StageNodeProps) {
+  const { node, unit, isTabStop: isStop, isSelected, isCutOff: isApart, isHighlighted: isMeant, onPress, onKey, onFocus } = props;
   const { address, box, body, isRound, name, state } = node;
   const outset = 4 * unit;
   return (

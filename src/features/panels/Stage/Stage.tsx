@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { Lazy } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
-import { StageOf, type StageProps } from './StageOf.tsx';
+import { WorldStage, type StageProps } from './StageOf.tsx';
 
 /** The Picture view ("Who is doing what?"). Each node is a button with a menu. Fills its parent. */
 export const Stage = memo(function Stage(props: StageProps) {
@@ -10,7 +10,7 @@ export const Stage = memo(function Stage(props: StageProps) {
   const module = getWorldModule(id);
   return (
     <Lazy key={id} name={module.name} module={module}>
-      {({ drawing }) => <StageOf world={drawing} {...props} />}
+      {({ drawing }) => <WorldStage world={drawing} {...props} />}
     </Lazy>
   );
 });

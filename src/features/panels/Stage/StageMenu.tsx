@@ -3,26 +3,26 @@ import type { Command } from '../../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../../simulation/machines/machineProcess.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
 import { type Anchor, CrossIcon, formatDuration, LinkIcon, Menu, type MenuItem, SlowIcon } from '../../../ui/index.ts';
-import { actHere } from '../actions.ts';
+import { performAtPlayhead } from '../actions.ts';
 import { setOpenDrawer } from '../drawerStore.ts';
 import { NodeMenu } from '../NodeMenu/NodeMenu.tsx';
-import { useFrame, useTheSession } from '../useSession.ts';
+import { useFrame, useSessionStore } from '../useSession.ts';
 import { CanSwitchViewContext } from '../viewSwitching.ts';
 import { askWhy } from '../whyStore.ts';
-import type { Show } from './show.ts';
-import type { WhyQuery } from './usePressing.ts';
+import type { SceneController } from './show.ts';
+import type { StageMenuTarget } from './usePressing.ts';
 
 export type StageMenuProps = {
-  readonly target: WhyQuery;
-  readonly controller: Show;
+  readonly target: StageMenuTarget;
+  readonly controller: SceneController;
   /** Returns the node's element, to which its menus are anchored. */
-  readonly anchorOf: (address: string) => Anchor | undefined;
-  readonly onAsk: (next: WhyQuery) => void;
+  readonly getAnchor: (address: string) => Anchor | undefined;
+  readonly onOpen: (next: StageMenuTarget) => void;
   readonly onClose: () => void;
 };
 
-type MenuPropsFor<Kind extends WhyQuery['kind']> = StageMenuProps & {
-  readonly target: Extract<WhyQuery, { kind: Kind }>;
+type MenuPropsFor<Kind extends StageMenuTarget['kind']> = StageMenuProps & {
+  readonly target: Extract<StageMenuTarget, { kind: Kind }>;
 };
 
 /** The context menu of a node, of its links, or of a message in flight. */
@@ -39,11 +39,11 @@ export function StageMenu({ target, ...rest }: StageMenuProps) {
   }
 }
 
-function NodeActionsMenu({ target: { address }, controller, anchorOf, onAsk, onClose }: MenuPropsFor<'node'>) {
-  const session = useTheSession();
+function NodeActionsMenu({ target: { address }, controller, getAnchor: anchorOf, onOpen: onAsk, onClose }: MenuPropsFor<'node'>) {
+  const session = useSessionStore();
   const { select, setStageView, world } = session.getState();
   const canSwitchView = useContext(CanSwitchViewContext);
-  const perform = (command: Command) => actHere(session, command);
+  const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
   const node = controller.store.getState().nodes.find((one) => one.address === address);
   const anchor = anchorOf(address);
@@ -77,10 +77,10 @@ function NodeActionsMenu({ target: { address }, controller, anchorOf, onAsk, onC
 }
 
 /** Lists the node's peers, to cut a link or to restore one that is cut. */
-function PeersMenu({ target: { address }, controller, anchorOf, onAsk, onClose }: MenuPropsFor<'links'>) {
-  const session = useTheSession();
+function PeersMenu({ target: { address }, controller, getAnchor: anchorOf, onOpen: onAsk, onClose }: MenuPropsFor<'links'>) {
+  const session = useSessionStore();
   const { world } = session.getState();
-  const perform = (command: Command) => actHere(session, command);
+  const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
   const cuts = view.rules().filter((rule) => rule.kind === 'cut');
   const items = controller.peersOf(address).map((to): MenuItem => {
@@ -100,10 +100,10 @@ function PeersMenu({ target: { address }, controller, anchorOf, onAsk, onClose }
   return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
 }
 
-function CutLinkMenu({ target: { address, to }, anchorOf, onClose }: MenuPropsFor<'link'>) {
-  const session = useTheSession();
+function CutLinkMenu({ target: { address, to }, getAnchor: anchorOf, onClose }: MenuPropsFor<'link'>) {
+  const session = useSessionStore();
   const { world } = session.getState();
-  const perform = (command: Command) => actHere(session, command);
+  const perform = (command: Command) => performAtPlayhead(session, command);
   const [fromName, toName] = [withDisplayNames(world, address), withDisplayNames(world, to)];
   const oneWay = (from: string, towards: string): MenuItem => ({
     id: from,
@@ -131,9 +131,9 @@ const DELAY_OPTIONS = [
 ];
 
 function MessageMenu({ target, controller, onClose }: MenuPropsFor<'message'>) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const { select, world, opened } = session.getState();
-  const perform = (command: Command) => actHere(session, command);
+  const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
   const flight = view.inFlight().find(({ id }) => id === target.id);
   if (flight === undefined) return null;

@@ -6,33 +6,33 @@ import { cx, VisuallyHidden } from '../../../ui/index.ts';
 import { useAfterPaint } from '../../../ui/useAfterPaint.ts';
 import { useCutPreview } from '../cutPreviewStore.ts';
 import { useRemarkTargets } from '../remarkStore.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import { SvgMarks } from './Marks.tsx';
-import { Moving } from './Moving.tsx';
+import { StageCanvas } from './Moving.tsx';
 import { StageNode } from './NodeMark.tsx';
 import styles from './Stage.module.css';
 import { StageMenu } from './StageMenu.tsx';
-import { createShow, type Show } from './show.ts';
-import { Table } from './Table.tsx';
-import { usePressing } from './usePressing.ts';
-import { useRoom } from './useRoom.ts';
-import { useWalking } from './useWalking.ts';
+import { createSceneController, type SceneController } from './show.ts';
+import { AccessibleNodeTable } from './Table.tsx';
+import { useStagePointer } from './usePressing.ts';
+import { useViewport } from './useRoom.ts';
+import { useNodeNavigation } from './useWalking.ts';
 
 export type StageProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets?: Viewport['insets'];
   /** Called with the scene controller, and again with a new one after each resize. */
-  readonly onShow?: ((controller: Show) => void) | undefined;
+  readonly onShow?: ((controller: SceneController) => void) | undefined;
 };
 
 const NO_INSETS: Viewport['insets'] = { top: 0, bottom: 0 };
 
 /** Renders a world's stage from its scene description. */
-export function StageOf({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: SceneDescription }) {
+export function WorldStage({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: SceneDescription }) {
   const box = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
   const heading = useId();
-  const viewport = useRoom(box, ruler, insets);
+  const viewport = useViewport(box, ruler, insets);
   return (
     <section ref={box} className={styles.stage} aria-labelledby={heading}>
       <VisuallyHidden>
@@ -53,8 +53,8 @@ function StageContent({
   readonly viewport: Viewport;
   readonly onShow: StageProps['onShow'];
 }) {
-  const session = useTheSession();
-  const controller = useMemo(() => createShow(session, world, viewport), [session, world, viewport]);
+  const session = useSessionStore();
+  const controller = useMemo(() => createSceneController(session, world, viewport), [session, world, viewport]);
   useLayoutEffect(() => onShow?.(controller), [onShow, controller]);
   useEffect(() => session.subscribe(controller.renew), [session, controller]);
   const { size, unit, ground, furniture, nodes } = useStore(controller.store);
@@ -66,8 +66,8 @@ function StageContent({
   const hasHighlight = remarkTargets === undefined && highlighted.length > 0;
   const svg = useRef<SVGSVGElement>(null);
   const isPainted = useAfterPaint();
-  const { menuTarget, openMenu, activateNode, close, handlers } = usePressing(session, controller, svg);
-  const { tabStop, setTabStop, onKey } = useWalking(controller, svg, activateNode);
+  const { menuTarget, openMenu, activateNode, close, handlers } = useStagePointer(session, controller, svg);
+  const { tabStop, setTabStop, onKey } = useNodeNavigation(controller, svg, activateNode);
 
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (
@@ -99,24 +99,24 @@ function StageContent({
             key={node.address}
             node={node}
             unit={unit}
-            isStop={node.address === tabStop}
+            isTabStop={node.address === tabStop}
             isSelected={node.address === selected}
-            isApart={cutOff.includes(node.address)}
-            isMeant={highlighted.includes(node.address)}
+            isCutOff={cutOff.includes(node.address)}
+            isHighlighted={highlighted.includes(node.address)}
             onPress={activateNode}
             onKey={onKey}
             onFocus={setTabStop}
           />
         ))}
       </svg>
-      {isPainted && <Moving {...{ controller, svg, nodes, size }} isDim={hasHighlight} />}
-      {isPainted && <Table nodes={nodes} />}
+      {isPainted && <StageCanvas {...{ controller, svg, nodes, size }} isDim={hasHighlight} />}
+      {isPainted && <AccessibleNodeTable nodes={nodes} />}
       {menuTarget && (
         <StageMenu
           target={menuTarget}
           controller={controller}
-          anchorOf={(address) => svg.current?.querySelector(`[data-address="${address}"]`) ?? undefined}
-          onAsk={openMenu}
+          getAnchor={(address) => svg.current?.querySelector(`[data-address="${address}"]`) ?? undefined}
+          onOpen={openMenu}
           onClose={close}
         />
       )}

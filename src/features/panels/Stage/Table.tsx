@@ -7,7 +7,7 @@ import { useSession } from '../useSession.ts';
 const UPDATE_INTERVAL_MS = 2_000;
 
 /** The stage as a visually hidden table, for screen readers. */
-export function Table({ nodes }: { readonly nodes: readonly SceneNode[] }) {
+export function AccessibleNodeTable({ nodes }: { readonly nodes: readonly SceneNode[] }) {
   const isPlaying = useSession((state) => state.playing);
   const throttled = useRef({ nodes, atMs: 0 });
   const nowMs = performance.now();

@@ -1,12 +1,12 @@
 import type { Box, Point } from '../../../scene/parts/box.ts';
 import type { Gauge, Mark, MessageAppearance, Scene, SceneObject, Sprite } from '../../../scene/scene.ts';
-import { type Change, changesFrom } from './changes.ts';
-import type { Moving, Now } from './drawing.ts';
-import { brokenMarksOf, colourOf, halfOf, marksOf } from './faces.ts';
-import type { Motion } from './glides.ts';
-import type { Resolve } from './paint.ts';
-import type { Id } from './stamps.ts';
-import type { Drawing } from './startDrawing.ts';
+import { type MarkDelta, diffMarks } from './changes.ts';
+import type { EncodedSprite, FrameState } from './drawing.ts';
+import { createLostMessageMarks, getSpriteColour, getSpriteRadius, createMessageMarks } from './faces.ts';
+import type { AnimationLevel } from './glides.ts';
+import type { StyleResolver } from './paint.ts';
+import type { ResourceId } from './stamps.ts';
+import type { RendererHandle } from './startDrawing.ts';
 
 /** How many unused stamps stay cached. */
 const MAX_UNUSED_STAMPS = 500;
@@ -31,7 +31,7 @@ const PALETTE = [
 ].map((name) => `var(--${name})`);
 
 /** The index of each sprite and gauge in the scene last sent, and each sprite's stamp id. */
-type SentScene = { readonly places: ReadonlyMap<Sprite | Gauge, number>; readonly looks: readonly Id[] };
+type SentScene = { readonly places: ReadonlyMap<Sprite | Gauge, number>; readonly looks: readonly ResourceId[] };
 const NOTHING_SENT: SentScene = { places: new Map(), looks: [] };
 
 /** Global, so that a turn number is never reused: the renderer may still be answering a previous client. */
@@ -41,15 +41,15 @@ let lastTurn = 0;
  * The page's side of the renderer protocol. It sends only what changed since the previous scene. `getPixelRatio`
  * returns the canvas pixels per stage pixel.
  */
-export function createCanvas(
-  { tell: send }: Pick<Drawing, 'tell'>,
-  resolve: Resolve,
+export function createRendererClient(
+  { tell: send }: Pick<RendererHandle, 'tell'>,
+  resolve: StyleResolver,
   getPixelRatio = () => devicePixelRatio,
 ) {
   const styles = new Set<string>();
   /** Stamp ids, keyed by the serialised appearance. */
-  const stampIds = new Map<string, Id>();
-  let pathIds = new WeakMap<readonly Point[], Id>();
+  const stampIds = new Map<string, ResourceId>();
+  let pathIds = new WeakMap<readonly Point[], ResourceId>();
   let nextId = 0;
   let ratio = 1;
   let currentScene: Scene | undefined;
@@ -65,7 +65,7 @@ export function createCanvas(
     send({ is: 'style', css, value: resolve(css) });
   }
 
-  function sendStyles(marks: readonly Change[]): void {
+  function sendStyles(marks: readonly MarkDelta[]): void {
     for (const mark of marks) {
       if (typeof mark !== 'object') continue;
       const { attributes, marks: inner } = mark;
@@ -75,7 +75,7 @@ export function createCanvas(
     }
   }
 
-  function getStampId(key: string, halfPx: number, draw: () => readonly Mark[]): Id {
+  function getStampId(key: string, halfPx: number, draw: () => readonly Mark[]): ResourceId {
     const cached = stampIds.get(key);
     if (cached !== undefined) return cached;
     const id = nextId++;
@@ -86,12 +86,12 @@ export function createCanvas(
     return id;
   }
 
-  function evictStamps(ids: ReadonlySet<Id>): void {
+  function evictStamps(ids: ReadonlySet<ResourceId>): void {
     for (const [key, id] of stampIds) if (ids.has(id)) stampIds.delete(key);
     send({ is: 'forgotten', ids: [...ids] });
   }
 
-  function getPathId(points: readonly Point[]): Id {
+  function getPathId(points: readonly Point[]): ResourceId {
     const cached = pathIds.get(points);
     if (cached !== undefined) return cached;
     const id = nextId++;
@@ -100,13 +100,13 @@ export function createCanvas(
     return id;
   }
 
-  function getMessageStampId(appearance: MessageAppearance, isBroken: boolean, isSelected: boolean, unit: number): Id {
-    return getStampId(`${JSON.stringify(appearance)} ${isBroken} ${isSelected}`, halfOf(appearance) * unit, () =>
-      isBroken ? brokenMarksOf(appearance, unit) : marksOf(appearance, unit, isSelected),
+  function getMessageStampId(appearance: MessageAppearance, isBroken: boolean, isSelected: boolean, unit: number): ResourceId {
+    return getStampId(`${JSON.stringify(appearance)} ${isBroken} ${isSelected}`, getSpriteRadius(appearance) * unit, () =>
+      isBroken ? createLostMessageMarks(appearance, unit) : createMessageMarks(appearance, unit, isSelected),
     );
   }
 
-  function encodeSprite(sprite: Sprite, unit: number): Moving {
+  function encodeSprite(sprite: Sprite, unit: number): EncodedSprite {
     const {
       kind,
       startMicros,
@@ -121,7 +121,7 @@ export function createCanvas(
     const isLost = kind === 'lost';
     const isSelected = sprite.isSelected || (messageId !== undefined && messageId === queriedId);
     const hasTail = isLost || (appearance.job === undefined && appearance.isCourtesy !== true);
-    const tail = hasTail ? (isLost ? 'var(--state-failed)' : colourOf(appearance)) : undefined;
+    const tail = hasTail ? (isLost ? 'var(--state-failed)' : getSpriteColour(appearance)) : undefined;
     if (tail !== undefined) sendStyle(tail);
     return {
       ...{ kind, startMicros, endMicros, goneMicros, breaksAt, asidePx, opacity },
@@ -131,7 +131,7 @@ export function createCanvas(
     };
   }
 
-  function sendScene({ size, unit, travellers: sprites, nodes, flows }: Scene): void {
+  function sendScene({ size, unit, sprites, nodes, flows }: Scene): void {
     if (ratio !== getPixelRatio()) evictAllStamps();
     ratio = getPixelRatio();
     if (styles.size === 0) for (const css of PALETTE) sendStyle(css);
@@ -167,14 +167,14 @@ export function createCanvas(
      * Sends the shapes to the renderer. Returns the turn number with which the renderer confirms that it has painted
      * them.
      */
-    paintFigures(motion: Motion): number {
+    paintFigures(motion: AnimationLevel): number {
       sentShapes ??= { turn: ++lastTurn };
       const { furniture, nodes } = currentScene!;
       const groups = [
         ...furniture.map((item) => toGroupMark(item)),
         ...nodes.map((item) => toGroupMark(item, item.body)),
       ];
-      const changes = changesFrom(sentShapes.groups, groups);
+      const changes = diffMarks(sentShapes.groups, groups);
       const isSame = groups.length === sentShapes.groups?.length && changes.every((item) => typeof item !== 'object');
       sentShapes.groups = groups;
       sendStyles(changes);
@@ -206,7 +206,7 @@ export function createCanvas(
       lastSent = NOTHING_SENT;
       if (currentScene !== undefined) sendScene(currentScene);
     },
-    draw(now: Now): void {
+    draw(now: FrameState): void {
       if (currentScene !== undefined) send({ is: 'frame', now });
     },
   };

@@ -9,7 +9,7 @@ const renderedMarks = new WeakMap<Element, readonly RenderedMark[]>();
  * Reconciles an element's children with these marks. An identical mark is skipped, and a changed one keeps its element.
  * Hundreds of marks change per second during scrubbing, and as React components they would dominate the frame time.
  */
-export function drawMarks(parent: SVGElement, marks: readonly Mark[]): void {
+export function reconcileMarks(parent: SVGElement, marks: readonly Mark[]): void {
   const before = renderedMarks.get(parent) ?? [];
   const previous = new Map(before.map((entry, i) => [entry.mark.key ?? i, entry]));
   const rendered = marks.map((mark, i): RenderedMark => {
@@ -44,7 +44,7 @@ function updateElement(element: SVGElement, before: Mark, { attributes, text, ma
     if (value !== before.attributes[name])
       element.setAttribute(toAttributeName(name), name === 'className' ? (styles[value] ?? '') : String(value));
   }
-  if (marks !== undefined) drawMarks(element, marks);
+  if (marks !== undefined) reconcileMarks(element, marks);
   else if (text !== before.text) element.textContent = text ?? '';
 }
 

@@ -3,15 +3,15 @@ import { pointOnEdge } from '../../../scene/edges.ts';
 import type { Point, Size } from '../../../scene/parts/box.ts';
 import type { EdgeFlow, Gauge, Mark, Sprite } from '../../../scene/scene.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { type Change, changed } from './changes.ts';
-import { createFlows, type ShownFlow } from './flows.ts';
-import { shareOf } from './gauge.ts';
-import { createGlides, type Motion } from './glides.ts';
-import { createLayer } from './layer.ts';
-import { type Stand, standOf } from './motion.ts';
-import type { Resolve } from './paint.ts';
+import { type MarkDelta, applyMarkDeltas } from './changes.ts';
+import { createFlowTracker, type SmoothedFlow } from './flows.ts';
+import { getGaugeFraction } from './gauge.ts';
+import { createShapeAnimator, type AnimationLevel } from './glides.ts';
+import { createCachedLayer } from './layer.ts';
+import { type SpritePose, getSpritePose } from './motion.ts';
+import type { StyleResolver } from './paint.ts';
 import { drawPulse, PULSE_MS, type Pulse } from './pulses.ts';
-import { createStamps, type Id, type Look, type Stamp } from './stamps.ts';
+import { createStampCache, type ResourceId, type StampSource, type Stamp } from './stamps.ts';
 
 /*
  * The canvas renderer. In every frame it draws gauges, pulses, messages and flows, and during playback also the shapes.
@@ -20,65 +20,65 @@ import { createStamps, type Id, type Look, type Stamp } from './stamps.ts';
  */
 
 /** A sprite as sent to the renderer, with ids for its stamp (`look`) and its path (`way`). */
-export type Moving = Pick<
+export type EncodedSprite = Pick<
   Sprite,
   'kind' | 'startMicros' | 'endMicros' | 'goneMicros' | 'breaksAt' | 'asidePx' | 'opacity'
 > & {
-  readonly look: Id;
-  readonly way: Id;
+  readonly look: ResourceId;
+  readonly way: ResourceId;
   /** The colour of its trail; absent if it has none. */
   readonly tail?: string | undefined;
 };
 
 /** The part of the drawing that stays the same until the next event. */
-export type Scene = {
+export type CanvasScene = {
   readonly size: Size;
   readonly unit: number;
   /** Device pixels per CSS pixel. */
   readonly ratio: number;
-  readonly moving: readonly Moving[];
+  readonly moving: readonly EncodedSprite[];
   readonly rings: readonly Gauge[];
   readonly flows: readonly EdgeFlow[];
 };
 
 /** The part of the drawing that changes in every frame. */
-export type Now = {
+export type FrameState = {
   readonly viewMicros: Micros;
   readonly inSteps: boolean;
   /** Moving sprites get subpixel positions. Paused ones snap to device pixels, to be sharp. */
   readonly isMoving: boolean;
   /** Whether nodes are animating to new positions. */
-  readonly areMoving: boolean;
+  readonly areNodesMoving: boolean;
 };
 
 /** Scene delta for the worker: unchanged sprites and gauges are sent as indexes into the previous scene. */
-export type ToldScene = Omit<Scene, 'moving' | 'rings'> & {
-  readonly moving: readonly (Moving | number)[];
+export type CanvasSceneDelta = Omit<CanvasScene, 'moving' | 'rings'> & {
+  readonly moving: readonly (EncodedSprite | number)[];
   readonly rings: readonly (Gauge | number)[];
 };
 
-export type ToDrawing =
+export type RendererCommand =
   /** The resolved value of a CSS colour or font. */
   | { readonly is: 'style'; readonly css: string; readonly value: string }
-  | { readonly is: 'look'; readonly id: Id; readonly look: Look }
-  | { readonly is: 'way'; readonly id: Id; readonly points: readonly Point[] }
+  | { readonly is: 'look'; readonly id: ResourceId; readonly look: StampSource }
+  | { readonly is: 'way'; readonly id: ResourceId; readonly points: readonly Point[] }
   | { readonly is: 'newFonts' }
   /** Evicts these stamps. */
-  | { readonly is: 'forgotten'; readonly ids: readonly Id[] }
-  | { readonly is: 'scene'; readonly scene: ToldScene }
+  | { readonly is: 'forgotten'; readonly ids: readonly ResourceId[] }
+  | { readonly is: 'scene'; readonly scene: CanvasSceneDelta }
   /** A delta of the shapes. With a new `turn`, the renderer starts without any shapes. */
-  | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
+  | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly MarkDelta[]; readonly motion: AnimationLevel }
   /** The SVG shows the shapes from now on. */
   | { readonly is: 'noFigures' }
   /** Starts these pulses. */
   | { readonly is: 'pulses'; readonly pulses: readonly Pulse[] }
   /** Ends all pulses, because no more frames will come for them. */
   | { readonly is: 'noPulses' }
-  | { readonly is: 'frame'; readonly now: Now }
+  | { readonly is: 'frame'; readonly now: FrameState }
   /** Clears everything, for another run. */
   | { readonly is: 'cleared' };
 
-export type FromDrawing =
+export type RendererEvent =
   /** The fonts have loaded, so the renderer can paint shapes. */
   | { readonly is: 'ready' }
   /** The shapes of this turn are on the canvas. */
@@ -89,12 +89,12 @@ export type FromDrawing =
 type RendererOptions = {
   /** Wall-clock time in milliseconds, for transitions and flows. */
   readonly clock?: () => number;
-  readonly say?: (message: FromDrawing) => void;
+  readonly say?: (message: RendererEvent) => void;
 };
 
 type ShapeState = {
   readonly turn: number;
-  readonly glides: ReturnType<typeof createGlides>;
+  readonly glides: ReturnType<typeof createShapeAnimator>;
   groups: readonly Mark[];
   isConfirmed: boolean;
 };
@@ -107,25 +107,25 @@ const MAX_RATE_LABELS = 10;
 const LOST_TAIL_FRACTION = 0.15;
 const TAIL_STEPS = 12;
 
-export function createDrawing(
+export function createCanvasRenderer(
   canvas: HTMLCanvasElement | OffscreenCanvas,
   { clock = () => performance.now(), say: emit = () => {} }: RendererOptions = {},
-): (message: ToDrawing) => void {
+): (message: RendererCommand) => void {
   const ctx = canvas.getContext('2d') as Context2D | null;
   if (ctx === null) return () => {};
   const styles = new Map<string, string>();
   const resolve = (css: string) => styles.get(css) ?? css;
-  const stamps = createStamps(resolve);
-  const paths = new Map<Id, readonly Point[]>();
-  const flows = createFlows();
-  const layer = createLayer(resolve);
+  const stamps = createStampCache(resolve);
+  const paths = new Map<ResourceId, readonly Point[]>();
+  const flows = createFlowTracker();
+  const layer = createCachedLayer(resolve);
   let shapes: ShapeState | undefined;
   let outlines = new Map<string, Path2D>();
   let pulses: readonly (Pulse & { readonly startMs: number })[] = [];
-  let scene: Scene | undefined;
-  let lastFrame: Now | undefined;
+  let scene: CanvasScene | undefined;
+  let lastFrame: FrameState | undefined;
 
-  function draw(ctx: Context2D, { size, ratio, moving, rings, ...rest }: Scene, now: Now): void {
+  function draw(ctx: Context2D, { size, ratio, moving, rings, ...rest }: CanvasScene, now: FrameState): void {
     const [widthPx, heightPx] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
     if (canvas.width !== widthPx || canvas.height !== heightPx) [canvas.width, canvas.height] = [widthPx, heightPx];
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
@@ -136,7 +136,7 @@ export function createDrawing(
     const activeFlows = flows.look(rest.flows, clock());
     for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, rest.unit, resolve);
     // Pulses, gauges and messages are hidden until all nodes have reached their new positions.
-    if (now.areMoving || shapes?.glides.areMoving(clock())) return;
+    if (now.areNodesMoving || shapes?.glides.areMoving(clock())) return;
     const nowMs = clock();
     pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
     for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
@@ -152,9 +152,9 @@ export function createDrawing(
     state.isConfirmed = true;
   }
 
-  function drawSprite(ctx: Context2D, item: Moving, now: Now, { ratio, unit }: Pick<Scene, 'ratio' | 'unit'>): void {
+  function drawSprite(ctx: Context2D, item: EncodedSprite, now: FrameState, { ratio, unit }: Pick<CanvasScene, 'ratio' | 'unit'>): void {
     const spriteWithPath = { ...item, points: paths.get(item.way)! };
-    const pose = standOf(spriteWithPath, now.viewMicros, now.inSteps);
+    const pose = getSpritePose(spriteWithPath, now.viewMicros, now.inSteps);
     if (pose === undefined || pose.opacity <= 0) return;
     if (item.tail !== undefined && (item.kind !== 'lost' || pose.share < 1))
       drawTail(ctx, spriteWithPath, pose, unit, resolve);
@@ -195,10 +195,10 @@ export function createDrawing(
       }
       case 'figures':
         if (shapes?.turn !== message.turn) {
-          shapes = { turn: message.turn, glides: createGlides(), groups: [], isConfirmed: false };
+          shapes = { turn: message.turn, glides: createShapeAnimator(), groups: [], isConfirmed: false };
           layer.forget();
         }
-        shapes.groups = changed(shapes.groups, message.changes);
+        shapes.groups = applyMarkDeltas(shapes.groups, message.changes);
         shapes.glides.set(shapes.groups, message.motion, clock());
         return;
       case 'noFigures':
@@ -237,8 +237,8 @@ function drawStamp(ctx: Context2D, { image, sidePx }: Stamp, { x, y }: Point, ra
   ctx.drawImage(image, snap(x - sidePx / 2), snap(y - sidePx / 2), sidePx, sidePx);
 }
 
-function drawGauge(ctx: Context2D, ring: Gauge, path: Path2D, { viewMicros, inSteps }: Now, resolve: Resolve): void {
-  const fraction = shareOf(ring, viewMicros, inSteps);
+function drawGauge(ctx: Context2D, ring: Gauge, path: Path2D, { viewMicros, inSteps }: FrameState, resolve: StyleResolver): void {
+  const fraction = getGaugeFraction(ring, viewMicros, inSteps);
   if (fraction <= 0) return;
   ctx.strokeStyle = resolve(ring.colour);
   ctx.lineWidth = ring.widthPx;
@@ -249,10 +249,10 @@ function drawGauge(ctx: Context2D, ring: Gauge, path: Path2D, { viewMicros, inSt
 /** Draws the path that a message has travelled, which shows its sender. */
 function drawTail(
   ctx: Context2D,
-  { kind, points, tail }: Moving & Pick<Sprite, 'points'>,
-  { share: fraction, opacity }: Stand,
+  { kind, points, tail }: EncodedSprite & Pick<Sprite, 'points'>,
+  { share: fraction, opacity }: SpritePose,
   unit: number,
-  resolve: Resolve,
+  resolve: StyleResolver,
 ): void {
   const isLost = kind === 'lost';
   ctx.globalAlpha = opacity * (isLost ? 0.9 : 0.5);
@@ -270,10 +270,10 @@ function drawTail(
 
 function drawFlow(
   ctx: Context2D,
-  { d, load, perSecond, at }: ShownFlow,
+  { d, load, perSecond, at }: SmoothedFlow,
   hasRates: boolean,
   unit: number,
-  resolve: Resolve,
+  resolve: StyleResolver,
 ): void {
   ctx.strokeStyle = resolve('var(--state-working)');
   ctx.lineWidth = 5 * unit;

@@ -1,14 +1,14 @@
 import wordsFont from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import numbersFont from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
-import { createDrawing, type ToDrawing } from './drawing.ts';
+import { createCanvasRenderer, type RendererCommand } from './drawing.ts';
 
 /* Runs the canvas renderer off the main thread. The first message is the `OffscreenCanvas`. */
 
-let render = (_: ToDrawing) => {};
-let pendingFrame: ToDrawing | undefined;
+let render = (_: RendererCommand) => {};
+let pendingFrame: RendererCommand | undefined;
 
 /** Coalesces frames: if they arrive faster than the worker can draw, only the latest is drawn. */
-function enqueue(message: ToDrawing): void {
+function enqueue(message: RendererCommand): void {
   if (message.is !== 'frame') return render(message);
   if (pendingFrame === undefined)
     setTimeout(() => {
@@ -33,9 +33,9 @@ async function loadFonts(): Promise<void> {
   await Promise.all(faces.map((font) => font.load()));
 }
 
-self.addEventListener('message', ({ data }: MessageEvent<OffscreenCanvas | readonly ToDrawing[]>) => {
+self.addEventListener('message', ({ data }: MessageEvent<OffscreenCanvas | readonly RendererCommand[]>) => {
   if (!(data instanceof OffscreenCanvas)) return data.forEach(enqueue);
-  render = createDrawing(data, { say: (message) => self.postMessage(message) });
+  render = createCanvasRenderer(data, { say: (message) => self.postMessage(message) });
   loadFonts().then(
     () => render({ is: 'newFonts' }),
     () => {},

@@ -4,12 +4,12 @@ import type { JobAppearance, Mark, MessageAppearance } from '../../../scene/scen
 import { drawTornPhoto } from '../../../scene/shapes/floor.ts';
 
 /** The colour of a message and of its trail. */
-export function colourOf({ hue, isRefused }: MessageAppearance): string {
+export function getSpriteColour({ hue, isRefused }: MessageAppearance): string {
   return isRefused ? 'var(--state-failed)' : hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue);
 }
 
 /** The distance from a message's centre to the edge of everything drawn for it, in units. */
-export function halfOf({ form, job }: MessageAppearance): number {
+export function getSpriteRadius({ form, job }: MessageAppearance): number {
   const widths = form === 'card' || form === 'capsule' ? getCardWidth(job) : 0;
   return SYMBOL_RADIUS + widths * CARD_HALF_WIDTH;
 }
@@ -25,10 +25,10 @@ const CARD_HALF_WIDTH = 24;
  * A message's marks, centred on the origin. A job in flight looks like its card in the queue; other messages are
  * symbols.
  */
-export function marksOf(appearance: MessageAppearance, unit: number, isSelected: boolean): readonly Mark[] {
+export function createMessageMarks(appearance: MessageAppearance, unit: number, isSelected: boolean): readonly Mark[] {
   const painter = new Painter(unit, MIN_FONT_PX.x * unit, undefined, appearance.job?.isPlain);
   const { form, job, label, isHollow, isRefused, isCourtesy } = appearance;
-  const colour = colourOf(appearance);
+  const colour = getSpriteColour(appearance);
   const solid = { fill: isHollow ? 'var(--surface)' : colour, stroke: colour, strokeWidth: 2.4 * unit };
   const foreground = isHollow ? colour : 'var(--surface)';
   if (isSelected) drawSelectionRing(painter, form === 'card' ? CARD : { width: 26, height: 26 });
@@ -81,7 +81,7 @@ function drawBadge(painter: Painter, label: string, at: Point, appearance: Messa
     ? getTextColour('failed')
     : appearance.hue === undefined
       ? 'var(--ink-soft)'
-      : colourOf(appearance);
+      : getSpriteColour(appearance);
   const [background, foreground] = appearance.isHollow ? ['var(--surface)', colour] : [colour, 'var(--surface)'];
   const box = centredBox(at, Math.max(22 * unit, label.length * px * 0.6 + 14 * unit), px + 8 * unit);
   painter.box(
@@ -93,7 +93,7 @@ function drawBadge(painter: Painter, label: string, at: Point, appearance: Messa
 }
 
 /** The marks of a lost message: a torn card, or a cross if it carried no job. */
-export function brokenMarksOf({ job }: MessageAppearance, unit: number): readonly Mark[] {
+export function createLostMessageMarks({ job }: MessageAppearance, unit: number): readonly Mark[] {
   const painter = new Painter(unit, MIN_FONT_PX.x * unit, undefined, job?.isPlain);
   if (job === undefined) painter.cross(ORIGIN, 6);
   else drawTornPhoto(job, ORIGIN, painter);

@@ -3,22 +3,22 @@ import { createSession, type Session, type SessionOptions } from '../../../playb
 import type { Size } from '../../../scene/parts/box.ts';
 import type { Stop } from '../../../simulation/scenarios/types.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
-import { type Caption, captionOf, drawFoot, FOOT_PX, heightOf } from './filmWords.ts';
-import { createPane, type Pane } from './pane.ts';
-import { createResolve } from './resolve.ts';
+import { type CaptionLines, wrapCaption, drawClipFooter, CLIP_FOOTER_PX, getCaptionHeight } from './filmWords.ts';
+import { createClipPane, type ClipPane } from './pane.ts';
+import { createStyleResolver } from './resolve.ts';
 
 /** The run to record, and the time at which to start. */
-export type Filmed = Pick<SessionOptions, 'world' | 'scenario' | 'presetOf' | 'viewMicros'>;
+export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'presetOf' | 'viewMicros'>;
 
 /**
  * The logical stage width, which is scaled to the output size: a narrower stage makes everything larger. Comparisons
  * and the replicated queue, whose servers have labels, need more space.
  */
-const getStageWidth = ({ scenario: { compare, world } }: Filmed): number =>
+const getStageWidth = ({ scenario: { compare, world } }: ClipSource): number =>
   compare !== undefined || world === 'replicated-queue' ? 800 : 640;
 
 /** Renders a run to a separate canvas for export, independently of the page's session and the screen's resolution. */
-export type Film = {
+export type ClipRenderer = {
   readonly canvas: HTMLCanvasElement;
   /** A separate session, which only this renderer advances. */
   readonly session: Session;
@@ -39,11 +39,11 @@ const DIMMED_OPACITY = 0.3;
  * Creates a clip renderer with the given size in pixels. For a video it reserves space for the longest caption, so that
  * the stage does not jump; for a still image, only for the current caption.
  */
-export async function createFilm(
-  source: Filmed,
+export async function createClipRenderer(
+  source: ClipSource,
   { width: widthPx, height: heightPx }: Size,
   isVideo = false,
-): Promise<Film> {
+): Promise<ClipRenderer> {
   const { drawing: stage } = await getWorldModule(source.world.id).load();
   // The clock is frozen during playback, so that no frame runs out of its time budget. It runs during a seek, which has
   // to yield.
@@ -54,7 +54,7 @@ export async function createFilm(
 
   const probe = document.body.appendChild(document.createElement('span'));
   probe.hidden = true;
-  const { resolve } = createResolve(probe);
+  const { resolve } = createStyleResolver(probe);
   const canvas = document.createElement('canvas');
   [canvas.width, canvas.height] = [widthPx, heightPx];
   const ctx = canvas.getContext('2d', { willReadFrequently: isVideo })!;
@@ -63,17 +63,17 @@ export async function createFilm(
   const height = heightPx / ratio;
 
   let wallMs = 0;
-  let panes: readonly Pane[] = [];
+  let panes: readonly ClipPane[] = [];
   let reservedHeight: number | undefined;
 
-  const getCurrentCaption = (): Caption | undefined => {
+  const getCurrentCaption = (): CaptionLines | undefined => {
     const { stoppedBecause } = session.getState();
-    return stoppedBecause === undefined ? undefined : captionOf(ctx, stoppedBecause, width, resolve);
+    return stoppedBecause === undefined ? undefined : wrapCaption(ctx, stoppedBecause, width, resolve);
   };
-  const getReservedCaptionHeight = (caption: Caption | undefined): number => {
+  const getReservedCaptionHeight = (caption: CaptionLines | undefined): number => {
     const later = isVideo ? session.getState().stops : [];
-    const all = [caption, ...later.map(({ why }) => captionOf(ctx, why, width, resolve))];
-    return Math.max(...all.map(heightOf));
+    const all = [caption, ...later.map(({ why }) => wrapCaption(ctx, why, width, resolve))];
+    return Math.max(...all.map(getCaptionHeight));
   };
 
   async function finishSeek(): Promise<void> {
@@ -105,12 +105,12 @@ export async function createFilm(
     },
     draw(light = DIMMED_OPACITY) {
       const caption = getCurrentCaption();
-      const footerHeight = FOOT_PX + getReservedCaptionHeight(caption);
+      const footerHeight = CLIP_FOOTER_PX + getReservedCaptionHeight(caption);
       if (footerHeight !== reservedHeight) {
         reservedHeight = footerHeight;
         const sides = getSessions(session, comparison);
         const paneSize = { width: width / sides.length, height: height - footerHeight };
-        panes = sides.map((side) => createPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
+        panes = sides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
       }
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
       ctx.globalAlpha = 1;
@@ -122,7 +122,7 @@ export async function createFilm(
         pane.draw(ctx, light);
         ctx.restore();
       }
-      drawFoot(ctx, { width, height }, session.getState(), caption, resolve);
+      drawClipFooter(ctx, { width, height }, session.getState(), caption, resolve);
     },
     end: () => probe.remove(),
   };

@@ -1,26 +1,26 @@
 import type { SessionState } from '../../../playback/types.ts';
 import type { Size } from '../../../scene/parts/box.ts';
-import { clockWords } from '../clockWords.ts';
-import type { Resolve } from './paint.ts';
+import { formatPlaybackClock } from '../clockWords.ts';
+import type { StyleResolver } from './paint.ts';
 
 type Context2D = CanvasRenderingContext2D;
 
 /** A remark, wrapped into lines. */
-export type Caption = readonly string[];
+export type CaptionLines = readonly string[];
 
 /** The height of the footer, which shows the time. */
-export const FOOT_PX = 26;
+export const CLIP_FOOTER_PX = 26;
 const MARGIN_PX = 16;
 const LINE_PX = 23;
 const PADDING_PX = 9;
 
-const getCaptionFont = (resolve: Resolve) => `550 17px ${resolve('var(--font-words)')}`;
+const getCaptionFont = (resolve: StyleResolver) => `550 17px ${resolve('var(--font-words)')}`;
 
-export const heightOf = (caption: Caption | undefined): number =>
+export const getCaptionHeight = (caption: CaptionLines | undefined): number =>
   caption === undefined ? 0 : caption.length * LINE_PX + 2 * PADDING_PX;
 
 /** Word-wraps text to the given width. */
-export function captionOf(ctx: Context2D, text: string, width: number, resolve: Resolve): Caption {
+export function wrapCaption(ctx: Context2D, text: string, width: number, resolve: StyleResolver): CaptionLines {
   ctx.font = getCaptionFont(resolve);
   const lines: string[] = [];
   for (const word of text.split(/\s+/)) {
@@ -33,16 +33,16 @@ export function captionOf(ctx: Context2D, text: string, width: number, resolve: 
 }
 
 /** Draws the caption, the time and the product name below the stage. */
-export function drawFoot(
+export function drawClipFooter(
   ctx: Context2D,
   { width, height }: Size,
   { viewMicros, speed }: Pick<SessionState, 'viewMicros' | 'speed'>,
-  caption: Caption | undefined,
-  resolve: Resolve,
+  caption: CaptionLines | undefined,
+  resolve: StyleResolver,
 ): void {
-  const top = height - FOOT_PX;
+  const top = height - CLIP_FOOTER_PX;
   if (caption !== undefined) {
-    const captionHeight = heightOf(caption);
+    const captionHeight = getCaptionHeight(caption);
     ctx.fillStyle = resolve('var(--ink)');
     ctx.fillRect(0, top - captionHeight, width, captionHeight);
     ctx.fillStyle = resolve('var(--surface)');
@@ -52,11 +52,11 @@ export function drawFoot(
       ctx.fillText(line, MARGIN_PX, top - captionHeight + PADDING_PX + 17 + index * LINE_PX);
   }
   ctx.fillStyle = resolve('var(--surface-sunk)');
-  ctx.fillRect(0, top, width, FOOT_PX);
+  ctx.fillRect(0, top, width, CLIP_FOOTER_PX);
   ctx.fillStyle = resolve('var(--ink-soft)');
   ctx.font = `500 13px ${resolve('var(--font-numbers)')}`;
   ctx.textAlign = 'left';
-  ctx.fillText(clockWords(viewMicros, speed), MARGIN_PX, height - 8.5);
+  ctx.fillText(formatPlaybackClock(viewMicros, speed), MARGIN_PX, height - 8.5);
   ctx.font = `600 13px ${resolve('var(--font-words)')}`;
   ctx.textAlign = 'right';
   ctx.fillText('Lockstep', width - MARGIN_PX, height - 8.5);

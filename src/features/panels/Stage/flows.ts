@@ -1,7 +1,7 @@
 import type { EdgeFlow } from '../../../scene/scene.ts';
 
 /** A flow as drawn: the smoothed number of messages on the edge, and their rate per second if it is known. */
-export type ShownFlow = Pick<EdgeFlow, 'key' | 'd' | 'at'> & {
+export type SmoothedFlow = Pick<EdgeFlow, 'key' | 'd' | 'at'> & {
   readonly load: number;
   readonly perSecond: number | undefined;
 };
@@ -20,12 +20,12 @@ const MIN_RATE = 1;
  * Tracks traffic that is too fast to draw as individual messages. It is sampled in every frame, so that idle time
  * counts towards the average.
  */
-export function createFlows() {
+export function createFlowTracker() {
   const states = new Map<string, FlowState>();
   let lastMs: number | undefined;
   return {
     /** Takes a sample at a wall-clock time, and returns the flows to draw. */
-    look(flows: readonly EdgeFlow[], nowMs: number): readonly ShownFlow[] {
+    look(flows: readonly EdgeFlow[], nowMs: number): readonly SmoothedFlow[] {
       const alpha = 1 - Math.exp((lastMs === undefined ? 0 : lastMs - nowMs) / SMOOTHING_MS);
       lastMs = nowMs;
       for (const flow of flows) {

@@ -5,7 +5,7 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 const REDUCED_MOTION_STEPS = 12;
 
 /** How full a gauge is at the given time, from 0 to 1. */
-export function shareOf(gauge: Gauge, viewMicros: Micros, inSteps = false): number {
+export function getGaugeFraction(gauge: Gauge, viewMicros: Micros, inSteps = false): number {
   const { startMicros, endMicros, frozenMicros, shows } = gauge;
   const now = frozenMicros === undefined ? viewMicros : Math.min(viewMicros, frozenMicros);
   const durationMicros = endMicros - startMicros;
@@ -15,8 +15,8 @@ export function shareOf(gauge: Gauge, viewMicros: Micros, inSteps = false): numb
 }
 
 /** Converts a gauge to a mark, for static images. */
-export function gaugeAt(gauge: Gauge, atMicros: number): Mark {
+export function gaugeToMark(gauge: Gauge, atMicros: number): Mark {
   const { d, lengthPx, widthPx, colour } = gauge;
-  const strokeDasharray = `${Math.round(shareOf(gauge, atMicros) * lengthPx)} ${Math.ceil(2 * lengthPx)}`;
+  const strokeDasharray = `${Math.round(getGaugeFraction(gauge, atMicros) * lengthPx)} ${Math.ceil(2 * lengthPx)}`;
   return { tag: 'path', attributes: { d, fill: 'none', stroke: colour, strokeWidth: widthPx, strokeDasharray } };
 }

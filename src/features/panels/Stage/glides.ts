@@ -1,10 +1,10 @@
 import { easeBackOut, easeBounceOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
 import { interpolateTransform } from '../../../scene/parts/transform.ts';
 import type { Mark } from '../../../scene/scene.ts';
-import { MOVE_MS, startOfMove } from './moves.ts';
+import { NODE_MOVE_MS, getInverseTransform } from './moves.ts';
 
 /** Which changes are animated: none, only node positions, or also cards and crowns. */
-export type Motion = 'none' | 'nodes' | 'all';
+export type AnimationLevel = 'none' | 'nodes' | 'all';
 
 /** Transforms a mark for `ms` milliseconds. `at` receives the progress, from 0 to 1. */
 type Transition = {
@@ -74,10 +74,10 @@ const applyTransitions = (mark: Mark, transitions: readonly Transition[], nowMs:
  * out. A crown falls with a small bounce, and descends onto a new leader. Each shape is a keyed group; a node's group
  * has the node's body as its attributes.
  */
-export function createGlides() {
+export function createShapeAnimator() {
   let shapes = new Map<string | undefined, AnimatedShape>();
   return {
-    set(groups: readonly Mark[], motion: Motion, nowMs: number): void {
+    set(groups: readonly Mark[], motion: AnimationLevel, nowMs: number): void {
       shapes = new Map(groups.map((group) => [group.key, updateShape(shapes.get(group.key), group, motion, nowMs)]));
     },
     /** The marks to draw, back to front. A mark that is not animating keeps its object identity. */
@@ -87,14 +87,14 @@ export function createGlides() {
   };
 }
 
-function updateShape(before: AnimatedShape | undefined, group: Mark, motion: Motion, nowMs: number): AnimatedShape {
+function updateShape(before: AnimatedShape | undefined, group: Mark, motion: AnimationLevel, nowMs: number): AnimatedShape {
   if (before?.group === group) return before;
   const base: AnimatedShape = { group, glides: new Map(), gone: [] };
   if (before === undefined || motion === 'none') return base;
-  const start = startOfMove(getBody(before.group), getBody(group));
+  const start = getInverseTransform(getBody(before.group), getBody(group));
   if (start !== undefined) {
     const from = `translate(${start.x} ${start.y}) scale(${start.scale})`;
-    return { ...base, move: slideFrom(from, nowMs, MOVE_MS, easeQuadInOut) };
+    return { ...base, move: slideFrom(from, nowMs, NODE_MOVE_MS, easeQuadInOut) };
   }
   const { move } = before;
   if (motion === 'nodes') return { ...base, move };

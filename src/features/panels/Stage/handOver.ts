@@ -13,7 +13,7 @@ type HandoffOptions = {
  * shows them, so that no frame is empty. After a pause the canvas keeps them for one more frame, so that the click gets
  * a fast response.
  */
-export function createHandOver({ stage, updateSvg, clearCanvas }: HandoffOptions) {
+export function createShapeHandoff({ stage, updateSvg, clearCanvas }: HandoffOptions) {
   let owner: 'elements' | 'canvas' | 'both' = 'elements';
   let turn: number | undefined;
   let cancelWait: (() => void) | undefined;

@@ -1,10 +1,10 @@
 import { getMarkBounds } from '../../../scene/markBounds.ts';
 import { type Box, overlap, type Size } from '../../../scene/parts/box.ts';
 import type { Mark } from '../../../scene/scene.ts';
-import { paint, type Resolve } from './paint.ts';
+import { paintMarks, type StyleResolver } from './paint.ts';
 
 /** An offscreen canvas that caches painted marks between frames, and repaints only the dirty rectangles. */
-export function createLayer(resolve: Resolve) {
+export function createCachedLayer(resolve: StyleResolver) {
   let ctx: OffscreenCanvasRenderingContext2D | undefined;
   /** Undefined if the canvas needs a full repaint. */
   let painted: ReadonlySet<Mark> | undefined;
@@ -59,7 +59,7 @@ export function createLayer(resolve: Resolve) {
       ctx.scale(ratio, ratio);
       const isDirty = (mark: Mark) =>
         getPixelBounds(mark).some((box) => dirtyRects.some((other) => overlap(other, box)));
-      paint(ctx, marks.filter(isDirty), resolve);
+      paintMarks(ctx, marks.filter(isDirty), resolve);
       ctx.restore();
       return ctx.canvas;
     },

@@ -4,7 +4,7 @@ import type { Sprite } from '../../../scene/scene.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 
 /** A sprite's position and opacity at a point in time. */
-export type Stand = Point & {
+export type SpritePose = Point & {
   readonly opacity: number;
   /** The fraction of its path that it has travelled. */
   readonly share: number;
@@ -21,7 +21,7 @@ const FADE_FRACTION = 0.3;
 const REDUCED_MOTION_STEPS = 4;
 
 /** Interpolates a sprite linearly along its path. Returns undefined once the sprite is gone. */
-export function standOf(sprite: SpriteTiming, viewMicros: Micros, inSteps = false): Stand | undefined {
+export function getSpritePose(sprite: SpriteTiming, viewMicros: Micros, inSteps = false): SpritePose | undefined {
   const { startMicros, endMicros, goneMicros, breaksAt, kind, points, asidePx } = sprite;
   if (viewMicros > goneMicros) return undefined;
   const stop = breaksAt ?? 1;

@@ -1,7 +1,7 @@
 import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import type { SceneNode } from '../../../scene/scene.ts';
 
-export const MOVE_MS = 320;
+export const NODE_MOVE_MS = 320;
 /** Smaller moves are not animated. */
 const MIN_MOVE_PX = 2;
 
@@ -9,7 +9,7 @@ const MIN_MOVE_PX = 2;
  * The transform that maps a node's new box onto its old one (the "invert" step of a FLIP animation). Undefined if it
  * has not moved.
  */
-export function startOfMove(old: Box, body: Box): (Point & { readonly scale: number }) | undefined {
+export function getInverseTransform(old: Box, body: Box): (Point & { readonly scale: number }) | undefined {
   const [from, to] = [getCentre(old), getCentre(body)];
   if (Math.abs(from.x - to.x) < MIN_MOVE_PX && Math.abs(from.y - to.y) < MIN_MOVE_PX) return undefined;
   const scale = old.width / body.width;
@@ -17,18 +17,18 @@ export function startOfMove(old: Box, body: Box): (Point & { readonly scale: num
 }
 
 /** A running animation of nodes to new positions, e.g. after a partition. */
-export type Moves = { readonly isOver: () => boolean };
+export type NodeAnimation = { readonly isOver: () => boolean };
 
 /** Animates the elements of all nodes whose position changed. Returns undefined if none did. */
-export function moveNodes(
+export function animateNodeMoves(
   svg: SVGSVGElement,
   before: readonly SceneNode[],
   after: readonly SceneNode[],
-): Moves | undefined {
+): NodeAnimation | undefined {
   const previous = new Map(before.map((node) => [node.address, node]));
   const animations: Animation[] = [];
   for (const { address, body } of after) {
-    const start = startOfMove(previous.get(address)?.body ?? body, body);
+    const start = getInverseTransform(previous.get(address)?.body ?? body, body);
     if (start === undefined) continue;
     const animation = svg
       .querySelector(`[data-address="${address}"]`)
@@ -37,7 +37,7 @@ export function moveNodes(
           { transform: `translate(${start.x}px, ${start.y}px) scale(${start.scale})` },
           { transform: 'translate(0, 0) scale(1)' },
         ],
-        { duration: MOVE_MS, easing: 'ease-in-out' },
+        { duration: NODE_MOVE_MS, easing: 'ease-in-out' },
       );
     if (animation !== undefined) animations.push(animation);
   }

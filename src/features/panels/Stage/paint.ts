@@ -2,7 +2,7 @@ import { parseTransform } from '../../../scene/parts/transform.ts';
 import type { Mark } from '../../../scene/scene.ts';
 
 /** Resolves a CSS colour or font, such as `var(--ink)`, to a value that a canvas accepts. */
-export type Resolve = (css: string) => string;
+export type StyleResolver = (css: string) => string;
 
 type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
@@ -10,13 +10,13 @@ type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
  * Paints marks on a canvas exactly as the browser renders them as SVG, so that a card looks the same in flight and at
  * rest.
  */
-export function paint(context: Context2D, marks: readonly Mark[], resolve: Resolve): void {
+export function paintMarks(context: Context2D, marks: readonly Mark[], resolve: StyleResolver): void {
   for (const { tag, attributes, text, marks: inner } of marks) {
     const getNumber = (name: string, fallback = 0) => Number(attributes[name] ?? fallback);
     context.save();
     if (attributes.transform !== undefined) applyTransform(context, String(attributes.transform));
     context.globalAlpha *= getNumber('opacity', 1);
-    if (tag === 'g') paint(context, inner ?? [], resolve);
+    if (tag === 'g') paintMarks(context, inner ?? [], resolve);
     else if (tag === 'text') paintText(context, text ?? '', attributes, resolve);
     else {
       const path =
@@ -31,7 +31,7 @@ export function paint(context: Context2D, marks: readonly Mark[], resolve: Resol
   }
 }
 
-function fillAndStroke(context: Context2D, attributes: Mark['attributes'], resolve: Resolve, path: Path2D) {
+function fillAndStroke(context: Context2D, attributes: Mark['attributes'], resolve: StyleResolver, path: Path2D) {
   const { fill = 'black', stroke = 'none', strokeDasharray } = attributes;
   if (fill !== 'none') {
     context.fillStyle = resolve(String(fill));
@@ -54,7 +54,7 @@ function paintText(
   context: Context2D,
   text: string,
   { x = 0, y = 0, fontSize = 14, fontWeight = 400, className, ...more }: Mark['attributes'],
-  resolve: Resolve,
+  resolve: StyleResolver,
 ) {
   context.font = `${fontWeight} ${fontSize}px ${resolve(className === 'number' ? 'var(--font-numbers)' : 'var(--font-words)')}`;
   context.textAlign = ALIGNMENTS[more.textAnchor ?? 'start']!;

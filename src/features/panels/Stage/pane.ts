@@ -2,13 +2,13 @@ import type { Session } from '../../../playback/session.ts';
 import type { SceneDescription } from '../../../scene/buildScene.ts';
 import type { Size } from '../../../scene/parts/box.ts';
 import type { SceneNode } from '../../../scene/scene.ts';
-import { createCanvas } from './canvas.ts';
-import { createDrawing } from './drawing.ts';
-import { paint, type Resolve } from './paint.ts';
-import { createShow } from './show.ts';
+import { createRendererClient } from './canvas.ts';
+import { createCanvasRenderer } from './drawing.ts';
+import { paintMarks, type StyleResolver } from './paint.ts';
+import { createSceneController } from './show.ts';
 
 /** The stage of one run in a clip. A comparison has two. */
-export type Pane = {
+export type ClipPane = {
   /** `light`: the opacity of everything that the remark does not refer to. */
   draw(ctx: CanvasRenderingContext2D, light: number): void;
 };
@@ -19,20 +19,20 @@ const MARGIN_PX = 16;
 /** Top padding, because labels may extend slightly above their node. */
 const TOP_INSET_PX = 10;
 
-export function createPane(
+export function createClipPane(
   session: Session,
   stage: SceneDescription,
   { size, ratio }: { readonly size: Size; readonly ratio: number },
-  resolve: Resolve,
+  resolve: StyleResolver,
   clock: () => number,
-): Pane {
+): ClipPane {
   const { scenario, side, world } = session.getState();
   const label = scenario.compare?.[side].label;
   const top = label === undefined ? 0 : HEADER_PX;
   const stageSize = { width: size.width, height: size.height - top };
-  const controller = createShow(session, stage, { size: stageSize, unit: 1, insets: { top: TOP_INSET_PX, bottom: 0 } });
+  const controller = createSceneController(session, stage, { size: stageSize, unit: 1, insets: { top: TOP_INSET_PX, bottom: 0 } });
   const spriteCanvas = document.createElement('canvas');
-  const client = createCanvas({ tell: createDrawing(spriteCanvas, { clock }) }, resolve, () => ratio);
+  const client = createRendererClient({ tell: createCanvasRenderer(spriteCanvas, { clock }) }, resolve, () => ratio);
   let sentScene: unknown;
 
   function drawHeader(ctx: CanvasRenderingContext2D): void {
@@ -59,18 +59,18 @@ export function createPane(
       const scene = controller.picture();
       if (scene !== sentScene) client.adopt(scene);
       sentScene = scene;
-      client.draw({ viewMicros, inSteps: false, isMoving: playing, areMoving: false });
+      client.draw({ viewMicros, inSteps: false, isMoving: playing, areNodesMoving: false });
       if (label !== undefined) drawHeader(ctx);
       ctx.translate(0, top);
       const highlighted = scene.nodes.filter(({ address }) => meant.includes(address));
       const otherOpacity = highlighted.length === 0 ? 1 : light;
       const drawSprites = () => ctx.drawImage(spriteCanvas, 0, 0, stageSize.width, stageSize.height);
       ctx.globalAlpha = otherOpacity;
-      paint(ctx, scene.ground, resolve);
-      for (const { marks } of scene.furniture) paint(ctx, marks, resolve);
+      paintMarks(ctx, scene.ground, resolve);
+      for (const { marks } of scene.furniture) paintMarks(ctx, marks, resolve);
       for (const node of scene.nodes) {
         ctx.globalAlpha = highlighted.includes(node) ? 1 : otherOpacity;
-        paint(ctx, node.marks, resolve);
+        paintMarks(ctx, node.marks, resolve);
       }
       ctx.globalAlpha = otherOpacity;
       drawSprites();

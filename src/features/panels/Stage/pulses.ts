@@ -1,7 +1,7 @@
 import { easeQuadOut } from 'd3-ease';
 import { type Box, getCentre } from '../../../scene/parts/box.ts';
 import type { SceneNode } from '../../../scene/scene.ts';
-import type { Resolve } from './paint.ts';
+import type { StyleResolver } from './paint.ts';
 
 export const PULSE_MS = 600;
 /** How much wider than its node a pulse grows. */
@@ -12,7 +12,7 @@ const CORNER_PX = 12;
 export type Pulse = { readonly body: Box; readonly isRound: boolean; readonly isCrash: boolean };
 
 /** Returns a pulse for each node whose role changed between two scenes. */
-export function pulsesBetween(before: readonly SceneNode[], after: readonly SceneNode[]): Pulse[] {
+export function findPulses(before: readonly SceneNode[], after: readonly SceneNode[]): Pulse[] {
   const pulses: Pulse[] = [];
   for (const [index, { address, role, state, body, isRound }] of after.entries()) {
     if (role === undefined) continue;
@@ -27,7 +27,7 @@ export function drawPulse(
   ctx: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
   { body, isRound, isCrash }: Pulse,
   ageMs: number,
-  resolve: Resolve,
+  resolve: StyleResolver,
 ): void {
   const progress = easeQuadOut(ageMs / PULSE_MS);
   const [width, height] = [body.width + progress * GROWTH_PX, body.height + progress * GROWTH_PX];

@@ -1,4 +1,4 @@
-import type { Resolve } from './paint.ts';
+import type { StyleResolver } from './paint.ts';
 
 const LIGHT_DARK = /^light-dark\((.+), (.+)\)$/;
 
@@ -6,7 +6,7 @@ const LIGHT_DARK = /^light-dark\((.+), (.+)\)$/;
  * Resolves CSS colours and fonts as computed at `host`, and caches them until `forget` is called. The probe element is
  * in a shadow tree, so that probing does not mutate the stage.
  */
-export function createResolve(host: HTMLElement): { readonly resolve: Resolve; readonly forget: () => void } {
+export function createStyleResolver(host: HTMLElement): { readonly resolve: StyleResolver; readonly forget: () => void } {
   const cache = new Map<string, string>();
   const tree = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const probe = document.createElement('i');
@@ -32,7 +32,7 @@ export function createResolve(host: HTMLElement): { readonly resolve: Resolve; r
 }
 
 /** Calls the listener when the theme changes or fonts finish loading. Returns an unsubscribe function. */
-export function onNewLook(listener: () => void): () => void {
+export function onThemeOrFontChange(listener: () => void): () => void {
   const theme = new MutationObserver(listener);
   theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
   const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].flatMap(

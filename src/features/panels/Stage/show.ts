@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { recentDropsOf } from '../../../playback/folds.ts';
+import { getRecentDrops } from '../../../playback/folds.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import {
@@ -16,7 +16,7 @@ import type { Scene, SceneNode, SceneObject, Viewport } from '../../../scene/sce
 import type { Address, InFlight } from '../../../simulation/kernel/types.ts';
 
 /** The part of a scene that React renders. Only events change it, and never all of it. */
-export type Elements = Pick<Scene, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;
+export type SceneElements = Pick<Scene, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;
 
 /** While the canvas draws the shapes, the nodes' accessible names are updated at this interval. */
 const LABEL_UPDATE_INTERVAL_MS = 1_000;
@@ -31,12 +31,12 @@ type SceneInputs = Pick<SessionState, 'frame' | 'selection' | 'playing' | 'speed
  * Builds the scenes of one session for one viewport. A scene is rebuilt after an event, a seek or a user action;
  * anything that depends only on time is interpolated from the current scene.
  */
-export function createShow(session: Session, world: SceneDescription, viewport: Viewport) {
+export function createSceneController(session: Session, world: SceneDescription, viewport: Viewport) {
   let cachedLayout: { readonly key: string; readonly made: SceneLayout } | undefined;
   let inputs: SceneInputs = session.getState();
   let scene = build(inputs);
   let areShapesOnCanvas = () => false;
-  const store = createStore<Elements>(() => {
+  const store = createStore<SceneElements>(() => {
     const { size, unit, ground, furniture, nodes } = scene;
     return { size, unit, ground, furniture, nodes };
   });
@@ -50,7 +50,7 @@ export function createShow(session: Session, world: SceneDescription, viewport: 
     const options: SceneOptions = {
       selection,
       speed: playing ? speed : undefined,
-      drops: recentDropsOf(frame),
+      drops: getRecentDrops(frame),
       fold: (id) => frame.fold(id),
       isCompared: state.scenario.compare !== undefined,
       visited:
@@ -173,7 +173,7 @@ function toSentenceCase(kind: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-export type Show = ReturnType<typeof createShow>;
+export type SceneController = ReturnType<typeof createSceneController>;
 
 /**
  * During playback only an event changes the scene. Comparing frames is not enough, because they are also renewed for

@@ -1,11 +1,11 @@
 import type { Mark } from '../../../scene/scene.ts';
-import { paint, type Resolve } from './paint.ts';
+import { paintMarks, type StyleResolver } from './paint.ts';
 
 /** Identifies a stamp or a path in messages to the renderer. */
-export type Id = number;
+export type ResourceId = number;
 
 /** Marks, centred on the origin, that are rasterised once and drawn in many places. */
-export type Look = {
+export type StampSource = {
   readonly marks: readonly Mark[];
   /** Half the side of their bounding square, in CSS pixels. */
   readonly halfPx: number;
@@ -20,20 +20,20 @@ export type Stamp = { readonly image: ImageBitmap; readonly sidePx: number };
  * Rasterises each stamp on first use. All stamps share one canvas, because every new canvas would have to set up its
  * fonts again.
  */
-export function createStamps(resolve: Resolve) {
-  const sources = new Map<Id, Look>();
-  const stamps = new Map<Id, Stamp>();
+export function createStampCache(resolve: StyleResolver) {
+  const sources = new Map<ResourceId, StampSource>();
+  const stamps = new Map<ResourceId, Stamp>();
   let ctx: OffscreenCanvasRenderingContext2D | undefined;
-  const releaseBitmap = (id: Id) => {
+  const releaseBitmap = (id: ResourceId) => {
     stamps.get(id)?.image.close();
     stamps.delete(id);
   };
   return {
-    set(id: Id, source: Look): void {
+    set(id: ResourceId, source: StampSource): void {
       releaseBitmap(id);
       sources.set(id, source);
     },
-    get(id: Id): Stamp | undefined {
+    get(id: ResourceId): Stamp | undefined {
       const cached = stamps.get(id);
       const source = sources.get(id);
       if (cached !== undefined || source === undefined) return cached;
@@ -43,12 +43,12 @@ export function createStamps(resolve: Resolve) {
       const pixels = Math.ceil(2 * halfPx * ratio);
       if (canvas.width !== pixels) canvas.width = canvas.height = pixels;
       ctx.setTransform(ratio, 0, 0, ratio, pixels / 2, pixels / 2);
-      paint(ctx, marks, resolve);
+      paintMarks(ctx, marks, resolve);
       const stamp = { image: canvas.transferToImageBitmap(), sidePx: pixels / ratio };
       stamps.set(id, stamp);
       return stamp;
     },
-    forget(ids: readonly Id[]): void {
+    forget(ids: readonly ResourceId[]): void {
       for (const id of ids) {
         releaseBitmap(id);
         sources.delete(id);

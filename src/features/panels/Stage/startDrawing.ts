@@ -1,9 +1,9 @@
 import { lazyModule } from '../../../ui/index.ts';
-import { keepTrying } from '../../../ui/keepTrying.ts';
-import type { FromDrawing, ToDrawing } from './drawing.ts';
+import { retryWithBackoff } from '../../../ui/keepTrying.ts';
+import type { RendererEvent, RendererCommand } from './drawing.ts';
 
-export type Drawing = {
-  readonly tell: (message: ToDrawing) => void;
+export type RendererHandle = {
+  readonly tell: (message: RendererCommand) => void;
   /** Whether the renderer has its fonts, and so can paint shapes. */
   readonly isReady: () => boolean;
   readonly end: () => void;
@@ -17,18 +17,18 @@ const fallback = lazyModule(() => import('./drawing.ts'), { preload: false });
  * If neither script loads, it retries until the network is back. `onRestart` is called when a new renderer, without any
  * state, takes over.
  */
-export function startDrawing(
+export function startRenderer(
   host: HTMLElement,
   onRestart: () => void,
-  onMessage: (message: FromDrawing) => void,
-): Drawing {
+  onMessage: (message: RendererEvent) => void,
+): RendererHandle {
   let canvas = document.createElement('canvas');
   host.append(canvas);
   let isRetry = false;
-  let deliver: ((messages: readonly ToDrawing[]) => void) | undefined;
+  let deliver: ((messages: readonly RendererCommand[]) => void) | undefined;
   let terminateWorker = () => {};
   let isReady = false;
-  const emit = (message: FromDrawing) => {
+  const emit = (message: RendererEvent) => {
     if (message.is === 'ready') isReady = true;
     onMessage(message);
   };
@@ -53,14 +53,14 @@ export function startDrawing(
       if (isRetry) onRestart();
       isRetry = true;
     });
-  const cancelRetries = keepTrying(
+  const cancelRetries = retryWithBackoff(
     async () => {
       if (typeof Worker !== 'undefined' && canvas.transferControlToOffscreen !== undefined)
         await drawInWorker().catch(() => {});
       return fallback.load();
     },
-    ({ createDrawing }) => {
-      const draw = createDrawing(canvas, { say: emit });
+    ({ createCanvasRenderer }) => {
+      const draw = createCanvasRenderer(canvas, { say: emit });
       // The main thread already has the page's fonts.
       draw({ is: 'newFonts' });
       deliver = (messages) => messages.forEach(draw);
@@ -68,7 +68,7 @@ export function startDrawing(
     },
   );
   // Messages are batched, and sent with the next frame.
-  let batch: ToDrawing[] = [];
+  let batch: RendererCommand[] = [];
   return {
     tell(message) {
       batch.push(message);

@@ -4,14 +4,14 @@ import { type HitTarget, hitTest, nodeAt } from '../../../scene/hitTest.ts';
 import { getSpritePosition } from '../../../scene/traffic.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import type { Rect } from '../../../ui/index.ts';
-import { canTap, tap } from '../actions.ts';
+import { canTap, tapNode } from '../actions.ts';
 import { isEditingRemark, toggleRemarkTarget } from '../remarkStore.ts';
 import { deferPanelUpdates } from '../sessionThrottle.ts';
 import { askWhy, isJobLost } from '../whyStore.ts';
-import type { Show } from './show.ts';
+import type { SceneController } from './show.ts';
 
 /** What the open menu is for: a node, its links, one link, or a message at a position in the window. */
-export type WhyQuery =
+export type StageMenuTarget =
   | { readonly kind: 'node'; readonly address: Address }
   | { readonly kind: 'links'; readonly address: Address }
   | { readonly kind: 'link'; readonly address: Address; readonly to: Address }
@@ -27,15 +27,15 @@ const VIBRATION_MS = 15;
 const DRAG_THRESHOLD_PX = 10;
 
 /** Handles mouse, touch and screen reader input on the stage, and tracks the open menu. */
-export function usePressing(session: Session, controller: Show, svg: RefObject<SVGSVGElement | null>) {
-  const [menuTarget, setMenuTarget] = useState<WhyQuery>();
+export function useStagePointer(session: Session, controller: SceneController, svg: RefObject<SVGSVGElement | null>) {
+  const [menuTarget, setMenuTarget] = useState<StageMenuTarget>();
   const shouldResume = useRef(false);
   const isTap = useRef(false);
   const longPress = useRef<{ timer: ReturnType<typeof setTimeout>; x: number; y: number; isDone: boolean }>(undefined);
 
   /** Opens a menu. Playback pauses until the menu closes. */
   const openMenu = useCallback(
-    (next: WhyQuery) => {
+    (next: StageMenuTarget) => {
       const { playing, pause } = session.getState();
       if (playing) {
         shouldResume.current = true;
@@ -53,7 +53,7 @@ export function usePressing(session: Session, controller: Show, svg: RefObject<S
   const activateNode = useCallback(
     (address: Address) => {
       if (isEditingRemark()) toggleRemarkTarget(address);
-      else if (!tap(session, address)) openMenu({ kind: 'node', address });
+      else if (!tapNode(session, address)) openMenu({ kind: 'node', address });
     },
     [openMenu, session],
   );
@@ -70,7 +70,7 @@ export function usePressing(session: Session, controller: Show, svg: RefObject<S
     } else if (isEditingRemark()) {
       // A remark can refer only to nodes.
     } else if (hit?.kind === 'message') {
-      const sprite = controller.picture().travellers.find(({ messageId }) => messageId === hit.id)!;
+      const sprite = controller.picture().sprites.find(({ messageId }) => messageId === hit.id)!;
       const { left, top } = svg.current!.getBoundingClientRect();
       const { x, y } = getSpritePosition(sprite, session.getState().viewMicros)!;
       const at = {
@@ -95,7 +95,7 @@ export function usePressing(session: Session, controller: Show, svg: RefObject<S
     const address = nodeAt(nodes, { x: clientX - left, y: clientY - top }, HIT_RADIUS_PX);
     if (address !== undefined) {
       navigator.vibrate?.(VIBRATION_MS);
-      tap(session, address);
+      tapNode(session, address);
     }
     return true;
   };

@@ -8,7 +8,7 @@ const RULER_UNITS = 100;
  * Measures the stage's size and its unit, which scales text. Returns undefined until measured, so that nothing is drawn
  * at a guessed size. `ruler` is an element 100 units wide.
  */
-export function useRoom(
+export function useViewport(
   box: RefObject<HTMLElement | null>,
   ruler: RefObject<HTMLElement | null>,
   { top, bottom }: Viewport['insets'],

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type RefObject, useCallback, useState } from 'react';
 import { type Direction, findNeighbour } from '../../../scene/hitTest.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
-import type { Show } from './show.ts';
+import type { SceneController } from './show.ts';
 
 const ARROWS: { readonly [key: string]: Direction } = {
   ArrowLeft: 'left',
@@ -11,8 +11,8 @@ const ARROWS: { readonly [key: string]: Direction } = {
 };
 
 /** Roving tabindex for the stage: it is one tab stop, arrow keys move between nodes, and Enter opens a node's menu. */
-export function useWalking(
-  controller: Show,
+export function useNodeNavigation(
+  controller: SceneController,
   svg: RefObject<SVGSVGElement | null>,
   activate: (address: Address) => void,
 ) {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { capitalise } from '../../../narration/wording.ts';
 import { OFF } from '../../../simulation/machines/statechart.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../../ui/index.ts';
-import { clockWords } from '../clockWords.ts';
+import { formatPlaybackClock } from '../clockWords.ts';
 import { setOpenDrawer } from '../drawerStore.ts';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
 import { useIsPlaying } from '../useSession.ts';
@@ -73,7 +73,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
         )}
         {lastStep && (
           <p className={styles.event}>
-            <b className={styles.past}>{clockWords(lastStep.entry.atMicros, 0)}</b>{' '}
+            <b className={styles.past}>{formatPlaybackClock(lastStep.entry.atMicros, 0)}</b>{' '}
             <span>{describeStep(world, lastStep, !isCompact)}</span>
           </p>
         )}

@@ -3,8 +3,8 @@ import type { Viewport } from '../../../scene/scene.ts';
 import type { ChartArrow } from '../../../simulation/machines/statechart.ts';
 import { cx } from '../../../ui/index.ts';
 import type { MessagesProps } from '../Messages/Messages.tsx';
-import { useJump } from '../parts/useJump.ts';
-import { useRoom } from '../Stage/useRoom.ts';
+import { usePauseAndSeek } from '../parts/useJump.ts';
+import { useViewport } from '../Stage/useRoom.ts';
 import { ArrowStepper } from './ArrowStepper.tsx';
 import { Chart } from './Chart.tsx';
 import { type ChartKind, useChartKinds, useChartModel } from './chartModel.ts';
@@ -22,7 +22,7 @@ export type StatesProps = MessagesProps & {
 export default function States({ insets, onShow, canSeek = true }: StatesProps) {
   const section = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
-  const room = useRoom(section, ruler, insets);
+  const room = useViewport(section, ruler, insets);
   const { kinds, shown } = useChartKinds();
   // The chart leaves no free place for the question's card.
   useEffect(() => onShow?.({ quietPlace: () => undefined }), [onShow]);
@@ -67,7 +67,7 @@ function KindView({ shown, kinds, room, canSeek }: KindViewProps) {
   }>();
   const arrow = chart.arrows.find(({ id }) => selection?.kind === shown.kind && id === selection.arrowId);
   const arrowButton = useRef<HTMLButtonElement>(null);
-  const jump = useJump();
+  const jump = usePauseAndSeek();
   const selectArrow = (arrowId: string, step: Step | undefined) => {
     setSelection({ kind: shown.kind, arrowId, step });
     if (!canSeek || step === undefined) return;

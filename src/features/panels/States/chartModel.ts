@@ -13,7 +13,7 @@ import {
 } from '../../../simulation/machines/statechart.ts';
 import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
-import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { getInitials, getStateId, isCutOff } from './processState.ts';
 import { useTransitionLog } from './useTransitionLog.ts';
 
@@ -61,7 +61,7 @@ export type ChartModel = ReturnType<typeof useChartModel>;
 
 /** Everything that the chart and its details show of one kind of process at this moment. */
 export function useChartModel({ kind, label, isMain, machine, processes }: ChartKind) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const nowMicros = useSession((state) => state.viewMicros);
   const selected = useSelectedAddress();

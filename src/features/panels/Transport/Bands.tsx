@@ -3,8 +3,8 @@ import { layoutTimelineBands, type PlacedBand } from '../../../scene/charts/time
 import { getTermHue } from '../../../scene/parts/hue.ts';
 import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { cx, formatDuration, VisuallyHidden } from '../../../ui/index.ts';
-import { bandsOf, bandWords } from '../bandWords.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { getBands, describeBand } from '../bandWords.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import { askWhy } from '../whyStore.ts';
 import styles from './Bands.module.css';
 
@@ -14,7 +14,7 @@ const PADDING_PX = 12;
 
 /** The timeline's bands: leaders, problems and lost jobs. Clicking a band explains how it began. */
 export function Bands() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const frontier = useSession((state) => state.frontier);
   // The last band grows with the run.
@@ -22,9 +22,9 @@ export function Bands() {
   const untilMicros = useSession((state) => state.untilMicros);
   const bar = useRef<HTMLDivElement>(null);
   const { widthPx, letterPx } = useBarSize(bar);
-  const { leaders, troubles, marks } = layoutTimelineBands(bandsOf(world, frontier), frontierMicros, untilMicros);
+  const { leaders, troubles, marks } = layoutTimelineBands(getBands(world, frontier), frontierMicros, untilMicros);
   const all = [...leaders, ...troubles, ...marks];
-  const describe = ({ band }: PlacedBand) => bandWords(world, band, frontierMicros);
+  const describe = ({ band }: PlacedBand) => describeBand(world, band, frontierMicros);
 
   useBandClick(bar, (index) => {
     const placed = all[index]!;

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { partedAt } from '../../../playback/parting.ts';
+import { findDivergenceMicros } from '../../../playback/parting.ts';
 import type { Mark } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
 import { cx, formatTime, Menu } from '../../../ui/index.ts';
-import { useSecondSide } from '../useSecondSide.ts';
-import { isShallowSame, useSession, useTheSession } from '../useSession.ts';
+import { useSecondSession } from '../useSecondSide.ts';
+import { isShallowEqual, useSession, useSessionStore } from '../useSession.ts';
 import styles from './Transport.module.css';
 
 type Violation = { readonly id: string; readonly title: string; readonly atMicros: number; readonly because: string };
@@ -13,10 +13,10 @@ type Violation = { readonly id: string; readonly title: string; readonly atMicro
 /**
  * The timeline's clickable markers: actions, broken invariants, remarks, and the point at which compared runs diverge.
  */
-export function Marks() {
-  const session = useTheSession();
-  const second = useSecondSide(session);
-  const divergedMicros = useSession(({ frontier }) => second && partedAt(frontier, second.getState().frontier));
+export function TimelineMarkers() {
+  const session = useSessionStore();
+  const second = useSecondSession(session);
+  const divergedMicros = useSession(({ frontier }) => second && findDivergenceMicros(frontier, second.getState().frontier));
   const marks = useSession((state) => state.marks);
   const world = useSession((state) => state.world);
   const untilMicros = useSession((state) => state.untilMicros);
@@ -32,7 +32,7 @@ export function Marks() {
       state.frontier.promises.flatMap(({ id, title, verdict }) =>
         verdict.kind === 'broken' ? [{ id, title, atMicros: verdict.atMicros, because: verdict.because }] : [],
       ),
-    (a, b) => a.length === b.length && a.every((item, index) => isShallowSame(item, b[index]!)),
+    (a, b) => a.length === b.length && a.every((item, index) => isShallowEqual(item, b[index]!)),
   );
   const [open, setOpen] = useState<{ readonly mark: Mark; readonly anchor: HTMLElement }>();
   const getPositionStyle = (micros: number) => ({

@@ -2,10 +2,10 @@ import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
 import { formatDuration, formatTime } from '../../../ui/index.ts';
 import { SMALL_STEP_MICROS } from '../playing.ts';
 import { scrubbing } from '../scrubbing.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import { useHasVisibleRange } from '../visibleRangeStore.ts';
 import { Bands } from './Bands.tsx';
-import { Marks } from './Marks.tsx';
+import { TimelineMarkers } from './Marks.tsx';
 import styles from './Transport.module.css';
 import { WindowFrame } from './WindowFrame.tsx';
 
@@ -14,7 +14,7 @@ import { WindowFrame } from './WindowFrame.tsx';
  * bar, so that later additions cause no layout shift.
  */
 export function Timeline() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const viewMicros = useSession((state) => state.viewMicros);
   const frontierMicros = useSession((state) => state.frontierMicros);
   const untilMicros = useSession((state) => state.untilMicros);
@@ -92,7 +92,7 @@ export function Timeline() {
         onPointerCancel={() => scrubbing.end()}
       />
       {hasWindow && <WindowFrame />}
-      {hasMarks && <Marks />}
+      {hasMarks && <TimelineMarkers />}
     </div>
   );
 }

@@ -11,11 +11,11 @@ import {
   StepBackIcon,
   StepForwardIcon,
 } from '../../../ui/index.ts';
-import { clockWords } from '../clockWords.ts';
-import { playOrPause } from '../playing.ts';
+import { formatPlaybackClock } from '../clockWords.ts';
+import { togglePlayback } from '../playing.ts';
 import { deferPanelUpdates } from '../sessionThrottle.ts';
-import { speedWords } from '../speeds.ts';
-import { useIsPlaying, useSession, useTheSession } from '../useSession.ts';
+import { formatSpeed } from '../speeds.ts';
+import { useIsPlaying, useSession, useSessionStore } from '../useSession.ts';
 import { Timeline } from './Timeline.tsx';
 import { TimeMenu } from './TimeMenu.tsx';
 import styles from './Transport.module.css';
@@ -25,7 +25,7 @@ const SLOW_PLAYBACK_THRESHOLD = 0.85;
 
 /** The playback controls at the bottom of the playground: Play, the timeline, the time and the speed. */
 export const Transport = memo(function Transport() {
-  const session = useTheSession();
+  const session = useSessionStore();
   return (
     <section className={styles.transport} aria-label="Transport">
       <PlayButton />
@@ -52,7 +52,7 @@ export const Transport = memo(function Transport() {
 });
 
 function PlayButton() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const playing = useIsPlaying();
   const atEnd = useSession((state) => state.viewMicros >= state.untilMicros);
   const label = playing ? 'Pause' : atEnd ? 'Play again' : 'Play';
@@ -64,7 +64,7 @@ function PlayButton() {
       data-next
       title={`${label} (Space)`}
       icon={playing ? <PauseIcon size={20} /> : atEnd ? <RestartIcon size={20} /> : <PlayIcon size={20} />}
-      onClick={() => deferPanelUpdates(() => playOrPause(session))}
+      onClick={() => deferPanelUpdates(() => togglePlayback(session))}
     >
       {label}
     </Button>
@@ -87,10 +87,10 @@ function TimeAndSpeed() {
       <Clock />
       <span
         className={cx(styles.speed, seekTarget !== undefined && styles.going)}
-        title={reducedSpeed === undefined ? undefined : `This device only manages ${speedWords(reducedSpeed)}.`}
+        title={reducedSpeed === undefined ? undefined : `This device only manages ${formatSpeed(reducedSpeed)}.`}
       >
         {seekTarget === undefined
-          ? `${reducedSpeed === undefined ? speedWords(speed) : `only ${speedWords(reducedSpeed)}`} ▾`
+          ? `${reducedSpeed === undefined ? formatSpeed(speed) : `only ${formatSpeed(reducedSpeed)}`} ▾`
           : `Going to ${formatTime(seekTarget).split('.')[0]}`}
       </span>
     </MenuButton>
@@ -98,6 +98,6 @@ function TimeAndSpeed() {
 }
 
 function Clock() {
-  const text = useSession((state) => clockWords(state.viewMicros, state.speed));
+  const text = useSession((state) => formatPlaybackClock(state.viewMicros, state.speed));
   return <span className={styles.clock}>{text}</span>;
 }

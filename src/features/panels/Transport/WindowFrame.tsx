@@ -1,6 +1,6 @@
 import { type PointerEvent, useLayoutEffect, useRef } from 'react';
 import { createTimeWindow, getWindowWidth } from '../../../scene/spaceTime/timeWindow.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import { getVisibleRange, useVisibleRangeStore } from '../visibleRangeStore.ts';
 import styles from './WindowFrame.module.css';
 
@@ -23,7 +23,7 @@ type Drag = {
  * through.
  */
 export function WindowFrame() {
-  const session = useTheSession();
+  const session = useSessionStore();
   const untilMicros = useSession((state) => state.untilMicros);
   const frame = useRef<HTMLDivElement>(null);
   const drag = useRef<Drag>(undefined);

@@ -1,12 +1,12 @@
 import type { CSSProperties } from 'react';
 import { getItemHue } from '../../../scene/parts/hue.ts';
 import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import styles from './shared.module.css';
 
 /** A job's number in its hue, as on the stage. Clicking it toggles the job's selection. */
 export function ItemChip({ id, poison }: { readonly id: number; readonly poison?: boolean }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const isSelected = useSession((state) => state.selection?.kind === 'item' && state.selection.id === id);
   return (
     <button
@@ -25,7 +25,7 @@ export function ItemChip({ id, poison }: { readonly id: number; readonly poison?
 
 /** A process's name. Clicking it toggles the process's selection. */
 export function AddressChip({ address }: { readonly address: string }) {
-  const session = useTheSession();
+  const session = useSessionStore();
   const world = useSession((state) => state.world);
   const isSelected = useSession((state) => state.selection?.kind === 'address' && state.selection.id === address);
   return (

@@ -1,21 +1,21 @@
 import type { Key, ReactNode } from 'react';
-import type { Told } from '../../../playback/types.ts';
+import type { EventLogRow } from '../../../playback/types.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Sentence } from '../../../simulation/scenarios/types.ts';
 import { cx, formatTime } from '../../../ui/index.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import styles from './Moments.module.css';
-import { useJump } from './useJump.ts';
+import { usePauseAndSeek } from './useJump.ts';
 
 /** A timestamped sentence. `before` is rendered in front of it; `isOff` marks a disabled action. */
-export type ToldMoment = Sentence & {
+export type EventListItem = Sentence & {
   readonly key: Key;
   readonly atMicros: Micros;
   readonly before?: ReactNode;
   readonly isOff?: boolean;
 };
 
-export function momentOf({ entry, sentence }: Told): ToldMoment {
+export function toEventListItem({ entry, sentence }: EventLogRow): EventListItem {
   return { ...sentence, key: entry.id, atMicros: entry.atMicros };
 }
 
@@ -23,9 +23,9 @@ export function momentOf({ entry, sentence }: Told): ToldMoment {
  * A list of timestamped sentences. Clicking one seeks to its time and selects its job. Those after the playhead are
  * dimmed.
  */
-export function Moments({ moments }: { readonly moments: readonly ToldMoment[] }) {
-  const session = useTheSession();
-  const jump = useJump();
+export function EventList({ moments }: { readonly moments: readonly EventListItem[] }) {
+  const session = useSessionStore();
+  const jump = usePauseAndSeek();
   const viewMicros = useSession((state) => state.frame.atMicros);
   return (
     <ol className={styles.moments}>

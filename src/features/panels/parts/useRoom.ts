@@ -1,18 +1,18 @@
 import { useCallback, useState } from 'react';
 
 /** An element's width (0 until measured) and font size, in pixels. */
-export type Room = { readonly width: number; readonly text: number };
+export type ElementSize = { readonly width: number; readonly fontSize: number };
 
 /** Returns a callback ref, and the measurements of its element, which update on resize. */
-export function useRoom(): readonly [ref: (element: HTMLElement | null) => (() => void) | undefined, room: Room] {
-  const [size, setSize] = useState<Room>({ width: 0, text: 16 });
+export function useElementSize(): readonly [ref: (element: HTMLElement | null) => (() => void) | undefined, room: ElementSize] {
+  const [size, setSize] = useState<ElementSize>({ width: 0, fontSize: 16 });
   const ref = useCallback((element: HTMLElement | null) => {
     if (element === null) return undefined;
     const measure = () =>
       setSize((before) => {
         const width = element.clientWidth;
         const text = Number.parseFloat(getComputedStyle(element).fontSize) || 16;
-        return width === before.width && text === before.text ? before : { width, text };
+        return width === before.width && text === before.fontSize ? before : { width, fontSize: text };
       });
     measure();
     if (typeof ResizeObserver === 'undefined') return undefined;

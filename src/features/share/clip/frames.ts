@@ -1,6 +1,6 @@
 import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Film } from '../../panels/Stage/film.ts';
+import type { ClipRenderer } from '../../panels/Stage/film.ts';
 
 /** Playback time in a clip, not counting the pauses at remarks. */
 export const CLIP_SECONDS = 10;
@@ -13,7 +13,7 @@ const END_SECONDS = 1;
 const readingSeconds = (sentence: string): number => 1.5 + sentence.length / 15;
 
 /** A clip starts at the current time, or earlier if the run would end before the clip does. */
-export function startOf({
+export function getClipStartMicros({
   scenario,
   viewMicros,
   untilMicros,
@@ -28,7 +28,7 @@ export function startOf({
  * Draws each frame of a clip on the film's canvas, where it stays until the next is requested. Yields the progress from
  * 0 to 1.
  */
-export function* framesOf(film: Pick<Film, 'session' | 'advance' | 'draw'>, fps: number): Generator<number> {
+export function* renderClipFrames(film: Pick<ClipRenderer, 'session' | 'advance' | 'draw'>, fps: number): Generator<number> {
   const { session } = film;
   const playing = CLIP_SECONDS * fps;
   for (let frame = 0; frame < playing; frame++) {

@@ -1,23 +1,23 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
-import type { Film } from '../../panels/Stage/film.ts';
+import type { ClipRenderer } from '../../panels/Stage/film.ts';
 import { GIF } from './forms.ts';
-import { framesOf } from './frames.ts';
-import { createTurns } from './turns.ts';
+import { renderClipFrames } from './frames.ts';
+import { createTimeSlicer } from './turns.ts';
 
 /** One of the 256 palette entries is reserved for transparency, which marks unchanged pixels. */
 const PALETTE_SIZE = 255;
 
 /** Encodes a film as GIF. `onProgress` receives a fraction from 0 to 1, and may throw to cancel. */
-export async function gifOf(film: Film, onProgress: (fraction: number) => void): Promise<Blob> {
+export async function encodeGif(film: ClipRenderer, onProgress: (fraction: number) => void): Promise<Blob> {
   const { width, height } = film.canvas;
   const context = film.canvas.getContext('2d')!;
   const pixels = () => context.getImageData(0, 0, width, height).data;
   const palette = await buildPalette(film, pixels);
   const transparentIndex = palette.length;
   const encoder = GIFEncoder();
-  const scheduler = createTurns();
+  const scheduler = createTimeSlicer();
   let previousFrame: Uint8Array | undefined;
-  for (const fraction of framesOf(film, GIF.framerate)) {
+  for (const fraction of renderClipFrames(film, GIF.framerate)) {
     const indexed = applyPalette(pixels(), palette);
     const last = previousFrame;
     encoder.writeFrame(
@@ -42,7 +42,7 @@ export async function gifOf(film: Film, onProgress: (fraction: number) => void):
 }
 
 /** Builds one palette for the whole film from its first frame and one halfway through the rest of the run. */
-async function buildPalette(film: Film, pixels: () => Uint8ClampedArray) {
+async function buildPalette(film: ClipRenderer, pixels: () => Uint8ClampedArray) {
   const { viewMicros, untilMicros, stoppedBecause: why, meant: at } = film.session.getState();
   film.draw();
   const first = pixels();

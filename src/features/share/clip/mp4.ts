@@ -1,13 +1,13 @@
 import { BufferTarget, CanvasSource, Mp4OutputFormat, Output, Quality } from 'mediabunny';
-import type { Film } from '../../panels/Stage/film.ts';
+import type { ClipRenderer } from '../../panels/Stage/film.ts';
 import { MP4 } from './forms.ts';
-import { framesOf } from './frames.ts';
-import { createTurns } from './turns.ts';
+import { renderClipFrames } from './frames.ts';
+import { createTimeSlicer } from './turns.ts';
 
 const KEY_FRAME_INTERVAL_SECONDS = 5;
 
 /** Encodes a film as MP4. `onProgress` receives a fraction from 0 to 1, and may throw to cancel. */
-export async function mp4Of(film: Film, onProgress: (fraction: number) => void): Promise<Blob> {
+export async function encodeMp4(film: ClipRenderer, onProgress: (fraction: number) => void): Promise<Blob> {
   const { codec, bitrate, framerate } = MP4;
   const target = new BufferTarget();
   const output = new Output({ format: new Mp4OutputFormat({ fastStart: 'in-memory' }), target });
@@ -20,9 +20,9 @@ export async function mp4Of(film: Film, onProgress: (fraction: number) => void):
   output.addVideoTrack(source, { frameRate: framerate });
   try {
     await output.start();
-    const scheduler = createTurns();
+    const scheduler = createTimeSlicer();
     let frameIndex = 0;
-    for (const fraction of framesOf(film, framerate)) {
+    for (const fraction of renderClipFrames(film, framerate)) {
       await source.add(frameIndex / framerate, 1 / framerate);
       frameIndex++;
       onProgress(fraction);

@@ -7,7 +7,7 @@ const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeou
  * Time slicing for long tasks: `take` yields to the event loop once a slice is used up, so that the page can paint and
  * handle input.
  */
-export function createTurns() {
+export function createTimeSlicer() {
   let sinceMs = performance.now();
   return {
     async take(): Promise<void> {

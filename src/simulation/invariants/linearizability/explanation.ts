@@ -4,8 +4,8 @@
  * a violation that remains doesn't depend on it. (Deleting it would be unsound: without its write, every read is
  * wrong.)
  */
-import { vectorOf } from '../../kernel/chunkedVector.ts';
-import { mapOf } from '../../kernel/persistentMap.ts';
+import { createVector } from '../../kernel/chunkedVector.ts';
+import { createPersistentMap } from '../../kernel/persistentMap.ts';
 import type { Micros } from '../../kernel/types.ts';
 import type { KeyEvents, Return, StepBudget } from './configuration.ts';
 import { advanceFrontier } from './frontier.ts';
@@ -82,9 +82,9 @@ function isImpossible<S, I, O>(
   const relaxed: KeyEvents<S, I, O> = {
     model,
     calls,
-    returns: vectorOf(core),
-    outputs: mapOf(core.map((item) => [item.call.index, item.output])),
-    abandoned: mapOf([...abandoned.keys(), ...forgotten.map((item) => item.call.index)].map((index) => [index, true])),
+    returns: createVector(core),
+    outputs: createPersistentMap(core.map((item) => [item.call.index, item.output])),
+    abandoned: createPersistentMap([...abandoned.keys(), ...forgotten.map((item) => item.call.index)].map((index) => [index, true])),
   };
   const granted = Math.min(MAX_STEPS_PER_CHECK, total.stepsLeft);
   const budget: StepBudget = { stepsLeft: granted };

@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Params } from '../parameters.ts';
 import type { Breaker, Breakers, DispatcherEffect } from './dispatcher.ts';
@@ -38,7 +38,7 @@ export function updateBreakers(
   const before = breakers.get(worker) ?? CLOSED;
   const breaker = params.breakerFailures === 0 ? before : recordOutcome(before, copyId, isDone, params);
   if (breaker === before) return { breakers, effects: [] };
-  const address = addressOf('worker', worker);
+  const address = createAddress('worker', worker);
   const wasHalfOpen = before.is === 'halfOpen';
   const effects: DispatcherEffect[] = [];
   if (breaker.is === 'open')

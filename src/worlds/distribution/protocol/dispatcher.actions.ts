@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
 import type { EventOf } from '../../../simulation/machines/typedMachine.ts';
@@ -174,7 +174,7 @@ export function sendHealthCheck(data: DispatcherData, { env }: Event): Result {
     effects: [
       nextCheckTimer,
       { kind: 'startTimer', name: `late:${check}`, afterMicros: msToMicros(healthTimeoutMs) },
-      { kind: 'send', to: addressOf('worker', worker), message: { kind: 'checkHealth', key: String(check), check } },
+      { kind: 'send', to: createAddress('worker', worker), message: { kind: 'checkHealth', key: String(check), check } },
     ],
   };
 }
@@ -194,7 +194,7 @@ function endHealthCheck(data: DispatcherData, check: number, isPassed: boolean, 
   const before = data.health.get(worker);
   const health = recordCheck(before, isPassed, env.parameters);
   const next = { ...data, checks: data.checks.delete(check), health: data.health.set(worker, health) };
-  const address = addressOf('worker', worker);
+  const address = createAddress('worker', worker);
   const effect: Effect = isPassed
     ? { kind: 'cancelTimer', name: `late:${check}` }
     : { kind: 'note', fact: { kind: 'checkFailed', worker: address, inARow: health.failed } };

@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
 import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import * as actions from './dispatcher.actions.ts';
@@ -66,6 +66,6 @@ export const dispatcher = machineProcess<DispatcherData>({
     'Unfinished jobs': open.size,
     'Without a worker': waiting.size,
     'Waiting outside': outside.size,
-    'Last picked': last === 0 ? undefined : addressOf('worker', last),
+    'Last picked': last === 0 ? undefined : createAddress('worker', last),
   }),
 });

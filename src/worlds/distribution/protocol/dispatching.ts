@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
 import { getWorkerNumber } from './addresses.ts';
 import { allowsRequest, halfOpenTimer } from './breaker.ts';
@@ -55,7 +55,7 @@ function chooseByRule(data: DispatcherData, job: Job, env: DispatcherEnv): Choic
   const chosen = askLearnerRule(env, CHOOSE_WORKER, () => ({
     job: { number: job.id, random: env.random('dispatching') },
     workers: available.map((worker) => ({
-      name: addressOf('worker', worker),
+      name: createAddress('worker', worker),
       waiting: unfinished[worker - 1]!,
       failed: failed[worker - 1]?.filter((isFailed) => isFailed).length ?? 0,
     })),
@@ -84,7 +84,7 @@ export function dispatchWaiting(before: DispatcherData, env: DispatcherEnv): Dis
       byRule ?? (picked === undefined ? chooseByPolicy(data, env) : { worker: picked });
     if (choice === undefined) break;
     const { worker } = choice;
-    const to = addressOf('worker', worker);
+    const to = createAddress('worker', worker);
     const looked = choice.looked?.map((number) => ({ worker: number, unfinished: data.unfinished[number - 1] ?? 0 }));
     const had = data.unfinished[worker - 1] ?? 0;
     const copyId = toCopyId(job.id, job.attempt);

@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, InFlight } from '../../../simulation/kernel/types.ts';
 import type { View } from '../types.ts';
@@ -30,7 +30,7 @@ export function getIncomingJobs(worker: Address, view: View): readonly Job[] {
   return [
     ...view.inFlight().flatMap(({ to, message }) => (to === worker && message.kind === 'job' ? [message.job] : [])),
     ...jobs
-      .filter((_, i) => picked[i] !== undefined && addressOf('worker', picked[i]) === worker)
+      .filter((_, i) => picked[i] !== undefined && createAddress('worker', picked[i]) === worker)
       .map(({ job }) => job),
   ];
 }

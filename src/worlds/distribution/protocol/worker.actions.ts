@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
@@ -156,7 +156,7 @@ function requestSteal(worker: WorkerData, victims: readonly number[], env: Env):
   return {
     data: { toAsk: victims },
     effects: [
-      { kind: 'send', to: addressOf('worker', victim), message: { kind: 'mayITake', key: `${worker.done}:${victim}` } },
+      { kind: 'send', to: createAddress('worker', victim), message: { kind: 'mayITake', key: `${worker.done}:${victim}` } },
       { kind: 'startTimer', name: 'ask', afterMicros: msToMicros(TIMEOUT_LINK_DELAYS * env.parameters.linkMs) },
     ],
   };

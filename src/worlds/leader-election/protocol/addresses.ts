@@ -1,4 +1,4 @@
-import { addressOf, parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { createAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Address, Env } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { StrategyId } from './types.ts';
@@ -12,7 +12,7 @@ export function hasLockService(strategy: StrategyId): boolean {
 
 /** All coordinators, by number. */
 export function getCoordinators(parameters: Params): readonly Address[] {
-  return Array.from({ length: parameters.coordinators }, (_, k) => addressOf('coordinator', k + 1));
+  return Array.from({ length: parameters.coordinators }, (_, k) => createAddress('coordinator', k + 1));
 }
 
 /** All coordinators except this one, by number. */

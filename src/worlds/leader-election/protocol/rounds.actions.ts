@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import { MICROS_PER_MS, microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
 import type { EventOf } from '../../../simulation/machines/typedMachine.ts';
 import { BROKER } from '../../shared/addresses.ts';
@@ -107,7 +107,7 @@ function planAssignments(coordinator: Coordinator, env: Env): readonly Assignmen
   return coordinator.jobs
     .filter((jobId) => !isOpen(jobId))
     .slice(0, MAX_JOBS_PER_ROUND)
-    .map((jobId, k) => ({ jobId, worker: addressOf('worker', 1 + ((coordinator.nextWorker + k) % workers)) }));
+    .map((jobId, k) => ({ jobId, worker: createAddress('worker', 1 + ((coordinator.nextWorker + k) % workers)) }));
 }
 
 function startPreparing({ parameters }: Env): Effect {

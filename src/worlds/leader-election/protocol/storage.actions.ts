@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
@@ -108,7 +108,7 @@ export function resendAssignments(storage: Storage, { env }: BaseEvent<StorageSp
 function replaceRemovedWorker(worker: Address, parameters: Params): Address {
   const workers = Math.max(1, parameters.workers);
   const number = getNumber(worker);
-  return number <= workers ? worker : addressOf('worker', 1 + (number % workers));
+  return number <= workers ? worker : createAddress('worker', 1 + (number % workers));
 }
 
 export function markFinished(storage: Storage, { message }: EventOf<StorageSpec, 'finished'>): Result {

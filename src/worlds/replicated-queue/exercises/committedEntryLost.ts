@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../../narration/entries.ts';
-import { all, at } from '../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../narration/entries.ts';
 import { capitalise } from '../../../narration/wording.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Exercise } from '../../exercise.ts';
@@ -10,12 +10,12 @@ export function committedEntryLost(run: RaftRun): CheckFailure | undefined {
   const broken = run.broken.find(({ id }) => id === 'committedNeverRewritten');
   if (broken === undefined) return undefined;
   // A server deletes entries only in response to a leader's message.
-  const delivery = all(run, 'messageDelivered').find(({ id }) => id === broken.entryId)!;
-  const deleted = all(run, 'entriesDiscarded').find(({ causeId }) => causeId === delivery.id)!;
+  const delivery = getEntriesOfKind(run, 'messageDelivered').find(({ id }) => id === broken.entryId)!;
+  const deleted = getEntriesOfKind(run, 'entriesDiscarded').find(({ causeId }) => causeId === delivery.id)!;
   const index = deleted.data.from;
-  const committed = all(run, 'committed').find(({ data }) => data.to >= index)!;
+  const committed = getEntriesOfKind(run, 'committed').find(({ data }) => data.to >= index)!;
   const [leader, server] = [delivery.data.from, delivery.address].map(formatAddress);
-  const because = `Entry ${index} was committed ${at(committed)}. ${capitalise(leader!)} was elected without it, and ${server} deleted it ${at(deleted)}.`;
+  const because = `Entry ${index} was committed ${formatEntryTime(committed)}. ${capitalise(leader!)} was elected without it, and ${server} deleted it ${formatEntryTime(deleted)}.`;
   return { atMicros: broken.atMicros, because };
 }
 

@@ -1,6 +1,6 @@
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { emptySmallMap } from '../../../simulation/kernel/smallMap.ts';
-import { matches, peersOf, type Server, termAt } from '../protocol/index.ts';
+import { matches, getPeers, type Server, termAt } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 import {
   type Acknowledged,
@@ -152,7 +152,7 @@ export function forgetMatches(before: RaftHistory, { self, server, before: seen 
   const { leadership, configurationIndex } = server;
   if (leadership === undefined || seen === undefined || seen.configurationIndex === configurationIndex) return before;
   let { matched } = before;
-  for (const peer of peersOf(seen.configuration, self)) {
+  for (const peer of getPeers(seen.configuration, self)) {
     if (!leadership.progress.has(peer))
       matched = matched.set(self, (matched.get(self) ?? emptySmallMap()).delete(peer));
   }

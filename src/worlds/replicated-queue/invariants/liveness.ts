@@ -5,7 +5,7 @@ import { readElapsed, TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts'
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { isFollowed, isVoter, leadersOf, majorityOf, quorumValue } from '../protocol/index.ts';
+import { isFollowed, isVoter, listLeaders, getMajoritySize, quorumValue } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { formatServerName, formatServerNameCapitalized, type Violation } from './history.ts';
 import { findConnectedMajority } from './majorities.ts';
@@ -68,7 +68,7 @@ export const leaderWithin: Checker<LeaderWithinState, ReplicatedQueue> = {
     const checksDeadline = !AUTOMATIC_RECOVERY_KINDS.includes(entry.kind);
     const broken = state.broken ?? (checksDeadline ? findOverdue(state, entry.atMicros, entry.id, view) : undefined);
     const isDisturbed = DISTURBANCES.includes(entry.kind);
-    const hasLeader = leadersOf(view).some((leader) => isFollowed(view, leader));
+    const hasLeader = listLeaders(view).some((leader) => isFollowed(view, leader));
     const since = hasLeader ? undefined : (state.leaderlessSinceMicros ?? entry.atMicros);
     if (!isDisturbed && since === state.leaderlessSinceMicros && broken === state.broken) return state;
     return {
@@ -104,7 +104,7 @@ function findOverdue(
   const electors = findConnectedMajority(view);
   if (electors === undefined) return undefined;
   const ms = Math.round(boundMicros / 1_000);
-  const [leader] = leadersOf(view);
+  const [leader] = listLeaders(view);
   const because =
     leader === undefined
       ? `There was no leader for ${ms} ms, although a majority was up and connected and nothing else failed.`
@@ -137,7 +137,7 @@ function getDeadlineMicros({ parameters }: RaftView): Micros {
  */
 function getMajorityProbability(replyProbability: number, servers: number): number {
   const others = servers - 1;
-  const needed = majorityOf(servers) - 1;
+  const needed = getMajoritySize(servers) - 1;
   let exactly = 1;
   for (let k = 0; k < others; k++) exactly *= 1 - replyProbability;
   let fewer = 0;
@@ -213,7 +213,7 @@ function findDisruption(
   const { parameters } = view;
   const quietMicros = msToMicros(parameters.electionTimeoutMaxMs);
   if (entry.atMicros - state.lastFaultMicros < quietMicros) return undefined;
-  const leader = leadersOf(view)
+  const leader = listLeaders(view)
     .slice()
     .sort(compareAddresses)
     .find((address) => hasRecentQuorum(view, address, entry.address));

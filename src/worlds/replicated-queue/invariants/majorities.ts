@@ -2,7 +2,7 @@ import { TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
-import { isQuorum, serversOf, serverUp } from '../protocol/index.ts';
+import { isQuorum, listServers, getRunningServer } from '../protocol/index.ts';
 import type { RaftProcess, RaftView } from '../types.ts';
 
 /**
@@ -15,12 +15,12 @@ export function findConnectedMajority(view: RaftView): readonly Address[] | unde
   if (view.parameters.messageLossProbability === 1) return undefined;
   const isMajority = (subset: readonly Address[]) =>
     subset.some((address) => {
-      const configuration = serverUp(address, view)?.configuration;
+      const configuration = getRunningServer(address, view)?.configuration;
       if (configuration === undefined || configuration.voters.length === 0) return false;
       return isQuorum(configuration, (voter) => subset.includes(voter));
     });
   return findMajorityClique(
-    serversOf(view).filter((address) => isHealthy(getProcess(view, 'server', address)!)),
+    listServers(view).filter((address) => isHealthy(getProcess(view, 'server', address)!)),
     (a, b) => areConnected(rules, a, b),
     isMajority,
   );

@@ -1,5 +1,5 @@
 import type { Address } from '../../../simulation/kernel/types.ts';
-import { isFollowed, leadersOf, serversOf, serverUp, type Term } from '../protocol/index.ts';
+import { isFollowed, listLeaders, listServers, getRunningServer, type Term } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 
 /** The cluster's leadership at one instant. */
@@ -61,8 +61,8 @@ export const mayChangeLeader = ({ kind, data }: RaftTraceEntry, hasLeader: boole
  * it is cut off from the majority or replaced, even if it does not know that yet.
  */
 export function getLeaderStatus(view: RaftView): LeaderStatus {
-  const leaders = leadersOf(view);
-  const getTerm = (server: Address): Term => serverUp(server, view)!.disk.currentTerm;
+  const leaders = listLeaders(view);
+  const getTerm = (server: Address): Term => getRunningServer(server, view)!.disk.currentTerm;
   const followed = leaders.filter((candidate) => isFollowed(view, candidate));
   const leader = followed.reduce<Address | undefined>(
     (newest, candidate) => (newest === undefined || getTerm(candidate) > getTerm(newest) ? candidate : newest),
@@ -80,10 +80,10 @@ export function getLeaderStatus(view: RaftView): LeaderStatus {
 
 /** By Log Matching, two logs that end with the same index and term are identical. */
 export function countDifferingLogs(leader: Address | undefined, view: RaftView): number {
-  const leaderLog = leader === undefined ? undefined : serverUp(leader, view)!.disk.log;
+  const leaderLog = leader === undefined ? undefined : getRunningServer(leader, view)!.disk.log;
   let differing = 0;
-  for (const server of serversOf(view)) {
-    const log = serverUp(server, view)?.disk.log;
+  for (const server of listServers(view)) {
+    const log = getRunningServer(server, view)?.disk.log;
     if (log !== undefined && (log.lastIndex !== leaderLog?.lastIndex || log.lastTerm !== leaderLog.lastTerm))
       differing++;
   }

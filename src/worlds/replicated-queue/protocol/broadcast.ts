@@ -1,7 +1,7 @@
 import { SmallMap } from '../../../simulation/kernel/smallMap.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
-import { peersOf } from './membership.ts';
+import { getPeers } from './membership.ts';
 import { type Output, send } from './output.ts';
 import { copyProgress, createAppendEntries, createProgress } from './replication.ts';
 import { type Draft, editLeadership, type Leadership, type Progress, type Server } from './server.ts';
@@ -92,7 +92,7 @@ function sendSnapshot(
 
 /** The followers of a new configuration. The leader keeps what it knows about those that stay. */
 export function createProgressMap(server: Server, leadership: Leadership, env: RaftEnv): Leadership['progress'] {
-  const peers = peersOf(server.configuration, env.address);
+  const peers = getPeers(server.configuration, env.address);
   const known = peers.map((peer) => leadership.progress.get(peer) ?? createProgress(server.disk.log.lastIndex));
   return new SmallMap(peers, known);
 }

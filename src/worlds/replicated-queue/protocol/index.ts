@@ -3,20 +3,20 @@ export { client, clientMachine } from './client.machine.ts';
 export {
   canDecide,
   isFollowed,
-  leadersOf,
+  listLeaders,
   reachedBy,
-  serversOf,
-  serverUp,
+  listServers,
+  getRunningServer,
 } from './clusterStatus.ts';
 export type * from './entry.ts';
 export type { Configuration } from './entry.ts';
 export type * from './facts.ts';
 export { contentInWords, entryInWords } from './inspect.ts';
 export { append, EMPTY_LOG, entriesFrom, entryAt, type Log, matches, termAt } from './log.ts';
-export { initialConfiguration, isVoter, peersOf } from './membership.ts';
+export { initialConfiguration, isVoter, getPeers } from './membership.ts';
 export type * from './messages.ts';
 export type * from './operations.ts';
-export { isQuorum, majorityOf, quorumValue } from './quorum.ts';
+export { isQuorum, getMajoritySize, quorumValue } from './quorum.ts';
 export { leaseEndMicros } from './reads.ts';
 export { server, serverMachine } from './server.machine.ts';
 export type * from './server.ts';

@@ -1,4 +1,4 @@
-import { addressOf, parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { createAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { Configuration, LogIndex } from './entry.ts';
@@ -12,7 +12,7 @@ export function initialConfiguration(self: Address, parameters: Params): Configu
   const count = parameters.servers;
   if (parseAddress(self).number! > count) return EMPTY_CONFIGURATION;
   return {
-    voters: Array.from({ length: count }, (_, k) => addressOf('server', k + 1)),
+    voters: Array.from({ length: count }, (_, k) => createAddress('server', k + 1)),
     learners: [],
     outgoing: undefined,
   };
@@ -23,7 +23,7 @@ export function isVoter(configuration: Configuration, server: Address): boolean 
 }
 
 /** All servers that get the log, except `self`: the voters of both sets, and the learners. */
-export function peersOf(configuration: Configuration, self: Address): readonly Address[] {
+export function getPeers(configuration: Configuration, self: Address): readonly Address[] {
   const { voters, learners, outgoing } = configuration;
   const peers = voters.filter((server) => server !== self);
   for (const server of [...(outgoing ?? []), ...learners]) {
@@ -34,7 +34,7 @@ export function peersOf(configuration: Configuration, self: Address): readonly A
 
 /** All servers that have a vote, except `self`. */
 export function otherVoters(configuration: Configuration, self: Address): readonly Address[] {
-  return peersOf({ ...configuration, learners: [] }, self);
+  return getPeers({ ...configuration, learners: [] }, self);
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import type { Configuration, LogIndex } from './entry.ts';
 
 /** How many of `count` are a majority: more than half. */
-export function majorityOf(count: number): number {
+export function getMajoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
@@ -27,7 +27,7 @@ export function tallyVotes(
 
 function tally(voters: readonly Address[], granted: readonly Address[], refused: readonly Address[]): VoteOutcome {
   if (voters.length === 0) return 'won';
-  const needed = majorityOf(voters.length);
+  const needed = getMajoritySize(voters.length);
   // Too few have answered to decide it either way.
   if (granted.length < needed && voters.length - refused.length >= needed) return 'pending';
   let yes = 0;
@@ -61,7 +61,7 @@ function getMedian(voters: readonly Address[], valueAt: (voter: Address) => numb
     for (; place > 0 && values[place - 1]! < value; place--) values[place] = values[place - 1]!;
     values[place] = value;
   }
-  return values[majorityOf(voters.length) - 1]!;
+  return values[getMajoritySize(voters.length) - 1]!;
 }
 
 /** The index up to which a quorum holds the leader's log. */

@@ -1,4 +1,4 @@
-import { addressOf, parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { createAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
 import { assertNever } from '../../../simulation/kernel/invariant.ts';
 import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
@@ -123,7 +123,7 @@ export function toDisk({ nextNumber, session }: Requester): RequesterDisk {
 
 /** The server that this client or worker asks first: they are spread evenly. */
 export function getHomeServer({ address, parameters }: RaftEnv): Address {
-  return addressOf('server', ((parseAddress(address).number! - 1) % parameters.servers) + 1);
+  return createAddress('server', ((parseAddress(address).number! - 1) % parameters.servers) + 1);
 }
 
 /** Whether a session must be opened before anything else is asked. */
@@ -334,5 +334,5 @@ function withOpen(requester: Requester, changed: OpenOperation): Requester {
 
 /** The next server in the order in which the cluster started. A hint may have led to a server that is not among them. */
 function getNextServer(server: Address, { parameters }: RaftEnv): Address {
-  return addressOf('server', (parseAddress(server).number! % parameters.servers) + 1);
+  return createAddress('server', (parseAddress(server).number! % parameters.servers) + 1);
 }

@@ -1,7 +1,7 @@
-import { vectorOf } from '../../../simulation/kernel/chunkedVector.ts';
+import { createVector } from '../../../simulation/kernel/chunkedVector.ts';
 import { assertNever } from '../../../simulation/kernel/invariant.ts';
-import { dequeOf } from '../../../simulation/kernel/persistentDeque.ts';
-import { mapOf } from '../../../simulation/kernel/persistentMap.ts';
+import { createDeque } from '../../../simulation/kernel/persistentDeque.ts';
+import { createPersistentMap } from '../../../simulation/kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { Result } from './operations.ts';
 import { type DeadLetter, type DoneJob, earliestVisible, type JobInFlight, type QueuedJob } from './replicatedQueue.ts';
@@ -105,18 +105,18 @@ export function fromRows(rows: readonly SnapshotRow[]): StateMachine {
         assertNever(row);
     }
   }
-  const held = mapOf(inFlight);
+  const held = createPersistentMap(inFlight);
   return {
     queue: {
-      waiting: dequeOf(waiting),
+      waiting: createDeque(waiting),
       inFlight: held,
       nextVisibleMicros: earliestVisible(held),
-      done: vectorOf(done),
-      deadLetters: vectorOf(deadLetters),
-      positionsByKey: mapOf(keys),
+      done: createVector(done),
+      deadLetters: createVector(deadLetters),
+      positionsByKey: createPersistentMap(keys),
     },
-    values: mapOf(values),
-    sessions: mapOf(sessions),
+    values: createPersistentMap(values),
+    sessions: createPersistentMap(sessions),
   };
 }
 

@@ -3,7 +3,7 @@ import { because, type ExplanationSentence } from '../../../narration/runHistory
 import { capitalise, formatDelay, formatProcesses, timeLink } from '../../../narration/wording.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { Band } from '../../../simulation/metrics/metric.ts';
-import { majorityOf } from '../protocol/quorum.ts';
+import { getMajoritySize } from '../protocol/quorum.ts';
 import type { RaftChronicle, RaftReason, RaftRemedy, ReplicatedQueue } from '../types.ts';
 import { between, bodyAt, type Fault, isServer, membersOf, reachedBy, termOf } from './hindsight.ts';
 
@@ -19,7 +19,7 @@ export function noMajority(
   const servers = run.run.end.addresses().filter(isServer);
   const up = servers.filter((server) => bodyAt(server, run, now) === undefined);
   const reach = (server: Address) => reachedBy(server, run, now).length;
-  const needs = (server: Address) => majorityOf(membersOf(server, run, now).length);
+  const needs = (server: Address) => getMajoritySize(membersOf(server, run, now).length);
   const voting = up.filter((server) => membersOf(server, run, now).includes(server));
   if (voting.some((server) => reach(server) >= needs(server))) return undefined;
   const best = voting.toSorted((one, other) => reach(other) - reach(one))[0];
@@ -58,7 +58,7 @@ function tooFew(
   isOver: boolean,
 ): ExplanationSentence {
   const count = reachedBy(best, run, now).length;
-  const needed = `${majorityOf(members.length)} ${isOver ? 'were' : 'are'} needed`;
+  const needed = `${getMajoritySize(members.length)} ${isOver ? 'were' : 'are'} needed`;
   if (count === 1)
     return because(`No server ${isOver ? 'reached' : 'reaches'} another one, and ${needed} for a majority.`);
   const [can, all] = [isOver ? 'could' : 'can', members.length];
@@ -96,8 +96,8 @@ function raisedBy(best: Address, run: RaftChronicle, now: number): ExplanationSe
   const before = membersOf(best, run, change.id - 1);
   const added = members.filter((member) => !before.includes(member));
   const reached = reachedBy(best, run, now).filter((one) => before.includes(one)).length;
-  if (added.length === 0 || reached < majorityOf(before.length)) return undefined;
-  const needed = `${majorityOf(members.length)} of ${members.length} votes are needed`;
+  if (added.length === 0 || reached < getMajoritySize(before.length)) return undefined;
+  const needed = `${getMajoritySize(members.length)} of ${members.length} votes are needed`;
   return because(
     `${capitalise(formatProcesses(added, run.name))} became a member ${timeLink(change)}, and since then ${needed}.`,
     change,

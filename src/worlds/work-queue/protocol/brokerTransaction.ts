@@ -1,4 +1,4 @@
-import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
 import type { PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
 import { emptyMap } from '../../../simulation/kernel/persistentMap.ts';
@@ -179,7 +179,7 @@ export class BrokerTransaction {
   assignAsRecorded(message: QueueMessage): void {
     const next = this.getRecordedAttempt(message);
     if (next === undefined) return;
-    const worker = addressOf('worker', next.worker);
+    const worker = createAddress('worker', next.worker);
     const assigned = this.assigned ?? emptyMap<Address, readonly number[]>();
     this.assigned = assigned.set(worker, [...(assigned.get(worker) ?? []), message.messageId]);
     this.dispatch();

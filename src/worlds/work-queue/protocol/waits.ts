@@ -1,5 +1,5 @@
 import type { Params } from '../parameters.ts';
-import { retryStrategyOf } from './retries/index.ts';
+import { getRetryStrategy } from './retries/index.ts';
 
 /** More attempts than this are taken as "without end". It is the highest limit that can be set. */
 const MAX_ATTEMPTS = 1_000;
@@ -16,7 +16,7 @@ export type Waits = {
  * each random draw is replaced by its middle.
  */
 export function waitsBetweenAttempts(parameters: Params): Waits {
-  const strategy = retryStrategyOf(parameters.retryStrategy);
+  const strategy = getRetryStrategy(parameters.retryStrategy);
   const { maxReceiveCount } = parameters;
   const env = { parameters, random: () => 0.5 };
   const waitsMs: number[] = [];

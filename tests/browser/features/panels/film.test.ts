@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { createFilm } from '../../../../src/features/panels/Stage/film.ts';
+import { createClipRenderer } from '../../../../src/features/panels/Stage/film.ts';
 import type { Stop } from '../../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import '@fontsource-variable/inter/index.css';
@@ -14,7 +14,7 @@ async function createRenderer(at: Stop['at'], viewMicros: number, plays = false)
   const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-leader-scripted')!;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
   const stops = [{ when: { atMs: 862 }, why: 'Server 4 asks the others.', at }];
-  const film = await createFilm({ world, scenario: { ...scenario, stops }, viewMicros }, SIZE, plays);
+  const film = await createClipRenderer({ world, scenario: { ...scenario, stops }, viewMicros }, SIZE, plays);
   onTestFinished(film.end);
   return film;
 }

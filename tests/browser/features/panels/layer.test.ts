@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { drawMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
-import { createLayer } from '../../../../src/features/panels/Stage/layer.ts';
-import { createShow } from '../../../../src/features/panels/Stage/show.ts';
+import { reconcileMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
+import { createCachedLayer } from '../../../../src/features/panels/Stage/layer.ts';
+import { createSceneController } from '../../../../src/features/panels/Stage/show.ts';
 import { getMarkBounds } from '../../../../src/scene/markBounds.ts';
 import { contains } from '../../../../src/scene/parts/box.ts';
 import type { Mark } from '../../../../src/scene/scene.ts';
 import { library } from '../../../../src/worlds/released.ts';
-import { sessionOf } from '../../../features/panels/withSession.tsx';
+import { createTestSession } from '../../../features/panels/withSession.tsx';
 import { stages } from '../../../support/stages.ts';
 import '@fontsource-variable/inter/index.css';
 import '../../../../src/ui/tokens.css';
@@ -15,8 +15,8 @@ const VIEWPORT = { size: { width: 700, height: 400 }, unit: 1, insets: { top: 0,
 
 /** Yields the marks of a scenario's shapes at `count` evenly spaced times. */
 function* sampleMarks(preset: string, count: number): Generator<readonly Mark[]> {
-  const session = sessionOf(preset);
-  const show = createShow(session, stages[session.getState().world.id]!, VIEWPORT);
+  const session = createTestSession(preset);
+  const show = createSceneController(session, stages[session.getState().world.id]!, VIEWPORT);
   for (let step = 1; step <= count; step++) {
     const { seek, untilMicros } = session.getState();
     seek(Math.round((untilMicros * step) / (count + 1)));
@@ -35,7 +35,7 @@ test('no mark of any scenario is drawn outside its bounds', async () => {
     for (const marks of sampleMarks(preset!, 1)) {
       const group = document.createElementNS('http://www.w3.org/2000/svg', 'g');
       svg.replaceChildren(group);
-      drawMarks(group, marks);
+      reconcileMarks(group, marks);
       const outOfBounds = marks.flatMap((mark, i) => {
         const { x, y, width, height } = group.children[i]!.getBoundingClientRect();
         const [drawn, extent] = [{ x, y, width, height }, getMarkBounds(mark)];
@@ -57,12 +57,12 @@ test.for(['naive', 'dead-letters', 'one-slow-worker', 'paused-zombie-fenced', 'f
   (preset) => {
     const ratio = 1.25;
     const pixels = { width: 875, height: 500 };
-    const cachedLayer = createLayer(resolve);
+    const cachedLayer = createCachedLayer(resolve);
     const read = (layer: typeof cachedLayer, marks: readonly Mark[]) =>
       layer.with(marks, pixels, ratio).getContext('2d')!.getImageData(0, 0, pixels.width, pixels.height).data;
     let last: readonly Mark[] = [];
     for (last of sampleMarks(preset, 40)) cachedLayer.with(last, pixels, ratio);
-    const [patched, whole] = [read(cachedLayer, last), read(createLayer(resolve), last)];
+    const [patched, whole] = [read(cachedLayer, last), read(createCachedLayer(resolve), last)];
     expect(whole.some((value) => value > 0)).toBe(true);
     // Antialiased edges differ slightly where only part of a shape is repainted.
     const isDifferent = (value: number, i: number) =>

@@ -2,8 +2,8 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import type { ToDrawing } from '../../../../src/features/panels/Stage/drawing.ts';
-import { StageOf } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import type { RendererCommand } from '../../../../src/features/panels/Stage/drawing.ts';
+import { WorldStage } from '../../../../src/features/panels/Stage/StageOf.tsx';
 import { SessionContext } from '../../../../src/features/panels/useSession.ts';
 import { askWhy, closeWhy } from '../../../../src/features/panels/whyStore.ts';
 import type { Session } from '../../../../src/playback/session.ts';
@@ -12,7 +12,7 @@ import { estimateNumberWidth, estimateTextWidth } from '../../../../src/scene/pa
 import { stage as leaderElectionStage } from '../../../../src/worlds/leader-election/stage.ts';
 import { stage as replicatedQueueStage } from '../../../../src/worlds/replicated-queue/stage.ts';
 import { stage as workQueueStage } from '../../../../src/worlds/work-queue/stage.ts';
-import { sessionOf } from '../../../features/panels/withSession.tsx';
+import { createTestSession } from '../../../features/panels/withSession.tsx';
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../../../../src/ui/tokens.css';
@@ -39,7 +39,7 @@ async function renderStage(session: Session, world: SceneDescription): Promise<v
   flushSync(() =>
     root.render(
       <SessionContext value={session}>
-        <StageOf world={world} />
+        <WorldStage world={world} />
       </SessionContext>,
     ),
   );
@@ -60,7 +60,7 @@ async function screenshotAfterPaint(): Promise<string> {
 }
 
 test('choosing Crash in a node’s context menu draws the node as crashed', async () => {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
   await renderStage(session, replicatedQueueStage);
   const server = page.getByRole('button', { name: /^Server 2/ });
   const fillOf = () => [...server.element().querySelectorAll('circle')].map((circle) => getComputedStyle(circle).fill);
@@ -76,7 +76,7 @@ test('choosing Crash in a node’s context menu draws the node as crashed', asyn
 });
 
 test('a message is highlighted while its “Why?” answer is open', async () => {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
   while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
   const [message] = session.getState().frame.view.inFlight();
   session.getState().seek((message!.sentMicros + message!.dueMicros) / 2);
@@ -110,7 +110,7 @@ test('text on the stage fits its estimated width', async () => {
     ['kill-the-leader', replicatedQueueStage],
     ['paused-zombie-fenced', leaderElectionStage],
   ] as const) {
-    await renderStage(sessionOf(preset), world);
+    await renderStage(createTestSession(preset), world);
     for (const text of host.querySelectorAll<SVGTextElement>('svg text'))
       expect(text.getComputedTextLength(), `${preset}: ${text.textContent}`).toBeLessThanOrEqual(
         estimatedWidth(text) + 0.5,
@@ -120,7 +120,7 @@ test('text on the stage fits its estimated width', async () => {
 
 /** Returns a playing cluster and a frame duration such that no event happens in the next 30 frames. */
 function createIdleSession(): { readonly session: Session; readonly frameMs: number } {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
   const gaps = Array.from({ length: 60 }, () => {
     const { viewMicros, stepEvent } = session.getState();
     stepEvent(1);
@@ -169,7 +169,7 @@ test.for([
 ] as const)(
   '%s looks the same when its shapes move from SVG to the canvas and back',
   async ([preset, opensAtMs, world]) => {
-    const session = sessionOf(preset, { script: [], stops: [], opensAtMs });
+    const session = createTestSession(preset, { script: [], stops: [], opensAtMs });
     // At this speed every message is visible, as it is while paused.
     session.getState().setSpeed(0.001);
     await renderStage(session, world);
@@ -197,7 +197,7 @@ test.for([
 );
 
 test('while the canvas draws the shapes, their SVG is frozen but labels update, and pausing refreshes it', async () => {
-  const session = sessionOf('naive', { script: [], stops: [] });
+  const session = createTestSession('naive', { script: [], stops: [] });
   await renderStage(session, workQueueStage);
   session.getState().play();
   await waitForCanvas(session);
@@ -238,7 +238,7 @@ test('between two events the canvas animates and the DOM does not change', async
 });
 
 test('clicking a message opens a menu that can drop it', async () => {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
   while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
   const { id, sentMicros, dueMicros, from, to } = session.getState().frame.view.inFlight()[0]!;
   session.getState().seek(Math.round((sentMicros + dueMicros) / 2));
@@ -262,7 +262,7 @@ test('clicking a message opens a menu that can drop it', async () => {
 });
 
 test('the sides of a partition animate apart and settle in their new positions', async () => {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
   await renderStage(session, replicatedQueueStage);
   const nodes = () => [...host.querySelectorAll('[data-address]')];
   // On a slow machine, the animations may be over before the test looks.
@@ -275,10 +275,10 @@ test('the sides of a partition animate apart and settle in their new positions',
 });
 
 test('a leader killed while paused pulses once, and then drawing stops', async () => {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
   await renderStage(session, replicatedQueueStage);
   const post = vi.spyOn(Worker.prototype, 'postMessage');
-  const postedMessages = () => post.mock.calls.flatMap(([messages]) => messages as ToDrawing[]);
+  const postedMessages = () => post.mock.calls.flatMap(([messages]) => messages as RendererCommand[]);
   session.getState().perform({ do: 'crash', target: 'leader' });
   await expect.poll(() => postedMessages().map(({ is }) => is)).toContain('noPulses');
   const kinds = postedMessages().map(({ is }) => is);
@@ -292,7 +292,7 @@ test('a leader killed while paused pulses once, and then drawing stops', async (
 });
 
 test('Space does not reopen a menu after a mouse click', async () => {
-  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
   await renderStage(session, replicatedQueueStage);
   const menu = page.getByRole('menu', { name: 'Server 2' });
   await page.getByRole('button', { name: /^Server 2/ }).click({ button: 'right' });

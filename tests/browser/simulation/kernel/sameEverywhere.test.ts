@@ -1,8 +1,8 @@
 import { expect, inject, test } from 'vitest';
-import { hashesOfRuns } from '../../../support/sameEverywhere.ts';
+import { computeCrossEngineHashes } from '../../../support/sameEverywhere.ts';
 
 test('a run has the same digest in Node and in Chromium', () => {
-  const browserHashes = hashesOfRuns();
+  const browserHashes = computeCrossEngineHashes();
   expect(browserHashes).toEqual(inject('nodeHashes'));
   // Guards against empty or identical runs, which would match trivially.
   expect(new Set(Object.values(browserHashes)).size).toBe(Object.keys(browserHashes).length);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { nodeActions } from '../../../../src/features/panels/NodeMenu/nodeActions.ts';
+import { getNodeActions } from '../../../../src/features/panels/NodeMenu/nodeActions.ts';
 import { world as workQueue } from '../../../../src/worlds/work-queue/index.ts';
-import { workQueueSession } from '../Stage/support.ts';
-import { sessionOf } from '../withSession.tsx';
+import { createWorkQueueSession } from '../Stage/support.ts';
+import { createTestSession } from '../withSession.tsx';
 
-type Options = Parameters<typeof workQueueSession>[0];
+type Options = Parameters<typeof createWorkQueueSession>[0];
 
 function getActions(address: string, options: Options = {}) {
-  return nodeActions(workQueue, workQueueSession(options).getState().frame.view, address);
+  return getNodeActions(workQueue, createWorkQueueSession(options).getState().frame.view, address);
 }
 const verbs = (address: string, options: Options = {}) => getActions(address, options).map((action) => action.do);
 
@@ -43,10 +43,10 @@ describe('node actions', () => {
   });
 
   it('skew and correct only the clocks that time a lease', () => {
-    const session = sessionOf('kill-the-coordinator');
+    const session = createTestSession('kill-the-coordinator');
     const skews = (address: string) => {
       const { world, frame } = session.getState();
-      return nodeActions(world, frame.view, address).filter((action) => action.do === 'skew');
+      return getNodeActions(world, frame.view, address).filter((action) => action.do === 'skew');
     };
     expect(skews('coordinator-2').length).toBeGreaterThan(1);
     expect(skews('lock-service').length).toBeGreaterThan(1);
@@ -62,8 +62,8 @@ describe('node actions', () => {
   });
 
   it('start with a clean shutdown for a coordinator', () => {
-    const { world, frame } = sessionOf('kill-the-coordinator').getState();
-    expect(nodeActions(world, frame.view, 'coordinator-1').map((action) => action.do)).toEqual([
+    const { world, frame } = createTestSession('kill-the-coordinator').getState();
+    expect(getNodeActions(world, frame.view, 'coordinator-1').map((action) => action.do)).toEqual([
       ...['stop', 'crash', 'pause', 'skew', 'skew', 'skew', 'slow'],
     ]);
   });
@@ -81,7 +81,7 @@ describe('node actions', () => {
   it('are all accepted by the simulation', () => {
     for (const address of ['worker-1', 'broker', 'producer-1', 'result-store', 'dead-letter-queue']) {
       for (const { command, sentence } of getActions(address, { atMs: 1_000 })) {
-        const session = workQueueSession({ atMs: 1_000 });
+        const session = createWorkQueueSession({ atMs: 1_000 });
         session.getState().perform(command);
         expect(session.getState().notice, `${address}: ${JSON.stringify(command)}`).toBeUndefined();
         expect(sentence.length).toBeGreaterThan(10);

@@ -2,12 +2,12 @@ import { act, configure, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { setCutPreview } from '../../../../src/features/panels/cutPreviewStore.ts';
-import { drawMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
-import { StageOf } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { reconcileMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
+import { WorldStage } from '../../../../src/features/panels/Stage/StageOf.tsx';
 import type { Session } from '../../../../src/playback/session.ts';
 import { stages } from '../../../support/stages.ts';
-import { preset, renderIn, sessionOf } from '../withSession.tsx';
-import { giveRoom, workQueueSession } from './support.ts';
+import { preset, renderWithSession, createTestSession } from '../withSession.tsx';
+import { mockStageSize, createWorkQueueSession } from './support.ts';
 
 vi.mock('../../../../src/features/panels/Stage/drawMarks.ts', { spy: true });
 
@@ -15,7 +15,7 @@ vi.mock('../../../../src/features/panels/Stage/drawMarks.ts', { spy: true });
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
 
 function renderStage(session: Session): Session {
-  renderIn(session, <StageOf world={stages[session.getState().world.id]!} />);
+  renderWithSession(session, <WorldStage world={stages[session.getState().world.id]!} />);
   return session;
 }
 
@@ -24,21 +24,21 @@ const lastAction = (session: Session) => session.getState().marks.findLast(({ ow
 
 describe('the stage', () => {
   it('draws nothing before it is measured', () => {
-    renderStage(workQueueSession({ atMs: 4_000 }));
+    renderStage(createWorkQueueSession({ atMs: 4_000 }));
     expect(screen.queryAllByRole('button')).toEqual([]);
   });
 });
 
 describe('the stage, once measured', () => {
   beforeEach(() => {
-    giveRoom();
+    mockStageSize();
     return () => vi.restoreAllMocks();
   });
 
   it.each(['naive', 'kill-the-leader', 'paused-zombie-fenced'])(
     'has a button for every node, and an equivalent table: %s',
     async (preset) => {
-      renderStage(sessionOf(preset));
+      renderStage(createTestSession(preset));
       const table = await screen.findByRole('table', { name: 'Who is doing what' });
       const buttons = screen.getAllByRole('button');
       expect(buttons.length).toBeGreaterThan(4);
@@ -52,7 +52,7 @@ describe('the stage, once measured', () => {
 
   // The canvas gets the update before React unmounts the stage.
   it('does not update when the session switches to another world', async () => {
-    const session = renderStage(sessionOf('one-slow-worker'));
+    const session = renderStage(createTestSession('one-slow-worker'));
     const before = (await screen.findByRole('table')).textContent;
     act(() => session.getState().open(preset('naive')));
     expect(screen.getByRole('table')).toHaveTextContent(before!);
@@ -60,7 +60,7 @@ describe('the stage, once measured', () => {
 
   it('is a single tab stop, with arrow keys moving between nodes', async () => {
     const user = userEvent.setup();
-    renderStage(workQueueSession({ atMs: 4_000 }));
+    renderStage(createWorkQueueSession({ atMs: 4_000 }));
     await user.tab();
     expect(node(/^Producer 1/)).toHaveFocus();
     await user.keyboard('{ArrowRight}');
@@ -78,7 +78,7 @@ describe('the stage, once measured', () => {
 
   it('crashes a worker from its menu by keyboard, then offers a restart', async () => {
     const user = userEvent.setup();
-    const session = renderStage(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
     await user.keyboard('{Enter}');
     const menu = await screen.findByRole('menu', { name: 'Worker 2' });
@@ -93,7 +93,7 @@ describe('the stage, once measured', () => {
 
   it('pauses while a menu is open, and resumes when it closes', async () => {
     const user = userEvent.setup();
-    const session = renderStage(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     act(() => session.getState().play());
     node(/^Worker 1/).focus();
     await user.keyboard('{Enter}');
@@ -109,7 +109,7 @@ describe('the stage, once measured', () => {
 
   it('follows a worker’s job from its menu', async () => {
     const user = userEvent.setup();
-    const session = renderStage(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
     await user.keyboard('{Enter}');
     await user.click(await screen.findByRole('menuitem', { name: /^Follow job/ }));
@@ -118,7 +118,7 @@ describe('the stage, once measured', () => {
 
   it('cuts a link one way from a node’s menu, and restores it', async () => {
     const user = userEvent.setup();
-    const session = renderStage(sessionOf('kill-the-leader', { script: [], stops: [] }));
+    const session = renderStage(createTestSession('kill-the-leader', { script: [], stops: [] }));
     const choose = async (name: RegExp) => user.click(await screen.findByRole('menuitem', { name }));
     node(/^Server 2/).focus();
     await user.keyboard('{Enter}');
@@ -133,7 +133,7 @@ describe('the stage, once measured', () => {
   });
 
   it('previews the nodes that the partition slider would cut off', () => {
-    renderStage(sessionOf('kill-the-leader'));
+    renderStage(createTestSession('kill-the-leader'));
     const isMarked = (name: RegExp) => node(name).querySelector('[class*="apart"]') !== null;
     act(() => setCutPreview(['server-1', 'client-1']));
     expect([isMarked(/^Server 1/), isMarked(/^Server 2/)]).toEqual([true, false]);
@@ -142,15 +142,15 @@ describe('the stage, once measured', () => {
   });
 
   it('redraws only the nodes that an event changed', () => {
-    const session = renderStage(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     const texts = () => screen.getAllByRole('button').map((button) => button.outerHTML);
     for (let n = 0; n < 40; n++) {
       const before = texts();
-      vi.mocked(drawMarks).mockClear();
+      vi.mocked(reconcileMarks).mockClear();
       act(() => session.getState().stepEvent(1));
       const changed = texts().filter((text, i) => text !== before[i]).length;
       // The background and the decorations also use the same function.
-      const drawn = vi.mocked(drawMarks).mock.calls.length;
+      const drawn = vi.mocked(reconcileMarks).mock.calls.length;
       expect(drawn, `event ${n}`).toBeLessThanOrEqual(changed + 2);
     }
   });
@@ -158,17 +158,17 @@ describe('the stage, once measured', () => {
   it('leaves timer rings to the canvas, so heartbeats redraw no SVG', () => {
     const { parameters } = preset('kill-the-leader');
     const session = renderStage(
-      sessionOf('kill-the-leader', {
+      createTestSession('kill-the-leader', {
         script: [],
         stops: [],
         opensAtMs: 600,
         parameters: { ...parameters, workload: 'nothing' },
       }),
     );
-    vi.mocked(drawMarks).mockClear();
+    vi.mocked(reconcileMarks).mockClear();
     const { eventCount } = session.getState().frame;
     for (let n = 0; n < 40; n++) act(() => session.getState().stepEvent(1));
     expect(session.getState().frame.eventCount).toBe(eventCount + 40);
-    expect(vi.mocked(drawMarks)).not.toHaveBeenCalled();
+    expect(vi.mocked(reconcileMarks)).not.toHaveBeenCalled();
   });
 });

@@ -1,12 +1,12 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { createCanvas } from '../../../../src/features/panels/Stage/canvas.ts';
-import { changed } from '../../../../src/features/panels/Stage/changes.ts';
-import type { Moving, ToDrawing } from '../../../../src/features/panels/Stage/drawing.ts';
-import { createShow } from '../../../../src/features/panels/Stage/show.ts';
-import { startDrawing } from '../../../../src/features/panels/Stage/startDrawing.ts';
+import { createRendererClient } from '../../../../src/features/panels/Stage/canvas.ts';
+import { applyMarkDeltas } from '../../../../src/features/panels/Stage/changes.ts';
+import type { EncodedSprite, RendererCommand } from '../../../../src/features/panels/Stage/drawing.ts';
+import { createSceneController } from '../../../../src/features/panels/Stage/show.ts';
+import { startRenderer } from '../../../../src/features/panels/Stage/startDrawing.ts';
 import type { Gauge, Mark } from '../../../../src/scene/scene.ts';
 import { stage } from '../../../../src/worlds/work-queue/stage.ts';
-import { sessionOf } from '../withSession.tsx';
+import { createTestSession } from '../withSession.tsx';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -14,14 +14,14 @@ afterEach(() => {
 });
 
 const VIEWPORT = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
-const NOW = { viewMicros: 0, inSteps: false, isMoving: true, areMoving: false };
+const NOW = { viewMicros: 0, inSteps: false, isMoving: true, areNodesMoving: false };
 
 /** Creates a canvas for "naive" that records its messages. `take` removes and returns those of one kind. */
 function createRecordingCanvas() {
-  const session = sessionOf('naive');
-  const show = createShow(session, stage, VIEWPORT);
-  let messages: ToDrawing[] = [];
-  const canvas = createCanvas({ tell: (message) => messages.push(message) }, (css) => `resolved ${css}`);
+  const session = createTestSession('naive');
+  const show = createSceneController(session, stage, VIEWPORT);
+  let messages: RendererCommand[] = [];
+  const canvas = createRendererClient({ tell: (message) => messages.push(message) }, (css) => `resolved ${css}`);
   return {
     canvas,
     show,
@@ -30,8 +30,8 @@ function createRecordingCanvas() {
       show.renew();
       canvas.adopt(show.picture());
     },
-    take<Kind extends ToDrawing['is']>(is: Kind) {
-      const matching = messages.filter((message): message is Extract<ToDrawing, { is: Kind }> => message.is === is);
+    take<Kind extends RendererCommand['is']>(is: Kind) {
+      const matching = messages.filter((message): message is Extract<RendererCommand, { is: Kind }> => message.is === is);
       messages = messages.filter((message) => message.is !== is);
       return matching;
     },
@@ -41,7 +41,7 @@ function createRecordingCanvas() {
 it('sends each sprite image, path and colour once, before the scene that needs it', () => {
   const { at, take, canvas, show } = createRecordingCanvas();
   const [looks, paths, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
-  let moving: readonly Moving[] = [];
+  let moving: readonly EncodedSprite[] = [];
   let rings: readonly Gauge[] = [];
   let reusedCount = 0;
   for (let ms = 0; ms < 10_000; ms += 50) {
@@ -53,11 +53,11 @@ it('sends each sprite image, path and colour once, before the scene that needs i
       expect(value).toBe(`resolved ${css}`);
       styles.add(css);
     }
-    const [{ scene }] = take('scene') as [Extract<ToDrawing, { is: 'scene' }>];
+    const [{ scene }] = take('scene') as [Extract<RendererCommand, { is: 'scene' }>];
     reusedCount += scene.moving.filter((one) => typeof one === 'number').length;
     moving = scene.moving.map((one) => (typeof one === 'number' ? moving[one]! : one));
     rings = scene.rings.map((one) => (typeof one === 'number' ? rings[one]! : one));
-    const { travellers, nodes } = show.picture();
+    const { sprites: travellers, nodes } = show.picture();
     expect(moving.map(({ endMicros }) => endMicros)).toEqual(travellers.map(({ endMicros }) => endMicros));
     expect(rings).toEqual(nodes.flatMap(({ gauges }) => gauges));
     for (const { look } of moving) expect(looks).toContain(look);
@@ -75,7 +75,7 @@ it('sends each sprite image, path and colour once, before the scene that needs i
   expect(take('style').length).toBeGreaterThan(5);
   // The renderer may have been replaced, so the paths are sent again.
   const sentPathIds = take('way').map(({ id }) => id);
-  const needed = take('scene')[0]!.scene.moving.map((one) => (one as Moving).way);
+  const needed = take('scene')[0]!.scene.moving.map((one) => (one as EncodedSprite).way);
   expect(needed.length).toBeGreaterThan(0);
   expect(sentPathIds).toEqual(expect.arrayContaining(needed));
 });
@@ -88,7 +88,7 @@ it('sends only the shapes that changed, and nothing if none did', () => {
     at(ms);
     canvas.paintFigures('all');
     for (const { changes } of take('figures')) {
-      groups = changed(groups, structuredClone(changes));
+      groups = applyMarkDeltas(groups, structuredClone(changes));
       deltaLength += JSON.stringify(changes).length;
       fullLength += JSON.stringify(groups).length;
     }
@@ -122,7 +122,7 @@ it('falls back to the main thread if the worker fails to start, and asks for a f
   const getContext = vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
   const host = document.createElement('div');
   const onAnew = vi.fn();
-  const drawing = startDrawing(host, onAnew, () => {});
+  const drawing = startRenderer(host, onAnew, () => {});
   const first = host.firstElementChild;
   const cleared = { is: 'forgotten', ids: [1] } as const;
   drawing.tell(cleared);

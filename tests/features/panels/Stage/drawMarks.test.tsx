@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { drawMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
-import { createShow } from '../../../../src/features/panels/Stage/show.ts';
+import { reconcileMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
+import { createSceneController } from '../../../../src/features/panels/Stage/show.ts';
 import type { Mark } from '../../../../src/scene/scene.ts';
 import { stageLoaders } from '../../../../src/worlds/parts.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
-import { sessionOf } from '../withSession.tsx';
+import { createTestSession } from '../withSession.tsx';
 
 const group = () => document.createElementNS('http://www.w3.org/2000/svg', 'g');
 const circle = (key: string, fill?: string): Mark => ({
@@ -18,9 +18,9 @@ it.each(catalogue.worlds.map(({ id }) => id))(
   async (world) => {
     const stage = await stageLoaders[world]!();
     const scenario = catalogue.presets.find((preset) => preset.world === world)!;
-    const session = sessionOf(scenario.preset!);
+    const session = createTestSession(scenario.preset!);
     const viewport = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
-    const show = createShow(session, stage, viewport);
+    const show = createSceneController(session, stage, viewport);
     const groups = new Map<string, SVGGElement>();
     let changed = 0;
     for (const share of [0, 0.3, 0.31, 0.7, 0.5, 1, 0]) {
@@ -30,9 +30,9 @@ it.each(catalogue.worlds.map(({ id }) => id))(
       for (const { key, marks } of [...nodes, ...furniture, { key: 'ground', marks: ground }]) {
         const patched = groups.get(key) ?? group();
         const before = patched.outerHTML;
-        drawMarks(patched, marks);
+        reconcileMarks(patched, marks);
         const fresh = group();
-        drawMarks(fresh, marks);
+        reconcileMarks(fresh, marks);
         expect(serialize(patched)).toBe(serialize(fresh));
         if (groups.has(key) && patched.outerHTML !== before) changed++;
         groups.set(key, patched);
@@ -51,14 +51,14 @@ function serialize(element: Element): string {
 
 it('removing the first mark of a row does not reinsert the others, so their transitions run', () => {
   const row = group();
-  drawMarks(row, [circle('a'), circle('b'), circle('c', 'red')]);
+  reconcileMarks(row, [circle('a'), circle('b'), circle('c', 'red')]);
   const [, b, c] = row.children;
   const moved: Node[] = [];
   row.insertBefore = (node, before) => {
     moved.push(node);
     return Node.prototype.insertBefore.call(row, node, before) as never;
   };
-  drawMarks(row, [circle('b'), circle('c'), circle('d')]);
+  reconcileMarks(row, [circle('b'), circle('c'), circle('d')]);
   expect([...row.children].slice(0, 2)).toEqual([b, c]);
   expect(moved).toEqual([row.lastChild]);
   expect(c).not.toHaveAttribute('fill');

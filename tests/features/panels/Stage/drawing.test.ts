@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createDrawing, type Moving, type Now, type Scene } from '../../../../src/features/panels/Stage/drawing.ts';
+import { createCanvasRenderer, type EncodedSprite, type FrameState, type CanvasScene } from '../../../../src/features/panels/Stage/drawing.ts';
 
 /** Log of the drawing calls, such as "stroke red [50,200]" or "image 30 20". */
 let drawn: string[] = [];
@@ -53,9 +53,9 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const NOW: Now = { viewMicros: 500, inSteps: false, isMoving: true, areMoving: false };
-const SCENE: Scene = { size: { width: 100, height: 100 }, unit: 1, ratio: 1, moving: [], rings: [], flows: [] };
-const CARD: Moving = {
+const NOW: FrameState = { viewMicros: 500, inSteps: false, isMoving: true, areNodesMoving: false };
+const SCENE: CanvasScene = { size: { width: 100, height: 100 }, unit: 1, ratio: 1, moving: [], rings: [], flows: [] };
+const CARD: EncodedSprite = {
   ...{ kind: 'message', startMicros: 0, endMicros: 1_000, goneMicros: 9_000, asidePx: 0, opacity: 1 },
   ...{ look: 1, way: 1 },
 };
@@ -63,7 +63,7 @@ const CARD: Moving = {
 /** Creates a renderer with one sprite image, 20 pixels wide, and one path from x = 0 to 100. */
 function setUpRenderer() {
   const canvas = { width: 0, height: 0, getContext: createFakeContext };
-  const hear = createDrawing(canvas as unknown as OffscreenCanvas);
+  const hear = createCanvasRenderer(canvas as unknown as OffscreenCanvas);
   hear({ is: 'style', css: 'var(--x)', value: 'red' });
   hear({ is: 'look', id: 1, look: { marks: [], halfPx: 10, ratio: 1 } });
   hear({
@@ -76,7 +76,7 @@ function setUpRenderer() {
   });
   return {
     hear,
-    show(scene: Partial<Scene>, now: Partial<Now> = {}) {
+    show(scene: Partial<CanvasScene>, now: Partial<FrameState> = {}) {
       drawn = [];
       hear({ is: 'scene', scene: { ...SCENE, ...scene } });
       hear({ is: 'frame', now: { ...NOW, ...now } });
@@ -104,7 +104,7 @@ it('fills a ring over time, in the resolved colour', () => {
   expect(show({ rings: [{ ...ring, shows: 'elapsed' }] }, { viewMicros: 250 })).toEqual(['stroke red [50,400]']);
   expect(show({ rings: [{ ...ring, shows: 'left' }] }, { viewMicros: 250 })).toEqual(['stroke red [150,400]']);
   // Rings and cards are hidden while nodes move.
-  expect(show({ rings: [{ ...ring, shows: 'left' }], moving: [CARD] }, { areMoving: true })).toEqual([]);
+  expect(show({ rings: [{ ...ring, shows: 'left' }], moving: [CARD] }, { areNodesMoving: true })).toEqual([]);
 });
 
 it('resolves indexes into the previous scene', () => {

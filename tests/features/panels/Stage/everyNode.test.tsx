@@ -1,12 +1,12 @@
 import { configure, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { StageOf } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { WorldStage } from '../../../../src/features/panels/Stage/StageOf.tsx';
 import { parseAddress } from '../../../../src/simulation/kernel/addresses.ts';
 import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
 import { stageLoaders } from '../../../../src/worlds/parts.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
-import { preset, renderIn, sessionOf } from '../withSession.tsx';
-import { giveRoom } from './support.ts';
+import { preset, renderWithSession, createTestSession } from '../withSession.tsx';
+import { mockStageSize } from './support.ts';
 
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
 
@@ -59,7 +59,7 @@ const WORLDS: {
   },
 };
 
-beforeEach(() => giveRoom(1_900, 900));
+beforeEach(() => mockStageSize(1_900, 900));
 afterEach(() => vi.restoreAllMocks());
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
@@ -68,9 +68,9 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
     const first = catalogue.presets.find((one) => one.world === id)!;
     const row = WORLDS[id] ?? { scenario: first.preset!, parameters: {}, offers: {} };
     const { scenario, parameters, offers, unseen = [] } = row;
-    const session = sessionOf(scenario, { parameters: { ...preset(scenario).parameters, ...parameters }, script: [] });
+    const session = createTestSession(scenario, { parameters: { ...preset(scenario).parameters, ...parameters }, script: [] });
     session.getState().seek(session.getState().untilMicros / 2);
-    renderIn(session, <StageOf world={await stageLoaders[id]!()} />);
+    renderWithSession(session, <WorldStage world={await stageLoaders[id]!()} />);
     const clickedKinds = new Set<string>();
     const buttons = screen.getAllByRole('button');
     for (const button of buttons) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { brokenMarksOf, halfOf, marksOf } from '../../../../src/features/panels/Stage/faces.ts';
+import { createLostMessageMarks, getSpriteRadius, createMessageMarks } from '../../../../src/features/panels/Stage/faces.ts';
 import type { Mark, MessageAppearance } from '../../../../src/scene/scene.ts';
 
 const APPEARANCES: readonly MessageAppearance[] = [
@@ -35,8 +35,8 @@ const getExtent = (marks: readonly Mark[]): number =>
 describe('a message in flight fits its sprite image', () => {
   it.each(APPEARANCES)('$form $job.width', (appearance) => {
     for (const unit of [0.7, 1, 2]) {
-      expect(getExtent(marksOf(appearance, unit, true))).toBeLessThanOrEqual(halfOf(appearance) * unit);
-      expect(getExtent(brokenMarksOf(appearance, unit))).toBeLessThanOrEqual(halfOf(appearance) * unit);
+      expect(getExtent(createMessageMarks(appearance, unit, true))).toBeLessThanOrEqual(getSpriteRadius(appearance) * unit);
+      expect(getExtent(createLostMessageMarks(appearance, unit))).toBeLessThanOrEqual(getSpriteRadius(appearance) * unit);
     }
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createFlows } from '../../../../src/features/panels/Stage/flows.ts';
+import { createFlowTracker } from '../../../../src/features/panels/Stage/flows.ts';
 import type { EdgeFlow } from '../../../../src/scene/scene.ts';
 
 /** A flow of messages with a latency of 60 ms. */
@@ -7,7 +7,7 @@ const flow = (count: number): EdgeFlow => ({ key: 'a>b', d: 'M0 0', count, laten
 
 /** Samples 600 frames, about ten seconds. `countAt` gives the number of messages in flight. */
 function sampleFlows(countAt: (ms: number) => number) {
-  const flows = createFlows();
+  const flows = createFlowTracker();
   return Array.from({ length: 600 }, (_, frame) => {
     const ms = frame * 16;
     const count = countAt(ms);
@@ -37,7 +37,7 @@ describe('an edge with too many messages to draw one by one', () => {
     const all = sampleFlows((ms) => (ms < 4_000 ? 3 : 0));
     expect(all.find(({ ms }) => ms > 4_200)!.shown).toHaveLength(1);
     expect(all.filter(({ ms, shown }) => ms > 4_520 && shown.length > 0)).toEqual([]);
-    const flows = createFlows();
+    const flows = createFlowTracker();
     flows.look([flow(3)], 0);
     flows.clear();
     expect(flows.look([], 16)).toEqual([]);

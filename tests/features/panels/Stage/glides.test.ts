@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createGlides, type Motion } from '../../../../src/features/panels/Stage/glides.ts';
+import { createShapeAnimator, type AnimationLevel } from '../../../../src/features/panels/Stage/glides.ts';
 import { getMarkBounds } from '../../../../src/scene/markBounds.ts';
 import { getCentre } from '../../../../src/scene/parts/box.ts';
 import type { Mark } from '../../../../src/scene/scene.ts';
@@ -21,8 +21,8 @@ const node = (marks: readonly Mark[], x = 0): Mark => ({
 });
 
 /** Starts a transition between two shapes. `at` returns the positions and opacities `ms` later. */
-function startTransition(before: Mark, after: Mark, motion: Motion = 'all') {
-  const glides = createGlides();
+function startTransition(before: Mark, after: Mark, motion: AnimationLevel = 'all') {
+  const glides = createShapeAnimator();
   glides.set([before], motion, 0);
   glides.set([after], motion, 1_000);
   const at = (ms: number) =>
@@ -33,7 +33,7 @@ function startTransition(before: Mark, after: Mark, motion: Motion = 'all') {
 }
 
 it('does not animate the first frame', () => {
-  const glides = createGlides();
+  const glides = createShapeAnimator();
   const card = createMark('card', 10);
   glides.set([node([card])], 'all', 0);
   expect(glides.at(0)[0]).toBe(card);

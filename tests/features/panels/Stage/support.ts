@@ -6,7 +6,7 @@ import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.t
 import { world as workQueue } from '../../../../src/worlds/work-queue/index.ts';
 
 /** A session of the real work queue, paused at an instant. */
-export function workQueueSession({
+export function createWorkQueueSession({
   parameters = {},
   script = [],
   atMs = 0,
@@ -33,7 +33,7 @@ export function workQueueSession({
 }
 
 /** Mocks the stage's size and canvas context: jsdom has no layout and no canvas. */
-export function giveRoom(width = 1_310, height = 546): void {
+export function mockStageSize(width = 1_310, height = 546): void {
   vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(width);
   vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(height);
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);

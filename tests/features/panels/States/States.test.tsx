@@ -6,15 +6,15 @@ import States from '../../../../src/features/panels/States/States.tsx';
 import type { Session } from '../../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { giveRoom } from '../Stage/support.ts';
-import { preset, renderIn, sessionOf } from '../withSession.tsx';
+import { mockStageSize } from '../Stage/support.ts';
+import { preset, renderWithSession, createTestSession } from '../withSession.tsx';
 
 const INSETS = { top: 52, bottom: 48 };
 
 function renderStates(id: string, atMs: number, changes: Partial<Scenario> = {}, canSeek = true) {
-  const session = sessionOf(id, changes);
+  const session = createTestSession(id, changes);
   session.getState().seek(atMs * 1_000);
-  renderIn(session, <States insets={INSETS} canSeek={canSeek} />);
+  renderWithSession(session, <States insets={INSETS} canSeek={canSeek} />);
   return session;
 }
 
@@ -37,7 +37,7 @@ function getElections(session: Session): readonly TraceEntry[] {
 const toName = ({ address }: TraceEntry) => address.replace('server-', 'Server ');
 
 beforeEach(() => {
-  giveRoom();
+  mockStageSize();
   return () => vi.restoreAllMocks();
 });
 
@@ -167,11 +167,11 @@ describe('the States view', () => {
 });
 
 it('the inspector shows the key facts first, and collapses the raw data', () => {
-  const session = sessionOf('kill-the-leader-scripted');
+  const session = createTestSession('kill-the-leader-scripted');
   session.getState().seek(1_500_000);
   const leader = getElections(session).at(-1)!.address;
   session.getState().select({ kind: 'address', id: leader });
-  renderIn(session, <Inspector />);
+  renderWithSession(session, <Inspector />);
   expect(getFact('Term')).toBe('2');
   expect(getFact('Voted for')).toBe(leader.replace('server-', 'S'));
   expect(screen.getAllByText('current term')[0]).not.toBeVisible();

@@ -1,8 +1,8 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { RaftDisk, Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import type { Noted } from './eventByEvent.ts';
-import type { Promises } from './reading.ts';
-import { afterChanges, hasEntry, termAt } from './servers.ts';
+import type { EntryWithState } from './eventByEvent.ts';
+import type { InvariantOracles } from './reading.ts';
+import { createChangeOracle, hasEntry, termAt } from './servers.ts';
 
 /** What a server has acknowledged: its votes by term, and its entries' terms by index. */
 type Acknowledged = { readonly votes: Map<number, Address>; readonly entries: Map<number, number> };
@@ -11,7 +11,7 @@ const hasVote = (disk: RaftDisk | undefined, term: number, candidate: Address): 
   disk !== undefined && (disk.currentTerm > term || (disk.currentTerm === term && disk.votedFor === candidate));
 
 /** The match indexes of leaders that have just received a follower's reply. */
-const getMatchIndexUpdates = (newEntries: readonly Noted[]) =>
+const getMatchIndexUpdates = (newEntries: readonly EntryWithState[]) =>
   newEntries.flatMap(({ kind, data, held }) => {
     const isAnswer =
       kind === 'messageDelivered' &&
@@ -22,7 +22,7 @@ const getMatchIndexUpdates = (newEntries: readonly Noted[]) =>
     return progress === undefined ? [] : [{ disk: server!.disk, follower, matchIndex: progress.matchIndex }];
   });
 
-export const answerPromises: Promises = {
+export const acknowledgementOracles: InvariantOracles = {
   /** Violated if a server acknowledges something that is not on its disk, or has lost it after a restart. */
   diskReturnsWhatWasAcknowledged() {
     const acknowledged = new Map<Address, Acknowledged>();
@@ -30,7 +30,7 @@ export const answerPromises: Promises = {
       if (!acknowledged.has(self)) acknowledged.set(self, { votes: new Map(), entries: new Map() });
       return acknowledged.get(self)!;
     };
-    const afterStart = afterChanges(({ self, before, now: { disk } }) => {
+    const afterStart = createChangeOracle(({ self, before, now: { disk } }) => {
       const { votes, entries } = getAcknowledged(self);
       if (before === undefined)
         return (
@@ -81,7 +81,7 @@ export const answerPromises: Promises = {
     }),
 
   matchIndexNeverFalls: () =>
-    afterChanges(({ before, now }) => {
+    createChangeOracle(({ before, now }) => {
       const isSameTerm = before?.disk.currentTerm === now.disk.currentTerm;
       return [...(now.leadership?.progress ?? [])].some(([follower, { matchIndex, nextIndex }]) => {
         const last = isSameTerm ? before?.leadership?.progress.get(follower) : undefined;

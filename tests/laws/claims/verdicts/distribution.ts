@@ -1,13 +1,13 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
-import type { Truth } from '../truth.ts';
-import type { Promises } from './reading.ts';
+import type { GroundTruth } from '../truth.ts';
+import type { InvariantOracles } from './reading.ts';
 
 type Job = { readonly id: number; readonly attempt?: number };
 type Worker = { readonly queue: Iterable<Job>; readonly working: Job | undefined };
 
 const LONG_MICROS = 3_000_000;
 
-const workers = (truth: Truth) =>
+const workers = (truth: GroundTruth) =>
   truth.all('worker').map(({ address, status, state, data }) => {
     const { queue, working } = (data ?? { queue: [] }) as Worker;
     return { address, number: Number(address.split('-')[1]), status, state, queue: [...queue], working };
@@ -21,7 +21,7 @@ const carriedBy = (message: object): readonly Job[] => {
 };
 
 /** Every copy of every job that is held by a process or carried by a message. */
-function copies(truth: Truth): readonly Job[] {
+function copies(truth: GroundTruth): readonly Job[] {
   const dispatcher = truth.process('dispatcher').data as Record<'waiting' | 'outside', Iterable<Job>> | undefined;
   return [
     ...(dispatcher === undefined ? [] : [...dispatcher.waiting, ...dispatcher.outside]),
@@ -31,17 +31,17 @@ function copies(truth: Truth): readonly Job[] {
 }
 
 /** The jobs whose result is in flight. */
-const getResultsInFlight = (truth: Truth): readonly number[] =>
+const getResultsInFlight = (truth: GroundTruth): readonly number[] =>
   truth.view.inFlight().flatMap(({ message }) => (message.kind === 'result' ? [message.itemId as number] : []));
 
 /** Whether the job's client has retried it, or will after a timeout. */
-function willBeRetried({ id, attempt = 1 }: Job, truth: Truth): boolean {
+function willBeRetried({ id, attempt = 1 }: Job, truth: GroundTruth): boolean {
   const { maxAttempts, clientTimeoutMs } = truth.view.parameters as { readonly [name: string]: number };
   const waits: Job | undefined = truth.kept('clients')?.waiting.get(id);
   return (waits?.attempt ?? 1) > attempt || (clientTimeoutMs! > 0 && attempt < maxAttempts!);
 }
 
-const isBarred = (worker: number, truth: Truth): boolean => {
+const isBarred = (worker: number, truth: GroundTruth): boolean => {
   const { health, breakers } = truth.kept('dispatcher') ?? {};
   const breaker = breakers?.get(worker);
   return (
@@ -51,7 +51,7 @@ const isBarred = (worker: number, truth: Truth): boolean => {
   );
 };
 
-export const distributionPromises: Promises = {
+export const distributionOracles: InvariantOracles = {
   /**
    * Violated if a job's last copy vanishes without being finished, failed or refused, or its result is never stored,
    * and no retry will follow.

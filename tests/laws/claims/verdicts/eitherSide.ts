@@ -2,10 +2,10 @@ import type fc from 'fast-check';
 import { getSideScenario, SIDES } from '../../../../src/simulation/scenarios/compare.ts';
 import type { Scenario, World } from '../../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
-import { played, storiesOf } from '../../../support/peopleAct.ts';
+import { playUserStory, arbitraryUserStory } from '../../../support/peopleAct.ts';
 
 /** All library scenarios of a world, including both sides of each comparison. */
-export const libraryOf = ({ id }: World): readonly Scenario[] =>
+export const getLibrarySides = ({ id }: World): readonly Scenario[] =>
   catalogue.presets
     .filter(({ world }) => world === id)
     .flatMap((preset) =>
@@ -13,5 +13,5 @@ export const libraryOf = ({ id }: World): readonly Scenario[] =>
     );
 
 /** Any of those scenarios, with random user actions added. */
-export const runsOfEitherSide = (world: World): fc.Arbitrary<Scenario> =>
-  storiesOf(libraryOf(world)).map((story) => played(story, world));
+export const arbitraryUserRunOfAnySide = (world: World): fc.Arbitrary<Scenario> =>
+  arbitraryUserStory(getLibrarySides(world)).map((story) => playUserStory(story, world));

@@ -1,14 +1,14 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { Committed } from './committed.ts';
-import type { Promises } from './reading.ts';
-import { afterChanges, entriesOf, hasEntry, running } from './servers.ts';
+import { CommittedEntries } from './committed.ts';
+import type { InvariantOracles } from './reading.ts';
+import { createChangeOracle, getEntriesByIndex, hasEntry, getRunningServers } from './servers.ts';
 
-export const electionPromises: Promises = {
+export const electionOracles: InvariantOracles = {
   /** Violated if two servers lead the same term. */
   electionSafety() {
     const leaders = new Map<number, Address>();
-    return afterChanges(({ self, now: { leadership, disk } }) => {
+    return createChangeOracle(({ self, now: { leadership, disk } }) => {
       if (leadership === undefined) return false;
       const first = leaders.get(disk.currentTerm) ?? self;
       leaders.set(disk.currentTerm, first);
@@ -18,10 +18,10 @@ export const electionPromises: Promises = {
 
   /** Violated if a leader lacks an entry that was committed before its term. */
   leaderCompleteness() {
-    const committed = new Committed();
-    return afterChanges((change, truth) => {
+    const committed = new CommittedEntries();
+    return createChangeOracle((change, truth) => {
       committed.add(change);
-      return running(truth).some(
+      return getRunningServers(truth).some(
         ([, { leadership, disk }]) =>
           leadership !== undefined &&
           [...committed.entries.values()].some(
@@ -34,10 +34,10 @@ export const electionPromises: Promises = {
   /** Violated if an entry of a term exists before its leader is elected. */
   candidateTermIsNew() {
     const terms = new Set<number>();
-    return afterChanges(({ before, now: { leadership, disk } }) => {
+    return createChangeOracle(({ before, now: { leadership, disk } }) => {
       const isElected = leadership !== undefined && before?.leadership === undefined;
       const isViolated = isElected && terms.has(disk.currentTerm);
-      for (const { term } of entriesOf(disk.log).values()) terms.add(term);
+      for (const { term } of getEntriesByIndex(disk.log).values()) terms.add(term);
       return isViolated;
     });
   },
@@ -61,7 +61,7 @@ export const electionPromises: Promises = {
   },
 
   termsNeverFall: () =>
-    afterChanges(({ before, now }) => before !== undefined && now.disk.currentTerm < before.disk.currentTerm),
+    createChangeOracle(({ before, now }) => before !== undefined && now.disk.currentTerm < before.disk.currentTerm),
 
   messagesCarryOwnTerm: () => (_, newEntries) =>
     newEntries.some(({ kind, address, data, held }) => {

@@ -3,22 +3,22 @@ import type { Simulation } from '../../../../src/simulation/kernel/simulation.ts
 import { microsToMs, msToMicros } from '../../../../src/simulation/kernel/time.ts';
 import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { worldOf } from '../../../../src/worlds/index.ts';
-import { Truth } from '../truth.ts';
+import { getWorld } from '../../../../src/worlds/index.ts';
+import { GroundTruth } from '../truth.ts';
 
 /** A trace entry with its process's in-memory state at that point. One event can change the state several times. */
-export type Noted = TraceEntry & { readonly held: unknown };
+export type EntryWithState = TraceEntry & { readonly held: unknown };
 
-type Step = { readonly truth: Truth; readonly news: readonly Noted[]; readonly simulation: Simulation };
+type Step = { readonly truth: GroundTruth; readonly news: readonly EntryWithState[]; readonly simulation: Simulation };
 
 /** Steps through a run. Yields the ground truth and the new entries after each event, and once more at the end. */
 export function* eventByEvent(scenario: Scenario): Generator<Step> {
   const early: TraceEntry[] = [];
   let handleEntry = (entry: TraceEntry): unknown => early.push(entry);
-  const world = { ...worldOf(scenario.world)!, measures: [] };
+  const world = { ...getWorld(scenario.world)!, measures: [] };
   const simulation = startRun(scenario, world, { onEntry: (entry) => handleEntry(entry) });
-  const truth = new Truth(simulation.view);
-  let news: Noted[] = [];
+  const truth = new GroundTruth(simulation.view);
+  let news: EntryWithState[] = [];
   handleEntry = (entry) => {
     truth.add(entry);
     news.push({ ...entry, held: truth.view.process(entry.address)?.data });

@@ -1,22 +1,22 @@
 import type { Address, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { Truth } from '../truth.ts';
-import { bothOf, diskOf, isStoredTwice } from './held.ts';
-import type { Look, Promises } from './reading.ts';
+import type { GroundTruth } from '../truth.ts';
+import { getMemoryAndDisk, getProcessDisk, isStoredTwice } from './held.ts';
+import type { InvariantOracle, InvariantOracles } from './reading.ts';
 
 /** The running coordinators that consider themselves leader. */
-const leaders = (truth: Truth): readonly Address[] =>
+const leaders = (truth: GroundTruth): readonly Address[] =>
   truth.all('coordinator').flatMap(({ address, status, data }) => {
     return status === 'up' && (data as { isLeading: boolean } | undefined)?.isLeading ? [address] : [];
   });
 
-const hasLockService = ({ view }: Truth): boolean =>
+const hasLockService = ({ view }: GroundTruth): boolean =>
   ['lease', 'session', 'lockDelay'].includes(view.parameters.strategy as string);
 
 /**
  * An oracle that is violated if time passes while there are illegitimate leaders, or one of them writes. A leader that
  * steps down at the same instant is harmless.
  */
-function createLeaderOracle(getIllegitimate: (leading: readonly Address[], truth: Truth) => readonly Address[]): Look {
+function createLeaderOracle(getIllegitimate: (leading: readonly Address[], truth: GroundTruth) => readonly Address[]): InvariantOracle {
   let isWrong = false;
   let lastMicros = 0;
   return (truth, newEntries) => {
@@ -38,12 +38,12 @@ type LedgerRow = { readonly token: number; readonly from: Address; readonly acce
  * The ids of all jobs held by a process or carried by a message. A coordinator's list counts, because it may still
  * assign those.
  */
-function findExistingJobs(truth: Truth): ReadonlySet<number> {
+function findExistingJobs(truth: GroundTruth): ReadonlySet<number> {
   type Task = { readonly jobId: number };
   const tasks: (Task | undefined)[] = [];
-  const ids: number[] = bothOf(truth, 'result-store').flatMap(({ ledger }) => [...ledger.keys()]);
-  for (const { waiting } of bothOf(truth, 'broker')) ids.push(...waiting);
-  for (const { open } of bothOf(truth, 'storage'))
+  const ids: number[] = getMemoryAndDisk(truth, 'result-store').flatMap(({ ledger }) => [...ledger.keys()]);
+  for (const { waiting } of getMemoryAndDisk(truth, 'broker')) ids.push(...waiting);
+  for (const { open } of getMemoryAndDisk(truth, 'storage'))
     tasks.push(...open.filter(({ isFinished }: { isFinished: boolean }) => !isFinished));
   for (const { address, kind, data } of truth.view.addresses().map(truth.process, truth)) {
     if (data === undefined) continue;
@@ -65,7 +65,7 @@ function findExistingJobs(truth: Truth): ReadonlySet<number> {
 }
 
 /** Whether some coordinator, and everything that it depends on, is free of faults. */
-function someoneCouldLead(truth: Truth): boolean {
+function someoneCouldLead(truth: GroundTruth): boolean {
   const { strategy, messageLossProbability } = truth.view.parameters;
   const isHealthy = (address: Address): boolean => {
     const process = truth.view.process(address);
@@ -94,7 +94,7 @@ const isDisturbance = ({ kind, address }: TraceEntry): boolean =>
       (/^(coordinator-|lock-service)/.test(address) &&
         /^(started|crashed|restarted|paused|resumed|skewed|slowed|diskWiped|left|commanded)$/.test(kind));
 
-export const leaderElectionPromises: Promises = {
+export const leaderElectionOracles: InvariantOracles = {
   atMostOneLeader: () => createLeaderOracle((leading) => (leading.length > 1 ? leading : [])),
 
   /**
@@ -104,7 +104,7 @@ export const leaderElectionPromises: Promises = {
     let inOrder: readonly Address[] = [];
     return createLeaderOracle((leading, truth) => {
       inOrder = [...inOrder.filter((one) => leading.includes(one)), ...leading.filter((one) => !inOrder.includes(one))];
-      const inCharge = hasLockService(truth) ? diskOf(truth, 'lock-service')?.grant?.holder : inOrder.at(-1);
+      const inCharge = hasLockService(truth) ? getProcessDisk(truth, 'lock-service')?.grant?.holder : inOrder.at(-1);
       return inCharge === undefined ? [] : leading.filter((one) => one !== inCharge);
     });
   },
@@ -116,7 +116,7 @@ export const leaderElectionPromises: Promises = {
   noStaleWriteAccepted() {
     const accepted: LedgerRow[] = [];
     return (truth) => {
-      const ledger: readonly LedgerRow[] = diskOf(truth, 'storage')?.ledger ?? [];
+      const ledger: readonly LedgerRow[] = getProcessDisk(truth, 'storage')?.ledger ?? [];
       return ledger
         .filter((line) => line.accepted && !accepted.includes(line))
         .map((line) => {
@@ -140,7 +140,7 @@ export const leaderElectionPromises: Promises = {
     const done = new Set<number>();
     return (truth, newEntries) => {
       for (const { kind, data } of newEntries) if (kind === 'jobAdded') open.add(data.jobId as number);
-      for (const jobId of diskOf(truth, 'result-store')?.ledger.keys() ?? []) done.add(jobId);
+      for (const jobId of getProcessDisk(truth, 'result-store')?.ledger.keys() ?? []) done.add(jobId);
       for (const jobId of done) open.delete(jobId);
       const found = findExistingJobs(truth);
       return [...open].some((jobId) => !found.has(jobId));

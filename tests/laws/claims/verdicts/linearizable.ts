@@ -1,7 +1,7 @@
 import type { Operation } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { HistoryEvent } from '../../../simulation/invariants/linearizability/histories.ts';
 import { isLinearizableByWingGong } from '../../../simulation/invariants/linearizability/wingGong.ts';
-import type { Look } from './reading.ts';
+import type { InvariantOracle } from './reading.ts';
 
 type RegisterRequest = Operation & { readonly key: string; readonly value: number; readonly expected?: number | null };
 type RegisterResponse = { readonly value: number | null; readonly isSet?: boolean };
@@ -24,7 +24,7 @@ const register = {
 const MAX_UNANSWERED = 8;
 
 /** Violated if no order of the requests explains all responses. Rechecks a key's whole history after each response. */
-export function linearizable(): Look {
+export function linearizable(): InvariantOracle {
   const histories = new Map<string, HistoryEvent<RegisterRequest, RegisterResponse>[]>();
   const open = new Map<string, { readonly id: string; readonly key: string }>();
   return (_, newEntries) => {

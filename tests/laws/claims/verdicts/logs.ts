@@ -1,27 +1,27 @@
 import type { Entry } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { Committed } from './committed.ts';
-import type { Promises } from './reading.ts';
-import { afterChanges, entriesOf, hasEntry, isMajority, termAt } from './servers.ts';
+import { CommittedEntries } from './committed.ts';
+import type { InvariantOracles } from './reading.ts';
+import { createChangeOracle, getEntriesByIndex, hasEntry, isMajority, termAt } from './servers.ts';
 
 const getEntryKey = ({ index, term }: Entry): string => `${index} of term ${term}`;
 
-export const logPromises: Promises = {
+export const logOracles: InvariantOracles = {
   stateMachineSafety() {
-    const committed = new Committed();
-    return afterChanges((change) => committed.add(change).length > 0);
+    const committed = new CommittedEntries();
+    return createChangeOracle((change) => committed.add(change).length > 0);
   },
 
   /** Violated if a running server loses a committed entry. */
   committedNeverRewritten() {
-    const committed = new Committed();
-    return afterChanges((change) => {
+    const committed = new CommittedEntries();
+    return createChangeOracle((change) => {
       const { before, now } = change;
       const isViolated =
         before !== undefined &&
         before.disk.log !== now.disk.log &&
         [...committed.entries.values()].some(
           ({ entry: { index, term } }) =>
-            entriesOf(before.disk.log).get(index)?.term === term && !hasEntry(now.disk.log, index, term),
+            getEntriesByIndex(before.disk.log).get(index)?.term === term && !hasEntry(now.disk.log, index, term),
         );
       committed.add(change);
       return isViolated;
@@ -31,9 +31,9 @@ export const logPromises: Promises = {
   /** Violated if entries with the same index and term differ in content or in their predecessor's term. */
   logMatching() {
     const known = new Map<string, string>();
-    return afterChanges(({ before, now: { disk } }) => {
+    return createChangeOracle(({ before, now: { disk } }) => {
       if (before?.disk.log === disk.log) return false;
-      return [...entriesOf(disk.log).values()]
+      return [...getEntriesByIndex(disk.log).values()]
         .map((entry) => {
           const text = `${JSON.stringify(entry)} after term ${termAt(disk.log, entry.index - 1)}`;
           const first = known.get(getEntryKey(entry)) ?? text;
@@ -45,12 +45,12 @@ export const logPromises: Promises = {
   },
 
   leaderAppendOnly: () =>
-    afterChanges(
+    createChangeOracle(
       ({ before, now }) =>
         before?.leadership !== undefined &&
         now.leadership !== undefined &&
         before.disk.currentTerm === now.disk.currentTerm &&
-        [...entriesOf(before.disk.log).values()].some(({ index, term }) => !hasEntry(now.disk.log, index, term)),
+        [...getEntriesByIndex(before.disk.log).values()].some(({ index, term }) => !hasEntry(now.disk.log, index, term)),
     ),
 
   /**
@@ -58,22 +58,22 @@ export const logPromises: Promises = {
    */
   leaderOwnsItsTerm() {
     const known = new Set<string>();
-    return afterChanges(({ before, now: { leadership, disk } }) => {
-      const fresh = [...entriesOf(disk.log).values()].filter((entry) => !known.has(getEntryKey(entry)));
+    return createChangeOracle(({ before, now: { leadership, disk } }) => {
+      const fresh = [...getEntriesByIndex(disk.log).values()].filter((entry) => !known.has(getEntryKey(entry)));
       for (const entry of fresh) known.add(getEntryKey(entry));
       return before !== undefined && fresh.some(({ term }) => leadership === undefined || term !== disk.currentTerm);
     });
   },
 
   termsInLogRise: () =>
-    afterChanges(({ now: { disk } }) =>
-      [...entriesOf(disk.log).values()].some(
+    createChangeOracle(({ now: { disk } }) =>
+      [...getEntriesByIndex(disk.log).values()].some(
         ({ index, term }) => term > disk.currentTerm || term < (termAt(disk.log, index - 1) ?? 0),
       ),
     ),
 
   leaderCommitsOwnTermOnly: () =>
-    afterChanges(({ before, now: { commitIndex, disk } }) => {
+    createChangeOracle(({ before, now: { commitIndex, disk } }) => {
       const hasLed = before?.leadership !== undefined && before.disk.currentTerm === disk.currentTerm;
       const term = termAt(disk.log, commitIndex);
       return hasLed && commitIndex > before.commitIndex && term !== undefined && term !== disk.currentTerm;
@@ -81,7 +81,7 @@ export const logPromises: Promises = {
 
   /** Violated if a leader commits an entry that is not on a majority of disks. */
   committedIsOnAQuorum: () =>
-    afterChanges(({ before, now: { commitIndex, disk, configuration } }, truth) => {
+    createChangeOracle(({ before, now: { commitIndex, disk, configuration } }, truth) => {
       const hasLed = before?.leadership !== undefined && before.disk.currentTerm === disk.currentTerm;
       if (!hasLed || commitIndex <= before.commitIndex) return false;
       const term = termAt(disk.log, commitIndex);
@@ -94,11 +94,11 @@ export const logPromises: Promises = {
     }),
 
   commitNeverFalls: () =>
-    afterChanges(({ before, now }) => before !== undefined && now.commitIndex < before.commitIndex),
+    createChangeOracle(({ before, now }) => before !== undefined && now.commitIndex < before.commitIndex),
 
   /** Violated if a server's commit index is beyond its log, or it has applied uncommitted entries. */
   appliedInOrder: () =>
-    afterChanges(
+    createChangeOracle(
       ({ before, now: { lastApplied, commitIndex, disk } }) =>
         commitIndex !== before?.commitIndex && (lastApplied > commitIndex || commitIndex > disk.log.lastIndex),
     ),
@@ -108,9 +108,9 @@ export const logPromises: Promises = {
    * of its own term.
    */
   oneChangeAtATime: () =>
-    afterChanges(({ before, now: { leadership, disk, commitIndex } }) => {
+    createChangeOracle(({ before, now: { leadership, disk, commitIndex } }) => {
       if (leadership === undefined || before === undefined) return false;
-      const entries = [...entriesOf(disk.log).values()];
+      const entries = [...getEntriesByIndex(disk.log).values()];
       const changes = entries.filter(({ kind }) => kind === 'configuration');
       const last = changes.at(-1);
       const isAdded = last?.term === disk.currentTerm && last.index > before.disk.log.lastIndex;

@@ -1,9 +1,9 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { followed } from '../headlines.ts';
-import type { Truth } from '../truth.ts';
-import type { Promises } from './reading.ts';
-import { isMajority, running } from './servers.ts';
+import { getLeadersWithQuorum } from '../headlines.ts';
+import type { GroundTruth } from '../truth.ts';
+import type { InvariantOracles } from './reading.ts';
+import { isMajority, getRunningServers } from './servers.ts';
 
 const LIMIT_IN_TIMEOUTS = 10;
 
@@ -18,11 +18,11 @@ const subsets = <T>(all: readonly T[]): readonly (readonly T[])[] =>
   Array.from({ length: 2 ** all.length }, (_, mask) => all.filter((_, bit) => (mask >> bit) % 2 === 1));
 
 /** Whether some healthy, fully connected servers form a majority in the configuration of one of them. */
-function someoneCouldLead(truth: Truth): boolean {
+function someoneCouldLead(truth: GroundTruth): boolean {
   const { view } = truth;
   if (view.parameters.messageLossProbability === 1) return false;
   if (view.rules().some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return false;
-  const healthy = running(truth).filter(([address, { heldWrites }]) => {
+  const healthy = getRunningServers(truth).filter(([address, { heldWrites }]) => {
     const { status, clock, slowFactor } = truth.process(address);
     return status === 'up' && heldWrites === undefined && clock.ratePpm === 1_000_000 && slowFactor === 1;
   });
@@ -39,7 +39,7 @@ function someoneCouldLead(truth: Truth): boolean {
 }
 
 /** Whether a majority has replied to this leader within the minimum election timeout. */
-function hasRecentQuorum([self, { leadership, configuration }]: readonly [Address, Server], truth: Truth): boolean {
+function hasRecentQuorum([self, { leadership, configuration }]: readonly [Address, Server], truth: GroundTruth): boolean {
   const { clock } = truth.process(self);
   const elapsedMicros = clock.elapsedMicros + truth.view.nowMicros - clock.anchorMicros;
   const cutoffMicros = elapsedMicros - (truth.view.parameters.electionTimeoutMinMs as number) * 1_000;
@@ -54,7 +54,7 @@ function hasRecentQuorum([self, { leadership, configuration }]: readonly [Addres
   );
 }
 
-export const raftInTimePromises: Promises = {
+export const raftLivenessOracles: InvariantOracles = {
   /**
    * Violated if no leader has a majority for longer than the limit, without faults or repairs, although an election was
    * possible. With random message loss the limit may be longer and only the checker knows it, so the oracle is
@@ -72,7 +72,7 @@ export const raftInTimePromises: Promises = {
         quietMicros = truth.view.nowMicros;
         couldLead = someoneCouldLead(truth);
       }
-      leaderlessMicros = followed(truth).length > 0 ? undefined : (leaderlessMicros ?? truth.view.nowMicros);
+      leaderlessMicros = getLeadersWithQuorum(truth).length > 0 ? undefined : (leaderlessMicros ?? truth.view.nowMicros);
       dueMicros =
         leaderlessMicros !== undefined && couldLead
           ? Math.max(leaderlessMicros, quietMicros) + 1_000 * LIMIT_IN_TIMEOUTS * (electionTimeoutMaxMs as number)
@@ -91,7 +91,7 @@ export const raftInTimePromises: Promises = {
       return newEntries
         .filter(({ kind, data }) => kind === 'electionStarted' && !data.isPreVote && !data.isTransfer)
         .some(({ address: challenger }) =>
-          running(truth).some((leader) => {
+          getRunningServers(truth).some((leader) => {
             const [, { leadership, configuration }] = leader;
             const { voters, outgoing = [] } = configuration;
             // With leader stickiness, the others ignore a removed server that doesn't know of its removal.

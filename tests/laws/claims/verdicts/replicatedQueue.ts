@@ -1,16 +1,16 @@
-import { answerPromises } from './answers.ts';
-import { electionPromises } from './elections.ts';
+import { acknowledgementOracles } from './answers.ts';
+import { electionOracles } from './elections.ts';
 import { linearizable } from './linearizable.ts';
-import { logPromises } from './logs.ts';
-import { raftInTimePromises } from './raftInTime.ts';
-import type { Promises } from './reading.ts';
-import { requestPromises } from './requests.ts';
+import { logOracles } from './logs.ts';
+import { raftLivenessOracles } from './raftInTime.ts';
+import type { InvariantOracles } from './reading.ts';
+import { requestOracles } from './requests.ts';
 
-export const replicatedQueuePromises: Promises = {
-  ...electionPromises,
-  ...logPromises,
-  ...answerPromises,
-  ...requestPromises,
-  ...raftInTimePromises,
+export const replicatedQueueOracles: InvariantOracles = {
+  ...electionOracles,
+  ...logOracles,
+  ...acknowledgementOracles,
+  ...requestOracles,
+  ...raftLivenessOracles,
   linearizable,
 };

@@ -1,18 +1,18 @@
 import type { Entry, Operation } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { Committed } from './committed.ts';
-import type { Promises } from './reading.ts';
-import { afterChanges } from './servers.ts';
+import { CommittedEntries } from './committed.ts';
+import type { InvariantOracles } from './reading.ts';
+import { createChangeOracle } from './servers.ts';
 
 const getJobId = (entry: Entry | undefined): number | undefined =>
   entry?.kind === 'command' && entry.command.operation.op === 'submit' ? entry.command.operation.jobId : undefined;
 
-export const requestPromises: Promises = {
+export const requestOracles: InvariantOracles = {
   /** Violated if a job was acknowledged at a log index, and a server commits something else there. */
   noAcknowledgedJobLost() {
-    const committed = new Committed();
+    const committed = new CommittedEntries();
     const submitted = new Map<string, number>();
     const acknowledged = new Map<number, number>();
-    const checkCommits = afterChanges((change) => committed.add(change).some((index) => acknowledged.has(index)));
+    const checkCommits = createChangeOracle((change) => committed.add(change).some((index) => acknowledged.has(index)));
     return (truth, newEntries) => {
       const isReplaced = checkCommits(truth, newEntries);
       for (const { kind, address, data } of newEntries) {
@@ -32,7 +32,7 @@ export const requestPromises: Promises = {
 
   /** Violated if a server's list of finished jobs has a duplicate. */
   eachJobTakesEffectOnce: () =>
-    afterChanges(({ before, now: { machine } }) => {
+    createChangeOracle(({ before, now: { machine } }) => {
       if (before?.machine.queue.done === machine.queue.done) return false;
       const jobs = machine.queue.done.slice().map(({ jobId }) => jobId);
       return new Set(jobs).size < jobs.length;
@@ -40,9 +40,9 @@ export const requestPromises: Promises = {
 
   /** Violated if a request is committed twice without a session that would let servers deduplicate it. */
   exactlyOnceInSession() {
-    const committed = new Committed();
+    const committed = new CommittedEntries();
     const requests = new Map<string, number>();
-    return afterChanges((change, truth) => {
+    return createChangeOracle((change, truth) => {
       const known = new Set(committed.entries.keys());
       committed.add(change);
       return [...committed.entries.values()]

@@ -1,6 +1,6 @@
-import type { Truth } from '../truth.ts';
-import { bothOf, isStoredTwice } from './held.ts';
-import type { Promises } from './reading.ts';
+import type { GroundTruth } from '../truth.ts';
+import { getMemoryAndDisk, isStoredTwice } from './held.ts';
+import type { InvariantOracles } from './reading.ts';
 
 type Job = { readonly item: { readonly id: number } };
 type Letter = Job & {
@@ -11,16 +11,16 @@ type Letter = Job & {
 };
 
 /** The ids of all jobs held by a process or carried by a message. */
-function findExistingJobs(truth: Truth): ReadonlySet<number> {
+function findExistingJobs(truth: GroundTruth): ReadonlySet<number> {
   const jobs: Job[] = [];
-  for (const { messages, outgoing } of bothOf(truth, 'broker')) jobs.push(...messages.values(), ...outgoing.values());
-  for (const { letters } of bothOf(truth, 'dead-letter-queue')) jobs.push(...letters);
+  for (const { messages, outgoing } of getMemoryAndDisk(truth, 'broker')) jobs.push(...messages.values(), ...outgoing.values());
+  for (const { letters } of getMemoryAndDisk(truth, 'dead-letter-queue')) jobs.push(...letters);
   for (const { state, data } of truth.all('worker')) {
     const { fetched = [], holding } = (data ?? {}) as { readonly fetched?: readonly Job[]; readonly holding?: Job };
     jobs.push(...fetched, ...(holding !== undefined && state.startsWith('working') ? [holding] : []));
   }
   for (const { data } of truth.all('producer')) jobs.push(...((data as { pending: Job[] } | undefined)?.pending ?? []));
-  const stored: number[] = bothOf(truth, 'result-store').flatMap(({ ledger }) => [...ledger.keys()]);
+  const stored: number[] = getMemoryAndDisk(truth, 'result-store').flatMap(({ ledger }) => [...ledger.keys()]);
   for (const { message } of truth.view.inFlight()) {
     const {
       kind,
@@ -40,7 +40,7 @@ function findExistingJobs(truth: Truth): ReadonlySet<number> {
   return new Set([...stored, ...jobs.map(({ item }) => item.id)]);
 }
 
-export const workQueuePromises: Promises = {
+export const workQueueOracles: InvariantOracles = {
   /** Violated if an enqueued job has no result and exists nowhere. */
   noJobLost() {
     const open = new Set<number>();

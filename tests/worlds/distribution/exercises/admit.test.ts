@@ -3,7 +3,7 @@ import { runScenario } from '../../../../src/analysis/run.ts';
 import { decideWith, gradeSituation } from '../../../../src/grader/grade.ts';
 import { admit } from '../../../../src/worlds/distribution/exercises/admit/index.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
-import type { Version } from '../../../../src/worlds/exercise.ts';
+import type { RuleVersion } from '../../../../src/worlds/exercise.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { testExercise } from '../../../support/exercises.ts';
 
@@ -17,7 +17,7 @@ testExercise(admit, distribution, catalogue.presets, {
 
 it('load shedding serves three times as many jobs in time', () => {
   const [world, [situation]] = [distribution, admit.situations];
-  const inTime = (version: Version) => {
+  const inTime = (version: RuleVersion) => {
     const { scenario } = gradeSituation(admit, situation!, decideWith(version), { world, library: catalogue.presets });
     return runScenario(scenario, world).measures.inTime as number;
   };

@@ -9,7 +9,7 @@ import { toKernelScript } from '../../../../src/simulation/scenarios/scenario.ts
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-election/library/index.ts';
 import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
-import { besideXState } from '../../../support/besideXState.ts';
+import { compareWithXState } from '../../../support/besideXState.ts';
 
 /** The process kinds whose machines this world defines. */
 const OWN = ['coordinator', 'lock-service', 'storage', 'broker', 'worker'];
@@ -23,7 +23,7 @@ const doubled: KernelWorld = {
     leaderElection.kernel.cast(parameters as Params).map((member) => {
       if (!OWN.includes(parseAddress(member.address).kind)) return member;
       const { machine } = member.process as Process & MachineProcess<unknown>;
-      return { ...member, process: besideXState(member.process, machine, () => undefined) };
+      return { ...member, process: compareWithXState(member.process, machine, () => undefined) };
     }),
 };
 

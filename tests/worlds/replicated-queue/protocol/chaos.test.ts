@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { brokenInChaos } from '../../../support/raftChaos.ts';
+import { findChaosViolations } from '../../../support/raftChaos.ts';
 
 /** A shortened `chaos-raft` preset on several seeds. All invariants hold. */
 describe('chaos: the preset', () => {
@@ -10,7 +10,7 @@ describe('chaos: the preset', () => {
   it.each(Array.from({ length: PARTS }, (_, part) => part))('keeps every promise, part %i', (part) => {
     const found: string[] = [];
     for (let seed = 1 + part; seed <= SEEDS; seed += PARTS) {
-      for (const [promise, because] of brokenInChaos(seed, { parameters, untilMs: 4_500 })) {
+      for (const [promise, because] of findChaosViolations(seed, { parameters, untilMs: 4_500 })) {
         found.push(`seed ${seed}: ${promise} at ${because}`);
       }
     }
@@ -21,7 +21,7 @@ describe('chaos: the preset', () => {
     const timeouts = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 155 };
     const mix = { messageLossProbability: 0, operationIntervalMs: 10, servers: 3, ...timeouts };
     expect([
-      ...brokenInChaos(71, { parameters: { ...mix, readMode: 'lease', clockDriftBound: 1 }, untilMs: 6_000 }),
+      ...findChaosViolations(71, { parameters: { ...mix, readMode: 'lease', clockDriftBound: 1 }, untilMs: 6_000 }),
     ]).toEqual([]);
   });
 });

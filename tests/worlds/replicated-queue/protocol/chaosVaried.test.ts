@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { brokenInChaos, notPromised, variedCluster } from '../../../support/raftChaos.ts';
+import { findChaosViolations, getUnguaranteedInvariants, randomClusterParameters } from '../../../support/raftChaos.ts';
 
 /**
  * Clusters of any size and with any safe options, under all kinds of faults, seed by seed. All invariants hold, except
@@ -12,9 +12,9 @@ describe('chaos: varied clusters', () => {
   it.each(Array.from({ length: PARTS }, (_, part) => part))('keeps what it promises, part %i', (part) => {
     const found: string[] = [];
     for (let seed = 1 + part; seed <= SEEDS; seed += PARTS) {
-      const parameters = { ...variedCluster(seed), faultsUntilMs: 3_000 };
-      for (const [promise, because] of brokenInChaos(seed, { parameters, untilMs: 4_500 })) {
-        if (!notPromised(parameters).includes(promise)) found.push(`seed ${seed}: ${promise} at ${because}`);
+      const parameters = { ...randomClusterParameters(seed), faultsUntilMs: 3_000 };
+      for (const [promise, because] of findChaosViolations(seed, { parameters, untilMs: 4_500 })) {
+        if (!getUnguaranteedInvariants(parameters).includes(promise)) found.push(`seed ${seed}: ${promise} at ${because}`);
       }
     }
     expect(found).toEqual([]);

@@ -4,7 +4,7 @@ import { clientMachine } from '../../../../src/worlds/replicated-queue/protocol/
 import type { ClientRequest } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { NEW_REQUESTER } from '../../../../src/worlds/replicated-queue/protocol/requester.ts';
 import { queueCounts } from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
-import { FakeClusterRun, follows, leads } from '../../../support/fakeCluster.ts';
+import { FakeClusterRun, respondAsFollower, respondAsLeader } from '../../../support/fakeCluster.ts';
 
 const write = (atMs: number, value = 7) => ({ atMs, do: 'write', client: 'client-1', key: 'x', value });
 const submit = (atMs: number) => ({ atMs, do: 'submit' });
@@ -16,7 +16,7 @@ const atLeast = { delivery: 'atLeastOnce' };
 describe('an at-most-once client', () => {
   it('sends once, and reports an unanswered request as unknown', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': () => 'applySilently', 'server-2': leads, 'server-3': leads },
+      servers: { 'server-1': () => 'applySilently', 'server-2': respondAsLeader, 'server-3': respondAsLeader },
       parameters: once,
       script: [submit(100)],
     }).runUntil(5_000);
@@ -27,7 +27,7 @@ describe('an at-most-once client', () => {
 
   it('follows the leader hint of a refusal, because nothing was executed', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows('server-3'), 'server-3': leads },
+      servers: { 'server-1': respondAsFollower('server-3'), 'server-3': respondAsLeader },
       parameters: once,
       script: [submit(100)],
     }).runUntil(5_000);
@@ -38,7 +38,7 @@ describe('an at-most-once client', () => {
 
   it('ends as refused without a hint, and tries another server next time', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows(), 'server-2': leads },
+      servers: { 'server-1': respondAsFollower(), 'server-2': respondAsLeader },
       parameters: once,
       script: [submit(100), submit(200)],
     }).runUntil(5_000);
@@ -48,7 +48,7 @@ describe('an at-most-once client', () => {
 
   it('does not retry if the leader lost leadership during the request', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': () => ({ status: 'unknown', leader: 'server-2' }), 'server-2': leads },
+      servers: { 'server-1': () => ({ status: 'unknown', leader: 'server-2' }), 'server-2': respondAsLeader },
       parameters: once,
       script: [submit(100)],
     }).runUntil(5_000);
@@ -60,7 +60,7 @@ describe('an at-most-once client', () => {
 describe('an at-least-once client', () => {
   it('retries with the same number, so a lost reply causes a duplicate', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': () => 'applySilently', 'server-2': leads },
+      servers: { 'server-1': () => 'applySilently', 'server-2': respondAsLeader },
       parameters: atLeast,
       script: [submit(100)],
     }).runUntil(5_000);
@@ -71,7 +71,7 @@ describe('an at-least-once client', () => {
 
   it('causes no duplicate if the request has an idempotency key', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': () => 'applySilently', 'server-2': leads },
+      servers: { 'server-1': () => 'applySilently', 'server-2': respondAsLeader },
       parameters: { ...atLeast, idempotencyKeys: true },
       script: [submit(100)],
     }).runUntil(5_000);
@@ -83,7 +83,7 @@ describe('an at-least-once client', () => {
 describe('an exactly-once client', () => {
   it('opens a session first, so that a retry takes effect once', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': (nth) => (nth === 1 ? 'apply' : 'applySilently'), 'server-2': leads },
+      servers: { 'server-1': (nth) => (nth === 1 ? 'apply' : 'applySilently'), 'server-2': respondAsLeader },
       script: [submit(100)],
     }).runUntil(5_000);
     expect(run.sent().map(({ to, message }) => [to, message.operation.op, message.number, message.session])).toEqual([
@@ -96,7 +96,7 @@ describe('an exactly-once client', () => {
   });
 
   it('is registering until it has its session, then waiting, then idle', () => {
-    const run = new FakeClusterRun({ servers: { 'server-1': leads }, script: [submit(100)] });
+    const run = new FakeClusterRun({ servers: { 'server-1': respondAsLeader }, script: [submit(100)] });
     expect(run.runUntil(100).stateOf('client-1')).toBe('registering');
     expect(run.runUntil(120).stateOf('client-1')).toBe('waiting');
     expect(run.runUntil(140).stateOf('client-1')).toBe('idle');
@@ -106,7 +106,7 @@ describe('an exactly-once client', () => {
     const run = new FakeClusterRun({
       servers: {
         'server-1': (nth) => (nth === 1 ? 'apply' : { status: 'unknown', leader: 'server-2' }),
-        'server-2': leads,
+        'server-2': respondAsLeader,
       },
       script: [submit(100)],
     }).runUntil(5_000);
@@ -166,7 +166,7 @@ describe('an exactly-once client', () => {
 
   it('keeps its request numbers and session across a crash', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { diskSyncMs: 2 },
       script: [
         submit(100),
@@ -187,7 +187,7 @@ describe('an exactly-once client', () => {
 
   it('sends nothing before its number is durable', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { diskSyncMs: 50 },
       script: [submit(100), { atMs: 140, do: 'crash', target: 'client-1' }],
     }).runUntil(1_000);
@@ -211,7 +211,7 @@ describe('leader discovery', () => {
 
   it('remembers the server that replied', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows('server-3'), 'server-3': leads },
+      servers: { 'server-1': respondAsFollower('server-3'), 'server-3': respondAsLeader },
       parameters: atLeast,
       script: [submit(100), submit(500)],
     }).runUntil(1_000);
@@ -220,7 +220,7 @@ describe('leader discovery', () => {
 
   it('follows a hint to a server that joined later, and then returns to the initial servers', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows('server-4') },
+      servers: { 'server-1': respondAsFollower('server-4') },
       parameters: { ...atLeast, servers: 4 },
       script: [submit(0)],
     }).runUntil(300);
@@ -229,7 +229,7 @@ describe('leader discovery', () => {
 
   it('follows a hint immediately, even after a timeout', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows('server-2'), 'server-3': follows('server-1') },
+      servers: { 'server-1': respondAsFollower('server-2'), 'server-3': respondAsFollower('server-1') },
       parameters: atLeast,
       script: [submit(0)],
     }).runUntil(250);
@@ -243,7 +243,7 @@ describe('leader discovery', () => {
 
   it('paces its requests when servers redirect to each other, so that time advances', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows('server-2'), 'server-2': follows('server-1') },
+      servers: { 'server-1': respondAsFollower('server-2'), 'server-2': respondAsFollower('server-1') },
       parameters: { ...atLeast, servers: 2, linkMs: 0 },
       script: [submit(0)],
     }).runUntil(10_000);
@@ -263,13 +263,13 @@ describe('leader discovery', () => {
 
   it('accepts a late reply to an earlier attempt, but not a late refusal', () => {
     const answered = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...atLeast, linkMs: 150 },
       script: [submit(0)],
     }).runUntil(1_000);
     expect(answered.facts('operationReturned')).toMatchObject([{ atMs: 300, status: 'ok' }]);
     const refused = new FakeClusterRun({
-      servers: { 'server-1': follows('server-3') },
+      servers: { 'server-1': respondAsFollower('server-3') },
       parameters: { ...atLeast, linkMs: 150 },
       script: [submit(0)],
     }).runUntil(399);
@@ -280,7 +280,7 @@ describe('leader discovery', () => {
 describe('reads', () => {
   it('at a given server are sent only there, immediately, and once', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-2': follows('server-3'), 'server-3': leads },
+      servers: { 'server-2': respondAsFollower('server-3'), 'server-3': respondAsLeader },
       parameters: atLeast,
       script: [submit(0), { atMs: 10, do: 'read', key: 'x', at: 'server-2' }],
     }).runUntil(50);
@@ -290,7 +290,7 @@ describe('reads', () => {
 
   it('at a given server do not affect where other requests go', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads, 'server-2': follows('server-3') },
+      servers: { 'server-1': respondAsLeader, 'server-2': respondAsFollower('server-3') },
       parameters: atLeast,
       script: [{ atMs: 0, do: 'read', key: 'x', at: 'server-2' }, submit(100)],
     }).runUntil(200);
@@ -299,7 +299,7 @@ describe('reads', () => {
 
   it('at a given server are not retried', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: atLeast,
       script: [{ atMs: 0, do: 'read', key: 'x', at: 'server-2' }, submit(300)],
     }).runUntil(5_000);
@@ -312,7 +312,7 @@ describe('reads', () => {
       servers: {
         'server-1': (_, { operation }) =>
           operation.op === 'read' ? 'apply' : { status: 'refused', leader: 'server-2' },
-        'server-2': leads,
+        'server-2': respondAsLeader,
       },
       parameters: { ...atLeast, readMode: 'stale', workload: 'readsAndWrites', operationCount: 4 },
     }).runUntil(2_000);
@@ -321,7 +321,7 @@ describe('reads', () => {
 
   it('that may not be stale go to the leader', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': follows('server-2'), 'server-2': leads },
+      servers: { 'server-1': respondAsFollower('server-2'), 'server-2': respondAsLeader },
       parameters: { ...atLeast, workload: 'readsAndWrites', operationCount: 2 },
     }).runUntil(2_000);
     expect(run.requests()).toEqual(['server-1 1.1', 'server-2 1.2', 'server-2 2.1']);
@@ -334,7 +334,7 @@ describe('the workload', () => {
 
   it('is evenly spaced across all clients, and stops at its count', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...many, workload: 'jobs', clients: 2, operationCount: 5 },
     }).runUntil(5_000);
     const made = run.facts('operationInvoked').map((fact) => [fact.atMs, (fact.operation as { jobId: number }).jobId]);
@@ -349,7 +349,7 @@ describe('the workload', () => {
 
   it('writes unique values', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...many, workload: 'writes', clients: 2, operationIntervalMs: 10, linkMs: 1 },
     }).runUntil(10_300);
     const values = run.facts('operationInvoked').map((fact) => (fact.operation as { value: number }).value);
@@ -360,7 +360,7 @@ describe('the workload', () => {
 
   it('limits concurrent operations, and queues the rest in order', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: {
         ...many,
         workload: 'writes',
@@ -386,7 +386,7 @@ describe('the workload', () => {
 
   it('continues with the next number after a restart', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...many, workload: 'jobs', operationCount: 6 },
       script: [
         { atMs: 305, do: 'crash', target: 'client-1' },
@@ -399,7 +399,7 @@ describe('the workload', () => {
 
   it('starts, changes and stops with its parameters', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: many,
       script: [
         { atMs: 1_000, do: 'set', parameter: 'workload', value: 'writes' },
@@ -411,7 +411,7 @@ describe('the workload', () => {
 
   it('drops its backlog when stopped', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...many, workload: 'writes', linkMs: 90 },
       script: [{ atMs: 990, do: 'set', parameter: 'workload', value: 'nothing' }],
     }).runUntil(5_000);
@@ -420,7 +420,7 @@ describe('the workload', () => {
 
   it('keeps its job numbers when the user also submits jobs', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...many, workload: 'jobs', operationCount: 2 },
       script: [submit(120), { atMs: 130, do: 'submit', item: 4_000 }],
     }).runUntil(1_000);

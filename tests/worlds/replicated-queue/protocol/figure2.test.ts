@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftMessage } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { disk, plainServer, type RaftServerOptions, raftServer, termsOf } from '../../../support/raftServer.ts';
+import { disk, plainServer, type RaftServerOptions, raftServer, formatLogTerms } from '../../../support/raftServer.ts';
 
 /*
  * The condensed summary of Raft (paper, Figure 2; DISS Figure 3.1) as a checklist, one test for each rule. AE:
@@ -138,7 +138,7 @@ describe('persistence (DISS 3.8): replies wait for the disk', () => {
     expect(server.said('appendEntriesReply').map(({ matchIndex }) => matchIndex)).toEqual([3]);
     server.sync();
     expect(server.said('appendEntriesReply').map(({ matchIndex }) => matchIndex)).toEqual([3, 3]);
-    expect(termsOf(server.disk!.log)).toBe('1 1 1');
+    expect(formatLogTerms(server.disk!.log)).toBe('1 1 1');
   });
 
   it('a leader sends an entry while its own disk writes it, and counts itself only when it is written (DISS 10.2.1)', () => {
@@ -174,7 +174,7 @@ describe('persistence (DISS 3.8): replies wait for the disk', () => {
     expect(server.said('appendEntriesReply')).toEqual([]);
     server.syncAll();
     expect(server.last('appendEntriesReply')).toMatchObject({ success: true, matchIndex: 2, term: 3 });
-    expect(termsOf(server.disk!.log)).toBe('1 3');
+    expect(formatLogTerms(server.disk!.log)).toBe('1 3');
   });
 });
 

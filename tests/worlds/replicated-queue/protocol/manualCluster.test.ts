@@ -5,8 +5,8 @@ import { world as replicatedQueue } from '../../../../src/worlds/replicated-queu
 import { advanceCommit } from '../../../../src/worlds/replicated-queue/protocol/commitment.ts';
 import { createOutput } from '../../../../src/worlds/replicated-queue/protocol/output.ts';
 import { createProgress } from '../../../../src/worlds/replicated-queue/protocol/replication.ts';
-import { logOf, raftServer, voters } from '../../../support/raftServer.ts';
-import { addressOf, raftTable } from '../../../support/raftTable.ts';
+import { parseLogTerms, raftServer, voters } from '../../../support/raftServer.ts';
+import { toServerAddress, createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /*
  * Several servers with manual message delivery, modelled on the election and replication tests of known
@@ -37,14 +37,14 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
   ])('match indexes %j, log [%s], term %i: commits %i', (matched, terms, currentTerm, committed) => {
     const [own, ...others] = matched;
     const progress = new SmallMap(
-      others.map((_, k) => addressOf(k + 2)),
+      others.map((_, k) => toServerAddress(k + 2)),
       others.map((matchIndex) => ({ ...createProgress(0), matchIndex, nextIndex: matchIndex + 1 })),
     );
     const leader = raftServer().lead();
     const parameters = { ...getDefaultParameters(replicatedQueue), servers: matched.length };
     const server = {
       ...leader.data,
-      disk: { ...leader.data.disk, log: logOf(terms), currentTerm },
+      disk: { ...leader.data.disk, log: parseLogTerms(terms), currentTerm },
       commitIndex: 0,
       lastApplied: 0,
       configuration: voters(...matched.map((_, k) => k + 1)),
@@ -92,7 +92,7 @@ describe('votes and pre-votes', () => {
   ];
   it.each(cases)('a voter with [2 2] is asked with index %i of term %i, having voted for %s: %s', (...row) => {
     const [index, term, votedFor, granted] = row;
-    const vote = votedFor === undefined ? {} : { votedFor: addressOf(votedFor) };
+    const vote = votedFor === undefined ? {} : { votedFor: toServerAddress(votedFor) };
     const options = { log: '2 2', term: 3, ...vote, parameters: { leaderStickiness: false } };
     const real = raftServer(options).requestVote('server-2', 3, [index, term]);
     expect(real.last('requestVoteReply').granted).toBe(granted);
@@ -129,7 +129,7 @@ describe('elections', () => {
     ['two of five are dead', 5, [2, 3], true],
     ['three of five are dead', 5, [2, 3, 4], false],
   ] as const)('%s', (_, servers, dead, isLed) => {
-    const table = raftTable({ servers });
+    const table = createManualRaftNetwork({ servers });
     for (const n of dead) table.isolate(n);
     table.campaign(1);
     expect(table.leaders()).toEqual(isLed ? [1] : []);
@@ -137,17 +137,17 @@ describe('elections', () => {
   });
 
   it('is lost if the others have longer logs with the same last term', () => {
-    const table = raftTable({ servers: 5, logs: { 1: '', 2: '1', 3: '1', 4: '1', 5: '' }, terms: 1 }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 5, logs: { 1: '', 2: '1', 3: '1', 4: '1', 5: '' }, terms: 1 }).campaign(1);
     expect([table.leaders(), table.terms()]).toEqual([[], [2, 2, 2, 2, 2]]);
   });
 
   it('a single server leads and commits without any messages (etcd: single_node)', () => {
-    const table = raftTable({ servers: 1 }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 1 }).campaign(1);
     expect([table.roles(), table.commits(), table.lying]).toEqual([['leader'], [1], []]);
   });
 
   it('a no-op opens the term; followers learn of its commit with the next message (etcd: campaign)', () => {
-    const table = raftTable({ servers: 3 });
+    const table = createManualRaftNetwork({ servers: 3 });
     table.server(1).timeOut();
     table.deliver({ kind: 'requestVote' });
     expect(table.on('requestVoteReply').map(({ granted }) => granted)).toEqual([true, true]);
@@ -161,7 +161,7 @@ describe('elections', () => {
 
   it('an entry of a newer term that is not committed may be overwritten (etcd: overwrite newer logs)', () => {
     const options = { logs: { 1: '1', 2: '1', 3: '2' }, terms: { 4: 2, 5: 2, 3: 2 }, votedFor: { 4: 3, 5: 3, 3: 3 } };
-    const table = raftTable({ servers: 5, ...options }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 5, ...options }).campaign(1);
     expect([table.leaders(), table.server(1).term]).toEqual([[], 2]);
     table.campaign(1);
     expect([table.leaders(), table.server(1).term]).toEqual([[1], 3]);
@@ -169,7 +169,7 @@ describe('elections', () => {
   });
 
   it('of two candidates the connected one wins; the other, with a shorter log, deposes it but is not elected', () => {
-    const table = raftTable({ servers: 3 }).cut(1, 3);
+    const table = createManualRaftNetwork({ servers: 3 }).cut(1, 3);
     table.server(1).timeOut();
     table.server(3).timeOut();
     table.settle();
@@ -183,7 +183,7 @@ describe('elections', () => {
   });
 
   it('with pre-vote, the other candidate does not depose it', () => {
-    const table = raftTable({ servers: 3, parameters: { preVote: true } }).cut(1, 3);
+    const table = createManualRaftNetwork({ servers: 3, parameters: { preVote: true } }).cut(1, 3);
     table.server(1).timeOut();
     table.server(3).timeOut();
     table.settle();
@@ -192,7 +192,7 @@ describe('elections', () => {
   });
 
   it('with pre-vote, a server that lacks an entry is refused and raises no term; an up-to-date one is elected (etcd: prevote)', () => {
-    const table = raftTable({ servers: 3, parameters: { preVote: true } })
+    const table = createManualRaftNetwork({ servers: 3, parameters: { preVote: true } })
       .campaign(1)
       .isolate(3);
     table.server(1).write(1);
@@ -203,7 +203,7 @@ describe('elections', () => {
   });
 
   it('a split vote is decided in the next round (etcd: PreVoteWithSplitVote)', () => {
-    const table = raftTable({ servers: 3, parameters: { preVote: true } }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters: { preVote: true } }).campaign(1);
     table.isolate(1).passMs(1_000);
     table.server(2).timeOut();
     table.server(3).timeOut();
@@ -217,7 +217,7 @@ describe('elections', () => {
   });
 
   it('with pre-vote, two with different terms still elect someone (etcd: smaller term completes the election)', () => {
-    const table = raftTable({
+    const table = createManualRaftNetwork({
       servers: 3,
       logs: { 1: '1', 2: '1', 3: '1' },
       terms: { 1: 3, 2: 1, 3: 1 },
@@ -232,7 +232,7 @@ describe('elections', () => {
   });
 
   it('late votes for itself or for an older term do not elect a candidate (etcd: self vote after a lost election)', () => {
-    const table = raftTable({ servers: 5 });
+    const table = createManualRaftNetwork({ servers: 5 });
     table.server(1).timeOut();
     const replies = table.deliver({ kind: 'requestVote' }).hold({ kind: 'requestVoteReply' });
     table.server(1).requestVote('server-2', 2, [0, 0]);
@@ -243,7 +243,7 @@ describe('elections', () => {
   });
 
   it('old messages of an earlier leader are refused (etcd: OldMessages)', () => {
-    const table = raftTable({ servers: 3 }).campaign(1).campaign(2).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3 }).campaign(1).campaign(2).campaign(1);
     table.server(1).appendEntries('server-2', 2, [1, 1], '2 2 2');
     table.server(1).write(1);
     table.settle();
@@ -252,7 +252,7 @@ describe('elections', () => {
 
   it('a server that was made a voter and does not know it yet votes (etcd: campaign_learner_must_vote)', () => {
     const parameters = { spareServers: 1, membershipMode: 'single', learnersFirst: true };
-    const table = raftTable({ servers: 2, parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 2, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-3' });
     while (table.server(1).data.configuration.voters.length < 3) table.deliver();
     // The promotion reaches server 2 alone, and then server 1 is gone.
@@ -265,7 +265,7 @@ describe('elections', () => {
 
 describe('committing without an entry of the new term (paper 5.4.2)', () => {
   function afterTheCut(parameters: Record<string, unknown>) {
-    const table = raftTable({ servers: 5, parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 5, parameters }).campaign(1);
     table.server(1).write(1);
     table.settle().beat(1);
     for (const n of [3, 4, 5]) table.cut(1, n);
@@ -296,7 +296,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   /** Elects server 1 with server 3's vote. Server 2 has the conflicting log. */
   function electWithConflictingLogs(leaderLog: string, followerLog: string) {
     const terms = Math.max(...`${leaderLog} ${followerLog}`.split(' ').map(Number));
-    const table = raftTable({ servers: 3, logs: { 1: leaderLog, 2: followerLog, 3: '' }, terms, parameters: BARE });
+    const table = createManualRaftNetwork({ servers: 3, logs: { 1: leaderLog, 2: followerLog, 3: '' }, terms, parameters: BARE });
     table.server(1).timeOut();
     return table.deliver({ to: 3 }).deliver({ from: 3 }).drop({ kind: 'requestVote' }).drop({ to: 3 });
   }
@@ -338,7 +338,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   });
 
   it('reordered messages are rejected, and a late rejection does not undo progress', () => {
-    const table = raftTable({ servers: 2 }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 2 }).campaign(1);
     const leader = table.server(1);
     leader.write(1).write(2);
     const [first, second] = table.hold({ kind: 'appendEntries' });
@@ -355,7 +355,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   });
 
   it('the next heartbeat detects a lost message in the pipeline', () => {
-    const table = raftTable({ servers: 2 }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 2 }).campaign(1);
     table.server(1).write(1);
     table.drop().server(1).write(2);
     table.drop().beat(1);
@@ -363,7 +363,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   });
 
   it('the in-flight window is bounded, and advances as replies arrive (DISS 10.2.1)', () => {
-    const table = raftTable({ servers: 2, parameters: { maxInFlightAppends: 3, maxEntriesPerAppend: 2 } }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 2, parameters: { maxInFlightAppends: 3, maxEntriesPerAppend: 2 } }).campaign(1);
     for (let value = 1; value <= 12; value++) table.server(1).write(value);
     expect(table.on('appendEntries')).toHaveLength(3);
     table.settle();
@@ -384,7 +384,7 @@ describe('Figure 7 with all seven servers (etcd: probe_and_replicate)', () => {
   };
 
   it('the leader of term 8 gets the votes of a, b, e and f, not of c and d', () => {
-    const table = raftTable({ servers: 7, logs, terms: 7 });
+    const table = createManualRaftNetwork({ servers: 7, logs, terms: 7 });
     table.server(1).timeOut();
     table.deliver({ kind: 'requestVote' });
     const votes = table.on('requestVoteReply').map(({ granted }) => granted);
@@ -403,7 +403,7 @@ describe('Figure 7 with all seven servers (etcd: probe_and_replicate)', () => {
     [6, 2],
     [7, 2],
   ])('server %i rejects at most %i times', (n, refusals) => {
-    const table = raftTable({ servers: 7, logs, terms: 7 });
+    const table = createManualRaftNetwork({ servers: 7, logs, terms: 7 });
     table.server(1).timeOut();
     let refused = 0;
     while (table.lying.length > 0) {
@@ -416,7 +416,7 @@ describe('Figure 7 with all seven servers (etcd: probe_and_replicate)', () => {
 
 describe('followers’ commit indexes (etcd: lagging_commit)', () => {
   it('a lagging follower learns of a commit from a heartbeat, but never beyond its match index', () => {
-    const table = raftTable({ servers: 3 }).campaign(1).beat(1);
+    const table = createManualRaftNetwork({ servers: 3 }).campaign(1).beat(1);
     table.server(1).write(1);
     table.settle(1, 2);
     expect(table.commits()).toEqual([2, 1, 1]);
@@ -434,7 +434,7 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
   const parameters = { snapshotEveryEntries: 5, snapshotChunks: 3 };
 
   function withOneBehind() {
-    const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(3);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(3);
     for (let value = 1; value <= 11; value++) {
       table.server(1).write(value);
       table.settle();
@@ -452,7 +452,7 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
   });
 
   it('resumes without a new entry if the snapshot reaches the end of the log (etcd PR 10308)', () => {
-    const table = raftTable({ servers: 3, parameters: { ...parameters, snapshotEveryEntries: 6 } })
+    const table = createManualRaftNetwork({ servers: 3, parameters: { ...parameters, snapshotEveryEntries: 6 } })
       .campaign(1)
       .isolate(3);
     for (let value = 1; value <= 5; value++) {
@@ -495,7 +495,7 @@ describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () 
   const parameters = { checkQuorum: true, leaderStickiness: true };
 
   it('a vote request with a higher term does not depose an active leader, which steps down only on learning the term later', () => {
-    const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(3);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(3);
     table.server(3).timeOut();
     table.server(3).timeOut();
     // The others have just heard from their leader, so they ignore the request.
@@ -507,7 +507,7 @@ describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () 
   });
 
   it('a candidate that got stuck in a higher term frees itself through the leader (etcd: FreeStuckCandidate)', () => {
-    const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(3);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(3);
     table.server(3).timeOut();
     table.mend().beat(1);
     expect(table.server(1).role).toBe('follower');
@@ -517,7 +517,7 @@ describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () 
   });
 
   it('an isolated leader steps down in its own term, and a follower whose timer fires replaces it', () => {
-    const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(1);
     table.server(1).timer('quorum');
     expect(table.server(1).role).toBe('leader');
     table.server(1).timer('quorum');
@@ -527,7 +527,7 @@ describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () 
   });
 
   it('a leader stays if one of its two followers replies (etcd: LeaderStepdownWhenQuorumActive)', () => {
-    const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(3);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(3);
     for (let round = 0; round < 5; round++) {
       table.beat(1);
       table.server(1).timer('quorum');

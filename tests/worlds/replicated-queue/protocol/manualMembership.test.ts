@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { voters } from '../../../support/raftServer.ts';
-import { raftTable } from '../../../support/raftTable.ts';
+import { createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /* Servers that join and leave (DISS 4), with manual message delivery. */
 
 describe('adding and removing members', () => {
   it('{1,2,3} → {2,3,4} in two joint changes, then the removed leader cannot come back (etcd: replace_leader)', () => {
     const parameters = { membershipMode: 'joint', learnersFirst: true, spareServers: 1, preVote: true };
-    const table = raftTable({ servers: 3, parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-4' });
     table.settle().beat(1);
     expect(table.server(4).data.configuration.voters).toEqual(voters(1, 2, 3, 4).voters);
@@ -24,7 +24,7 @@ describe('adding and removing members', () => {
 
   it('of four, with two cut off, a third cannot be removed: the new three need two (HC: RemoveFollower_SplitCluster)', () => {
     for (const membershipMode of ['single', 'joint']) {
-      const table = raftTable({ servers: 4, parameters: { membershipMode } }).campaign(1).isolate(3).isolate(4);
+      const table = createManualRaftNetwork({ servers: 4, parameters: { membershipMode } }).campaign(1).isolate(3).isolate(4);
       table.server(1).command('removeServer', { server: 'server-2' });
       table.settle().beat(1);
       expect(table.server(1).commitIndex).toBe(1);
@@ -33,7 +33,7 @@ describe('adding and removing members', () => {
 
   it('a removed follower that is added again, with a higher term, follows (HC: ReJoinFollower)', () => {
     const parameters = { membershipMode: 'single', learnersFirst: false };
-    const table = raftTable({ servers: 3, parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).command('removeServer', { server: 'server-3' });
     table.settle();
     table.isolate(3);
@@ -50,7 +50,7 @@ describe('adding and removing members', () => {
 
   it('a learner with a much higher term is heard, and not elected (HC: non-voter with higher term joins)', () => {
     const parameters = { membershipMode: 'single', learnersFirst: true, spareServers: 1 };
-    const table = raftTable({ servers: 3, terms: { 1: 0, 2: 0, 3: 0, 4: 20 }, parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, terms: { 1: 0, 2: 0, 3: 0, 4: 20 }, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-4' });
     table.settle();
     expect(table.leaders()).toEqual([]);
@@ -63,7 +63,7 @@ describe('adding and removing members', () => {
     for (const membershipMode of ['single', 'joint']) {
       for (const learnersFirst of [true, false]) {
         const parameters = { membershipMode, learnersFirst, spareServers: 1, snapshotEveryEntries: 4 };
-        const table = raftTable({ servers: 1, parameters }).campaign(1);
+        const table = createManualRaftNetwork({ servers: 1, parameters }).campaign(1);
         for (let value = 1; value <= 6; value++) table.server(1).write(value);
         expect(table.logs()[1]).toBe('[4@1] 1 1 1');
         table.server(1).command('addServer', { server: 'server-2' });
@@ -79,7 +79,7 @@ describe('adding and removing members', () => {
   });
 
   it('entries appended while a leader removes itself are committed by the others alone (etcd: confchange_v1_remove_leader)', () => {
-    const table = raftTable({ servers: 3, parameters: { membershipMode: 'single' } })
+    const table = createManualRaftNetwork({ servers: 3, parameters: { membershipMode: 'single' } })
       .campaign(1)
       .beat(1);
     table.server(1).command('removeServer', { server: 'server-1' });
@@ -97,7 +97,7 @@ describe('adding and removing members', () => {
 
   it('refuses another change during joint consensus or a leadership transfer', () => {
     const parameters = { membershipMode: 'joint', learnersFirst: false, spareServers: 2 };
-    const table = raftTable({ servers: 3, parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-4' });
     table.server(1).command('addServer', { server: 'server-5' });
     expect(table.server(1).noted('changeRefused')).toHaveLength(1);
@@ -110,7 +110,7 @@ describe('adding and removing members', () => {
   });
 
   it('a leader transfers to a server that needs a snapshot first (etcd: LeaderTransferAfterSnapshot)', () => {
-    const table = raftTable({ servers: 3, parameters: { snapshotEveryEntries: 3 } })
+    const table = createManualRaftNetwork({ servers: 3, parameters: { snapshotEveryEntries: 3 } })
       .campaign(1)
       .isolate(3);
     for (let value = 1; value <= 7; value++) {

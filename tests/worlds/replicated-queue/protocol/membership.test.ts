@@ -5,7 +5,7 @@ import {
   EMPTY_LOG,
   entryAt,
 } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { disk, entriesOf, plainServer, settledLeader, voters } from '../../../support/raftServer.ts';
+import { disk, parseEntryTerms, plainServer, settledLeader, voters } from '../../../support/raftServer.ts';
 
 /* Membership changes (DISS 4): single-server or joint, with or without learners. Drives a single server directly. */
 
@@ -230,7 +230,7 @@ describe('membership (DISS 4)', () => {
 
 it('a restarted server finds the latest configuration anywhere in a long log', () => {
   for (const place of [1, 31, 32, 33, 64, 70, 99]) {
-    const entries = entriesOf(Array.from({ length: 100 }, () => 1).join(' ')).map((entry) =>
+    const entries = parseEntryTerms(Array.from({ length: 100 }, () => 1).join(' ')).map((entry) =>
       entry.index === place || entry.index === 1
         ? { ...entry, kind: 'configuration' as const, configuration: voters(1, 2, entry.index + 2) }
         : entry,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { staleReadLease, staleReadLeaseDrift } from '../../../../src/worlds/replicated-queue/library/staleRead.ts';
-import { brokenInChaos } from '../../../support/raftChaos.ts';
-import { WatchedRun } from '../../../support/watchedRun.ts';
+import { findChaosViolations } from '../../../support/raftChaos.ts';
+import { CheckedRun } from '../../../support/watchedRun.ts';
 
 /*
  * Mutation tests: a checker that passes with its rule switched off checks nothing. Each row has a rule, the invariant
@@ -63,11 +63,11 @@ const UNTIL_MS = 3_500;
 
 describe.each(MUTANTS)('$rule', ({ without, with: kept, promise, mix, seed, untilMs = UNTIL_MS }) => {
   it(`switched off, breaks ${promise} on seed ${seed}`, () => {
-    expect([...brokenInChaos(seed, { parameters: { ...mix, ...without }, untilMs }).keys()]).toContain(promise);
+    expect([...findChaosViolations(seed, { parameters: { ...mix, ...without }, untilMs }).keys()]).toContain(promise);
   });
 
   it(`switched on, keeps every promise on seed ${seed}`, () => {
-    expect([...brokenInChaos(seed, { parameters: { ...mix, ...kept }, untilMs })]).toEqual([]);
+    expect([...findChaosViolations(seed, { parameters: { ...mix, ...kept }, untilMs })]).toEqual([]);
   });
 });
 
@@ -76,7 +76,7 @@ describe('a lease with more clock drift than assumed', () => {
   // read in the few milliseconds after others have written.
   it('violates linearizability in a scripted schedule, but not with accurate clocks', () => {
     const linearizable = (scenario: Scenario) =>
-      new WatchedRun(scenario).runUntil(scenario.untilMs).verdict('linearizable').kind;
+      new CheckedRun(scenario).runUntil(scenario.untilMs).verdict('linearizable').kind;
     expect(linearizable(staleReadLeaseDrift)).toBe('broken');
     expect(linearizable(staleReadLease)).toBe('kept');
   });

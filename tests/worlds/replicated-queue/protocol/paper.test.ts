@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { draw } from '../../../../src/simulation/kernel/random.ts';
 import {
-  ELECTIONS_BY_HAND,
+  MANUAL_ELECTIONS,
   plainServer,
   type RaftServer,
   type RaftServerOptions,
   raftServer,
-  termsOf,
+  formatLogTerms,
 } from '../../../support/raftServer.ts';
-import { raftTable } from '../../../support/raftTable.ts';
+import { createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /* Checks the Raft paper (Ongaro and Ousterhout, 2014) section by section. Drives a single server directly. */
 
 /** As in the paper's figures, there is no no-op entry at the start of a term (that is DISS 6.4). */
-const NO_NO_OP = { ...ELECTIONS_BY_HAND, noOpAtTermStart: false };
+const NO_NO_OP = { ...MANUAL_ELECTIONS, noOpAtTermStart: false };
 
 const inRole = {
   follower: (options: RaftServerOptions = {}) => plainServer(options),
@@ -181,7 +181,7 @@ describe('log replication (paper 5.3)', () => {
     for (const { entries } of leader.said('appendEntries')) {
       expect(entries).toMatchObject([{ index: 2, term: 2, kind: 'command', command: { operation: { value: 7 } } }]);
     }
-    expect(termsOf(leader.disk!.log)).toBe('1 2');
+    expect(formatLogTerms(leader.disk!.log)).toBe('1 2');
     expect(leader.said('reply')).toEqual([]);
   });
 
@@ -270,7 +270,7 @@ describe('log replication (paper 5.3)', () => {
       const server = plainServer({ log: '1 2', term: 4 });
       server.appendEntries('server-2', 4, [index, term], terms);
       expect(server.log).toBe(log);
-      expect(termsOf(server.disk!.log)).toBe(log);
+      expect(formatLogTerms(server.disk!.log)).toBe(log);
     },
   );
 
@@ -283,7 +283,7 @@ describe('log replication (paper 5.3)', () => {
     ['e', '1 1 1 4 4 4 4'],
     ['f', '1 1 1 2 2 2 3 3 3 3 3'],
   ])('Figure 7: the leader of term 8 repairs the log of follower (%s)', (_, log) => {
-    const table = raftTable({ servers: 3, logs: { 1: LEADER, 2: log, 3: '' }, terms: 7 });
+    const table = createManualRaftNetwork({ servers: 3, logs: { 1: LEADER, 2: log, 3: '' }, terms: 7 });
     table.campaign(1);
     expect(table.leaders()).toEqual([1]);
     table.server(1).write(1);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../../src/worlds/replicated-queue/protocol/entry.ts';
 import {
   isQuorum,
-  majorityOf,
+  getMajoritySize,
   quorumIndex,
   tallyVotes,
   type VoteOutcome,
@@ -173,7 +173,7 @@ describe('quorum properties, over all sets of up to five servers', () => {
       const all = [...voters];
       const quorums = setsOf(all).filter((members) => isQuorum(joint(all), (voter) => members.has(voter)));
       for (const one of quorums) {
-        expect(one.size).toBeGreaterThanOrEqual(majorityOf(all.length) * Math.sign(all.length));
+        expect(one.size).toBeGreaterThanOrEqual(getMajoritySize(all.length) * Math.sign(all.length));
         for (const other of quorums) {
           if (all.length > 0) expect([...one].some((voter) => other.has(voter))).toBe(true);
         }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type RaftTable, raftTable } from '../../../support/raftTable.ts';
+import { type ManualRaftNetwork, createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /*
  * Message-by-message schedules that random faults would hardly find. Each runs with the Raft rule that it tests, and
@@ -9,7 +9,7 @@ import { type RaftTable, raftTable } from '../../../support/raftTable.ts';
 const FIGURE_8 = { noOpAtTermStart: false, maxEntriesPerAppend: 1 };
 
 /** Finds two servers and an index at which they have committed different entries. */
-function findCommitConflict(table: RaftTable, servers: number): readonly number[] | undefined {
+function findCommitConflict(table: ManualRaftNetwork, servers: number): readonly number[] | undefined {
   for (let a = 1; a <= servers; a++) {
     for (let b = a + 1; b <= servers; b++) {
       const [one, other] = [table.server(a), table.server(b)];
@@ -24,9 +24,9 @@ function findCommitConflict(table: RaftTable, servers: number): readonly number[
 
 describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () => {
   /** Plays up to step (c): server 1, back in term 4, has replicated its entry of term 2 to a third server. */
-  function upToC(parameters: Record<string, unknown>): RaftTable {
+  function upToC(parameters: Record<string, unknown>): ManualRaftNetwork {
     const logs = { 1: '1', 2: '1', 3: '1', 4: '1', 5: '1' };
-    const table = raftTable({ servers: 5, logs, parameters: { ...FIGURE_8, ...parameters } });
+    const table = createManualRaftNetwork({ servers: 5, logs, parameters: { ...FIGURE_8, ...parameters } });
     // (a) Server 1 leads term 2 and replicates an entry only to server 2.
     table.campaign(1).server(1).write(1);
     table.deliver({ to: 2 }).drop();
@@ -49,7 +49,7 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
   }
 
   /** (d1) Server 1 crashes; server 5 is elected and overwrites the entry everywhere. */
-  function d1(table: RaftTable): RaftTable {
+  function d1(table: ManualRaftNetwork): ManualRaftNetwork {
     table.drop().restart(1).campaign(5).campaign(5);
     expect([table.server(5).role, table.server(5).term]).toEqual(['leader', 5]);
     table.server(5).write(3);
@@ -93,8 +93,8 @@ describe('a late acknowledgement from an older term', () => {
    * Server 1 leads term 1, loses leadership and the end of its log, and leads again in term 3; then the old replies
    * arrive.
    */
-  function lateAcknowledgement(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 5, parameters: { ...FIGURE_8, ...parameters } }).campaign(1);
+  function lateAcknowledgement(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 5, parameters: { ...FIGURE_8, ...parameters } }).campaign(1);
     table.server(1).write(1).write(2);
     table.deliver({ to: 2 });
     const late = table.hold({ from: 2 });
@@ -140,8 +140,8 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   const single = { membershipMode: 'single', learnersFirst: false, spareServers: 1 };
 
   /** Server 1 adds server 5, and only server 5 receives that entry; server 2, elected by 3 and 4, removes server 1. */
-  function twoLeaders(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 4, parameters: { ...single, ...parameters } })
+  function twoLeaders(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 4, parameters: { ...single, ...parameters } })
       .campaign(1)
       .beat(1);
     table.server(1).command('addServer', { server: 'server-5' });
@@ -154,7 +154,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   }
 
   /** Server 1 campaigns with the votes of 4 and 5, which it counts in its own configuration of five. */
-  function serverOneReturns(table: RaftTable): RaftTable {
+  function serverOneReturns(table: ManualRaftNetwork): ManualRaftNetwork {
     table.restart(1);
     for (let attempt = 0; attempt < 3 && table.server(1).role !== 'leader'; attempt++) {
       table.server(1).timeOut();
@@ -164,7 +164,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   }
 
   it('without the rule: two disjoint majorities, and a committed entry is lost', () => {
-    const table = raftTable({ servers: 4, parameters: { ...single, changesAfterOwnCommit: false } })
+    const table = createManualRaftNetwork({ servers: 4, parameters: { ...single, changesAfterOwnCommit: false } })
       .campaign(1)
       .beat(1);
     table.server(1).command('addServer', { server: 'server-5' });
@@ -196,7 +196,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   });
 
   it('with the rule: the change is refused until the leader has committed in its term', () => {
-    const table = raftTable({ servers: 4, parameters: single }).campaign(1).beat(1);
+    const table = createManualRaftNetwork({ servers: 4, parameters: single }).campaign(1).beat(1);
     table.server(1).command('addServer', { server: 'server-5' });
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 4 }).settle(1, 5);
     table.cut(1, 2).cut(1, 3).server(2).timeOut();
@@ -220,8 +220,8 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
 });
 
 describe('persisting the vote across a crash (DISS 3.8)', () => {
-  function votesTwice(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 3, parameters: { ...FIGURE_8, ...parameters } });
+  function votesTwice(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 3, parameters: { ...FIGURE_8, ...parameters } });
     table.server(1).timeOut();
     table.server(3).timeOut();
     table.deliver({ from: 1, to: 2 }).deliver({ from: 2, to: 1 });
@@ -246,8 +246,8 @@ describe('persisting the vote across a crash (DISS 3.8)', () => {
 });
 
 describe('replying before the disk sync (DISS 3.8, 10.2.1)', () => {
-  function losesPower(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 3, slowDisks: [2], parameters: { ...FIGURE_8, ...parameters } });
+  function losesPower(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 3, slowDisks: [2], parameters: { ...FIGURE_8, ...parameters } });
     table.server(1).timeOut();
     table.settle(1, 3);
     table.server(2).syncAll();
@@ -281,8 +281,8 @@ describe('replying before the disk sync (DISS 3.8, 10.2.1)', () => {
 });
 
 describe('a log that is not up to date (paper 5.4.1)', () => {
-  function campaignWithStaleLog(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 3, parameters: { ...FIGURE_8, ...parameters } })
+  function campaignWithStaleLog(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 3, parameters: { ...FIGURE_8, ...parameters } })
       .campaign(1)
       .isolate(3);
     table.server(1).write(9);
@@ -305,8 +305,8 @@ describe('a log that is not up to date (paper 5.4.1)', () => {
 });
 
 describe('messages of a deposed leader (paper 5.1)', () => {
-  function deliverFromOldLeader(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 3, parameters: { ...FIGURE_8, ...parameters } }).campaign(1);
+  function deliverFromOldLeader(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 3, parameters: { ...FIGURE_8, ...parameters } }).campaign(1);
     table.server(1).write(1);
     const old = table.hold({ from: 1, to: 3 });
     table.isolate(1).drop().campaign(2).server(2).write(2);
@@ -332,8 +332,8 @@ describe('messages of a deposed leader (paper 5.1)', () => {
 describe('sessions that only the leader knows (DISS 6.3)', () => {
   const asked = { op: 'compareAndSet', key: 'x', expected: null, value: 1 } as const;
 
-  function retriesAtTheNextLeader(parameters: Record<string, unknown>): RaftTable {
-    const table = raftTable({ servers: 3, parameters }).campaign(1);
+  function retriesAtTheNextLeader(parameters: Record<string, unknown>): ManualRaftNetwork {
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).request({ op: 'register' }, 0);
     table.settle().server(1).request(asked, 1, { session: 2 });
     table.settle().beat(1);
@@ -354,7 +354,7 @@ describe('sessions that only the leader knows (DISS 6.3)', () => {
 
 describe('reads of a leader that has been deposed without knowing it (DISS 6.4)', () => {
   function readsAtTheOldLeader(parameters: Record<string, unknown>) {
-    const table = raftTable({ servers: 3, parameters }).campaign(1).beat(1).isolate(1).campaign(2);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).beat(1).isolate(1).campaign(2);
     table.server(2).write(8);
     table.settle();
     expect(table.server(2).said('reply')).toMatchObject([{ number: 8, status: 'ok' }]);
@@ -378,7 +378,7 @@ describe('a lease with clock drift (DISS 6.4.1)', () => {
       ...{ readMode: 'lease', clockDriftBound, electionTimeoutMinMs: 160, electionTimeoutMaxMs: 160 },
       ...{ leaderStickiness: true, checkQuorum: true },
     };
-    const table = raftTable({ servers: 3, parameters }).campaign(1).beat(1).isolate(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).beat(1).isolate(1);
     const passTrueMs = (ms: number) => {
       table.server(1).passMs(ms);
       for (const n of [2, 3]) table.server(n).passMs(1.6 * ms);
@@ -403,7 +403,7 @@ describe('a lease with clock drift (DISS 6.4.1)', () => {
 
 describe('bugs of known implementations', () => {
   it('a duplicated vote counts once (FUZZ raft-45)', () => {
-    const table = raftTable({ servers: 5 });
+    const table = createManualRaftNetwork({ servers: 5 });
     table.server(1).timeOut();
     table.deliver({ kind: 'requestVote', to: 2 });
     const [vote] = table.hold({ from: 2 });
@@ -412,7 +412,7 @@ describe('bugs of known implementations', () => {
   });
 
   it('a vote from the previous election does not count in the next (FUZZ raft-46)', () => {
-    const table = raftTable({ servers: 3 });
+    const table = createManualRaftNetwork({ servers: 3 });
     table.server(1).timeOut();
     const late = table.deliver({ kind: 'requestVote', to: 2 }).hold({ from: 2 });
     table.drop().server(1).timeOut();
@@ -421,7 +421,7 @@ describe('bugs of known implementations', () => {
   });
 
   it('an older message with fewer entries does not truncate acknowledged entries (FUZZ raft-66)', () => {
-    const table = raftTable({ servers: 2, parameters: FIGURE_8 }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 2, parameters: FIGURE_8 }).campaign(1);
     table.server(1).write(1);
     const older = table.hold({ kind: 'appendEntries' });
     table.server(1).write(2);
@@ -432,7 +432,7 @@ describe('bugs of known implementations', () => {
   });
 
   it('candidates with short logs do not keep the others from being elected (GUIDE: livelock)', () => {
-    const table = raftTable({ servers: 3, logs: { 1: '1 1', 2: '1 1', 3: '1' }, terms: 1 });
+    const table = createManualRaftNetwork({ servers: 3, logs: { 1: '1 1', 2: '1 1', 3: '1' }, terms: 1 });
     table.server(2).timers.clear();
     table.server(3).timeOut();
     table.settle();
@@ -442,7 +442,7 @@ describe('bugs of known implementations', () => {
   });
 
   it('the commit index of a new leader does not fall back and is not guessed (FUZZ raft-58a)', () => {
-    const table = raftTable({ servers: 3, parameters: FIGURE_8 }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters: FIGURE_8 }).campaign(1);
     table.server(1).write(1);
     table.settle().beat(1);
     table.campaign(2);
@@ -454,7 +454,7 @@ describe('bugs of known implementations', () => {
 
   it('a crash between snapshot and log cannot apply anything twice: both change in one write', () => {
     const parameters = { snapshotEveryEntries: 3, snapshotChunks: 1 };
-    const table = raftTable({ servers: 3, slowDisks: [3], parameters }).campaign(1);
+    const table = createManualRaftNetwork({ servers: 3, slowDisks: [3], parameters }).campaign(1);
     table.server(3).syncAll();
     table.settle().isolate(3);
     for (let value = 1; value <= 5; value++) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { describeStates } from '../../../../src/simulation/machines/machineProcess.ts';
 import { queueCounts } from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
 import { workerMachine } from '../../../../src/worlds/replicated-queue/protocol/worker.machine.ts';
-import { FakeClusterRun, leads } from '../../../support/fakeCluster.ts';
+import { FakeClusterRun, respondAsLeader } from '../../../support/fakeCluster.ts';
 
 const one = { servers: 1, workers: 1, delivery: 'atLeastOnce' } as const;
 const submit = (atMs: number) => ({ atMs, do: 'submit' });
@@ -26,7 +26,7 @@ function runThatLosesTheFirstJob(delivery: string): FakeClusterRun {
 
 describe('a worker of the replicated queue', () => {
   it('waits while the queue is empty, then receives, processes and completes a job', () => {
-    const run = new FakeClusterRun({ servers: { 'server-1': leads }, parameters: one, script: [submit(0)] });
+    const run = new FakeClusterRun({ servers: { 'server-1': respondAsLeader }, parameters: one, script: [submit(0)] });
     expect(run.runUntil(30).stateOf('worker-1')).toBe('resting');
     run.runUntil(80);
     expect(run.stateOf('worker-1')).toBe('asking');
@@ -40,7 +40,7 @@ describe('a worker of the replicated queue', () => {
 
   it('returns a job whose attempt fails, until it is dead-lettered', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...one, failureProbability: 1 },
       script: [submit(0)],
     }).runUntil(5_000);
@@ -52,7 +52,7 @@ describe('a worker of the replicated queue', () => {
 
   it('takes some time for a redelivered job, even if processing takes none', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...one, processingMs: 0, failureProbability: 1 },
       script: [submit(0)],
     }).runUntil(5_000);
@@ -63,7 +63,7 @@ describe('a worker of the replicated queue', () => {
   it('an attempt’s outcome depends on the job, not on the worker', () => {
     const fatesWith = (workers: number) => {
       const run = new FakeClusterRun({
-        servers: { 'server-1': leads },
+        servers: { 'server-1': respondAsLeader },
         parameters: { ...one, workers, failureProbability: 0.5, workload: 'jobs', operationCount: 12 },
       }).runUntil(6_000);
       return run
@@ -93,7 +93,7 @@ describe('a worker of the replicated queue', () => {
 
   it('leaves its job to be redelivered if it crashes', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...one, workers: 2, delivery: 'exactlyOnce' },
       script: [submit(0), { atMs: 150, do: 'crash', target: 'worker-1' }],
     }).runUntil(5_000);
@@ -119,7 +119,7 @@ describe('a worker of the replicated queue', () => {
 
   it('finishes its job before it leaves', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: one,
       script: [submit(0), { atMs: 150, do: 'set', parameter: 'workers', value: 0 }],
     }).runUntil(5_000);
@@ -129,7 +129,7 @@ describe('a worker of the replicated queue', () => {
 
   it('lets time advance even if all durations are zero', () => {
     const run = new FakeClusterRun({
-      servers: { 'server-1': leads },
+      servers: { 'server-1': respondAsLeader },
       parameters: { ...one, linkMs: 0, processingMs: 0, pollIntervalMs: 0, failureProbability: 1 },
       script: [submit(0), submit(0)],
     }).runUntil(100);

@@ -4,17 +4,17 @@ import { runScenario } from '../../../../src/analysis/run.ts';
 import { gradeSituation } from '../../../../src/grader/grade.ts';
 import { draw } from '../../../../src/simulation/kernel/random.ts';
 import type { Json, Parameters } from '../../../../src/simulation/kernel/types.ts';
-import { scenarioOf } from '../../../../src/worlds/exercise.ts';
+import { createSituationScenario } from '../../../../src/worlds/exercise.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { generateRule } from '../../../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
 import { afterFailure } from '../../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { giveUp, retryAfter, retryNow } from '../../../../src/worlds/work-queue/exercises/afterFailure/versions.ts';
 import { world as workQueue } from '../../../../src/worlds/work-queue/index.ts';
 import type { Params } from '../../../../src/worlds/work-queue/parameters.ts';
-import { retryStrategyOf } from '../../../../src/worlds/work-queue/protocol/retries/index.ts';
+import { getRetryStrategy } from '../../../../src/worlds/work-queue/protocol/retries/index.ts';
 import type { AfterFailure } from '../../../../src/worlds/work-queue/protocol/retryStrategy.ts';
 import { AFTER_FAILURE } from '../../../../src/worlds/work-queue/protocol/rules.ts';
-import { functionOf, testExercise } from '../../../support/exercises.ts';
+import { compileToFunction, testExercise } from '../../../support/exercises.ts';
 
 const words = { retryNow, retryAfter, giveUp };
 
@@ -35,7 +35,7 @@ testExercise(
 
 /** The checks that fail in the visible runs with this function body. */
 async function failsWith(lines: string): Promise<readonly string[]> {
-  const decide = await functionOf(`export function afterFailure(failed: Failed): Decision {\n${lines}\n}`, words);
+  const decide = await compileToFunction(`export function afterFailure(failed: Failed): Decision {\n${lines}\n}`, words);
   return afterFailure.situations.flatMap((situation) =>
     gradeSituation(afterFailure, situation, decide, { world: workQueue, library: catalogue.presets }).checks.flatMap(
       ({ check, fault }) => (fault ? [check.id] : []),
@@ -85,8 +85,8 @@ const named = (settings: readonly Parameters[]) =>
 describe('the code generated from the settings', () => {
   test.each(named(SETTINGS))('makes the same decisions: %s', async (_, some) => {
     const parameters = { ...some, maxAttempts: 9 } as Params;
-    const strategy = retryStrategyOf(parameters.retryStrategy);
-    const decide = await functionOf(generateRule(parameters).code, words);
+    const strategy = getRetryStrategy(parameters.retryStrategy);
+    const decide = await compileToFunction(generateRule(parameters).code, words);
     for (let job = 1; job <= 50; job++) {
       let waited = 0;
       for (let attempt = 1; attempt <= 10; attempt++) {
@@ -102,15 +102,15 @@ describe('the code generated from the settings', () => {
 
   // A strategy that deletes a job before processing does more than decide after a failure.
   const deciding = SETTINGS.filter(
-    ({ retryStrategy }) => retryStrategyOf(retryStrategy as Params['retryStrategy']).deletes === 'afterWork',
+    ({ retryStrategy }) => getRetryStrategy(retryStrategy as Params['retryStrategy']).deletes === 'afterWork',
   );
   test.each(named(deciding))('gives the same run: %s', async (_, some) => {
     const settings = { ...some, maxAttempts: 5 } as Params;
-    const decider = { rule: afterFailure.rule, decide: await functionOf(generateRule(settings).code, words) };
+    const decider = { rule: afterFailure.rule, decide: await compileToFunction(generateRule(settings).code, words) };
     let givenUp = 0;
     for (const situation of afterFailure.situations) {
       for (let seed = 1; seed <= 5; seed++) {
-        const plain = scenarioOf(situation, catalogue.presets, seed);
+        const plain = createSituationScenario(situation, catalogue.presets, seed);
         const scenario = { ...plain, parameters: { ...plain.parameters, ...settings } };
         const byCode = runScenario(scenario, workQueue, { hash: true, decider });
         expect(byCode.hash).toBe(runScenario(scenario, workQueue, { hash: true }).hash);

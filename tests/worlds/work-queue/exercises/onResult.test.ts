@@ -5,7 +5,7 @@ import { decideWith, gradeSituation } from '../../../../src/grader/grade.ts';
 import type { RecordedRun } from '../../../../src/narration/runHistory.ts';
 import type { Answer, Thing } from '../../../../src/narration/why.ts';
 import type { Json, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { Version } from '../../../../src/worlds/exercise.ts';
+import type { RuleVersion } from '../../../../src/worlds/exercise.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { ON_RESULT } from '../../../../src/worlds/shared/onResult.ts';
 import { onResult } from '../../../../src/worlds/work-queue/exercises/onResult/index.ts';
@@ -36,7 +36,7 @@ it('an invalid return value is reported with the allowed values', () => {
 describe('a recorded run', () => {
   /** The explanation for the first job that this version of the rule gets wrong. */
   function explainFirstFailure(
-    version: Version,
+    version: RuleVersion,
     wrong: (entry: TraceEntry) => boolean,
   ): { run: RecordedRun; answer: Answer } {
     const [world, [situation]] = [workQueue, onResult.situations];

@@ -1,9 +1,9 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { all, at } from '../../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
 import { formatSpan } from '../../../../narration/wording.ts';
 import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
-import { type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
+import { type Exercise, type ExerciseSituation, parseRuleVersions } from '../../../exercise.ts';
 import { getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { ADMIT } from '../../protocol/rules.ts';
 import type { AnyEntry, Distribution, Entry } from '../../types.ts';
@@ -17,24 +17,24 @@ const MIN_IN_TIME = 180;
 const isBeforeRush = ({ atMicros }: AnyEntry): boolean => atMicros < msToMicros(RUSH_FROM_MS);
 
 function checkServedInTime(run: RecordedRun<Distribution>): CheckFailure | undefined {
-  const inTime = all(run, 'clientAnswered').length;
+  const inTime = getEntriesOfKind(run, 'clientAnswered').length;
   if (inTime >= MIN_IN_TIME) return undefined;
-  const [gaveUp, refused] = [all(run, 'clientGaveUp'), all(run, 'jobRefused')];
+  const [gaveUp, refused] = [getEntriesOfKind(run, 'clientGaveUp'), getEntriesOfKind(run, 'jobRefused')];
   const others = [
     ...(gaveUp.length > 0 ? [`${gaveUp.length} waited for nothing`] : []),
     ...(refused.length > 0 ? [`${refused.length} were turned away`] : []),
   ];
-  const because = `Only ${inTime} of ${all(run, 'itemCreated').length} customers were served in time. ${others.join(', and ')}.`;
+  const because = `Only ${inTime} of ${getEntriesOfKind(run, 'itemCreated').length} customers were served in time. ${others.join(', and ')}.`;
   const { atMicros } = gaveUp[0] ?? refused.find((entry) => !isBeforeRush(entry)) ?? refused[0]!;
   return { atMicros, because };
 }
 
 function checkNoWastedAdmission(run: RecordedRun<Distribution>): CheckFailure | undefined {
-  const [gaveUp] = all(run, 'clientGaveUp');
+  const [gaveUp] = getEntriesOfKind(run, 'clientGaveUp');
   if (gaveUp === undefined) return undefined;
   const isAnswer = ({ address, data: { message } }: Entry<'messageDelivered'>) =>
     address === gaveUp.address && 'itemId' in message && message.itemId === gaveUp.data.itemId;
-  const answer = all(run, 'messageDelivered').find(isAnswer);
+  const answer = getEntriesOfKind(run, 'messageDelivered').find(isAnswer);
   const timeout = formatSpan(run.scenario.parameters.clientTimeoutMs);
   const then = answer
     ? `Its photo came ${formatSpan(microsToMs(answer.atMicros - gaveUp.atMicros))} later`
@@ -46,10 +46,10 @@ function checkNoWastedAdmission(run: RecordedRun<Distribution>): CheckFailure | 
 }
 
 function checkNoRefusalBeforeRush(run: RecordedRun<Distribution>): CheckFailure | undefined {
-  const first = all(run, 'jobRefused').find(isBeforeRush);
+  const first = getEntriesOfKind(run, 'jobRefused').find(isBeforeRush);
   if (first === undefined) return undefined;
   const { workers } = run.scenario.parameters;
-  const because = `Job ${getEntryJobId(first)} was turned away ${at(first)}. The ${workers} workers had only ${first.data.open} jobs.`;
+  const because = `Job ${getEntryJobId(first)} was turned away ${formatEntryTime(first)}. The ${workers} workers had only ${first.data.open} jobs.`;
   return { atMicros: first.atMicros, because };
 }
 
@@ -57,8 +57,8 @@ function checkNoRefusalBeforeRush(run: RecordedRun<Distribution>): CheckFailure 
 const MAX_WASTED_SHARE = 0.15;
 
 function checkWastedShare(run: RecordedRun<Distribution>): CheckFailure | undefined {
-  const gaveUp = all(run, 'clientGaveUp');
-  const admitted = gaveUp.length + all(run, 'clientAnswered').length;
+  const gaveUp = getEntriesOfKind(run, 'clientGaveUp');
+  const admitted = gaveUp.length + getEntriesOfKind(run, 'clientAnswered').length;
   const tooMany = gaveUp[Math.floor(admitted * MAX_WASTED_SHARE)];
   if (tooMany === undefined) return undefined;
   const because = `${gaveUp.length} of the ${admitted} customers that you let in left before their photo came.`;
@@ -66,7 +66,7 @@ function checkWastedShare(run: RecordedRun<Distribution>): CheckFailure | undefi
 }
 
 /** For half a minute, customers arrive at twice the capacity. */
-const rush: Omit<Situation<Distribution>, 'id' | 'label'> = {
+const rush: Omit<ExerciseSituation<Distribution>, 'id' | 'label'> = {
   preset: 'more-than-they-can-do',
   untilMs: 70_000,
   parameters: { arrivals: 'poisson', arrivalRatePerSecond: 2, processingMs: 1_000 },
@@ -90,7 +90,7 @@ export const admit: Exercise<Distribution> = {
   question: 'Let them in, or turn them away?',
   task: 'For thirty seconds, twice as many customers come as you can serve. Nobody waits longer than five seconds. Do you let everybody in?',
   lesson: 'By turning people away, you serve three times as many in time.',
-  ...versionsIn(versions, text, ADMIT.name, '\n'),
+  ...parseRuleVersions(versions, text, ADMIT.name, '\n'),
   four: ['solution', 'up-to-hundred', 'only-without-queue', 'starter'],
   situations: [{ ...rush, id: 'rush', label: 'Twice as many customers as you can serve' }],
   checks: [

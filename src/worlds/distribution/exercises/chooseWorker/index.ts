@@ -1,10 +1,10 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { all, at } from '../../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
 import { type RecordedRun, RunHistory } from '../../../../narration/runHistory.ts';
 import { capitalise, formatSpan } from '../../../../narration/wording.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../simulation/scenarios/names.ts';
-import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { CHOOSE_WORKER, toWorkerName } from '../../protocol/rules.ts';
 import type { Distribution } from '../../types.ts';
@@ -18,8 +18,8 @@ const MAX_FAILURE_SHARE = 0.1;
 
 /** Fails when the share of long waits exceeds the limit, and reports the queue lengths at that time. */
 function checkLongWaits(run: RecordedRun<Distribution>): CheckFailure | undefined {
-  const uploads = all(run, 'itemCreated');
-  const started = new Map(all(run, 'workStarted').map((entry) => [getEntryJobId(entry), entry.atMicros]));
+  const uploads = getEntriesOfKind(run, 'itemCreated');
+  const started = new Map(getEntriesOfKind(run, 'workStarted').map((entry) => [getEntryJobId(entry), entry.atMicros]));
   const endMicros = msToMicros(run.scenario.untilMs);
   const tooLate = uploads.filter(
     (entry) => (started.get(getEntryJobId(entry)) ?? endMicros) - entry.atMicros >= LONG_WAIT_MICROS,
@@ -30,18 +30,18 @@ function checkLongWaits(run: RecordedRun<Distribution>): CheckFailure | undefine
     (a, b) => b.waiting.length - a.waiting.length,
   );
   const rest = others.reduce((sum, { waiting }) => sum + waiting.length, 0);
-  const because = `${capitalise(at({ atMicros }))} ${withDisplayNames(run.world, longest!.worker)} had ${longest!.waiting.length} jobs in its queue, and the others ${rest === 0 ? 'had none' : `had ${rest} together`}.`;
+  const because = `${capitalise(formatEntryTime({ atMicros }))} ${withDisplayNames(run.world, longest!.worker)} had ${longest!.waiting.length} jobs in its queue, and the others ${rest === 0 ? 'had none' : `had ${rest} together`}.`;
   return { atMicros, because };
 }
 
 /** Fails when the share of failed jobs exceeds the limit, and reports how many jobs the broken worker received. */
 function checkFailureShare(run: RecordedRun<Distribution>): CheckFailure | undefined {
-  const uploads = all(run, 'itemCreated').length;
-  const failure = all(run, 'workFailed')[Math.floor(uploads * MAX_FAILURE_SHARE)];
+  const uploads = getEntriesOfKind(run, 'itemCreated').length;
+  const failure = getEntriesOfKind(run, 'workFailed')[Math.floor(uploads * MAX_FAILURE_SHARE)];
   if (failure === undefined) return undefined;
   const { address, atMicros } = failure;
   const dispatchCounts = new Map<string, number>();
-  for (const { data } of all(run, 'jobDispatched')) dispatchCounts.set(data.to, (dispatchCounts.get(data.to) ?? 0) + 1);
+  for (const { data } of getEntriesOfKind(run, 'jobDispatched')) dispatchCounts.set(data.to, (dispatchCounts.get(data.to) ?? 0) + 1);
   const received = dispatchCounts.get(address)!;
   const isFavourite = [...dispatchCounts].every(([worker, count]) => worker === address || count * 1.25 < received);
   const what = isFavourite
@@ -67,7 +67,7 @@ export const chooseWorker: Exercise<Distribution> = {
   question: 'Who gets the next job?',
   task: 'You are the dispatcher. One day a worker is slow, another day a worker fails every job. Taking turns is fair to the workers. Is it fair to the customers?',
   lesson: 'A worker with a short queue may be fast, or it may fail every job.',
-  ...versionsIn(versions, text, CHOOSE_WORKER.name, '\n'),
+  ...parseRuleVersions(versions, text, CHOOSE_WORKER.name, '\n'),
   four: ['starter', 'shortest-queue', 'solution', 'at-random'],
   situations: [
     {

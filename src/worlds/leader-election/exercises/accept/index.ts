@@ -2,7 +2,7 @@ import type { CheckFailure } from '../../../../narration/entries.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
 import { capitalise, plainText, timeLink } from '../../../../narration/wording.ts';
 import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { getToken } from '../../entries.ts';
 import { ACCEPT } from '../../protocol/rules.ts';
 import type { Entry, LeaderElection } from '../../types.ts';
@@ -53,7 +53,7 @@ export const accept: Exercise<LeaderElection> = {
   ],
   question: 'Whose write do you accept?',
   task: 'The old leader was paused in the middle of a write. Now it continues, and doesn’t know that it was replaced. You are the storage. You see only writes, one after another.',
-  ...versionsIn(versions, text, ACCEPT.name),
+  ...parseRuleVersions(versions, text, ACCEPT.name),
   four: ['solution', 'only-higher', 'starter', 'by-time'],
   situations: [
     {

@@ -5,7 +5,7 @@ import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
-import { type Check, type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
+import { type ExerciseCheck, type Exercise, type ExerciseSituation, parseRuleVersions } from '../../../exercise.ts';
 import { MAY_STILL_ACT } from '../../protocol/rules.ts';
 import type { LeaderElection } from '../../types.ts';
 import * as versions from './versions.ts';
@@ -27,8 +27,8 @@ const slowClock: ScenarioEntry<LeaderElection> = {
 const linkDown: ScenarioEntry<LeaderElection> = { atMs: LINK_DOWN_AT_MS, do: 'cut', from: leader, to: service };
 
 const createSituation = (
-  overrides: Omit<Situation<LeaderElection>, 'preset' | 'rough'>,
-): Situation<LeaderElection> => ({
+  overrides: Omit<ExerciseSituation<LeaderElection>, 'preset' | 'rough'>,
+): ExerciseSituation<LeaderElection> => ({
   ...overrides,
   preset: 'drift',
   parameters: {
@@ -57,7 +57,7 @@ function findSplitBrain({ broken, entries }: RecordedRun<LeaderElection>): Check
   return { atMicros: fault.atMicros, because };
 }
 
-const createSingleLeaderCheck = (id: string, what: string): Check<LeaderElection> => ({
+const createSingleLeaderCheck = (id: string, what: string): ExerciseCheck<LeaderElection> => ({
   id,
   title: `Never two leaders: ${what}`,
   situations: [id],
@@ -95,7 +95,7 @@ export const mayStillAct: Exercise<LeaderElection> = {
   ],
   question: 'Am I still the leader?',
   task: 'You hold a lease, and renew it every 0.8 s. Now the lock service doesn’t answer any more. Your rule is asked ten times a second: may I still act?',
-  ...versionsIn(versions, text, MAY_STILL_ACT.name),
+  ...parseRuleVersions(versions, text, MAY_STILL_ACT.name),
   four: ['other-clock', 'starter', 'solution', 'from-answer'],
   situations: [
     createSituation({ id: 'link-down', label: 'The link is down', untilMs: 15_000, script: [linkDown] }),

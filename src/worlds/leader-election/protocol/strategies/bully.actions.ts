@@ -1,4 +1,4 @@
-import { addressOf } from '../../../../simulation/kernel/addresses.ts';
+import { createAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
 import { getNumber, getPeers } from '../addresses.ts';
 import {
@@ -19,7 +19,7 @@ type ElectionEvent = EventOf<CoordinatorSpec, 'election'>;
 // ————— following a leader —————
 
 export function watchHighestNumber(_: Coordinator, { env }: Event): Result {
-  return watchLeader(addressOf('coordinator', env.parameters.coordinators), env);
+  return watchLeader(createAddress('coordinator', env.parameters.coordinators), env);
 }
 
 /** It knows no leader after storage has refused its write. The new leader may crash before its first heartbeat arrives. */

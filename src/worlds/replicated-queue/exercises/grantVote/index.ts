@@ -1,9 +1,9 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { all, at } from '../../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
 import { capitalise, formatSpan } from '../../../../narration/wording.ts';
 import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
-import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { GRANT_VOTE } from '../../protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';
 import { committedEntryLost, createRandomFaultsCheck } from '../committedEntryLost.ts';
@@ -16,7 +16,7 @@ const MAX_LEADERLESS_MICROS = 1_000_000;
 /** Finds two servers that were elected in the same term. */
 function findSecondLeader(run: RaftRun): CheckFailure | undefined {
   const firstByTerm = new Map<number, RaftTraceEntry<'leaderElected'>>();
-  for (const second of all(run, 'leaderElected')) {
+  for (const second of getEntriesOfKind(run, 'leaderElected')) {
     const { term } = second.data;
     const first = firstByTerm.get(term);
     if (first === undefined) firstByTerm.set(term, second);
@@ -24,7 +24,7 @@ function findSecondLeader(run: RaftRun): CheckFailure | undefined {
       const [firstName, secondName] = [first, second].map(({ address }) => formatAddress(address));
       const voters = getVoters(run, first);
       const both = getVoters(run, second).filter((voter) => voters.includes(voter)).length;
-      const because = `${capitalise(firstName!)} was elected in term ${term} ${at(first)}, and so was ${secondName}, ${at(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
+      const because = `${capitalise(firstName!)} was elected in term ${term} ${formatEntryTime(first)}, and so was ${secondName}, ${formatEntryTime(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
       return { atMicros: second.atMicros, because };
     }
   }
@@ -37,7 +37,7 @@ const getVoters = (
   { address: candidate, data: { term } }: RaftTraceEntry<'leaderElected'>,
 ): readonly Address[] => [
   candidate,
-  ...all(run, 'voteGranted')
+  ...getEntriesOfKind(run, 'voteGranted')
     .filter(({ data }) => data.term === term && data.candidate === candidate)
     .map(({ address }) => address),
 ];
@@ -66,7 +66,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
   ],
   question: 'Who gets your vote?',
   task: 'A server wants to lead, and asks you for your vote. If you say yes to everybody, two servers soon have a majority. There is a second way to go wrong, and it loses data.',
-  ...versionsIn(versions, text, GRANT_VOTE.name),
+  ...parseRuleVersions(versions, text, GRANT_VOTE.name),
   four: ['longer-log', 'starter', 'any-log', 'solution'],
   situations: [
     {

@@ -1,7 +1,7 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { all, at } from '../../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
-import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { IS_COMMITTED } from '../../protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';
 import { committedEntryLost, createRandomFaultsCheck } from '../committedEntryLost.ts';
@@ -12,19 +12,19 @@ const MIN_COMMITS = 5;
 
 /** Finds the first entry that was never committed, although every running server had it. */
 function findStalledWrite(run: RaftRun): CheckFailure | undefined {
-  const committed = Math.max(0, ...all(run, 'committed').map(({ data }) => data.to));
+  const committed = Math.max(0, ...getEntriesOfKind(run, 'committed').map(({ data }) => data.to));
   if (committed >= MIN_COMMITS) return undefined;
   const index = committed + 1;
   const copied = new Map<Address, RaftTraceEntry>();
-  for (const entry of all(run, 'messageDelivered')) {
+  for (const entry of getEntriesOfKind(run, 'messageDelivered')) {
     const { from, message: reply } = entry.data;
     const hasEntry = reply.kind === 'appendEntriesReply' && reply.success && reply.matchIndex >= index;
     if (hasEntry && !copied.has(from)) copied.set(from, entry);
   }
   const last = [...copied.values()].at(-1)!;
-  const [crash] = all(run, 'crashed');
+  const [crash] = getEntriesOfKind(run, 'crashed');
   // The + 1 is the leader's own copy.
-  const because = `Entry ${index} was on ${copied.size + 1} of ${run.scenario.parameters.servers} servers ${at(last)}, but it was never committed. Server 5 had crashed ${at(crash!)}.`;
+  const because = `Entry ${index} was on ${copied.size + 1} of ${run.scenario.parameters.servers} servers ${formatEntryTime(last)}, but it was never committed. Server 5 had crashed ${formatEntryTime(crash!)}.`;
   return { atMicros: last.atMicros, because };
 }
 
@@ -41,7 +41,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
   ],
   question: 'When is an entry safe?',
   task: 'You are the leader. An entry is on three of five servers, and three are a majority. Do you tell the client that it is done?',
-  ...versionsIn(versions, text, IS_COMMITTED.name),
+  ...parseRuleVersions(versions, text, IS_COMMITTED.name),
   four: ['two-copies', 'solution', 'all-servers', 'starter'],
   situations: [
     { id: 'old-entry', label: 'An entry of an old term', preset: 'figure-8', untilMs: 650 },

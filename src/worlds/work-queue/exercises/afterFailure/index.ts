@@ -1,9 +1,9 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { all, at } from '../../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
 import { formatOrdinal } from '../../../../narration/wording.ts';
 import type { EntryOf, ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { findFirstUnfinishedJob, getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { AFTER_FAILURE } from '../../protocol/rules.ts';
 import { REFUSED_REASON } from '../../protocol/worker.ts';
@@ -27,13 +27,13 @@ const gaveUp = ({ data }: Failure): boolean => data.decision === 'giveUp';
 
 /** Fails at the first job that the rule gave up. */
 function firstGivenUp(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
-  const last = all(run, 'workFailed').find(gaveUp);
+  const last = getEntriesOfKind(run, 'workFailed').find(gaveUp);
   if (last === undefined) return undefined;
-  const [down] = all(run, 'outageBegan');
-  const [back] = all(run, 'outageEnded');
+  const [down] = getEntriesOfKind(run, 'outageBegan');
+  const [back] = getEntriesOfKind(run, 'outageEnded');
   const why =
     down !== undefined && back !== undefined && back.id > last.id
-      ? `The store was down for ${(back.atMicros - down.atMicros) / 1_000_000} s, and back ${at(back)}.`
+      ? `The store was down for ${(back.atMicros - down.atMicros) / 1_000_000} s, and back ${formatEntryTime(back)}.`
       : last.data.reason === REFUSED_REASON
         ? 'The store was busy with the others.'
         : 'The last attempt failed by chance.';
@@ -41,15 +41,15 @@ function firstGivenUp(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
 }
 
 const describeGiveUp = (last: Failure): string =>
-  `Job ${getEntryJobId(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${at(last)}.`;
+  `Job ${getEntryJobId(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${formatEntryTime(last)}.`;
 
 function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const broken = run.scenario.parameters.poisonItems;
-  const failures = all(run, 'workFailed');
+  const failures = getEntriesOfKind(run, 'workFailed');
   const wrongOne = failures.find((entry) => gaveUp(entry) && !broken.includes(getEntryJobId(entry)));
   if (wrongOne !== undefined)
     return { atMicros: wrongOne.atMicros, because: `${describeGiveUp(wrongOne)} Nothing was wrong with its file.` };
-  const deadLettered = new Set(all(run, 'itemDeadLettered').map(getEntryJobId));
+  const deadLettered = new Set(getEntriesOfKind(run, 'itemDeadLettered').map(getEntryJobId));
   const last = failures.findLast(
     (entry) => broken.includes(getEntryJobId(entry)) && !deadLettered.has(getEntryJobId(entry)),
   );
@@ -60,14 +60,14 @@ function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure |
     return { atMicros: tooLate.atMicros, because };
   }
   const count = failures.filter((entry) => getEntryJobId(entry) === getEntryJobId(last)).length;
-  const because = `Job ${getEntryJobId(last)} can never succeed. It failed for the ${formatOrdinal(count)} time ${at(last)}, and ${run.scenario.untilMs / 1_000} s were not enough to give it up.`;
+  const because = `Job ${getEntryJobId(last)} can never succeed. It failed for the ${formatOrdinal(count)} time ${formatEntryTime(last)}, and ${run.scenario.untilMs / 1_000} s were not enough to give it up.`;
   return { atMicros: last.atMicros, because };
 }
 
 /** Fails at the first burst of calls to the store after the outage. */
 function firstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
-  const [back] = all(run, 'outageEnded');
-  const calls = all(run, 'callArrived').filter(({ id }) => id > back!.id);
+  const [back] = getEntriesOfKind(run, 'outageEnded');
+  const calls = getEntriesOfKind(run, 'callArrived').filter(({ id }) => id > back!.id);
   const isWithinWindow = (first: Call) => (call: Call) =>
     call.id >= first.id && call.atMicros < first.atMicros + HERD_WINDOW_MICROS;
   const first = calls.find((call) => calls.filter(isWithinWindow(call)).length > MAX_CALLS_PER_WINDOW);
@@ -77,7 +77,7 @@ function firstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const who = count === itemCount ? `All ${count} jobs` : `${count} of the ${itemCount} jobs`;
   return {
     atMicros: first.atMicros,
-    because: `${who} came back ${at(first)}, together. The store serves one at a time.`,
+    because: `${who} came back ${formatEntryTime(first)}, together. The store serves one at a time.`,
   };
 }
 
@@ -104,7 +104,7 @@ export const afterFailure: Exercise<WorkQueue> = {
   ],
   question: 'What happens after a failed attempt?',
   task: 'Your rule has three bad days: the photo store is down for six seconds, one file is broken for good, and twelve jobs fail together. It can’t tell them apart: all it sees is a failed attempt. Decide what happens next: `retryNow()`, `retryAfter(ms)` or `giveUp()`.',
-  ...versionsIn(versions, text, AFTER_FAILURE.name, '\n'),
+  ...parseRuleVersions(versions, text, AFTER_FAILURE.name, '\n'),
   ruleOf: generateRule,
   four: ['without-random', 'solution', 'starter', 'without-end'],
   situations: [

@@ -1,9 +1,9 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { all, at } from '../../../../narration/entries.ts';
+import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
 import type { Address, ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../simulation/scenarios/names.ts';
-import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { ON_RESULT } from '../../../shared/onResult.ts';
 import { findFirstUnfinishedJob, getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { getCustomerPhotoName } from '../../../shared/workItem.ts';
@@ -16,17 +16,17 @@ const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', linkJitterMs: 10
 
 /** Fails at the first job that is saved twice. */
 function firstSavedTwice(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
-  const saved = all(run, 'effectApplied');
+  const saved = getEntriesOfKind(run, 'effectApplied');
   const again = saved.find(({ data }) => data.times > 1);
   if (again === undefined) return undefined;
   const name = (address: Address) => withDisplayNames(run.world, address);
   const job = getEntryJobId(again);
   const { by } = again.data;
-  const resumed = all(run, 'resumed').findLast(({ address, id }) => address === by && id < again.id);
+  const resumed = getEntriesOfKind(run, 'resumed').findLast(({ address, id }) => address === by && id < again.id);
   const { by: first } = saved.find((entry) => getEntryJobId(entry) === job)!.data;
   const because =
     resumed !== undefined
-      ? `${withDisplayNamesCapitalised(run.world, by)} went on ${at(resumed)}, and saved job ${job} again.`
+      ? `${withDisplayNamesCapitalised(run.world, by)} went on ${formatEntryTime(resumed)}, and saved job ${job} again.`
       : first === by
         ? `Job ${job} was saved twice, both times by ${name(by)}.`
         : `Job ${job} was saved twice: by ${name(first)} and by ${name(by)}.`;
@@ -35,12 +35,12 @@ function firstSavedTwice(run: RecordedRun<WorkQueue>): CheckFailure | undefined 
 
 /** Fails at the first job that was done, but has no saved result. */
 function firstIgnored(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
-  const saved = new Set(all(run, 'effectApplied').map(getEntryJobId));
-  const ignored = all(run, 'resultIgnored').find((entry) => !saved.has(getEntryJobId(entry)));
+  const saved = new Set(getEntriesOfKind(run, 'effectApplied').map(getEntryJobId));
+  const ignored = getEntriesOfKind(run, 'resultIgnored').find((entry) => !saved.has(getEntryJobId(entry)));
   if (ignored === undefined) return findFirstUnfinishedJob(run);
   const job = getEntryJobId(ignored);
   const photo = getCustomerPhotoName(job);
-  const isNameTaken = all(run, 'effectApplied').some(
+  const isNameTaken = getEntriesOfKind(run, 'effectApplied').some(
     (entry) => entry.id < ignored.id && getCustomerPhotoName(getEntryJobId(entry)) === photo,
   );
   const why = isNameTaken ? `another customer’s file is called ${photo}, too` : 'its customer gets nothing';
@@ -67,7 +67,7 @@ export const onResult: Exercise<WorkQueue> = {
   ],
   question: 'Has this one been saved already?',
   task: 'The queue may deliver a job twice. You can’t stop that. You can make sure that it doesn’t matter. The album already checks for duplicates, but it checks the wrong thing.',
-  ...versionsIn(versions, text, ON_RESULT.name, '\n'),
+  ...parseRuleVersions(versions, text, ON_RESULT.name, '\n'),
   four: ['by-photo', 'starter', 'by-worker', 'solution'],
   situations: [
     {

@@ -5,7 +5,7 @@ import { WORLD_IDS } from '../src/worlds/order.ts';
  * The named chunks. Each contains the modules under its paths in `src/` and their static imports, except those in an
  * earlier chunk. `tests/browser/journeys/firstLoad.test.ts` checks what a first visit downloads.
  */
-const CHUNKS: Readonly<Record<string, readonly string[]>> = {
+export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // The entry point, and small modules that several routes share.
   page: [
     'app/main.tsx',
@@ -13,14 +13,14 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'ui/icons.tsx',
     'ui/moreIcons.tsx',
     'features/panels/Stage/gauge.ts',
-    'state/starting.ts',
+    'state/autoplayRequest.ts',
     'state/saveFile.ts',
-    'state/wholeAddress.ts',
+    'state/absoluteUrl.ts',
     'features/presenter/notesContext.ts',
   ],
   playground: ['app/playground/Playground.tsx'],
   'qr-code': ['ui/QrCode.tsx'],
-  front: ['app/FrontDoor.tsx'],
+  front: ['app/FrontPage.tsx'],
   // What several worlds import, so that no world depends on another's chunk.
   'worlds-shared': [
     'worlds/shared/',
@@ -44,8 +44,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   views: ['features/panels/Messages/', 'features/panels/States/'],
   reference: ['curriculum/reference/', 'curriculum/glossary.ts'],
   pages: ['Cloud', 'Concepts', 'CSharp', 'Reading'].map((name) => `app/pages/${name}Page.tsx`),
-  workshops: ['curriculum/', 'worlds/lessons.ts', 'features/share/RoomCode.tsx'],
-  lab: ['features/lessons/lab.ts', 'features/panels/Hindsight/Hindsight.tsx'],
+  workshops: ['curriculum/', 'worlds/lessons.ts', 'features/share/LessonQrDialog.tsx'],
+  lab: ['features/lessons/runBatch.ts', 'features/panels/Hindsight/Hindsight.tsx'],
   hindsight: ['features/panels/Hindsight/search.ts', 'analysis/record.ts'],
   votes: ['features/live/votes/'],
   share: ['features/share/ShareDialog.tsx'],
@@ -53,11 +53,11 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [`lesson-${id}`, [`worlds/${id}/lesson/words.ts`, `worlds/${id}/lesson/runSheet.ts`]]),
   ),
-  exercises: ['Exercise', 'AttackWritten', 'OwnRun'].map((name) => `features/exercises/${name}.tsx`),
-  editor: ['features/exercises/Editor.tsx', 'features/exercises/CSharp.tsx'],
+  exercises: ['Exercise', 'SavedRuleStressTest', 'SavedRuleRun'].map((name) => `features/exercises/${name}.tsx`),
+  editor: ['features/exercises/CodeEditor.tsx', 'features/exercises/CSharpExercise.tsx'],
   sandbox: ['grader/'],
   notes: ['features/presenter/NotesPage.tsx'],
-  logs: ['app/OwnLog.tsx', 'features/log-import/LogCard.tsx'],
+  logs: ['app/FileImport.tsx', 'features/log-import/LogImportDialog.tsx'],
   // Only a live server's page loads these, so the offline cache and the one-file build leave out `live-*`.
   live: ['features/live/join.tsx'],
   'live-presenter': ['features/live/'],

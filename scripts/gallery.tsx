@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { gaugeToMark } from '../src/features/panels/Stage/gauge.ts';
-import { renderStillFrame } from '../src/features/panels/Stage/still.ts';
+import { renderStillFrame } from '../src/features/panels/Stage/stillFrame.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Frame } from '../src/playback/types.ts';
 import type { SceneLayout } from '../src/scene/buildScene.ts';
@@ -11,7 +11,7 @@ import type { Mark } from '../src/scene/scene.ts';
 import type { SceneContext, Shape, ShapeSize } from '../src/scene/sceneDescription.ts';
 import { msToMicros } from '../src/simulation/kernel/time.ts';
 import type { Scenario } from '../src/simulation/scenarios/types.ts';
-import { stageLoaders } from '../src/worlds/parts.ts';
+import { stageLoaders } from '../src/worlds/loaders.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
 /*

@@ -4,7 +4,7 @@ import { narrate } from '../src/analysis/narrate.ts';
 import { createSession } from '../src/playback/session.ts';
 import { msToMicros } from '../src/simulation/kernel/time.ts';
 import type { Scenario, World } from '../src/simulation/scenarios/types.ts';
-import { isAnswerRevealed } from '../src/state/isShown.ts';
+import { isAnswerRevealed } from '../src/state/runProgress.ts';
 import { catalogue } from '../src/worlds/released.ts';
 import { isListed } from '../src/worlds/worldIndex.ts';
 

@@ -4,7 +4,7 @@ import type { Micros } from '../simulation/kernel/types.ts';
 import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
 import { getSideScenario, mergeScripts } from '../simulation/scenarios/compare.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
-import { reasonsByWorld } from '../worlds/told.ts';
+import { reasonsByWorld } from '../worlds/narration.ts';
 import { recordRunCached } from './recordRunCached.ts';
 
 /**

@@ -5,7 +5,7 @@ import type { TraceEntry } from '../simulation/kernel/types.ts';
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { differenceByWorld, captionRulesByWorld } from '../worlds/told.ts';
+import { captionRulesByWorld, differenceByWorld } from '../worlds/narration.ts';
 import { recordRunCached } from './recordRunCached.ts';
 import { startRun } from './run.ts';
 
@@ -18,8 +18,9 @@ export function narrate(scenario: Scenario, world: World, speed = scenario.speed
     RecordedRun,
   ];
   const differences =
-    differenceByWorld[world.id]?.(first.entries, second.entries, (address) => withDisplayNames(world, String(address))) ??
-    [];
+    differenceByWorld[world.id]?.(first.entries, second.entries, (address) =>
+      withDisplayNames(world, String(address)),
+    ) ?? [];
   const captions = { first: narrateRun(first, speed), second: narrateRun(second, speed) };
   return inOneVoice(captions, compare, speed, differencesAsCaptions(differences, scenario, speed));
 }

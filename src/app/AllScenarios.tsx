@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { allScenarios, type ScenarioIndexEntry } from './allScenarios.prepared.ts';
-import styles from './FrontDoor.module.css';
+import styles from './FrontPage.module.css';
 import { to } from './route.ts';
 import { type SearchResults, searchScenarios } from './search.ts';
 

@@ -8,7 +8,7 @@ import { lazyComponent } from '../ui/index.ts';
 import { App } from './App.tsx';
 
 // Only embeds need it.
-const EmbedApp = lazyComponent('the stage', () => import('./StageAlone.tsx'), { preload: false });
+const EmbedApp = lazyComponent('the stage', () => import('./EmbedApp.tsx'), { preload: false });
 
 /** Delay before reloading after a failed attempt to join a live session. */
 const RELOAD_DELAY_MS = 1_000;

@@ -1,5 +1,5 @@
 import { allScenarios, type ScenarioIndexEntry } from './allScenarios.prepared.ts';
-import { searchSynonyms } from './otherNames.ts';
+import { searchSynonyms } from './searchSynonyms.ts';
 
 export type SearchResults = {
   readonly entries: readonly ScenarioIndexEntry[];

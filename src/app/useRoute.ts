@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { getHistoryEntryId } from '../state/entries.ts';
+import { getHistoryEntryId } from '../state/historyEntries.ts';
 import { parseRoute, type Route } from './route.ts';
 
 let entry = '';

@@ -14,7 +14,7 @@ import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { readScenario } from './input.ts';
-import { parseIntegerOption, type ParsedArgs } from './options.ts';
+import { type ParsedArgs, parseIntegerOption } from './options.ts';
 import type { Sink } from './output.ts';
 import type { ProgramOptions } from './program.ts';
 
@@ -65,14 +65,20 @@ export type LoadedScenario = { readonly scenario: Scenario; readonly world: Worl
  * Loads the command's single SCENARIO operand and applies `--seed`, `--until-ms` and `--set`. A link's notice goes to
  * stderr.
  */
-export async function loadScenarioOperand(context: CommandContext, operandName = 'SCENARIO'): Promise<Checked<LoadedScenario>> {
+export async function loadScenarioOperand(
+  context: CommandContext,
+  operandName = 'SCENARIO',
+): Promise<Checked<LoadedScenario>> {
   const [operand, ...more] = context.args.operands;
   if (operand === undefined) {
     const expected = 'a scenario of the library, a JSON file, - for standard input, or a link';
     return refuse(operandName, `${operandName} is missing: expected ${expected}`);
   }
   if (more.length > 0)
-    return refuse(operandName, `there is more than one ${operandName} (${formatAlternatives([operand, ...more])}): expected one`);
+    return refuse(
+      operandName,
+      `there is more than one ${operandName} (${formatAlternatives([operand, ...more])}): expected one`,
+    );
   const link = await readScenario(operand, context.catalogue, context.stdin);
   if (!link.ok) return link;
   if (link.value.notice !== undefined) context.stderr.write(`${link.value.notice}\n`);

@@ -13,7 +13,7 @@ import { accept, describeValue, didYouMean, formatAlternatives, refuse } from '.
 import { type Exercise, withStopAtFailure } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
 import type { CliCommand, CommandContext, RuleHost } from './context.ts';
-import { writeFileIfMissing, loadLearnerFile, createStarterFile, stripHeaderComment } from './learnerFile.ts';
+import { createStarterFile, loadLearnerFile, stripHeaderComment, writeFileIfMissing } from './learnerFile.ts';
 import { parseBaseUrl } from './linkCommands.ts';
 import { parseIntegerOption } from './options.ts';
 import { showProgress, write } from './output.ts';

@@ -14,7 +14,10 @@ export const logsCommand: CliCommand = {
     const found = logSources.filter(({ system }) => system.toLowerCase().includes(search));
     if (found.length === 0) {
       const systems = logSources.map(({ system }) => system);
-      return refuse('SYSTEM', `there is no query for ${describeValue(search)}: expected ${formatAlternatives(systems)}`);
+      return refuse(
+        'SYSTEM',
+        `there is no query for ${describeValue(search)}: expected ${formatAlternatives(systems)}`,
+      );
     }
     const sections = found.map(({ system, about, code, source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`);
     await write(stdout, sections.join('\n\n'));

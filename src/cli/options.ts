@@ -45,7 +45,11 @@ export type ParsedArgs = {
 };
 
 /** Parses the arguments after the command name. `allowed` lists the options that the command accepts. */
-export function parseCommandArgs(argv: readonly string[], command: string, allowed: readonly string[]): Checked<ParsedArgs> {
+export function parseCommandArgs(
+  argv: readonly string[],
+  command: string,
+  allowed: readonly string[],
+): Checked<ParsedArgs> {
   const operands: string[] = [];
   const values = new Map<string, string>();
   const flags = new Set<string>();

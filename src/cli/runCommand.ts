@@ -3,7 +3,7 @@ import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
-import { LineWriter, formatTraceLine, write } from './output.ts';
+import { formatTraceLine, LineWriter, write } from './output.ts';
 
 /** Runs a scenario to its end and prints one JSON object; `--trace` writes the trace as NDJSON. */
 export const runCommand: CliCommand = {

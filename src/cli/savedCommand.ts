@@ -11,7 +11,13 @@ import { runScenario } from '../analysis/run.ts';
 import { formatDuration } from '../format/format.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { type CliCommand, parseInvariantOption, loadScenarioOperand, RECORDED_RULE_MESSAGE, SCENARIO_OPTIONS } from './context.ts';
+import {
+  type CliCommand,
+  loadScenarioOperand,
+  parseInvariantOption,
+  RECORDED_RULE_MESSAGE,
+  SCENARIO_OPTIONS,
+} from './context.ts';
 import { write } from './output.ts';
 
 /** Prints each single change that would have prevented an invariant violation, as soon as it is found. */

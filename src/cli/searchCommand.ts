@@ -10,8 +10,14 @@ import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
-import { type CliCommand, type CommandContext, parseInvariantOption, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
-import { parseRangeOption, parseIntegerOption } from './options.ts';
+import {
+  type CliCommand,
+  type CommandContext,
+  loadScenarioOperand,
+  parseInvariantOption,
+  SCENARIO_OPTIONS,
+} from './context.ts';
+import { parseIntegerOption, parseRangeOption } from './options.ts';
 import { showProgress, write } from './output.ts';
 
 /**
@@ -60,13 +66,21 @@ function parseFaultMix({ args: { values } }: CommandContext, scenario: Scenario,
   const defaults = getDefaultFaultMix(scenario, world);
   const everyMs = parseIntegerOption('--every-ms', values.get('--every-ms') ?? `${defaults.everyMs}`, 1, HOUR_MS);
   if (!everyMs.ok) return everyMs;
-  const longestMs = parseIntegerOption('--longest-ms', values.get('--longest-ms') ?? `${defaults.longestMs}`, 1, HOUR_MS);
+  const longestMs = parseIntegerOption(
+    '--longest-ms',
+    values.get('--longest-ms') ?? `${defaults.longestMs}`,
+    1,
+    HOUR_MS,
+  );
   if (!longestMs.ok) return longestMs;
   const possible = getApplicableFaultKinds(scenario, world);
   const requested = values.get('--faults')?.split(',') ?? possible;
   const unknown = requested.find((kind) => !possible.includes(kind as FaultKind));
   if (unknown !== undefined)
-    return refuse('--faults', `--faults names ${describeValue(unknown)}: expected one or more of ${formatAlternatives(possible)}`);
+    return refuse(
+      '--faults',
+      `--faults names ${describeValue(unknown)}: expected one or more of ${formatAlternatives(possible)}`,
+    );
   const kinds = FAULT_KINDS.filter((kind) => requested.includes(kind));
   return accept({ kinds, everyMs: everyMs.value, longestMs: longestMs.value });
 }

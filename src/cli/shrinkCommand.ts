@@ -4,7 +4,7 @@ import { shrink } from '../analysis/shrink.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
-import { type CliCommand, parseInvariantOption, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
+import { type CliCommand, loadScenarioOperand, parseInvariantOption, SCENARIO_OPTIONS } from './context.ts';
 import { parseIntegerOption } from './options.ts';
 import { write } from './output.ts';
 

@@ -5,7 +5,13 @@ import { planSweep, type Variation } from '../analysis/sweep.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
-import { type CliCommand, type CommandContext, loadScenarioOperand, parseParameterOption, SCENARIO_OPTIONS } from './context.ts';
+import {
+  type CliCommand,
+  type CommandContext,
+  loadScenarioOperand,
+  parseParameterOption,
+  SCENARIO_OPTIONS,
+} from './context.ts';
 import { parseRangeOption, parseShardOption } from './options.ts';
 import { showProgress, write } from './output.ts';
 
@@ -38,7 +44,10 @@ export const sweepCommand: CliCommand = {
   },
 };
 
-function parsePlan(context: CommandContext, { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World }) {
+function parsePlan(
+  context: CommandContext,
+  { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World },
+) {
   const { values, flags, pairs } = context.args;
   const seedsText = values.get('--seeds');
   const seeds =
@@ -46,7 +55,9 @@ function parsePlan(context: CommandContext, { scenario, world }: { scenario: Par
       ? accept({ first: scenario.seed, last: scenario.seed })
       : parseRangeOption('--seeds', seedsText, MAX_SEED);
   if (!seeds.ok) return seeds;
-  const shard = values.has('--shard') ? parseShardOption('--shard', values.get('--shard')!) : accept({ index: 1, of: 1 });
+  const shard = values.has('--shard')
+    ? parseShardOption('--shard', values.get('--shard')!)
+    : accept({ index: 1, of: 1 });
   if (!shard.ok) return shard;
   const vary = parseVariations(world, pairs.get('--vary') ?? []);
   if (!vary.ok) return vary;

@@ -26,7 +26,10 @@ export const tellCommand: CliCommand = {
     const scenario = getSideScenario(loaded.value.scenario, 'first');
     if (context.args.flags.has('--short')) {
       const captions = narrate(loaded.value.scenario, world).filter(({ text }) => text !== scenario.watch);
-      await write(context.stdout, captions.map(({ atMs, text }) => `${formatTimeColumn(atMs * 1_000)}  ${text}\n`).join(''));
+      await write(
+        context.stdout,
+        captions.map(({ atMs, text }) => `${formatTimeColumn(atMs * 1_000)}  ${text}\n`).join(''),
+      );
       return accept(0);
     }
     let lines = '';

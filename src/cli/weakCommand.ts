@@ -7,7 +7,13 @@ import { withDisplayNamesCapitalised } from '../simulation/scenarios/names.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { hindsightByWorld } from '../worlds/hindsight.ts';
-import { type CliCommand, type CommandContext, loadScenarioOperand, RECORDED_RULE_MESSAGE, SCENARIO_OPTIONS } from './context.ts';
+import {
+  type CliCommand,
+  type CommandContext,
+  loadScenarioOperand,
+  RECORDED_RULE_MESSAGE,
+  SCENARIO_OPTIONS,
+} from './context.ts';
 import { write } from './output.ts';
 
 const FAULT_LABELS: { readonly [fault in SingleFault]: string } = {

@@ -17,7 +17,12 @@ export const whyCommand: CliCommand = {
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { scenario, world } = loaded.value;
-    const at = parseIntegerOption('--at', context.args.values.get('--at') ?? String(scenario.untilMs), 0, scenario.untilMs);
+    const at = parseIntegerOption(
+      '--at',
+      context.args.values.get('--at') ?? String(scenario.untilMs),
+      0,
+      scenario.untilMs,
+    );
     if (!at.ok) return at;
     const aboutOption = context.args.values.get('--about');
     const atMicros = msToMicros(at.value);

@@ -2,12 +2,19 @@ import { addRandomFaults } from '../analysis/randomFaults.ts';
 import { recordRun } from '../analysis/record.ts';
 import { startRun } from '../analysis/run.ts';
 import { inlineRandomFaults } from '../analysis/shrink.ts';
-import { formatEntryTime, type CheckFailure } from '../narration/entries.ts';
+import { type CheckFailure, formatEntryTime } from '../narration/entries.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Json } from '../simulation/kernel/types.ts';
 import { recordRule } from '../simulation/scenarios/recordedRule.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { type ExerciseCheck, getAllChecks, type Exercise, type ExerciseSituation, createSituationScenario, type RuleVersion } from '../worlds/exercise.ts';
+import {
+  createSituationScenario,
+  type Exercise,
+  type ExerciseCheck,
+  type ExerciseSituation,
+  getAllChecks,
+  type RuleVersion,
+} from '../worlds/exercise.ts';
 import type { CodeError } from './ruleCodeError.ts';
 import { RuleCodeError } from './ruleCodeError.ts';
 

@@ -1,6 +1,6 @@
 import { deltaDebug } from '../analysis/deltaDebug.ts';
 import { groupWithRecoveries } from '../analysis/shrink.ts';
-import { getAllChecks, type Exercise } from '../worlds/exercise.ts';
+import { type Exercise, getAllChecks } from '../worlds/exercise.ts';
 import { type Decide, decideWith, gradeScenario, gradeSituation, type WithRule } from './grade.ts';
 import { getGradingContext } from './gradeVersion.ts';
 import type { BrokenRun, StressTestCheck, StressTestProgress } from './messages.ts';

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { FRAME_BUDGET_MS, ACTION_BUDGET_MS } from './deck.ts';
 import type { Playable } from './player.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
+import { ACTION_BUDGET_MS, FRAME_BUDGET_MS } from './sessionCore.ts';
 import type { SessionActions } from './types.ts';
 
 /** `second` is the second side's session, if the scenario is a comparison. */

@@ -1,8 +1,8 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import { asSentence } from '../simulation/scenarios/validation.ts';
+import { type DerivedState, DerivedStateCache } from './derivedState.ts';
 import type { RunView } from './history.ts';
 import type { Recording } from './recording.ts';
-import { DerivedStateCache, type DerivedState } from './shown.ts';
 import type { Frame, SessionState } from './types.ts';
 
 /** The target of a seek, and a callback for when it is reached. */

@@ -5,10 +5,15 @@ import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
+import { divergenceFold } from './divergence.ts';
+import {
+  type EditableScenario,
+  findFirstScriptDifference,
+  getEntryMicros,
+  toEditableScenario,
+} from './editableScenario.ts';
 import { playbackFolds } from './folds.ts';
 import { History } from './history.ts';
-import { divergenceFold } from './parting.ts';
-import { toEditableScenario, findFirstScriptDifference, getEntryMicros, type EditableScenario } from './scripts.ts';
 import type { Run } from './types.ts';
 
 export type RecordingOptions = {

@@ -1,7 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
-import { findFirstScriptDifference } from './scripts.ts';
+import { findFirstScriptDifference } from './editableScenario.ts';
 
 // Different rule code means a different run. Recorded decisions are excluded, because they accumulate during a run.
 const getStartKey = ({ seed, parameters, start, compare, code }: Scenario): string =>

@@ -1,6 +1,6 @@
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { getResolvedCommands, isIssuedByEntry, getMissedCommands, describeMissedCommand } from './folds.ts';
+import { describeMissedCommand, getMissedCommands, getResolvedCommands, isIssuedByEntry } from './folds.ts';
 import type { Frame, SessionState } from './types.ts';
 
 /** Roles that only one process can hold. Other roles pick one of several, such as a busy or a random worker. */
@@ -31,8 +31,10 @@ export function describeTargetMismatch(first: SideState, second: SideState): str
     const [firstReason, secondReason] = [first, second].map(
       ({ frame }) => getMissedCommands(frame).find((one) => isIssuedByEntry(entry, one))?.reason,
     );
-    if (firstReason !== undefined && secondReason === undefined) return describeMissedCommand(first, 'first', firstReason);
-    if (firstReason === undefined && secondReason !== undefined) return describeMissedCommand(first, 'second', secondReason);
+    if (firstReason !== undefined && secondReason === undefined)
+      return describeMissedCommand(first, 'first', firstReason);
+    if (firstReason === undefined && secondReason !== undefined)
+      return describeMissedCommand(first, 'second', secondReason);
     const [a, b] = [first, second].map(({ frame }) => getResolvedAddress(entry, frame));
     if (a === undefined || b === undefined || a === b) continue;
     const role = withDisplayNames(world, getTarget(entry))

@@ -1,6 +1,6 @@
 import { MICROS_PER_MS, microsToMs } from '../simulation/kernel/time.ts';
 import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
-import { type SessionCore, FRAME_BUDGET_MS, NO_STOP } from './deck.ts';
+import { FRAME_BUDGET_MS, NO_STOP, type SessionCore } from './sessionCore.ts';
 import { clampSpeed } from './speed.ts';
 import type { SessionActions } from './types.ts';
 

@@ -1,7 +1,7 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { EditableScenario } from './scripts.ts';
+import type { EditableScenario } from './editableScenario.ts';
 import type { Run } from './types.ts';
 
 /** A scenario before a change, and the time of that change. */

@@ -1,8 +1,8 @@
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { getLoadedPreset } from './catalogues.ts';
-import { differsFromBaseline } from './changed.ts';
-import { isRound } from './isRound.ts';
+import { isRound } from './gameRound.ts';
 import type { LiveSession } from './liveSession.ts';
+import { differsFromBaseline } from './scenarioChanges.ts';
 import { readStored, writeStored } from './storage.ts';
 
 const STORAGE_KEY = 'lockstep.bet';

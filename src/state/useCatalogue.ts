@@ -1,7 +1,7 @@
 import { useEffect, useReducer } from 'react';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { retryWithBackoff } from '../ui/keepTrying.ts';
+import { retryWithBackoff } from '../ui/retryWithBackoff.ts';
 import { getWorldIdOfPreset } from '../worlds/worldIndex.ts';
 import { worldModules } from './worldModules.ts';
 

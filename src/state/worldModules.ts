@@ -2,7 +2,7 @@ import type { SceneDescription } from '../scene/sceneDescription.ts';
 import type { LaneWorld } from '../scene/spaceTime/laneWorld.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { type LazyModule, lazyModule } from '../ui/index.ts';
-import { catalogueLoaders, laneLoaders, stageLoaders } from '../worlds/parts.ts';
+import { catalogueLoaders, laneLoaders, stageLoaders } from '../worlds/loaders.ts';
 import { worldIndex } from '../worlds/worldIndex.ts';
 
 /** A world with its library, and how it is drawn. */

@@ -1,10 +1,10 @@
 import { type ComponentType, type ReactNode, useEffect, useLayoutEffect, useReducer, useState } from 'react';
-import { ErrorBoundary } from './Boundary.tsx';
 import { Button } from './Button.tsx';
+import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { ErrorMessage } from './ErrorMessage.tsx';
 import { RestartIcon } from './icons.tsx';
 import { type LazyModule, lazyModule } from './lazyModule.ts';
 import { NewVersionError } from './newVersion.ts';
-import { ErrorMessage } from './Trouble.tsx';
 
 type LazyProps<T> = {
   /** For the loading and error messages, within a sentence: "the charts". */

@@ -3,7 +3,7 @@ import { cx } from './cx.ts';
 import { snap } from './decimals.ts';
 import type { NumberFieldProps } from './NumberField.tsx';
 import styles from './Slider.module.css';
-import { valueToPosition, type Range, SLIDER_POSITIONS, stepFrom, positionToValue } from './sliderScale.ts';
+import { positionToValue, type Range, SLIDER_POSITIONS, stepFrom, valueToPosition } from './sliderScale.ts';
 
 export type SliderProps = {
   readonly label: string;

@@ -7,16 +7,17 @@ export {
   formatShare,
   formatTime,
 } from '../format/format.ts';
-export { ErrorBoundary } from './Boundary.tsx';
 export { Button, type ButtonStyleProps, LinkButton } from './Button.tsx';
+export { Checkbox, type CheckboxProps } from './Checkbox.tsx';
+export type { IconProps } from './createIcon.tsx';
 export { cx } from './cx.ts';
 export { Dialog, type DialogProps } from './Dialog.tsx';
-export type { IconProps } from './drawIcon.tsx';
+export { ErrorBoundary } from './ErrorBoundary.tsx';
+export { ErrorMessage } from './ErrorMessage.tsx';
 export { type HelpSection, isTyping, useHelpSection, useHelpSections } from './help.ts';
 export { IconButton } from './IconButton.tsx';
 export * from './icons.tsx';
 export { Kbd } from './Kbd.tsx';
-export { StatusIndicator, StatusIcon, type IndicatorState } from './Lamp.tsx';
 export { Lazy, lazyComponent } from './Lazy.tsx';
 export { type LazyModule, lazyModule, preloadModules } from './lazyModule.ts';
 export { Menu, MenuButton, type MenuItem, type MenuProps } from './Menu.tsx';
@@ -25,14 +26,13 @@ export { NumberField, type NumberFieldProps } from './NumberField.tsx';
 export { checkForNewVersion, NewVersionError, useNewVersion } from './newVersion.ts';
 export { Panel, type PanelProps } from './Panel.tsx';
 export { Popover, PopoverButton, type PopoverProps } from './Popover.tsx';
-export { type Placement, placeDocked, placeBeside, type Rect, type Side, type Size } from './placement.ts';
+export { type Placement, placeBeside, placeDocked, type Rect, type Side, type Size } from './placement.ts';
 export { Segmented, type SegmentedProps } from './Segmented.tsx';
 export { Select, type SelectProps } from './Select.tsx';
 export { Slider, type SliderProps } from './Slider.tsx';
+export { type IndicatorState, StatusIcon, StatusIndicator } from './StatusIndicator.tsx';
 export { StatusLine } from './StatusLine.tsx';
 export { Switch, type SwitchProps } from './Switch.tsx';
-export { Checkbox, type CheckboxProps } from './Tick.tsx';
-export { ErrorMessage } from './Trouble.tsx';
 export {
   applyTheme,
   isTheme,

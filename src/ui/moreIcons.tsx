@@ -1,4 +1,4 @@
-import { createIcon, solid } from './drawIcon.tsx';
+import { createIcon, solid } from './createIcon.tsx';
 
 /* Icons that only lazy chunks use, kept separate so that they stay out of the initial load. */
 

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { placeDocked, placeBeside, type Rect, type Side } from './placement.ts';
+import { placeBeside, placeDocked, type Rect, type Side } from './placement.ts';
 
 /** What a floating element is positioned against: an element, or a viewport rectangle (a point has size zero). */
 export type Anchor = Rect | Element;

@@ -91,7 +91,10 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
 export type Hint = { readonly about: string; readonly says: string };
 
 /** All checks, including the one that only the stress test runs. */
-export const getAllChecks = ({ checks, randomFaults }: Exercise): readonly ExerciseCheck[] => [...checks, randomFaults.check];
+export const getAllChecks = ({ checks, randomFaults }: Exercise): readonly ExerciseCheck[] => [
+  ...checks,
+  randomFaults.check,
+];
 
 /**
  * Extracts a rule's versions from a module's exported functions and its source text: first the starter, then the
@@ -115,7 +118,11 @@ export function parseRuleVersions(
   return { starter: starter!, solution: solution!, wrong };
 }
 
-export const getRuleVersions = ({ starter, solution, wrong }: Exercise): readonly RuleVersion[] => [starter, ...wrong, solution];
+export const getRuleVersions = ({ starter, solution, wrong }: Exercise): readonly RuleVersion[] => [
+  starter,
+  ...wrong,
+  solution,
+];
 
 /** Builds the scenario of a situation, without a rule. */
 export function createSituationScenario(

@@ -2,7 +2,7 @@ import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { isObject } from '../simulation/scenarios/json.ts';
 import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, Json } from '../simulation/scenarios/types.ts';
-import { resolveWorldId } from './namedWorld.ts';
+import { resolveWorldId } from './resolveWorldId.ts';
 
 const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
 

@@ -4,7 +4,7 @@ import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { belfry, fakeCatalogue, belfryWithStart, midnight } from '../support/fakeWorld.ts';
+import { belfry, belfryWithStart, fakeCatalogue, midnight } from '../support/fakeWorld.ts';
 
 const evening = (fields: object = {}): Scenario => {
   const checked = checkScenario({ format: 1, preset: 'evening', ...fields }, fakeCatalogue);

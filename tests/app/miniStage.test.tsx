@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { getClipSpritesAt } from '../../src/app/film.ts';
-import { marks, tallClip, wideClip } from '../../src/app/frontFilm.prepared.ts';
+import { getClipSpritesAt } from '../../src/app/clip.ts';
+import { marks, tallClip, wideClip } from '../../src/app/frontClip.prepared.ts';
 import { MiniStage } from '../../src/app/MiniStage.tsx';
 
 afterEach(() => {

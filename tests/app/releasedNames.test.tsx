@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { parseRoute } from '../../src/app/route.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { validateLessonQuery } from '../../src/state/lessonOf.ts';
+import { validateLessonQuery } from '../../src/state/lessonQuery.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { findMissingNames, type PublicNames, getCurrentNames, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames, getCurrentNames, type PublicNames, readReleases } from '../support/releasedNames.ts';
 
 /*
  * Names that users have in links, files and scripts. Each fixture lists those of one release and must never change: fix

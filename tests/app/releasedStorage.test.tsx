@@ -1,20 +1,20 @@
 import { render, renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { areSingleKeysEnabled } from '../../src/app/playground/useKeys.ts';
+import { areSingleKeysEnabled } from '../../src/app/playground/useKeyboardShortcuts.ts';
 import type { Challenge } from '../../src/curriculum/challenge.ts';
-import { getAuthorName } from '../../src/features/authoring/own.ts';
-import { useSavedRule } from '../../src/features/exercises/written.ts';
-import { useChallengeSettings } from '../../src/features/lessons/chosen.ts';
+import { getAuthorName } from '../../src/features/authoring/authorName.ts';
+import { useSavedRule } from '../../src/features/exercises/savedRule.ts';
+import { useChallengeSettings } from '../../src/features/lessons/challengeSettings.ts';
 import { GuessAgain } from '../../src/features/lessons/parts/Guess.tsx';
-import { openSessionLog } from '../../src/features/live/chronicle.ts';
 import { joinLiveSession } from '../../src/features/live/join.tsx';
 import { createParticipantClient } from '../../src/features/live/participantClient.ts';
+import { openSessionLog } from '../../src/features/live/sessionLog.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { readBet } from '../../src/state/bets.ts';
-import { loadCatalogue, getLoadedPreset } from '../../src/state/catalogues.ts';
+import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
 import { readDrafts } from '../../src/state/drafts.ts';
-import { readLessons } from '../../src/state/kept.ts';
-import { loadUndoHistory } from '../../src/state/steps.ts';
+import { readLessons } from '../../src/state/savedLessons.ts';
+import { loadUndoHistory } from '../../src/state/undoStorage.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { getWorld } from '../../src/worlds/index.ts';
@@ -38,7 +38,8 @@ const LOCAL_READERS: { readonly [name: string]: (id: string) => unknown } = {
   drafts: readDrafts,
   lessons: readLessons,
   bet: (id) => readBet(getLoadedPreset(id)!),
-  chosen: (id) => renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
+  chosen: (id) =>
+    renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
   rule: (id) => renderHook(() => useSavedRule(exercises.find((exercise) => exercise.id === id)!)).result.current,
   guess: (id) => render(<GuessAgain id={id} />).container.querySelector('blockquote')?.textContent,
 };

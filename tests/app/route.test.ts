@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseRoute, getPageTitle, to } from '../../src/app/route.ts';
+import { getPageTitle, parseRoute, to } from '../../src/app/route.ts';
 
 describe('routes', () => {
   it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front page', (fragment) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
-import { searchSynonyms } from '../../src/app/otherNames.ts';
 import { searchScenarios } from '../../src/app/search.ts';
+import { searchSynonyms } from '../../src/app/searchSynonyms.ts';
 
 const searchPresets = (query: string) =>
   searchScenarios(query).entries.flatMap(({ scenarios }) => scenarios.map(({ preset }) => preset));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
-import { panels, getWorldPanels } from '../../src/features/panels/registry.tsx';
+import { getWorldPanels, panels } from '../../src/features/panels/registry.tsx';
 import { getWorldModule } from '../../src/state/worldModules.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { isListed } from '../../src/worlds/worldIndex.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { findUnmetExpectations, CheckedRun } from '../support/watchedRun.ts';
+import { CheckedRun, findUnmetExpectations } from '../support/checkedRun.ts';
 
 /*
  * What happened in real systems, rebuilt from public reports: one scenario a file. `expects` says what is right there, and

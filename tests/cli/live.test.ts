@@ -1,10 +1,17 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { test as base, describe, expect } from 'vitest';
 import { rankAddresses } from '../../src/cli/live/addresses.ts';
-import { deriveSessionName, deriveNotesKey } from '../../src/cli/live/guards.ts';
+import { deriveNotesKey, deriveSessionName } from '../../src/cli/live/guards.ts';
 import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
 import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
-import { createHttpClient, createStubPage, killLiveServer, PARTICIPANT_KEY, SECRET, startTestLiveServer } from '../support/liveServer.ts';
+import {
+  createHttpClient,
+  createStubPage,
+  killLiveServer,
+  PARTICIPANT_KEY,
+  SECRET,
+  startTestLiveServer,
+} from '../support/liveServer.ts';
 
 const NAME = deriveSessionName(SECRET);
 const ADDRESSES = ['http://192.168.1.20:4321', 'http://127.0.0.1:1'];

@@ -1,9 +1,15 @@
 import { test as base, expect, vi } from 'vitest';
-import { deriveSessionName, deriveNotesKey } from '../../src/cli/live/guards.ts';
+import { deriveNotesKey, deriveSessionName } from '../../src/cli/live/guards.ts';
 import { main } from '../../src/cli/live/main.ts';
 import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
 import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
-import { createHttpClient, createStubPage, killLiveServer, PARTICIPANT_KEY, startTestLiveServer } from '../support/liveServer.ts';
+import {
+  createHttpClient,
+  createStubPage,
+  killLiveServer,
+  PARTICIPANT_KEY,
+  startTestLiveServer,
+} from '../support/liveServer.ts';
 
 const SITE = 'https://workshop.example/';
 
@@ -28,9 +34,11 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
     },
     lead: (name: string, key: string, body: object = {}) =>
       ask(`/live/${name}/lead`, { method: 'POST', headers: { 'x-lockstep': key }, body: { sinceMs: 1, ...body } }),
-    listen: (name: string, key = PARTICIPANT_KEY) => ask(`/live/${name}/news?heard=`, { headers: { 'x-lockstep': key } }),
+    listen: (name: string, key = PARTICIPANT_KEY) =>
+      ask(`/live/${name}/news?heard=`, { headers: { 'x-lockstep': key } }),
     /** A participant that keeps its update stream open. */
-    stay: (name: string) => fetch(`http://127.0.0.1:${port}/live/${name}/news`, { headers: { 'x-lockstep': PARTICIPANT_KEY } }),
+    stay: (name: string) =>
+      fetch(`http://127.0.0.1:${port}/live/${name}/news`, { headers: { 'x-lockstep': PARTICIPANT_KEY } }),
     async restart() {
       await killLiveServer(server);
       ({ server } = await startTestLiveServer(options, port));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runCli } from '../support/terminal.ts';
+import { runCli } from '../support/runCli.ts';
 
 const run = (...decisions: readonly boolean[]) => {
   const scenario = { format: 1, preset: 'two-elections', rule: { name: 'castVote', decisions } };

@@ -2,9 +2,9 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { main as live } from '../../src/cli/live/main.ts';
 import { main as servePage } from '../../src/cli/live/page.ts';
 import { main as watch } from '../../src/cli/live/watch.ts';
+import { type CommandOutcome, runCommandLine } from '../support/commandLine.ts';
 import { getQuestionFields } from '../support/exerciseQuestions.ts';
 import { findMissingNames, readReleases } from '../support/releasedNames.ts';
-import { type CommandOutcome, runCommandLine } from '../support/terminalLine.ts';
 
 /*
  * Released command lines, as scripts may use them: every option must still have an effect, and exit statuses and field

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findOutage } from '../../src/worlds/outages.ts';
-import { runCli } from '../support/terminal.ts';
+import { runCli } from '../support/runCli.ts';
 
 test('a real outage ends with its differences from the simulation and a link to its report', async () => {
   const { different, report } = findOutage('cloudflare-2020')!;

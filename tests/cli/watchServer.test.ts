@@ -15,7 +15,11 @@ const test = base.extend('watch', async ({}, { onCleanup }) => {
     remove();
   });
   const { port } = server.address() as AddressInfo;
-  return { ask: createHttpClient(port), port, show: (text: string) => show({ name: 'run.jsonl', bytes: Buffer.from(text) }) };
+  return {
+    ask: createHttpClient(port),
+    port,
+    show: (text: string) => show({ name: 'run.jsonl', bytes: Buffer.from(text) }),
+  };
 });
 
 test('marks the page as watching a folder, and serves the latest log', async ({ watch: { ask, show } }) => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
-import { arbitraryFraction, lawOptions, playLive } from '../support/generated.ts';
-import { arbitraryDraft } from '../support/generateScenario.ts';
+import { arbitraryDraft } from '../support/arbitraryDraft.ts';
+import { arbitraryFraction, lawOptions, playLive } from '../support/generatedScenario.ts';
 import { LAWS } from '../support/laws.ts';
 
 /** Short timings, so that something happens within two simulated seconds. */

@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Address, Command } from '../../src/simulation/kernel/types.ts';
-import { startGenerated, arbitraryFraction, type GeneratedScenario, lawOptions, runGenerated } from '../support/generated.ts';
+import {
+  arbitraryFraction,
+  type GeneratedScenario,
+  lawOptions,
+  runGenerated,
+  startGenerated,
+} from '../support/generatedScenario.ts';
 import { type ExtraDraw, GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
 import { gossipScenarios } from '../support/gossipScenarios.ts';
 import { eachStep, LAWS } from '../support/laws.ts';

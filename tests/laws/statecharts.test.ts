@@ -7,8 +7,8 @@ import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.t
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { playUserStory, arbitraryUserStory } from '../support/peopleAct.ts';
 import { getMachines, recordCharts } from '../support/statecharts.ts';
+import { arbitraryUserStory, playUserStory } from '../support/userStories.ts';
 
 /** The view's size on a laptop, on a laptop with an open drawer, and on a phone. */
 const SIZES = [

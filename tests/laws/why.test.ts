@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../../src/worlds/released.ts';
-import { lawOptions } from '../support/generated.ts';
-import { arbitraryUserStory } from '../support/peopleAct.ts';
+import { lawOptions } from '../support/generatedScenario.ts';
+import { arbitraryUserStory } from '../support/userStories.ts';
 import { findWhyProblems } from '../support/whyLaw.ts';
 
 describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('answers to “Why?” in %s', (id, world) => {

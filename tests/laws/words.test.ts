@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { glossary } from '../../src/curriculum/glossary.ts';
-import { collectProse, type SourceText } from '../support/sentences.ts';
+import { collectProse, type SourceText } from '../support/prose.ts';
 
 /** Phrases that sound translated, each with advice on what to write instead. */
 const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] = [

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLog } from '../../src/log-parser/index.ts';
-import { expectReplayMatchesLog } from '../support/asItWas.ts';
+import { expectReplayMatchesLog } from '../support/logReplay.ts';
 import { createLogFromRun } from '../support/recordedRun.ts';
 
 const FOLDER = join(import.meta.dirname, '../cases/own');
@@ -40,7 +40,8 @@ test.each([
   ],
   ['more workers after a while', {}, [{ atMs: 10_000, do: 'set', parameter: 'workers', value: 8 }]],
 ])('a queue with %s replays exactly', (_, parameters, script) => {
-  for (let seed = 1; seed <= 5; seed++) expectReplayMatchesLog(createLogFromRun({ ...BUSY, ...parameters }, script, 30_000, seed));
+  for (let seed = 1; seed <= 5; seed++)
+    expectReplayMatchesLog(createLogFromRun({ ...BUSY, ...parameters }, script, 30_000, seed));
 });
 
 test('a worker lost at the very end replays exactly', () => {

@@ -9,7 +9,10 @@ test.each([
   [0.95, 0.05],
   [1, 0.2],
 ])('detects an outage with failure rate %d against a baseline of %d', (rate, usual) => {
-  const log = createLogFromRun({ ...BUSY, failureProbability: usual, maxAttempts: 5 }, [set(40_000, rate), set(55_000, usual)]);
+  const log = createLogFromRun({ ...BUSY, failureProbability: usual, maxAttempts: 5 }, [
+    set(40_000, rate),
+    set(55_000, usual),
+  ]);
   expect(log.outages).toHaveLength(1);
   const [{ fromMs, toMs, failureRate }] = log.outages as [(typeof log.outages)[0]];
   expect(Math.abs(fromMs - 40_000)).toBeLessThan(2_000);

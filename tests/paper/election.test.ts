@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import {
   acceptsStaleWrite,
   countGrantsInLockDelay,
+  countWatchesFired,
+  ELECTION_VARIANTS,
   hasTwoLeaders,
   leadsInTime,
   measureStepDown,
   measureTakeover,
-  ELECTION_VARIANTS,
-  countWatchesFired,
 } from './elections.ts';
 
 /** Only a few seeds here. `npm run paper` uses 1,000 or more. */

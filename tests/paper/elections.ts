@@ -183,7 +183,8 @@ export function leadsInTime(variant: string, loss: number, seed: number): boolea
     { atMs: randomTimeMs(seed, 'crash again', 80_000, 90_000), do: 'crash', target: 'leader' },
   ];
   return [[], crashes].every(
-    (script) => !runElection(getLossyParameters(variant, loss), script, seed, 150_000, []).isBroken('someoneLeadsEventually'),
+    (script) =>
+      !runElection(getLossyParameters(variant, loss), script, seed, 150_000, []).isBroken('someoneLeadsEventually'),
   );
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { library } from '../../src/worlds/released.ts';
-import { findUnmetExpectations } from '../support/watchedRun.ts';
+import { findUnmetExpectations } from '../support/checkedRun.ts';
 
 const replay = library.find(({ preset }) => preset === 'your-queue')!;
 

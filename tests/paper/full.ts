@@ -5,20 +5,21 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/invariants/timeLimit.ts';
 import type { Params as ElectionParams } from '../../src/worlds/leader-election/parameters.ts';
 import { library } from '../../src/worlds/released.ts';
-import { findUnmetExpectations } from '../support/watchedRun.ts';
+import { findUnmetExpectations } from '../support/checkedRun.ts';
 import {
   acceptsStaleWrite,
   countGrantsInLockDelay,
+  countWatchesFired,
+  ELECTION_VARIANTS,
+  getLossyParameters,
   hasTwoLeaders,
   leadsInTime,
   measureStepDown,
   measureTakeover,
-  getLossyParameters,
-  ELECTION_VARIANTS,
-  countWatchesFired,
 } from './elections.ts';
+import { LOAD_BALANCING_CASES, type LoadBalancingCase, timesInSystem } from './loadBalancing.ts';
 import { type OccStrategy, runOcc } from './occ.ts';
-import { getMarkovParameters, runQueue, dropWarmUp } from './queueModels.ts';
+import { dropWarmUp, getMarkovParameters, runQueue } from './queueModels.ts';
 import {
   FIGURE_16_MEDIANS,
   leadsInTimeUnderLoss,
@@ -26,7 +27,6 @@ import {
   splitVoteProbability,
   timeWithoutLeaderMs,
 } from './raftElections.ts';
-import { LOAD_BALANCING_CASES, type LoadBalancingCase, timesInSystem } from './sharedWork.ts';
 import { mean, quantile, standardError } from './statistics.ts';
 
 /**
@@ -140,7 +140,8 @@ const isWithin = (value: number, min: number, max: number) => value >= min && va
 const ELECTION_RULES: { readonly [rule: string]: (seed: number) => boolean } = {
   'Kubernetes, takeover 15 to 23.8 s after the last renewal': (seed: number) =>
     isWithin(measureTakeover(seed).sinceRenewal, 15, 23.8),
-  'Kubernetes, takeover 13 to 23.8 s after the crash': (seed: number) => isWithin(measureTakeover(seed).sinceCrash, 13, 23.8),
+  'Kubernetes, takeover 13 to 23.8 s after the crash': (seed: number) =>
+    isWithin(measureTakeover(seed).sinceCrash, 13, 23.8),
   'Kubernetes, the old leader has stopped by 12 s': (seed: number) => isWithin(measureStepDown(seed), 10, 12),
   'Kubernetes, rates below lease / deadline: never two leaders': (seed: number) => !hasTwoLeaders(seed, 1, 1.499),
   'ZooKeeper, nine in line: one watch fires': (seed: number) => countWatchesFired(9, true, seed) === 1,

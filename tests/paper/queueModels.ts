@@ -10,7 +10,12 @@ export const SERVICE_MS = 1_000;
 const defaults = Object.fromEntries(workQueue.parameters.map(({ name, default: value }) => [name, value]));
 
 /** Parameters for M/M/c: Poisson arrivals, exponential service times, and `servers` workers with utilisation `rho`. */
-export function getMarkovParameters(rho: number, servers: number, jobs: number, overrides: Parameters = {}): Parameters {
+export function getMarkovParameters(
+  rho: number,
+  servers: number,
+  jobs: number,
+  overrides: Parameters = {},
+): Parameters {
   return {
     ...defaults,
     linkMs: 0,

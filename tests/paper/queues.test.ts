@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getMarkovParameters, runQueue, dropWarmUp } from './queueModels.ts';
+import { dropWarmUp, getMarkovParameters, runQueue } from './queueModels.ts';
 import { batchMeans, erlangC, mean } from './statistics.ts';
 
 /**

@@ -6,7 +6,7 @@ import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { allFolds, freshRun, captureRunState } from '../support/freshRun.ts';
+import { allFolds, captureRunState, freshRun } from '../support/freshRun.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 

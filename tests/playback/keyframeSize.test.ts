@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { estimateBytes, estimateAddedBytes } from '../../src/playback/keyframeSize.ts';
+import { estimateAddedBytes, estimateBytes } from '../../src/playback/keyframeSize.ts';
 import { emptyVector } from '../../src/simulation/kernel/chunkedVector.ts';
 
 describe('the size of a keyframe', () => {

@@ -141,7 +141,7 @@ it('lays out the largest allowed ring without testing every edge against every l
   };
   try {
     const box = { x: 20, y: 60, width: 760, height: 560 };
-    placeRing({ figure: disc, members, as: 'ring' } as never, box, [], { unit: 1, wordsUnit: 1 });
+    placeRing({ shape: disc, members, as: 'ring' } as never, box, [], { unit: 1, wordsUnit: 1 });
   } finally {
     Math.min = min;
   }

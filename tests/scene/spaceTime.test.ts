@@ -52,7 +52,10 @@ const viewport = fc
 
 const cast = fc
   .record({ workers: fc.integer({ min: 1, max: 60 }), others: fc.subarray(['broker', 'result-store', 'photo-store']) })
-  .map(({ workers, others }) => [...others, ...Array.from({ length: workers }, (_, k) => createAddress('worker', k + 1))]);
+  .map(({ workers, others }) => [
+    ...others,
+    ...Array.from({ length: workers }, (_, k) => createAddress('worker', k + 1)),
+  ]);
 
 describe('lanes', () => {
   it('stay inside the diagram, without overlapping lanes or names', () => {

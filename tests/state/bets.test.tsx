@@ -1,12 +1,12 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { getGoalTestScenario } from '../../src/features/lessons/chosen.ts';
+import { getGoalTestScenario } from '../../src/features/lessons/challengeSettings.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { hasBet, saveBet, readBet } from '../../src/state/bets.ts';
+import { hasBet, readBet, saveBet } from '../../src/state/bets.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { isChangedRun } from '../../src/state/changed.ts';
+import { isChangedRun } from '../../src/state/scenarioChanges.ts';
 import { challenge } from '../../src/worlds/leader-election/lesson/challenge.ts';
 import { createRungScenario, ladder } from '../../src/worlds/work-queue/lesson/ladder.ts';
-import { preset } from '../features/panels/withSession.tsx';
+import { preset } from '../features/panels/testSession.tsx';
 
 beforeAll(() => Promise.all(['work-queue', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))));
 beforeEach(() => localStorage.clear());

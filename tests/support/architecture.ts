@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { type GlobalUse, findGlobals, findImports, type Node, parse, type Tree, walk } from './syntax.ts';
+import { findGlobals, findImports, type GlobalUse, type Node, parse, type Tree, walk } from './syntax.ts';
 
 /** The rules for one folder or file of `src`. */
 export type Layer = {

@@ -1,6 +1,6 @@
 import type { Json } from '../../src/simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { CheckedRun } from './watchedRun.ts';
+import { CheckedRun } from './checkedRun.ts';
 
 /** A test run of the leader election world, with parameter overrides and a script. */
 export class ElectionRun extends CheckedRun {

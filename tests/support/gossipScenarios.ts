@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { Command } from '../../src/simulation/kernel/types.ts';
-import { type ScenarioDraft, type GeneratedScenario, arbitraryPlan, playLive } from './generated.ts';
+import { arbitraryPlan, type GeneratedScenario, playLive, type ScenarioDraft } from './generatedScenario.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 
 const UNTIL_MICROS = 300_000;

@@ -87,7 +87,12 @@ export const HOSTILE_RULES: readonly (readonly [what: string, body: string, outc
 ];
 
 /** Runs `body` as the exercise's rule. Returns its decision, or the error's message and line. */
-export async function evaluateRuleBody(engine: Engine, body: string, exercise = afterFailure, question: Json = QUESTION) {
+export async function evaluateRuleBody(
+  engine: Engine,
+  body: string,
+  exercise = afterFailure,
+  question: Json = QUESTION,
+) {
   const [signature] = exercise.starter.code.split('\n');
   try {
     const sandbox = await compileRule(engine, exercise, `${signature}\n  // The rule.\n  ${body}\n}\n`)();

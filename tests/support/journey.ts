@@ -241,13 +241,3 @@ export async function dropFileOnPage(page: Page, name: string, bytes: Buffer): P
     );
   await expect.poll(tryDrop).toBe(true);
 }
-
-/** Stalls requests for the named chunk. Returns a function that releases them. */
-export async function stallChunk(page: Page, name: string): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route(`**/assets/${name}-*.js`, (route) => released.then(() => route.continue()));
-  return release;
-}

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { Simulation, Snapshot } from '../../src/simulation/kernel/simulation.ts';
 import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
-import { startGenerated, type GeneratedScenario, runGenerated } from './generated.ts';
+import { type GeneratedScenario, runGenerated, startGenerated } from './generatedScenario.ts';
 
 /**
  * A property that holds for any scenario of any world. `choices` are numbers in [0, 1) for its own random decisions.

@@ -10,7 +10,10 @@ export const SECRET = 'the-secret-of-the-trainer';
 export const PARTICIPANT_KEY = 'the-key-of-some-phone';
 
 /** Starts a live server on loopback, on a free port unless one is given. */
-export async function startTestLiveServer(options: Pick<LiveServerOptions, 'page'> & Partial<LiveServerOptions>, port = 0) {
+export async function startTestLiveServer(
+  options: Pick<LiveServerOptions, 'page'> & Partial<LiveServerOptions>,
+  port = 0,
+) {
   const server = createLiveServer({ secret: SECRET, addresses: [], ...options });
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');

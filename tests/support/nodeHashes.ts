@@ -1,6 +1,6 @@
 import type { TestProject } from 'vitest/node';
-import { computeCrossEngineHashes } from './sameEverywhere.ts';
-import { computeHindsightRows } from './savedRows.ts';
+import { computeCrossEngineHashes } from './crossEngineRuns.ts';
+import { computeHindsightRows } from './hindsightRows.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {

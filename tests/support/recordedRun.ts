@@ -4,7 +4,12 @@ import { world } from '../../src/worlds/work-queue/index.ts';
 import { WorldRun } from './worldRun.ts';
 
 /** Runs the work queue, writes its job events as a CSV log, and parses that log. */
-export function createLogFromRun(parameters: object, script: readonly object[] = [], untilMs = 120_000, seed = 1): QueueLog {
+export function createLogFromRun(
+  parameters: object,
+  script: readonly object[] = [],
+  untilMs = 120_000,
+  seed = 1,
+): QueueLog {
   const run = new WorldRun(world, parameters as never, script as never, seed).runUntil(untilMs);
   const eventNames: Record<string, string> = {
     itemEnqueued: 'queued',

@@ -2,17 +2,17 @@ import type { Address, Message, Micros, TraceEntry } from '../../src/simulation/
 import type { ClientsData, ResultsData, WorkerData } from '../../src/worlds/distribution/protocol/index.ts';
 import { submissionVerifiers } from './whyInWorkQueue.ts';
 import {
-  matchesJobs,
-  matchesDuration,
-  getProcessState,
+  type AnswerContext,
   findMatchingEntries,
   getEntryJobId,
+  getProcessState,
+  matchesDuration,
+  matchesJobs,
   type PatternGroups,
-  templateVerifier,
-  type AnswerContext,
-  type Vocabulary,
   parseAddresses,
-} from './whyWords.ts';
+  templateVerifier,
+  type Vocabulary,
+} from './whyParsing.ts';
 
 /* Verifiers for the sentences of "Why?" answers in the work distribution world. */
 
@@ -151,8 +151,9 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(`{who} had ${UNFINISHED}, and no other(?: worker)? had fewer`, (context, groups) =>
     wasDispatched(context, groups, (had, others) => others.every((n) => n >= had)),
   ),
-  templateVerifier(`The dispatcher compared only two: {who} had ${UNFINISHED}, and so had {other}[.]`, (context, groups) =>
-    wasDispatched(context, groups, (had, others) => others.includes(had)),
+  templateVerifier(
+    `The dispatcher compared only two: {who} had ${UNFINISHED}, and so had {other}[.]`,
+    (context, groups) => wasDispatched(context, groups, (had, others) => others.includes(had)),
   ),
   templateVerifier(`The dispatcher compared only two: {who} had ${UNFINISHED}, {other} had {m}[.]`, (context, groups) =>
     wasDispatched(context, groups, (had, others) => Number(groups.m) > had && others.includes(Number(groups.m))),
@@ -180,8 +181,14 @@ const readings: Vocabulary['readings'] = [
     usesPolicy('leastBusy'),
   ),
   templateVerifier('The dispatcher draws two workers for each job, and compares only those', usesPolicy('twoChoices')),
-  templateVerifier('Jobs wait in one queue, and a worker gets the oldest one when it has nothing to do', usesPolicy('sharedQueue')),
-  templateVerifier('The workers take turns, and one with nothing to do asks the others for jobs', usesPolicy('workStealing')),
+  templateVerifier(
+    'Jobs wait in one queue, and a worker gets the oldest one when it has nothing to do',
+    usesPolicy('sharedQueue'),
+  ),
+  templateVerifier(
+    'The workers take turns, and one with nothing to do asks the others for jobs',
+    usesPolicy('workStealing'),
+  ),
   templateVerifier('You pick the worker for each job', usesPolicy('byHand')),
 
   // Why a job is waiting.
@@ -205,15 +212,17 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier('job {n}(?: first)?, a video', (context, { n }) => isVideo(n, context)),
   templateVerifier('and job {n} is a video', (context, { n }) => isVideo(n, context)),
-  templateVerifier('Health checks had taken {who} out, because a busy worker doesn’t answer in time', (context, { who }) =>
-    parseAddresses(who!, context).every((one) =>
-      context.entries.some(
-        ({ kind, data, atMicros }) =>
-          kind === 'workerTakenOut' &&
-          data.worker === one &&
-          workAt(one, atMicros - (setting('healthTimeoutMs', context) as number) * 1_000, context) !== undefined,
+  templateVerifier(
+    'Health checks had taken {who} out, because a busy worker doesn’t answer in time',
+    (context, { who }) =>
+      parseAddresses(who!, context).every((one) =>
+        context.entries.some(
+          ({ kind, data, atMicros }) =>
+            kind === 'workerTakenOut' &&
+            data.worker === one &&
+            workAt(one, atMicros - (setting('healthTimeoutMs', context) as number) * 1_000, context) !== undefined,
+        ),
       ),
-    ),
   ),
   templateVerifier('It got lost on its way to the dispatcher {at}', (context, { at }) =>
     getDroppedMessages('dispatcher', context, at).some(({ job }) => context.jobs.includes((job as { id: number })?.id)),
@@ -223,7 +232,10 @@ const readings: Vocabulary['readings'] = [
       .inFlight()
       .some(({ to, message }) => to === 'dispatcher' && context.jobs.includes((message.job as { id: number })?.id)),
   ),
-  templateVerifier('It has no worker yet: you pick one', (context) => findMatchingEntries('jobDispatched', context).length === 0),
+  templateVerifier(
+    'It has no worker yet: you pick one',
+    (context) => findMatchingEntries('jobDispatched', context).length === 0,
+  ),
   templateVerifier('No worker is free[.]', (context) => {
     const { unfinished: counts = [] } = getProcessState<{ unfinished?: readonly number[] }>('dispatcher', context);
     return counts.every((had, index) => had > 0 || isTakenOut(`worker-${index + 1}`, context));
@@ -231,7 +243,10 @@ const readings: Vocabulary['readings'] = [
 
   // Workers.
   templateVerifier('{who} had nothing to do, and asked the others for jobs', 'jobStolen'),
-  templateVerifier('{who} was busy with {job}(?:, a video)?, and gave away half of the jobs that waited', 'workStarted'),
+  templateVerifier(
+    '{who} was busy with {job}(?:, a video)?, and gave away half of the jobs that waited',
+    'workStarted',
+  ),
   templateVerifier('It had nothing to do, and took the job from {who}', 'jobStolen'),
   templateVerifier(
     '{who} had nothing to do {at}, while {jobs} waited for {other}',
@@ -298,7 +313,10 @@ const readings: Vocabulary['readings'] = [
       ends.filter(({ kind }) => kind === 'workFailed').length >= Number(n)
     );
   }),
-  templateVerifier('{who} failed the job that was sent as a test, and its circuit breaker opened {at}', 'breakerOpened'),
+  templateVerifier(
+    '{who} failed the job that was sent as a test, and its circuit breaker opened {at}',
+    'breakerOpened',
+  ),
   templateVerifier('After {span}, one job is sent as a test', (context, { span }) =>
     matchesDuration(span, (setting('breakerOpenMs', context) as number) * 1_000),
   ),

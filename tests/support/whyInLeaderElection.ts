@@ -1,7 +1,15 @@
 import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { Coordinator, JobBoard, LockService, Storage } from '../../src/worlds/leader-election/protocol/index.ts';
 import { submissionVerifiers } from './whyInWorkQueue.ts';
-import { matchesDuration, getProcessState, findMatchingEntries, templateVerifier, type AnswerContext, type Vocabulary, parseAddresses } from './whyWords.ts';
+import {
+  type AnswerContext,
+  findMatchingEntries,
+  getProcessState,
+  matchesDuration,
+  parseAddresses,
+  templateVerifier,
+  type Vocabulary,
+} from './whyParsing.ts';
 
 /* Verifiers for the sentences of "Why?" answers in the leader election world. */
 
@@ -26,7 +34,9 @@ const isBetween = (
 const getDeliveries = (to: string | undefined, from: string | undefined, context: AnswerContext) =>
   findMatchingEntries('messageDelivered', { ...context, jobs: [] }, { who: to, other: from });
 const token = (who: string | undefined, number: string | undefined, context: AnswerContext): boolean =>
-  findMatchingEntries(['leadershipBegan', 'leaseGranted'], context, { who }).some(({ data }) => data.token === Number(number));
+  findMatchingEntries(['leadershipBegan', 'leaseGranted'], context, { who }).some(
+    ({ data }) => data.token === Number(number),
+  );
 
 const STARTS = ['leadershipBegan', 'resumed', 'started', 'restarted'];
 const ENDS = ['leadershipEnded', 'crashed', 'paused'];
@@ -62,7 +72,8 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(
     '{who} waits until the leader assigns it a job',
     (context, { who }) =>
-      findMatchingEntries(['workStarted', 'workSucceeded'], { ...context, jobs: [] }, { who }).at(-1)?.kind !== 'workStarted',
+      findMatchingEntries(['workStarted', 'workSucceeded'], { ...context, jobs: [] }, { who }).at(-1)?.kind !==
+      'workStarted',
   ),
   // Storage accepts a job shortly before the job board learns of it.
   templateVerifier('Now there are none', (context) =>
@@ -77,7 +88,9 @@ const readings: Vocabulary['readings'] = [
       findMatchingEntries('jobAdded', context, { job }).length > 0,
   ),
   templateVerifier('{who} both assigned {job}', (context, { who, job }) =>
-    parseAddresses(who!, context).every((one) => findMatchingEntries('writeAccepted', context, { job }).some(({ data }) => data.from === one)),
+    parseAddresses(who!, context).every((one) =>
+      findMatchingEntries('writeAccepted', context, { job }).some(({ data }) => data.from === one),
+    ),
   ),
   templateVerifier(
     '{who} stored its result again, because no confirmation came',
@@ -92,7 +105,9 @@ const readings: Vocabulary['readings'] = [
   templateVerifier('{who} has led {at}, with token {n}, and assigns the jobs', (context, groups) =>
     findMatchingEntries('leadershipBegan', context, groups).some(({ data }) => data.token === Number(groups.n)),
   ),
-  templateVerifier('{who} leads[.]', (context, { who }) => parseAddresses(who!, context).every((one) => leads(one, context))),
+  templateVerifier('{who} leads[.]', (context, { who }) =>
+    parseAddresses(who!, context).every((one) => leads(one, context)),
+  ),
   templateVerifier('Nobody leads, so nobody assigns jobs', (context) =>
     context.view.addresses().every((one) => !one.startsWith('coordinator-') || !leads(one, context)),
   ),
@@ -112,18 +127,24 @@ const readings: Vocabulary['readings'] = [
     '{who} has number {n}[.] The lowest number leads: that of {other}',
     (context, { who, n }) => getProcessState<Coordinator>(parseAddresses(who!, context)[0], context).node === Number(n),
   ),
-  templateVerifier('The (?:lease|lock) is free[.] {who} asks for it, and leads if it is the first', (context, { who }) => {
-    const { grant } = getProcessState<LockService>('lock-service', context);
-    return (
-      grant === undefined || grant.holder === parseAddresses(who!, context)[0] || grant.expiryMicros <= context.view.nowMicros
-    );
-  }),
+  templateVerifier(
+    'The (?:lease|lock) is free[.] {who} asks for it, and leads if it is the first',
+    (context, { who }) => {
+      const { grant } = getProcessState<LockService>('lock-service', context);
+      return (
+        grant === undefined ||
+        grant.holder === parseAddresses(who!, context)[0] ||
+        grant.expiryMicros <= context.view.nowMicros
+      );
+    },
+  ),
   templateVerifier('{who} last heard from the leader, {other}, {span} ago', (context, { who, other, span }) =>
     getDeliveries(who, other, context).some(({ atMicros }) => matchesDuration(span, context.view.nowMicros - atMicros)),
   ),
   templateVerifier('{who} has not heard from a leader yet', (context, { who }) =>
     getDeliveries(who, undefined, context).every(
-      ({ data }) => data.from === parseAddresses(who!, context)[0] || (data.message as { kind: string }).kind !== 'heartbeat',
+      ({ data }) =>
+        data.from === parseAddresses(who!, context)[0] || (data.message as { kind: string }).kind !== 'heartbeat',
     ),
   ),
   templateVerifier('Without the lock service, {who} can’t lead', (context, { who }) =>
@@ -188,8 +209,14 @@ const readings: Vocabulary['readings'] = [
     'The others can’t see that: {who} (?:held an election|took over) after {span} without a heartbeat',
     'leaderSuspected',
   ),
-  templateVerifier('The lock service chose {who} {at}, but (?:it had crashed|it was paused|couldn’t reach it)', 'leaseGranted'),
-  templateVerifier('The lock service tells it when {who} is gone', (context, { who }) => parseAddresses(who!, context).length === 1),
+  templateVerifier(
+    'The lock service chose {who} {at}, but (?:it had crashed|it was paused|couldn’t reach it)',
+    'leaseGranted',
+  ),
+  templateVerifier(
+    'The lock service tells it when {who} is gone',
+    (context, { who }) => parseAddresses(who!, context).length === 1,
+  ),
   templateVerifier('Meanwhile {who} took the lead {at}(?:, with token {n})?', (context, groups) =>
     findMatchingEntries('leadershipBegan', context, groups).some(
       ({ data }) => groups.n === undefined || data.token === Number(groups.n),
@@ -218,7 +245,10 @@ const readings: Vocabulary['readings'] = [
     '{who} assigned {job} twice, because it had no answer to its first write',
     (context, { who, job }) => findMatchingEntries('writeAccepted', context, { who, job }).length > 1,
   ),
-  templateVerifier('It accepts only writes under the latest grant', ({ view }) => view.parameters.storageComparesRevision === true),
+  templateVerifier(
+    'It accepts only writes under the latest grant',
+    ({ view }) => view.parameters.storageComparesRevision === true,
+  ),
   templateVerifier(
     '{who} didn’t know that, and went on leading',
     (context, { who }) => findMatchingEntries('leadershipBegan', context, { who }).length > 0,
@@ -246,8 +276,11 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(
     '{at} on, {who} couldn’t renew its lease(?:, but it didn’t step down at the deadline)?',
     (context, { at }) =>
-      findMatchingEntries(['partitioned', 'linkCut', 'crashed', 'paused', 'messageDropped'], { ...context, jobs: [] }, { at })
-        .length > 0,
+      findMatchingEntries(
+        ['partitioned', 'linkCut', 'crashed', 'paused', 'messageDropped'],
+        { ...context, jobs: [] },
+        { at },
+      ).length > 0,
   ),
   templateVerifier('By its own clock, at {n}% speed, it was still valid', ({ entries }, { n }) =>
     entries.some(({ kind, data }) => kind === 'skewed' && Math.round((data.ratePpm as number) / 10_000) === Number(n)),
@@ -271,7 +304,10 @@ const readings: Vocabulary['readings'] = [
     'It compares no tokens, so it accepts the writes of every coordinator',
     ({ view }) => view.parameters.storageChecksTokens !== true,
   ),
-  templateVerifier('It waits for the first write of a leader', (context) => getProcessState<Storage>('storage', context).written === 0),
+  templateVerifier(
+    'It waits for the first write of a leader',
+    (context) => getProcessState<Storage>('storage', context).written === 0,
+  ),
   templateVerifier('Storage accepted a write with the old token {n}', ({ entries }, { n }) =>
     entries.some(({ kind, data }) => kind === 'writeAccepted' && data.token === Number(n)),
   ),

@@ -1,6 +1,15 @@
 import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
-import { canTalk, matchesDuration, getProcessState, findMatchingEntries, templateVerifier, type AnswerContext, type Vocabulary, parseAddresses } from './whyWords.ts';
+import {
+  type AnswerContext,
+  canTalk,
+  findMatchingEntries,
+  getProcessState,
+  matchesDuration,
+  parseAddresses,
+  templateVerifier,
+  type Vocabulary,
+} from './whyParsing.ts';
 
 /* Verifiers for the sentences of "Why?" answers in the replicated queue world. */
 
@@ -60,8 +69,12 @@ const readings: Vocabulary['readings'] = [
       matchesDuration(span, context.view.nowMicros - atMicros),
     ),
   ),
-  templateVerifier('(?:If its timer runs out first|When its timer runs out), {who} asks for votes', (context, { who }) =>
-    parseAddresses(who!, context).every((one) => getProcessState<Server>(one, context).configuration.voters.includes(one)),
+  templateVerifier(
+    '(?:If its timer runs out first|When its timer runs out), {who} asks for votes',
+    (context, { who }) =>
+      parseAddresses(who!, context).every((one) =>
+        getProcessState<Server>(one, context).configuration.voters.includes(one),
+      ),
   ),
   templateVerifier('A heartbeat comes every {span}, and each one restarts the timer', ({ view }, { span }) =>
     matchesDuration(span, (view.parameters.heartbeatIntervalMs as number) * 1_000),
@@ -77,7 +90,9 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier('{who} started {at}, and has not heard from a leader since', ['started', 'restarted']),
   templateVerifier('{who} is not a member of the cluster, and waits until somebody adds it', (context, { who }) =>
-    parseAddresses(who!, context).every((one) => !getProcessState<Server>(one, context).configuration.voters.includes(one)),
+    parseAddresses(who!, context).every(
+      (one) => !getProcessState<Server>(one, context).configuration.voters.includes(one),
+    ),
   ),
 
   // Elections.
@@ -85,7 +100,9 @@ const readings: Vocabulary['readings'] = [
   templateVerifier('{who}’s timer ran out(?: first)?, {span} later', 'electionStarted'),
   templateVerifier('its timer ran out {at}', 'electionStarted'),
   templateVerifier('{who} had been removed from the cluster, so nobody sent it heartbeats', (context, { who }) => {
-    const { voters } = findMatchingEntries('configurationChanged', context).at(-1)!.data as { voters: readonly Address[] };
+    const { voters } = findMatchingEntries('configurationChanged', context).at(-1)!.data as {
+      voters: readonly Address[];
+    };
     return parseAddresses(who!, context).every((one) => !voters.includes(one));
   }),
   templateVerifier(
@@ -93,7 +110,9 @@ const readings: Vocabulary['readings'] = [
     (context, { who }) => findMatchingEntries('electionStarted', context, { who }).length > 0,
   ),
   templateVerifier('{who} had stepped down {at}', 'steppedDown'),
-  templateVerifier('Nobody had won term {n} when {who}’s timer ran out again', (context, { n }) => hasNoWinner(context, n)),
+  templateVerifier('Nobody had won term {n} when {who}’s timer ran out again', (context, { n }) =>
+    hasNoWinner(context, n),
+  ),
   templateVerifier('{who} heard nothing from {other}, the leader, for {span}', (context, { who, other, span }) => {
     const heartbeats = getDeliveries(LEADER_MESSAGES, who, other, context);
     return findMatchingEntries('electionStarted', context, { who }).some((one) =>
@@ -104,7 +123,9 @@ const readings: Vocabulary['readings'] = [
     '{who} had a majority {span} later: its own vote(?: and (?:that|those) of {other})?',
     (context, { who, span, other }) =>
       findMatchingEntries('leaderElected', context, { who }).some((elected) => {
-        const votes = findMatchingEntries('voteGranted', context, { who }).filter((one) => getTerm(one) === getTerm(elected));
+        const votes = findMatchingEntries('voteGranted', context, { who }).filter(
+          (one) => getTerm(one) === getTerm(elected),
+        );
         const began = findMatchingEntries(['electionStarted', 'transferStarted'], context, { who });
         return (
           began.some(({ atMicros }) => matchesDuration(span, elected.atMicros - atMicros)) &&
@@ -117,7 +138,9 @@ const readings: Vocabulary['readings'] = [
     (context, { who, n, at, other }) =>
       findMatchingEntries('leaderElected', context, { who, at }).some((one) => getTerm(one) === Number(n)) &&
       parseAddresses(other!, context).every((voter) =>
-        findMatchingEntries('voteGranted', context, { who }).some((one) => one.address === voter && getTerm(one) === Number(n)),
+        findMatchingEntries('voteGranted', context, { who }).some(
+          (one) => one.address === voter && getTerm(one) === Number(n),
+        ),
       ),
   ),
   templateVerifier(
@@ -157,7 +180,8 @@ const readings: Vocabulary['readings'] = [
   // Leaders that lose their majority.
   templateVerifier(
     '{who}, the leader, was left with {n} of {m} servers: no majority',
-    (context, { who, n, m }) => findMatchingEntries('leaderElected', context, { who }).length > 0 && Number(n) * 2 <= Number(m),
+    (context, { who, n, m }) =>
+      findMatchingEntries('leaderElected', context, { who }).length > 0 && Number(n) * 2 <= Number(m),
   ),
   templateVerifier('{who} had no answers from a majority any more, and stepped down {at}', (context, groups) =>
     findMatchingEntries('steppedDown', context, groups).some(({ data }) => data.because === 'quorumLost'),
@@ -180,8 +204,9 @@ const readings: Vocabulary['readings'] = [
     (context, { who, at, n = '1' }) => {
       const tries = context.entries.filter(({ kind, data }) => kind === 'electionStarted' && data.isPreVote !== true);
       return (
-        tries.filter(({ address, atMicros }) => parseAddresses(who!, context).includes(address) && atMicros > Number(at))
-          .length >= Number(n)
+        tries.filter(
+          ({ address, atMicros }) => parseAddresses(who!, context).includes(address) && atMicros > Number(at),
+        ).length >= Number(n)
       );
     },
   ),
@@ -189,7 +214,9 @@ const readings: Vocabulary['readings'] = [
     '{who} reaches (?:nobody|only {other}), and without a majority it can’t (?:commit anything|make sure that it still leads)',
     (context, { who, other = '' }) => {
       const [server] = parseAddresses(who!, context);
-      return String(getReachableVoters(server!, context).toSorted()) === String(parseAddresses(other, context).toSorted());
+      return (
+        String(getReachableVoters(server!, context).toSorted()) === String(parseAddresses(other, context).toSorted())
+      );
     },
   ),
   templateVerifier('No server reaches another one, and {n} are needed for a majority', (context) =>
@@ -208,8 +235,9 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(
     '{who} reaches no majority, but doesn’t step down: check quorum is off',
     (context, { who }) =>
-      parseAddresses(who!, context).every((one) => getReachableVoters(one, context).length + 1 < getQuorumSize(one, context)) &&
-      context.view.parameters.checkQuorum === false,
+      parseAddresses(who!, context).every(
+        (one) => getReachableVoters(one, context).length + 1 < getQuorumSize(one, context),
+      ) && context.view.parameters.checkQuorum === false,
   ),
   templateVerifier('No server is up', ({ view }) =>
     view.addresses().every((one) => !one.startsWith('server-') || view.process(one)!.status !== 'up'),
@@ -218,11 +246,15 @@ const readings: Vocabulary['readings'] = [
     '{who} (?:leads|was elected for) the newer term {n}, but {other} hasn’t heard of it yet',
     (context, { who, n, other }) =>
       findMatchingEntries('leaderElected', context, { who }).some((one) => getTerm(one) === Number(n)) &&
-      parseAddresses(other!, context).every((one) => getProcessState<Server>(one, context).disk.currentTerm < Number(n)),
+      parseAddresses(other!, context).every(
+        (one) => getProcessState<Server>(one, context).disk.currentTerm < Number(n),
+      ),
   ),
 
-  templateVerifier('{who} has started to change the members before it committed anything in term {n}', (context, { who, n }) =>
-    findMatchingEntries('leaderElected', context, { who }).some((one) => getTerm(one) === Number(n)),
+  templateVerifier(
+    '{who} has started to change the members before it committed anything in term {n}',
+    (context, { who, n }) =>
+      findMatchingEntries('leaderElected', context, { who }).some((one) => getTerm(one) === Number(n)),
   ),
 
   templateVerifier('Nobody else can reach a majority either, so nobody can be elected', (context) =>
@@ -244,7 +276,8 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(
     '{who} leads term {n} and has committed entry {m} of term {term} by counting copies',
     (context, { who, n, m }) =>
-      wasElected(who, n, context) && findMatchingEntries('committed', context, { who }).some((one) => coversIndex(one, m)),
+      wasElected(who, n, context) &&
+      findMatchingEntries('committed', context, { who }).some((one) => coversIndex(one, m)),
   ),
   templateVerifier(
     '{who} leads term {n}, but lacks entry {m} of term {term}, which was committed',
@@ -284,8 +317,10 @@ const readings: Vocabulary['readings'] = [
       parseAddresses(who!, context)[0] === parseAddresses(other!, context)[0],
   ),
 
-  templateVerifier('{who} counted copies of entry {n}, of an older term, and called it committed {at}', (context, { who, n, at }) =>
-    findMatchingEntries('committed', context, { who, at }).some((one) => coversIndex(one, n)),
+  templateVerifier(
+    '{who} counted copies of entry {n}, of an older term, and called it committed {at}',
+    (context, { who, n, at }) =>
+      findMatchingEntries('committed', context, { who, at }).some((one) => coversIndex(one, n)),
   ),
 
   // Requests.
@@ -296,14 +331,17 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier(
     '{who} got its last answer {at}, and has not asked for anything since',
-    (context, { who, at }) => findMatchingEntries('operationReturned', context, { who }).at(-1)!.atMicros === Number(at),
+    (context, { who, at }) =>
+      findMatchingEntries('operationReturned', context, { who }).at(-1)!.atMicros === Number(at),
   ),
   templateVerifier(
     '{who} has not asked for anything yet',
     (context, { who }) => findMatchingEntries('operationReturned', context, { who }).length === 0,
   ),
   templateVerifier('The queue was empty when {who} last asked for a job, {at}', (context, groups) =>
-    findMatchingEntries('operationReturned', context, groups).some(({ data }) => (data.result as { isEmpty?: boolean }).isEmpty),
+    findMatchingEntries('operationReturned', context, groups).some(
+      ({ data }) => (data.result as { isEmpty?: boolean }).isEmpty,
+    ),
   ),
   templateVerifier('Its request (?:is|was still) on its way to {who}', (context, { who }) =>
     context.entries.some(
@@ -332,7 +370,9 @@ const readings: Vocabulary['readings'] = [
     (context, { who }) =>
       context.entries.some(
         (one) =>
-          one.kind === 'messageSent' && parseAddresses(who!, context).includes(one.address) && getMessage(one)?.kind === 'reply',
+          one.kind === 'messageSent' &&
+          parseAddresses(who!, context).includes(one.address) &&
+          getMessage(one)?.kind === 'reply',
       ),
   ),
   templateVerifier('{who} answered, but the reply got lost {at}', (context, { who, at }) =>
@@ -353,7 +393,8 @@ const readings: Vocabulary['readings'] = [
     '{who}(?:, cut off {at},)? answered from (?:its own copy, which was out of date|memory, and still took itself for the leader)',
     (context, { who, at }) =>
       getDeliveries(/^request$/, who, undefined, context).length > 0 &&
-      (at === undefined || findMatchingEntries(['partitioned', 'linkCut', 'crashed', 'paused'], context, { at }).length > 0),
+      (at === undefined ||
+        findMatchingEntries(['partitioned', 'linkCut', 'crashed', 'paused'], context, { at }).length > 0),
   ),
   templateVerifier('[a-z] = {n} had been confirmed before {who} asked', (context, { n, who }) => {
     const wrote = context.entries.find((one) => one.kind === 'operationInvoked' && matchesOperation(n, one))!;

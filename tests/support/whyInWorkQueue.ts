@@ -8,17 +8,17 @@ import type {
   QueueMessage,
 } from '../../src/worlds/work-queue/protocol/index.ts';
 import {
-  matchesJobs,
-  parseTimes,
-  matchesDuration,
-  getProcessState,
+  type AnswerContext,
   findMatchingEntries,
   getEntryJobId,
-  templateVerifier,
-  type AnswerContext,
-  type Vocabulary,
+  getProcessState,
+  matchesDuration,
+  matchesJobs,
   parseAddresses,
-} from './whyWords.ts';
+  parseTimes,
+  templateVerifier,
+  type Vocabulary,
+} from './whyParsing.ts';
 
 /* Verifiers for the sentences of "Why?" answers in the work queue world. */
 
@@ -28,11 +28,14 @@ const getHiddenMessages = (context: AnswerContext): readonly QueueMessage[] =>
   getMessages(context).filter(({ state }) => state !== 'ready');
 const getJobIds = (all: readonly { readonly item: { readonly id: number } }[]): readonly number[] =>
   all.map(({ item }) => item.id);
-const getDeadLetters = (context: AnswerContext) => getProcessState<DeadLetterQueue>('dead-letter-queue', context).letters;
+const getDeadLetters = (context: AnswerContext) =>
+  getProcessState<DeadLetterQueue>('dead-letter-queue', context).letters;
 const getPending = (who: readonly Address[], context: AnswerContext) =>
   who.flatMap((one) => getProcessState<ProducerData>(one, context).pending ?? []);
 const getHeldJobs = (who: string | undefined, context: AnswerContext): readonly number[] =>
-  parseAddresses(who ?? '', context).flatMap((one) => getProcessState<ImageWorker>(one, context).holding?.item.id ?? []);
+  parseAddresses(who ?? '', context).flatMap(
+    (one) => getProcessState<ImageWorker>(one, context).holding?.item.id ?? [],
+  );
 const getState = (who: string | undefined, context: AnswerContext): string =>
   context.view.process(parseAddresses(who!, context)[0]!)!.state;
 
@@ -46,18 +49,22 @@ const getInFlight = (who: string | undefined, context: AnswerContext) =>
   context.view.inFlight().filter(({ to, message }) => {
     const all = [message, ...((message.others as readonly (typeof message)[] | undefined) ?? [])];
     return (
-      parseAddresses(who!, context).includes(to) && all.some(({ item }) => context.jobs.includes((item as { id: number })?.id))
+      parseAddresses(who!, context).includes(to) &&
+      all.some(({ item }) => context.jobs.includes((item as { id: number })?.id))
     );
   });
 
 const readings: Vocabulary['readings'] = [
   // The queue.
   templateVerifier('No job in the queue can be delivered now', (context) => getBroker(context).line.size === 0),
-  templateVerifier('The queue hides {jobs}, which others work on or which failed a short time ago', (context, { jobs }) =>
-    matchesJobs(jobs, getJobIds(getHiddenMessages(context))),
+  templateVerifier(
+    'The queue hides {jobs}, which others work on or which failed a short time ago',
+    (context, { jobs }) => matchesJobs(jobs, getJobIds(getHiddenMessages(context))),
   ),
   templateVerifier('It is empty: no job waits', (context) => getMessages(context).length === 0),
-  templateVerifier('It hides {jobs}(?=[,:])', (context, { jobs }) => matchesJobs(jobs, getJobIds(getMessages(context)))),
+  templateVerifier('It hides {jobs}(?=[,:])', (context, { jobs }) =>
+    matchesJobs(jobs, getJobIds(getMessages(context))),
+  ),
   templateVerifier(
     '(?<=It hides .*){n} (?:is|are) delivered to workers',
     (context, { n }) => getBroker(context).inFlight === Number(n),
@@ -77,10 +84,14 @@ const readings: Vocabulary['readings'] = [
     (context, { span }) =>
       getHiddenMessages(context).some(({ messageId, item }) => {
         const timer = context.view.process('broker')!.timers.find(({ name }) => name === `hidden:${messageId}`);
-        return context.jobs.includes(item.id) && timer && matchesDuration(span, timer.dueMicros - context.view.nowMicros);
+        return (
+          context.jobs.includes(item.id) && timer && matchesDuration(span, timer.dueMicros - context.view.nowMicros)
+        );
       }),
   ),
-  templateVerifier('Only the queue has it', (context) => getJobIds(getMessages(context)).some((id) => context.jobs.includes(id))),
+  templateVerifier('Only the queue has it', (context) =>
+    getJobIds(getMessages(context)).some((id) => context.jobs.includes(id)),
+  ),
   templateVerifier('{job} is in the same FIFO group, and has to leave the queue first', (context, { job }) => {
     const groups = context.view.parameters.fifoGroups as number;
     return (
@@ -103,15 +114,22 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier('The queue had deleted it already, and nobody tries again', 'itemDeleted'),
   templateVerifier('{job} was in the queue for {span}, and the queue keeps none longer than that', 'itemExpired'),
-  templateVerifier('The dead-letter queue threw {job} away, because it was older than the retention period', 'letterExpired'),
+  templateVerifier(
+    'The dead-letter queue threw {job} away, because it was older than the retention period',
+    'letterExpired',
+  ),
   templateVerifier(
     'The queue delivered it to {who} {at}, and it has not arrived yet',
     (context, groups) =>
       findMatchingEntries('itemDelivered', context, groups).length > 0 && getInFlight(groups.who, context).length > 0,
   ),
   templateVerifier('The queue sent it to {who}, but the message got lost {at}', 'messageDropped'),
-  templateVerifier('Its message is on its way to {who}', (context, { who }) => getInFlight(who, context).some(({ held }) => !held)),
-  templateVerifier('Its message has arrived at {who}', (context, { who }) => getInFlight(who, context).some(({ held }) => held)),
+  templateVerifier('Its message is on its way to {who}', (context, { who }) =>
+    getInFlight(who, context).some(({ held }) => !held),
+  ),
+  templateVerifier('Its message has arrived at {who}', (context, { who }) =>
+    getInFlight(who, context).some(({ held }) => held),
+  ),
   templateVerifier('(?:Its message|The answer) got lost {at}', (context, { at }) =>
     context.entries.some(({ kind, atMicros }) => kind === 'messageDropped' && atMicros === Number(at)),
   ),
@@ -124,8 +142,12 @@ const readings: Vocabulary['readings'] = [
     ]!;
     return getHeldJobs(who, context).includes(Number(job)) && state.test(getState(who, context));
   }),
-  templateVerifier('{who} is busy with {jobs}', (context, { who, jobs }) => matchesJobs(jobs, getHeldJobs(who, context))),
-  templateVerifier('{who} asks the queue for its next job', (context, { who }) => /asking/.test(getState(who, context))),
+  templateVerifier('{who} is busy with {jobs}', (context, { who, jobs }) =>
+    matchesJobs(jobs, getHeldJobs(who, context)),
+  ),
+  templateVerifier('{who} asks the queue for its next job', (context, { who }) =>
+    /asking/.test(getState(who, context)),
+  ),
   templateVerifier('{who} has asked for a job, but none can be delivered', (context, { who }) =>
     getBroker(context).waiters.some(({ from }) => parseAddresses(who!, context).includes(from)),
   ),
@@ -145,7 +167,10 @@ const readings: Vocabulary['readings'] = [
   }),
   templateVerifier('{who} has done it, (?:and is telling the queue|but the queue has not heard so)', 'workFinished'),
   templateVerifier('{who} has failed it, (?:and is telling the queue|but the queue has not heard so)', 'workFailed'),
-  templateVerifier('{who} did not expect it, (?:and is telling the queue|but the queue has not heard so)', 'deliveryIgnored'),
+  templateVerifier(
+    '{who} did not expect it, (?:and is telling the queue|but the queue has not heard so)',
+    'deliveryIgnored',
+  ),
   templateVerifier('There are no workers', ({ view }) => view.addresses().every((one) => !one.startsWith('worker-'))),
   templateVerifier('A worker will ask for it in a moment', ({ view }) =>
     view.addresses().some((one) => one.startsWith('worker-') && view.process(one)!.status === 'up'),
@@ -186,7 +211,9 @@ const readings: Vocabulary['readings'] = [
     (context, groups) => findMatchingEntries('itemCreated', context, groups)[0]!.data.poison === true,
   ),
   templateVerifier('it has failed {times}, and is tried again and again', (context, { times }) =>
-    context.jobs.some((id) => findMatchingEntries('workFailed', context, { job: String(id) }).length === parseTimes(times)),
+    context.jobs.some(
+      (id) => findMatchingEntries('workFailed', context, { job: String(id) }).length === parseTimes(times),
+    ),
   ),
   templateVerifier('The reason: {words}[.]', 'workFailed'),
   templateVerifier('{who} gave up after attempt {n}, {at}', (context, groups) =>
@@ -198,8 +225,8 @@ const readings: Vocabulary['readings'] = [
     findMatchingEntries('itemDeadLettered', context, { job }).some(
       ({ data }) =>
         data.receives === parseTimes(times) &&
-        findMatchingEntries('itemDelivered', context, { job }).filter((one) => one.data.messageId === data.messageId).length ===
-          parseTimes(times) &&
+        findMatchingEntries('itemDelivered', context, { job }).filter((one) => one.data.messageId === data.messageId)
+          .length === parseTimes(times) &&
         Number(n) <= parseTimes(times),
     ),
   ),
@@ -214,16 +241,21 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(
     'The queue deleted {job} for {who}, which no longer has it',
     (context, { who, job }) =>
-      findMatchingEntries('itemDeleted', context, { who, job }).length > 0 && !getHeldJobs(who, context).includes(Number(job)),
+      findMatchingEntries('itemDeleted', context, { who, job }).length > 0 &&
+      !getHeldJobs(who, context).includes(Number(job)),
   ),
-  templateVerifier('{who} dropped {job}, because the queue did not confirm that it had deleted it', 'deliveryAbandoned'),
+  templateVerifier(
+    '{who} dropped {job}, because the queue did not confirm that it had deleted it',
+    'deliveryAbandoned',
+  ),
   templateVerifier('The disk of {who} was wiped, and {job} was stored only there', 'diskWiped'),
 
   // Duplicates.
   templateVerifier(
     'So {who} got it (?:again|as well), and both results were stored',
     (context, groups) =>
-      findMatchingEntries('itemDelivered', context, groups).length > 0 && findMatchingEntries('effectApplied', context).length > 1,
+      findMatchingEntries('itemDelivered', context, groups).length > 0 &&
+      findMatchingEntries('effectApplied', context).length > 1,
   ),
   templateVerifier(
     '{who} (?:needed {span} for|had not finished) {job}, but the queue hid it for only {length}',
@@ -233,29 +265,40 @@ const readings: Vocabulary['readings'] = [
       const settled = findMatchingEntries(['workFinished', 'workFailed'], context, { who, job });
       const hidden = findMatchingEntries(['itemDelivered', 'visibilityChanged'], context, { job });
       return (
-        (span === undefined || given.some((from) => settled.some((to) => matchesDuration(span, to.atMicros - from.atMicros)))) &&
+        (span === undefined ||
+          given.some((from) => settled.some((to) => matchesDuration(span, to.atMicros - from.atMicros)))) &&
         findMatchingEntries('visibilityExpired', context, { job }).some((to) =>
           hidden.some((from) => matchesDuration(length, to.atMicros - from.atMicros)),
         )
       );
     },
   ),
-  templateVerifier('{who} had finished with {job}, but the queue did not hear of it in time', (context, { who, job }) => {
-    const settled = findMatchingEntries(['workFinished', 'workFailed'], context, { who, job });
-    return findMatchingEntries('visibilityExpired', context, { who, job }).some(({ id }) => settled.some((one) => one.id < id));
-  }),
+  templateVerifier(
+    '{who} had finished with {job}, but the queue did not hear of it in time',
+    (context, { who, job }) => {
+      const settled = findMatchingEntries(['workFinished', 'workFailed'], context, { who, job });
+      return findMatchingEntries('visibilityExpired', context, { who, job }).some(({ id }) =>
+        settled.some((one) => one.id < id),
+      );
+    },
+  ),
   templateVerifier('{job} did not reach {who} in time', 'visibilityExpired'),
   templateVerifier(
     '{who}, which had job {n}, ',
     (context, { who, n }) => findMatchingEntries('itemDelivered', context, { who, job: n }).length > 0,
   ),
-  templateVerifier('{who} took {n} jobs at once {at}, and began {job} {span} later', (context, { who, n, at, job, span }) => {
-    const given = context.entries.filter((one) => one.kind === 'itemDelivered' && one.atMicros === Number(at));
-    return (
-      given.filter(({ data }) => data.to === parseAddresses(who!, context)[0]).length === Number(n) &&
-      findMatchingEntries('workStarted', context, { who, job }).some(({ atMicros }) => matchesDuration(span, atMicros - Number(at)))
-    );
-  }),
+  templateVerifier(
+    '{who} took {n} jobs at once {at}, and began {job} {span} later',
+    (context, { who, n, at, job, span }) => {
+      const given = context.entries.filter((one) => one.kind === 'itemDelivered' && one.atMicros === Number(at));
+      return (
+        given.filter(({ data }) => data.to === parseAddresses(who!, context)[0]).length === Number(n) &&
+        findMatchingEntries('workStarted', context, { who, job }).some(({ atMicros }) =>
+          matchesDuration(span, atMicros - Number(at)),
+        )
+      );
+    },
+  ),
   templateVerifier('{who} gave {job} back to the queue: {words}[.]', 'itemReleased'),
   templateVerifier('{job} was sent back from the dead-letter queue {at}', 'itemEnqueued'),
   templateVerifier(
@@ -332,21 +375,27 @@ export const submissionVerifiers: Vocabulary['readings'] = [
   templateVerifier('{other} has not confirmed yet that it has {jobs}', (context, { jobs }) =>
     matchesJobs(jobs, getJobIds(getPending(context.asked, context))),
   ),
-  templateVerifier('{who} has waited for {span} for {other} to confirm that it has the job', (context, { who, span }) => {
-    const created = findMatchingEntries('itemCreated', context, { who });
-    return created.some(
-      (one) =>
-        matchesDuration(span, context.view.nowMicros - one.atMicros) &&
-        getJobIds(getPending(parseAddresses(who!, context), context)).includes(getEntryJobId(one)),
-    );
-  }),
+  templateVerifier(
+    '{who} has waited for {span} for {other} to confirm that it has the job',
+    (context, { who, span }) => {
+      const created = findMatchingEntries('itemCreated', context, { who });
+      return created.some(
+        (one) =>
+          matchesDuration(span, context.view.nowMicros - one.atMicros) &&
+          getJobIds(getPending(parseAddresses(who!, context), context)).includes(getEntryJobId(one)),
+      );
+    },
+  ),
   templateVerifier('{who} was full {at}, and refused it', 'itemRefused'),
   templateVerifier('(?<=refused it[.] ){who} submits it again', (context, { who }) =>
     getPending(parseAddresses(who!, context), context).some(
       ({ item, tries }) => context.jobs.includes(item.id) && tries < getMaxSubmitAttempts(context),
     ),
   ),
-  templateVerifier('{who} did not have the job yet', (context) => findMatchingEntries(['itemEnqueued', 'jobAdded'], context).length === 0),
+  templateVerifier(
+    '{who} did not have the job yet',
+    (context) => findMatchingEntries(['itemEnqueued', 'jobAdded'], context).length === 0,
+  ),
   templateVerifier('{who} gave up submitting it {at}: {words}[.]', 'submissionFailed'),
 ];
 

@@ -2,10 +2,10 @@ import { explain } from '../../src/analysis/explain.ts';
 import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
 import type { Thing } from '../../src/narration/why.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { playUserStory, type UserStory } from './peopleAct.ts';
-import { remedyHelps } from './whyCures.ts';
-import { findFalseClaims, findOmissions } from './whyReadings.ts';
-import { type RunSoFar, runUpTo } from './whyWords.ts';
+import { playUserStory, type UserStory } from './userStories.ts';
+import { type RunSoFar, runUpTo } from './whyParsing.ts';
+import { remedyHelps } from './whyRemedies.ts';
+import { findFalseClaims, findOmissions } from './whyVerifiers.ts';
 
 /**
  * The subjects that a user can ask about at one instant. `isDear` marks those for which the expensive remedy search

@@ -20,7 +20,10 @@ export type ChaosOptions = {
 };
 
 /** Generates a run's parameters and about twenty actions. These draws are independent of the run's own. */
-export function createChaosScenario(seed: number, { fixed = {}, wipes = false, actions = 22 }: ChaosOptions = {}): ChaosScenario {
+export function createChaosScenario(
+  seed: number,
+  { fixed = {}, wipes = false, actions = 22 }: ChaosOptions = {},
+): ChaosScenario {
   let counter = 0;
   const random = () => draw(seed, 'chaos', counter++);
   const pick = <T>(...choices: readonly T[]): T => choices[Math.floor(random() * choices.length)]!;

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { MenuButton, placeDocked, placeBeside, type Side } from '../../src/ui/index.ts';
+import { MenuButton, placeBeside, placeDocked, type Side } from '../../src/ui/index.ts';
 
 function items(onSelect = vi.fn()) {
   return [

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NumberField, Slider, type SliderProps } from '../../src/ui/index.ts';
-import { valueToPosition, type Range, SLIDER_POSITIONS, stepFrom, positionToValue } from '../../src/ui/sliderScale.ts';
+import { positionToValue, type Range, SLIDER_POSITIONS, stepFrom, valueToPosition } from '../../src/ui/sliderScale.ts';
 
 /** A parent that updates only on commit, as the panels do. */
 function ControlledSlider(props: Partial<SliderProps> & { readonly onCommit?: (value: number) => void }) {

@@ -3,8 +3,8 @@ import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import type { ScenarioEntry, SideName } from '../../src/simulation/scenarios/types.ts';
 import { failoverRangesSeconds } from '../../src/worlds/leader-election/library/defaults.ts';
 import { library } from '../../src/worlds/released.ts';
+import { CheckedRun } from '../support/checkedRun.ts';
 import { DistributionRun, set } from '../support/distribution.ts';
-import { CheckedRun } from '../support/watchedRun.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 
 describe('outcomes quoted in questions and answers', () => {

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { findPreset, findWorld } from '../../src/simulation/scenarios/catalogue.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import { getWorldIdFromInput } from '../../src/worlds/inputWorld.ts';
-import { resolveWorldId } from '../../src/worlds/namedWorld.ts';
-import { catalogueLoaders } from '../../src/worlds/parts.ts';
+import { catalogueLoaders } from '../../src/worlds/loaders.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { worldIndex, getWorldIdOfPreset } from '../../src/worlds/worldIndex.ts';
+import { resolveWorldId } from '../../src/worlds/resolveWorldId.ts';
+import { getWorldIdOfPreset, worldIndex } from '../../src/worlds/worldIndex.ts';
 
 describe('before a world is loaded', () => {
   test('its title and the ids of its scenarios are known, in the order of the library', () => {

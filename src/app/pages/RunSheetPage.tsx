@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { commonContingencies, offlineTips, preparationSteps } from '../../curriculum/facilitating.ts';
 import type { DiscussionQuestion, Lesson, RunSheet, RunSheetRow } from '../../curriculum/lesson.ts';
-import { LessonQrDialog } from '../../features/share/RoomCode.tsx';
+import { LessonQrDialog } from '../../features/share/LessonQrDialog.tsx';
 import { usePreset } from '../../state/useCatalogue.ts';
 import { Button, cx, Lazy, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';

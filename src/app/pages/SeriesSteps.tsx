@@ -66,7 +66,11 @@ function RecorderButtons() {
     );
   return (
     <span className={styles.buttons}>
-      <Button size="small" icon={<DownloadIcon />} onClick={() => saveFile('Recording.cs', recorderSource, 'text/plain')}>
+      <Button
+        size="small"
+        icon={<DownloadIcon />}
+        onClick={() => saveFile('Recording.cs', recorderSource, 'text/plain')}
+      >
         Save Recording.cs
       </Button>
       <Button size="small" onClick={copy}>

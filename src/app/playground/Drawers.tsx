@@ -5,7 +5,7 @@ import { type Drawer, getDrawers } from '../../features/panels/drawers.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { DrawerId } from '../../features/panels/registry.tsx';
 import { useSession } from '../../features/panels/useSession.ts';
-import { CheckIcon, cx, isUnhandledEscape, isTyping } from '../../ui/index.ts';
+import { CheckIcon, cx, isTyping, isUnhandledEscape } from '../../ui/index.ts';
 import styles from './Drawers.module.css';
 import { BookIcon, ChartIcon, ListIcon, SlidersIcon, StackIcon } from './drawerIcons.tsx';
 

@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react';
 import { SessionContext } from '../../features/panels/useSession.ts';
-import { createSession, type Session, afterSeek } from '../../playback/session.ts';
+import { afterSeek, createSession, type Session } from '../../playback/session.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
@@ -18,24 +18,24 @@ import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
-import { toLessonLink } from '../../state/address.ts';
+import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { isUnanswered } from '../../state/bets.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
-import { getHistoryEntryId, getSavedViewMs } from '../../state/entries.ts';
-import type { UrlContext } from '../../state/keeping.ts';
-import { parseLessonQuery, validateLessonQuery, type OpenLesson } from '../../state/lessonOf.ts';
+import { getHistoryEntryId, getSavedViewMs } from '../../state/historyEntries.ts';
+import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
+import { toLessonLink } from '../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { getMissingSelectionNotice } from '../../state/notOnStage.ts';
-import { openLink } from '../../state/opening.ts';
+import { getMissingSelectionNotice } from '../../state/missingSelection.ts';
+import { openLink } from '../../state/openLink.ts';
 import { queryToLink } from '../../state/queryLink.ts';
-import { autoplayRequest } from '../../state/starting.ts';
-import { loadUndoHistory } from '../../state/steps.ts';
+import { loadUndoHistory } from '../../state/undoStorage.ts';
+import type { UrlContext } from '../../state/urlSync.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
 import { ErrorBoundary, Lazy, lazyComponent } from '../../ui/index.ts';
-import { lessonDefaults } from '../../worlds/openings.prepared.ts';
-import { StartupError } from './CantStart.tsx';
+import { lessonDefaults } from '../../worlds/lessonDefaults.prepared.ts';
 import { PlaygroundLayout, type PlaygroundLayoutProps } from './PlaygroundLayout.tsx';
+import { StartupError } from './StartupError.tsx';
 
 // Lazy, because it imports every world to suggest a scenario.
 const BadLink = lazyComponent('what is wrong with this link', () => import('../../features/share/BadLink.tsx'));

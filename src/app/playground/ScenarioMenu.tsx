@@ -1,20 +1,20 @@
 import { useState } from 'react';
-import { openRemarkEditor } from '../../features/authoring/writing.ts';
+import { openRemarkEditor } from '../../features/authoring/remarks.ts';
 import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import { areComparable, sideBySide } from '../../simulation/scenarios/sideBySide.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { createLink } from '../../state/address.ts';
+import { getPermanentUrl, type LiveHost } from '../../state/absoluteUrl.ts';
 import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
-import { isRound } from '../../state/isRound.ts';
+import { isRound } from '../../state/gameRound.ts';
+import { createLink } from '../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
+import { getPairedScenarios } from '../../state/pairedScenarios.ts';
 import { getRepositoryLinks } from '../../state/repository.ts';
-import { getPairedScenarios } from '../../state/twins.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { getPermanentUrl, type LiveHost } from '../../state/wholeAddress.ts';
 import { Menu, type MenuItem, type MenuProps } from '../../ui/index.ts';
 import { isListed } from '../../worlds/worldIndex.ts';
-import { areSingleKeysEnabled, setSingleKeysEnabled } from './useKeys.ts';
+import { areSingleKeysEnabled, setSingleKeysEnabled } from './useKeyboardShortcuts.ts';
 
 export type ScenarioMenuProps = {
   readonly menu: Omit<MenuProps, 'items'>;

@@ -8,12 +8,12 @@ import type { Session } from '../../playback/session.ts';
 import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
 import type { SideName } from '../../simulation/scenarios/types.ts';
 import { lazyComponent, useIsPhone } from '../../ui/index.ts';
-import type { ComparisonViewProps } from './compare/Sides.tsx';
-import { useFontScale } from './size.ts';
+import type { ComparisonViewProps } from './compare/ComparisonView.tsx';
 import { STAGE_COMPONENTS } from './stageViews.ts';
+import { useFontScale } from './useFontScale.ts';
 import type { Mode } from './useMode.ts';
 
-const Sides = lazyComponent<ComparisonViewProps>('both stages', () => import('./compare/Sides.tsx'));
+const Sides = lazyComponent<ComparisonViewProps>('both stages', () => import('./compare/ComparisonView.tsx'));
 
 /** The heights of the overlay's top and bottom rows before scaling. The picture stays clear of them. */
 const ACTIONS_HEIGHT_PX = 52;

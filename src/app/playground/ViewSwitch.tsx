@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
 import { MenuButton, MessagesIcon, PictureIcon, Segmented, StatesIcon } from '../../ui/index.ts';
-import styles from './Bar.module.css';
+import styles from './TopBar.module.css';
 
 type ViewOption = {
   readonly label: string;

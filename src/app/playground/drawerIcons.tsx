@@ -1,4 +1,4 @@
-import { createIcon } from '../../ui/drawIcon.tsx';
+import { createIcon } from '../../ui/createIcon.tsx';
 
 /* Separate from the other icons, to keep them out of the front page's chunk. */
 

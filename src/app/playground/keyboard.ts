@@ -1,9 +1,9 @@
 import { tapNthNode } from '../../features/panels/actions.ts';
 import { isEditingRemark } from '../../features/panels/remarkStore.ts';
 import { matchShortcut } from '../../features/panels/shortcuts.ts';
-import { getDefaultWhySubject } from '../../features/panels/thingNow.ts';
 import { runTransportShortcut } from '../../features/panels/transportKeys.ts';
 import { askWhy } from '../../features/panels/whyStore.ts';
+import { getDefaultWhySubject } from '../../features/panels/whySubject.ts';
 import type { Session } from '../../playback/session.ts';
 
 /** The playground's keyboard commands other than the transport's. */
@@ -22,7 +22,12 @@ export type KeyboardCommands = {
 const NOTHING_TO_EXPLAIN = 'Nothing is wrong here. Select a worker, a server or a job to ask about it.';
 
 /** Runs the shortcut for a key event, and prevents the browser's default action. */
-export function handleShortcut(event: KeyboardEvent, session: Session, commands: KeyboardCommands, singleKeys: boolean): void {
+export function handleShortcut(
+  event: KeyboardEvent,
+  session: Session,
+  commands: KeyboardCommands,
+  singleKeys: boolean,
+): void {
   if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
   const id = matchShortcut(event, singleKeys);
   // While the user edits a remark, letter keys must not act on the run.

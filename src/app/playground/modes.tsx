@@ -3,7 +3,7 @@ import type { GameProps } from '../../features/game/Game.tsx';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import { Transport } from '../../features/panels/Transport/index.ts';
 import { useSession } from '../../features/panels/useSession.ts';
-import { isRoundOver } from '../../state/isRound.ts';
+import { isRoundOver } from '../../state/gameRound.ts';
 import { useFollowing, useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, lazyComponent } from '../../ui/index.ts';
 import styles from './PlaygroundLayout.module.css';

@@ -2,7 +2,7 @@ import { type RefObject, useCallback, useMemo } from 'react';
 import { useSession } from '../../features/panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import type { ShareDialogHandle } from './ShareDialogHost.tsx';
-import { useKeyboardShortcuts } from './useKeys.ts';
+import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 import type { Mode } from './useMode.ts';
 
 type CommandOptions = {

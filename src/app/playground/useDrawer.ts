@@ -3,7 +3,7 @@ import { setOpenDrawer, useOpenDrawer } from '../../features/panels/drawerStore.
 import { findDrawerOfPanel } from '../../features/panels/drawers.ts';
 import { useHindsightQuery } from '../../features/panels/Hindsight/hindsightStore.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
-import type { OpenLesson } from '../../state/lessonOf.ts';
+import type { OpenLesson } from '../../state/lessonQuery.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { useIsPhone } from '../../ui/index.ts';
 

@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react';
 import { useSession } from '../../features/panels/useSession.ts';
 import { isOnCall } from '../../simulation/scenarios/onCall.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { isRound } from '../../state/isRound.ts';
+import { isRound } from '../../state/gameRound.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 
 /** Each mode has a component in `modes.tsx`. */

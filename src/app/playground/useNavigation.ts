@@ -5,12 +5,12 @@ import type { Micros } from '../../simulation/kernel/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { toLessonLink, createLink } from '../../state/address.ts';
 import { isUnanswered } from '../../state/bets.ts';
-import { getHistoryEntryId } from '../../state/entries.ts';
-import type { UrlContext } from '../../state/keeping.ts';
-import type { OpenLesson } from '../../state/lessonOf.ts';
+import { getHistoryEntryId } from '../../state/historyEntries.ts';
+import type { OpenLesson } from '../../state/lessonQuery.ts';
+import { createLink, toLessonLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
+import type { UrlContext } from '../../state/urlSync.ts';
 
 /** Opens scenarios and stages of the lesson. Each adds an entry to the browser's history. */
 export function useNavigation(

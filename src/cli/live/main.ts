@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { networkInterfaces, release } from 'node:os';
 import process from 'node:process';
 import { renderUnicodeCompact } from 'uqr';
-import { parseIntegerOption, parseCommandArgs } from '../options.ts';
+import { parseCommandArgs, parseIntegerOption } from '../options.ts';
 import { rankAddresses } from './addresses.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';

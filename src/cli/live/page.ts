@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import process from 'node:process';
 import sirv from 'sirv';
-import { parseIntegerOption, parseCommandArgs } from '../options.ts';
+import { parseCommandArgs, parseIntegerOption } from '../options.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
 import { toSiteBaseUrl } from './site.ts';

@@ -4,10 +4,17 @@ import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import type { LiveSession, Role } from '../../live-protocol/liveSession.ts';
 import { LiveSessionRegistry } from '../../live-protocol/liveSessionRegistry.ts';
 import { parseParticipantUpdate, parsePresenterUpdate, parseRemoteAction } from '../../live-protocol/messages.ts';
-import { SERVER_FULL_MESSAGE, createMultiSessionFileHandler, createSingleSessionFileHandler } from './files.ts';
-import { isAllowedHost, getRequestKey, deriveSessionName, deriveNotesKey, getKeyFingerprint, getRoleForKey } from './guards.ts';
-import { streamUpdates } from './news.ts';
-import { sendJson, sendError, readRequestBody } from './replies.ts';
+import {
+  deriveNotesKey,
+  deriveSessionName,
+  getKeyFingerprint,
+  getRequestKey,
+  getRoleForKey,
+  isAllowedHost,
+} from './guards.ts';
+import { readRequestBody, sendError, sendJson } from './http.ts';
+import { createMultiSessionFileHandler, createSingleSessionFileHandler, SERVER_FULL_MESSAGE } from './staticFiles.ts';
+import { streamUpdates } from './updateStream.ts';
 
 const TICK_INTERVAL_MS = 200;
 
@@ -63,11 +70,17 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     if (method !== expected) return sendError(response, 405, `Expected ${expected}.`);
     const role = getRoleForKey(key, name);
     const session = findOrCreateSession(name, role, key);
-    if (session === undefined) return sendError(response, 503, role === 'wall' ? SERVER_FULL_MESSAGE : 'Its wall is not here now.');
+    if (session === undefined)
+      return sendError(response, 503, role === 'wall' ? SERVER_FULL_MESSAGE : 'Its wall is not here now.');
     if (verb === 'news') {
       if (role !== 'wall' && !hasFirstParticipant) promoteWorkingUrl(session, headers.host!);
       const isKnown = () => sessions.find(name) === session;
-      return streamUpdates(session, request, response, { role, id: getKeyFingerprint(key), query: searchParams, isKnown });
+      return streamUpdates(session, request, response, {
+        role,
+        id: getKeyFingerprint(key),
+        query: searchParams,
+        isKnown,
+      });
     }
     if (verb === 'lead' && role !== 'wall') return sendError(response, 403, 'Only the trainer can lead.');
     if (verb === 'steer' && role !== 'notes') return sendError(response, 403, 'Only the trainer’s phone can do that.');

@@ -1,8 +1,8 @@
 import { relative, resolve } from 'node:path';
 import process from 'node:process';
-import { type LogFileResult, readWatchedFile } from '../foundLog.ts';
 import { LogFolder } from '../logFolder.ts';
-import { parseIntegerOption, parseCommandArgs } from '../options.ts';
+import { parseCommandArgs, parseIntegerOption } from '../options.ts';
+import { type LogFileResult, readWatchedFile } from '../watchedFile.ts';
 import { openInBrowser } from './browser.ts';
 import { listen } from './listen.ts';
 import { toSiteBaseUrl } from './site.ts';

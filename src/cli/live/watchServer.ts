@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { isIndexPath, createPageHandlers } from './files.ts';
-import { isAllowedHost, getRequestKey } from './guards.ts';
-import { sendError } from './replies.ts';
+import { getRequestKey, isAllowedHost } from './guards.ts';
+import { sendError } from './http.ts';
+import { createPageHandlers, isIndexPath } from './staticFiles.ts';
 
 const LONG_POLL_TIMEOUT_MS = 25_000;
 
@@ -52,11 +52,13 @@ export function createWatchServer({ page, site, keepsNames }: WatchOptions): Wat
 
   const server = createServer((request, response) => {
     const { headers, method, url = '/' } = request;
-    if (!isAllowedHost(headers.host, undefined)) return sendError(response, 421, 'This server is not known by that name.');
+    if (!isAllowedHost(headers.host, undefined))
+      return sendError(response, 421, 'This server is not known by that name.');
     const [path = '', query] = url.split('?');
     if (isIndexPath(path)) return answerIndex(response, keepsNames ? 'folder-with-names' : 'folder');
     if (path !== '/watch/log') return answerOther(path, request, response);
-    if (getRequestKey(headers, undefined) === undefined) return sendError(response, 403, 'Only the page of this server may ask.');
+    if (getRequestKey(headers, undefined) === undefined)
+      return sendError(response, 403, 'Only the page of this server may ask.');
     if (method !== 'GET') return sendError(response, 405, 'Expected GET.');
     handleLogRequest(request, response, new URLSearchParams(query).get('had'));
   });

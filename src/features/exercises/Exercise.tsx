@@ -2,12 +2,12 @@ import { useContext } from 'react';
 import type { Challenge } from '../../curriculum/challenge.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import { exercises } from '../../worlds/exercises.ts';
-import { getGoalPreset, useChallengeSettings } from '../lessons/chosen.ts';
-import { ChallengeSettings } from '../lessons/parts/Choose.tsx';
-import { Collapsible, ExpandedContext } from '../lessons/parts/Folded.tsx';
-import type { ExerciseProps } from '../lessons/room.ts';
-import { CodeExercise, type CodeExerciseProps } from './Build.tsx';
-import { MultipleChoice } from './Four.tsx';
+import { getGoalPreset, useChallengeSettings } from '../lessons/challengeSettings.ts';
+import type { ExerciseProps } from '../lessons/lessonContext.ts';
+import { ChallengeSettings } from '../lessons/parts/ChallengeSettings.tsx';
+import { Collapsible, ExpandedContext } from '../lessons/parts/Collapsible.tsx';
+import { CodeExercise, type CodeExerciseProps } from './CodeExercise.tsx';
+import { MultipleChoice } from './MultipleChoice.tsx';
 
 /** A coding exercise, or its multiple-choice version on a phone. */
 export default function Exercise({ id, challenge, children }: ExerciseProps) {
@@ -40,5 +40,7 @@ function CodeExerciseFromSliders({
 }: Pick<CodeExerciseProps, 'exercise' | 'sliders'> & { readonly challenge: Challenge }) {
   const chosen = useChallengeSettings(challenge);
   const { parameters } = getGoalPreset(challenge.goals[0]!);
-  return <CodeExercise exercise={exercise} starter={exercise.ruleOf!({ ...parameters, ...chosen })} sliders={sliders} />;
+  return (
+    <CodeExercise exercise={exercise} starter={exercise.ruleOf!({ ...parameters, ...chosen })} sliders={sliders} />
+  );
 }

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { Button, lazyComponent } from '../../ui/index.ts';
 import type { Exercise, Hint } from '../../worlds/exercise.ts';
-import styles from './Build.module.css';
-import type { CodeEditorProps } from './Editor.tsx';
-import { renderInlineCode } from './inCode.tsx';
+import type { CodeEditorProps } from './CodeEditor.tsx';
+import styles from './CodeExercise.module.css';
+import { renderInlineCode } from './inlineCode.tsx';
 
-const Editor = lazyComponent<CodeEditorProps>('the editor', () => import('./Editor.tsx'));
+const Editor = lazyComponent<CodeEditorProps>('the editor', () => import('./CodeEditor.tsx'));
 
 /** After this long, the solution is offered even if hints remain. */
 const SOLUTION_DELAY_MS = 5 * 60_000;

@@ -1,15 +1,25 @@
 import { lazyComponent } from '../../ui/index.ts';
-import { AnalysisButton } from '../lessons/parts/Ask.tsx';
+import type { CardParts, ExerciseProps } from '../lessons/lessonContext.ts';
+import { AnalysisButton } from '../lessons/parts/AnalysisButton.tsx';
 import { Guess, GuessAgain } from '../lessons/parts/Guess.tsx';
-import { SeedSweep } from '../lessons/parts/Hundred.tsx';
-import { OpenRunButton } from '../lessons/parts/Open.tsx';
-import type { CardParts, ExerciseProps } from '../lessons/room.ts';
-import { LadderTable } from './Ladder.tsx';
-import { PolicyTable } from './Policies.tsx';
+import { OpenRunButton } from '../lessons/parts/OpenRunButton.tsx';
+import { SeedSweep } from '../lessons/parts/SeedSweep.tsx';
+import { LadderTable } from './LadderTable.tsx';
+import { PolicyTable } from './PolicyTable.tsx';
 
 /** One lazy chunk holds the exercises of all lessons. */
 const Exercise = lazyComponent<ExerciseProps>('the exercise', () => import('./Exercise.tsx'));
-const Attack = lazyComponent<{ readonly exercise: string }>('the exercise', () => import('./AttackWritten.tsx'));
+const Attack = lazyComponent<{ readonly exercise: string }>('the exercise', () => import('./SavedRuleStressTest.tsx'));
 
 /** The components for the interactive parts of a lesson card. */
-export const lessonParts: CardParts = { Open: OpenRunButton, Ask: AnalysisButton, Guess, GuessAgain, Exercise, Attack, Hundred: SeedSweep, Ladder: LadderTable, Policies: PolicyTable };
+export const lessonParts: CardParts = {
+  Open: OpenRunButton,
+  Ask: AnalysisButton,
+  Guess,
+  GuessAgain,
+  Exercise,
+  Attack,
+  Hundred: SeedSweep,
+  Ladder: LadderTable,
+  Policies: PolicyTable,
+};

@@ -2,14 +2,21 @@ import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
 import { isOnCall } from '../../simulation/scenarios/onCall.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { markAnswered } from '../../state/answeredStore.ts';
-import { isRoundOver } from '../../state/isRound.ts';
+import { isRoundOver } from '../../state/gameRound.ts';
 import { Button, CloseIcon, cx, IconButton, PlayIcon, ShareIcon } from '../../ui/index.ts';
 import { runPolicies } from '../lessons/policies.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
-import { getPreviousBest, recordScore } from './best.ts';
+import { getPreviousBest, recordScore } from './bestScores.ts';
 import styles from './Game.module.css';
 import { OnCall } from './OnCall.tsx';
-import { withoutAssignments, createPolicyComparison, areAllJobsAssigned, areSizesHidden, toScoreSeconds, wasPlayed } from './round.ts';
+import {
+  areAllJobsAssigned,
+  areSizesHidden,
+  createPolicyComparison,
+  toScoreSeconds,
+  wasPlayed,
+  withoutAssignments,
+} from './round.ts';
 
 export type GameProps = {
   readonly onOpen: (scenario: Scenario) => void;
@@ -185,7 +192,8 @@ function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
       () => isCancelled,
     ).then(
       (runs) =>
-        !isCancelled && setPolicyScores(runs.map((run) => ({ ...run, seconds: toScoreSeconds(run.measures.totalWaitMs) }))),
+        !isCancelled &&
+        setPolicyScores(runs.map((run) => ({ ...run, seconds: toScoreSeconds(run.measures.totalWaitMs) }))),
       // The score can be shown without the policies.
       () => {},
     );

@@ -10,7 +10,7 @@ import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.t
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { Button, PlayIcon } from '../../ui/index.ts';
 import { hindsightByWorld } from '../../worlds/hindsight.ts';
-import { closeHindsight, startRepairSearch } from '../panels/Hindsight/asking.ts';
+import { closeHindsight, startRepairSearch } from '../panels/Hindsight/hindsightQueries.ts';
 import type { RescueAttempt } from '../panels/Hindsight/hindsightStore.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Game.module.css';

@@ -1,6 +1,6 @@
 import type { SessionState } from '../../playback/types.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { getJobCount, getRoundParams } from '../../state/isRound.ts';
+import { getJobCount, getRoundParams } from '../../state/gameRound.ts';
 
 const isManualAssignment = ({ do: verb }: { readonly do: string }): boolean => verb === 'assign';
 

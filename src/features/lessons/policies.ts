@@ -1,7 +1,7 @@
 import type { MetricResults } from '../../analysis/run.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
-import { runBatch } from './lab.ts';
+import { runBatch } from './runBatch.ts';
 
 /** One dispatch policy's metrics for a scenario. */
 export type PolicyRun = { readonly id: string; readonly label: string; readonly measures: MetricResults };

@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { createLink } from '../../state/address.ts';
+import { createLink } from '../../state/links.ts';
 import { FollowingContext, LiveSessionContext, type ParticipantSession } from '../../state/liveSession.ts';
 import { applyTheme, readThemeChoice, resolveTheme, useMediaQuery } from '../../ui/index.ts';
 import type { ParticipantClient } from './participantClient.ts';

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../../ui/index.ts';
 import { RemoteNotesContext } from '../presenter/notesContext.ts';
-import { createRemoteNotes } from './followNotes.ts';
 import styles from './Live.module.css';
 import { ParticipantProvider } from './ParticipantProvider.tsx';
 import { createParticipantClient } from './participantClient.ts';
+import { createRemoteNotes } from './remoteNotes.ts';
 
 /**
  * A session name of this form means that the server watches a log folder instead (`cli/live/watchServer.ts`). The

@@ -1,20 +1,25 @@
 import type { StoreApi } from 'zustand';
 import type { Session } from '../../playback/session.ts';
-import { toLessonLink } from '../../state/address.ts';
+import type { LiveHost } from '../../state/absoluteUrl.ts';
 import { LOAD_FAILED_NOTICE } from '../../state/catalogues.ts';
-import { isFromLink, readLessons } from '../../state/kept.ts';
-import { getLessonPosition, isCustomLessonId, setLessonPosition, toCustomLessonId } from '../../state/lessonPosition.ts';
+import {
+  getLessonPosition,
+  isCustomLessonId,
+  setLessonPosition,
+  toCustomLessonId,
+} from '../../state/lessonPosition.ts';
+import { toLessonLink } from '../../state/links.ts';
+import { isFromLink, readLessons } from '../../state/savedLessons.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import type { LiveHost } from '../../state/wholeAddress.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { lessons } from '../../worlds/lessons.ts';
-import { openCard } from '../authoring/lessons/cards.ts';
+import { openCard } from '../authoring/lessons/customCards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import { getCardPosition } from '../presenter/projectorStore.ts';
-import type { SessionLog } from './chronicle.ts';
-import { getSummaryFileName, groupAnswersByQuestion, renderSessionSummary } from './keepsake.ts';
 import type { PresenterState } from './presenterState.ts';
-import { getQuestionKey } from './questionOf.ts';
+import { getQuestionKey } from './questionKey.ts';
+import type { SessionLog } from './sessionLog.ts';
+import { getSummaryFileName, groupAnswersByQuestion, renderSessionSummary } from './sessionSummary.ts';
 import { startVotes } from './startVotes.ts';
 
 const getLessonTitle = (id: string): string =>

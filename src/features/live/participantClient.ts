@@ -9,24 +9,24 @@ import type {
   SessionUpdate,
 } from '../../live-protocol/messages.ts';
 import { getComparison } from '../../playback/comparison.ts';
-import { followPresenter } from '../../playback/led.ts';
+import type { EditableScenario } from '../../playback/editableScenario.ts';
+import { followPresenter } from '../../playback/followPresenter.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
-import type { EditableScenario } from '../../playback/scripts.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { toLessonLink, createLink } from '../../state/address.ts';
 import { readBet } from '../../state/bets.ts';
 import type { LessonPosition } from '../../state/lessonPosition.ts';
-import { openLink } from '../../state/opening.ts';
+import { createLink, toLessonLink } from '../../state/links.ts';
+import { openLink } from '../../state/openLink.ts';
 import { lazyModule } from '../../ui/index.ts';
-import { retryWithBackoff } from '../../ui/keepTrying.ts';
-import { type SessionLog, openSessionLog } from './chronicle.ts';
-import { openLiveConnection } from './line.ts';
-import { getQuestionKey } from './questionOf.ts';
-import { exposeRunDigest } from './writeDigest.ts';
+import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
+import { openLiveConnection } from './connection.ts';
+import { getQuestionKey } from './questionKey.ts';
+import { exposeRunDigest } from './runDigest.ts';
+import { openSessionLog, type SessionLog } from './sessionLog.ts';
 
 export type ParticipantState = {
   readonly isConnected: boolean;
@@ -65,7 +65,7 @@ export type ParticipantClient = {
   readonly stopFollowing: () => void;
 };
 
-const customLessons = lazyModule(() => import('../authoring/lessons/ofLink.ts'));
+const customLessons = lazyModule(() => import('../authoring/lessons/presentedLesson.ts'));
 
 const HTTP_OK = 200;
 const REJECTED_STATUSES = [400, 413];

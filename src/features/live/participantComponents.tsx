@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
-import { isRound } from '../../state/isRound.ts';
-import { hasBegun } from '../../state/isShown.ts';
+import { isRound } from '../../state/gameRound.ts';
+import { hasBegun } from '../../state/runProgress.ts';
 import { Button } from '../../ui/index.ts';
 import { useSession } from '../panels/useSession.ts';
 import styles from './Live.module.css';
-import { ParticipantVote, findAssignedServer } from './OwnVote.tsx';
+import { findAssignedServer, ParticipantVote } from './ParticipantVote.tsx';
 import type { ParticipantClient } from './participantClient.ts';
-import { getQuestionKey } from './questionOf.ts';
+import { getQuestionKey } from './questionKey.ts';
 
 const NO_CONNECTION = 'No connection to the wall. Trying again …';
 const COUNTDOWN_INTERVAL_MS = 250;
@@ -132,7 +132,7 @@ export function SendButton({ field, text }: { readonly field: string; readonly t
   );
 }
 
-const loadTakeHome = () => import('./takeHome.ts');
+const loadTakeHome = () => import('./participantSummary.ts');
 
 export function TakeHome() {
   const client = useClient();

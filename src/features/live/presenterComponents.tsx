@@ -7,7 +7,7 @@ import { QrCode } from '../../ui/QrCode.tsx';
 import { useSession } from '../panels/useSession.ts';
 import styles from './Live.module.css';
 import type { PresenterClient } from './presenterClient.ts';
-import { getQuestionKey } from './questionOf.ts';
+import { getQuestionKey } from './questionKey.ts';
 
 /** How long the join dialog waits for a first participant before it shows troubleshooting hints. */
 const TROUBLESHOOTING_DELAY_MS = 60_000;

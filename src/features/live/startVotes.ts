@@ -1,5 +1,5 @@
-import { createLink } from '../../state/address.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
+import { createLink } from '../../state/links.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/protocol/rules.ts';
 
 /** Opens the election in which participants vote as the servers, replacing the current run. */

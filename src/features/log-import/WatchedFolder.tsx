@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { readLog } from '../../log-parser/index.ts';
-import type { LogFile } from '../../state/givenLog.ts';
-import { pollWatchedFolder } from './followFolder.ts';
-import LogImportDialog from './LogCard.tsx';
-import { trimLargeLog, playScenario, loadLogScenario } from './playLog.ts';
+import type { LogFile } from '../../state/logFile.ts';
+import LogImportDialog from './LogImportDialog.tsx';
+import { loadLogScenario, playScenario, trimLargeLog } from './playLog.ts';
+import { pollWatchedFolder } from './pollWatchedFolder.ts';
 
 /**
  * Plays each new log from the folder that the server watches. Opens the import dialog if a log can't be played as it

@@ -8,10 +8,10 @@ import {
 } from '../../log-parser/index.ts';
 import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
-import { createVerifiedLink } from '../../state/address.ts';
+import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
+import { createVerifiedLink } from '../../state/links.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { autoplayRequest } from '../../state/starting.ts';
 
 /** Trims a large log to the hour from the start of its longest queue. */
 export const trimLargeLog = (log: QueueLog): QueueLog => (isLogTooLarge(log) ? extractWorstHour(log) : log);

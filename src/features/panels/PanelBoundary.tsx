@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { ErrorBoundary, Button, RestartIcon, ErrorMessage } from '../../ui/index.ts';
+import { Button, ErrorBoundary, ErrorMessage, RestartIcon } from '../../ui/index.ts';
 
 /** An error boundary for one panel, so that the rest of the page keeps working. `name` is used within a sentence. */
 export function PanelBoundary({ name, children }: { readonly name: string; readonly children: ReactNode }) {

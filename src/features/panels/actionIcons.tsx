@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { StageAction } from '../../simulation/scenarios/types.ts';
-import { createIcon, solid } from '../../ui/drawIcon.tsx';
+import { createIcon, solid } from '../../ui/createIcon.tsx';
 import { ScissorsIcon } from '../../ui/index.ts';
 
 const BoltIcon = createIcon(<path d="M11.4 2.4 4.6 11.2h4.6L8.4 17.6l7-9h-4.8Z" {...solid} />);

@@ -62,7 +62,10 @@ export function tapNthNode(session: Session, position: number): boolean {
 }
 
 /** Performs a stage action. Returns false if it currently has no target. */
-export function performStageAction(session: Session, action: Extract<StageAction, { readonly kind: 'press' }>): boolean {
+export function performStageAction(
+  session: Session,
+  action: Extract<StageAction, { readonly kind: 'press' }>,
+): boolean {
   const command = action.command(session.getState().frame.view);
   if (command !== undefined) performAndPlay(session, command);
   return command !== undefined;

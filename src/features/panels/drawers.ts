@@ -1,5 +1,5 @@
 import type { World } from '../../simulation/scenarios/types.ts';
-import { type DrawerId, type PanelEntry, findPanel, getWorldPanels } from './registry.tsx';
+import { type DrawerId, findPanel, getWorldPanels, type PanelEntry } from './registry.tsx';
 
 /** An entry of the side rail, and the panels in its drawer from top to bottom. */
 export type Drawer = {

@@ -1,9 +1,9 @@
 import type { Session } from '../../playback/session.ts';
 import { performMainAction } from './actions.ts';
-import { hasKeyMoments, stepToKeyMoment } from './moments.ts';
-import { togglePlayback, SMALL_STEP_MICROS } from './playing.ts';
+import { hasKeyMoments, stepToKeyMoment } from './keyMoments.ts';
 import type { ShortcutId } from './shortcuts.ts';
 import { nextSpeed } from './speeds.ts';
+import { SMALL_STEP_MICROS, togglePlayback } from './togglePlayback.ts';
 
 /** Runs a playback shortcut. Returns false if the shortcut is not one of them. */
 export function runTransportShortcut(session: Session, id: ShortcutId): boolean {

@@ -3,8 +3,8 @@ import type { Answer, Thing } from '../../narration/why.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
-import { getBands } from './bandWords.ts';
-import { requestAnalysis } from './labWorker.ts';
+import { requestAnalysis } from './analysisClient.ts';
+import { getBands } from './bands.ts';
 
 /** A "Why?" question, and as much of its answer as has arrived. */
 export type WhyQuery = {

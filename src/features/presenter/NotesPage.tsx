@@ -1,29 +1,45 @@
 import { createContext, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, RunSheetRow, Stage } from '../../curriculum/lesson.ts';
-import { parseLessonQuery, validateLessonQuery } from '../../state/lessonOf.ts';
+import { getLiveUrl } from '../../state/absoluteUrl.ts';
+import { parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
-import { getLiveUrl } from '../../state/wholeAddress.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, lazyComponent, PauseIcon, PlayIcon } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import { lessons } from '../../worlds/lessons.ts';
-import { Byline } from '../authoring/Author.tsx';
-import { getPresentedLesson } from '../authoring/lessons/ofLink.ts';
+import { Byline } from '../authoring/Byline.tsx';
+import { getPresentedLesson } from '../authoring/lessons/presentedLesson.ts';
+import { LessonContentLoader } from '../lessons/LessonContentLoader.tsx';
+import { type CardParts, LessonHostContext } from '../lessons/lessonContext.ts';
 import { CardBody, CardNotes, GoDeeper, getWaitLabel } from '../lessons/parts/Cards.tsx';
 import { findCardRun, useCardScenario } from '../lessons/parts/cardRun.ts';
-import { type CardParts, LessonHostContext } from '../lessons/room.ts';
-import { LessonContentLoader } from '../lessons/WithWords.tsx';
-import { Scoreboard } from './Board.tsx';
-import { getSectionNotes, getSectionHeading } from './cards.ts';
-import { LiveControls } from './InRoom.tsx';
-import { NotesWithoutLesson } from './NoLesson.tsx';
+import {
+  type CardPosition,
+  createCardPosition,
+  getCardIndex,
+  getMinutesElapsed,
+  getMinutesLeft,
+  moveToCard,
+  moveToStage,
+  startLessonClock,
+} from './cardPosition.ts';
+import { getSectionHeading, getSectionNotes } from './cardSections.ts';
+import { findRunSheetRow } from './findRunSheetRow.ts';
+import { LiveControls } from './LiveControls.tsx';
 import styles from './NotesPage.module.css';
-import type { NotesCommand, ConnectNotes, LiveSessionStatus, NotesRun, StepDirection, NotesUpdate } from './notes.ts';
+import { NotesWithoutLesson } from './NotesWithoutLesson.tsx';
+import { connectToTab } from './notesChannel.ts';
 import { RemoteNotesContext } from './notesContext.ts';
-import { startLessonClock, type CardPosition, getCardIndex, moveToStage, getMinutesElapsed, getMinutesLeft, createCardPosition, moveToCard } from './place.ts';
-import { connectToTab } from './remote.ts';
-import { findRunSheetRow } from './rowNow.ts';
+import type {
+  ConnectNotes,
+  LiveSessionStatus,
+  NotesCommand,
+  NotesRun,
+  NotesUpdate,
+  StepDirection,
+} from './notesProtocol.ts';
+import { LiveControlContext, ParticipantAnswers } from './ParticipantAnswers.tsx';
+import { Scoreboard } from './Scoreboard.tsx';
 import { useNow } from './useNow.ts';
-import { LiveControlContext, ParticipantAnswers } from './WrittenInRoom.tsx';
 
 const BadLink = lazyComponent('what is wrong with this link', () => import('../share/BadLink.tsx'));
 
@@ -66,7 +82,9 @@ export default function NotesPage({ query }: { readonly query: URLSearchParams }
   const tab = query.get('tab');
   const remoteNotes = useContext(RemoteNotesContext);
   const follow = useMemo(
-    () => remoteNotes ?? (tab === null ? undefined : (onUpdate: (update: NotesUpdate) => void) => connectToTab(tab, onUpdate)),
+    () =>
+      remoteNotes ??
+      (tab === null ? undefined : (onUpdate: (update: NotesUpdate) => void) => connectToTab(tab, onUpdate)),
     [remoteNotes, tab],
   );
   const problem = validateLessonQuery(query);
@@ -98,7 +116,8 @@ function ConnectedNotes({
   }, [follow]);
   const { run, room, own } = update?.do === 'follow' ? update : {};
   const parts = { run, room, ask: (command: NotesCommand) => ask.current(command) };
-  const lesson = lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : getPresentedLesson(own));
+  const lesson =
+    lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : getPresentedLesson(own));
   if (place === undefined || lesson === undefined) return <NotesWithoutLesson {...parts} />;
   return <LessonNotes {...parts} {...{ lesson, place, setPlace }} canFollow={follow !== undefined} />;
 }

@@ -1,5 +1,5 @@
 import { createContext } from 'react';
-import type { ConnectNotes, LiveSessionStatus, LiveSessionCommand } from './notes.ts';
+import type { ConnectNotes, LiveSessionCommand, LiveSessionStatus } from './notesProtocol.ts';
 
 /** The presenter's live session, as the speaker notes see and control it. */
 export type LiveNotes = {

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { type CardPosition, createCardPosition } from './place.ts';
+import { type CardPosition, createCardPosition } from './cardPosition.ts';
 
 /** Persisted in `sessionStorage` in exactly this shape: per tab, and restored after a reload. */
 type ProjectorState = {

@@ -1,12 +1,12 @@
 import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Problem, Scenario } from '../../simulation/scenarios/types.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
-import { createLink } from '../../state/address.ts';
-import { LinkButton, ErrorMessage } from '../../ui/index.ts';
+import { createLink } from '../../state/links.ts';
+import { ErrorMessage, LinkButton } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { library } from '../../worlds/released.ts';
 import styles from './BadLink.module.css';
-import { OpenFileButton } from './OpenFile.tsx';
+import { OpenFileButton } from './OpenFileButton.tsx';
 
 /** Error page for an invalid link: explains the problem and offers alternatives, without opening any of them. */
 export default function BadLink({

@@ -4,35 +4,35 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
-import { createLink } from '../../state/address.ts';
-import { isRound } from '../../state/isRound.ts';
-import { isAnswerRevealed } from '../../state/isShown.ts';
+import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { isRound } from '../../state/gameRound.ts';
+import { createLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
+import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { getLiveUrl, getPermanentUrl, areLinksTemporary } from '../../state/wholeAddress.ts';
 import {
   Button,
   Dialog,
   DownloadIcon,
+  ErrorMessage,
   LinkIcon,
   QrIcon,
   ShareIcon,
   StatusLine,
   Switch,
-  ErrorMessage,
 } from '../../ui/index.ts';
-import { formatPlaybackClock } from '../panels/clockWords.ts';
-import { getScenarioAuthor } from './authorOf.ts';
-import { LinkQrCode, LinkLengthMeter } from './Code.tsx';
-import { SavedRuns } from './Kept.tsx';
-import { OpenFileButton } from './OpenFile.tsx';
+import { formatPlaybackClock } from '../panels/formatPlaybackClock.ts';
+import { LinkLengthMeter, LinkQrCode } from './LinkQrCode.tsx';
+import { OpenFileButton } from './OpenFileButton.tsx';
+import { SavedRuns } from './SavedRuns.tsx';
 import { SaveForOffline } from './SaveForOffline.tsx';
 import styles from './ShareDialog.module.css';
+import { ShareOptions } from './ShareOptions.tsx';
 import { StaleRemarks } from './StaleRemarks.tsx';
+import { getScenarioAuthor } from './scenarioAuthor.ts';
 import { getPreviewPageUrl } from './scenarioPage.ts';
 import type { ShareOptionProps } from './types.ts';
-import { ShareOptions } from './Ways.tsx';
 
 type ShareProps = {
   readonly session: Session;
@@ -70,7 +70,11 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
   const [withMoment, setWithMoment] = useState(
     viewMicros !== msToMicros(scenario.opensAtMs ?? 0) &&
       !isRound(scenario) &&
-      !(scenario.question !== undefined && getScenarioAuthor(scenario) !== undefined && isAnswerRevealed(scenario, seen)),
+      !(
+        scenario.question !== undefined &&
+        getScenarioAuthor(scenario) !== undefined &&
+        isAnswerRevealed(scenario, seen)
+      ),
   );
   const [status, setStatus] = useState('');
   const inputRef = useRef<HTMLInputElement>(null);

@@ -1,7 +1,7 @@
 import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { createLink } from '../../state/address.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
+import { createLink } from '../../state/links.ts';
 import { isListed } from '../../worlds/worldIndex.ts';
 
 /** Link parameters that the preview page already implies: the preset and its versions. */

@@ -1,5 +1,5 @@
 /** The public API of the deterministic simulation kernel. */
-export { createAddress, compareAddresses, parseAddress } from './addresses.ts';
+export { compareAddresses, createAddress, parseAddress } from './addresses.ts';
 export { TRUE_RATE_PPM } from './clock.ts';
 export { SCRIPT_ADDRESS } from './commands.ts';
 export { assertNever, InvariantError, invariant } from './invariant.ts';

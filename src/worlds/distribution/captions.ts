@@ -1,6 +1,6 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { type LiveStory, getEntryMs, type Story } from '../../narration/story.ts';
+import { getEntryMs, type LiveStory, type Story } from '../../narration/story.ts';
 import { capitalise, formatJobs, formatProcesses, formatSpan } from '../../narration/wording.ts';
 import { parseAddress } from '../../simulation/kernel/addresses.ts';
 import { areConnected } from '../../simulation/kernel/network.ts';

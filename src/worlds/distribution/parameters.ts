@@ -1,6 +1,5 @@
 import {
   choice,
-  toChoices,
   count,
   factor,
   group,
@@ -9,6 +8,7 @@ import {
   on,
   type ParamsOf,
   probability,
+  toChoices,
 } from '../../simulation/scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 import { arrivalParameters } from '../shared/arrivalParameters.ts';

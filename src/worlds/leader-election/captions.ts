@@ -1,6 +1,6 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { type LiveStory, getEntryMs, type Story } from '../../narration/story.ts';
+import { getEntryMs, type LiveStory, type Story } from '../../narration/story.ts';
 import { capitalise, formatOrdinal, formatProcesses, formatSpan } from '../../narration/wording.ts';
 import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';

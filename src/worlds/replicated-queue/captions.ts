@@ -6,12 +6,12 @@ import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import {
   canDecide,
-  listLeaders,
   getMajoritySize,
+  getRunningServer,
+  listLeaders,
+  listServers,
   type Operation,
   reachedBy,
-  listServers,
-  getRunningServer,
   termAt,
 } from './protocol/index.ts';
 import { IS_COMMITTED } from './protocol/rules.ts';
@@ -235,7 +235,10 @@ export const lines: readonly Line[] = [
       const end = endOf(before, story, entry.id)!;
       const handover = story.last('transferStarted', ({ id }) => id > before.id && id < entry.id);
       const isHandover = handover?.data.to === entry.address && end.kind !== 'crashed';
-      return { gapMs: gapBefore(entry, story)!, handoverMs: isHandover ? getEntryMs(entry) - getEntryMs(handover!) : null };
+      return {
+        gapMs: gapBefore(entry, story)!,
+        handoverMs: isHandover ? getEntryMs(entry) - getEntryMs(handover!) : null,
+      };
     },
     say: ({ gapMs, handoverMs }) =>
       handoverMs !== null ? `The handover took ${formatSpan(handoverMs)}.` : `Nobody led for ${formatSpan(gapMs)}.`,

@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../narration/entries.ts';
-import { getEntriesOfKind, formatEntryTime } from '../../narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '../../narration/entries.ts';
 import type { RecordedRun } from '../../narration/runHistory.ts';
 import type { WorldWith } from '../../simulation/kernel/types.ts';
 
@@ -16,5 +16,8 @@ export function findFirstUnfinishedJob(
   const unfinished = getEntriesOfKind(run, 'itemEnqueued').find((entry) => !settled.has(getEntryJobId(entry)));
   if (unfinished === undefined) return undefined;
   const end = { atMicros: run.scenario.untilMs * 1_000 };
-  return { ...end, because: `Job ${getEntryJobId(unfinished)} was not done when the run ended, ${formatEntryTime(end)}.` };
+  return {
+    ...end,
+    because: `Job ${getEntryJobId(unfinished)} was not done when the run ended, ${formatEntryTime(end)}.`,
+  };
 }

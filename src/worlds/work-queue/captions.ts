@@ -1,6 +1,6 @@
 import { createLineBuilder, type Line } from '../../narration/commentator.ts';
 import { faultLines } from '../../narration/faults.ts';
-import { type LiveStory, getEntryMs, type Story } from '../../narration/story.ts';
+import { getEntryMs, type LiveStory, type Story } from '../../narration/story.ts';
 import { capitalise, formatJobs, formatOrdinal, formatSpan, formatTimes } from '../../narration/wording.ts';
 import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, EntryOf } from '../../simulation/kernel/types.ts';
@@ -368,7 +368,9 @@ export const lines: readonly Line[] = [
     weight: () => 5,
     claim([entry], story) {
       const began = story.last('outageBegan', ({ id }) => id < entry!.id);
-      return story.last('outageBegan') === began ? { afterMs: began && getEntryMs(entry!) - getEntryMs(began) } : undefined;
+      return story.last('outageBegan') === began
+        ? { afterMs: began && getEntryMs(entry!) - getEntryMs(began) }
+        : undefined;
     },
     say: ({ afterMs }) => `The photo store is back${afterMs === undefined ? '' : `, after ${formatSpan(afterMs)}`}.`,
   }),

@@ -51,7 +51,8 @@ function outageAt(failure: Failure, run: RunHistory<WorkQueue>): readonly TraceE
 function duringOutage(failure: Failure, run: RunHistory<WorkQueue>): ExplanationSentence | undefined {
   const [began, ended] = outageAt(failure, run);
   if (began === undefined) return undefined;
-  const lasted = ended === undefined ? 'has been down' : `was down for ${formatSpan(getEntryMs(ended) - getEntryMs(began))}`;
+  const lasted =
+    ended === undefined ? 'has been down' : `was down for ${formatSpan(getEntryMs(ended) - getEntryMs(began))}`;
   const from = ended === undefined ? `since {${began.atMicros}}` : `, from {${began.atMicros}} on`;
   return because(`The photo store ${lasted}${ended === undefined ? ' ' : ''}${from}.`, began, ended);
 }
@@ -243,6 +244,7 @@ export function whyItRanOut(
     (one) => one.address === holder && getItemId(one) === itemId && one.id > (given?.id ?? 0),
   );
   if (started === undefined) return because(`Job ${itemId} did not reach ${run.name(holder)} in time.`, given, expired);
-  const needed = settled === undefined ? 'had not finished' : `needed ${formatSpan(getEntryMs(settled) - getEntryMs(given!))} for`;
+  const needed =
+    settled === undefined ? 'had not finished' : `needed ${formatSpan(getEntryMs(settled) - getEntryMs(given!))} for`;
   return because(`${name} ${needed} job ${itemId}, but the queue hid it for only ${hiddenFor}.`, given, settled);
 }

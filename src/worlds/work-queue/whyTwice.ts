@@ -110,7 +110,9 @@ function fetchedEarly(given: Delivered, run: RunHistory<WorkQueue>) {
   const count = run.all('itemDelivered', (one) => one.atMicros === given.atMicros && one.data.to === worker).length;
   const isIt = isAboutItem(getItemId(given));
   const began = run.first('workStarted', (one) => isIt(one) && one.address === worker && one.id > given.id);
-  return count < 2 || began === undefined ? undefined : { count, began, waitedMs: getEntryMs(began) - getEntryMs(given) };
+  return count < 2 || began === undefined
+    ? undefined
+    : { count, began, waitedMs: getEntryMs(began) - getEntryMs(given) };
 }
 
 /** The queue had the job twice. */
@@ -158,7 +160,9 @@ function remedies(
   const settled = run.first('workFinished', isIt);
   const timeoutMs = run.setting('visibilityTimeoutMs', second.id);
   const enoughMs =
-    settled === undefined ? 2 * timeoutMs : Math.ceil((getEntryMs(settled) - getEntryMs(first) + 1_000) / 1_000) * 1_000;
+    settled === undefined
+      ? 2 * timeoutMs
+      : Math.ceil((getEntryMs(settled) - getEntryMs(first) + 1_000) / 1_000) * 1_000;
   const longer = `isibility timeout of ${formatSpan(enoughMs)}`;
   const seen = once({ deduplicationMs: 300_000 }, 'Deduplication', 'If the queue recognised a second submission');
   return [

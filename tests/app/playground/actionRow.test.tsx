@@ -5,7 +5,7 @@ import { ActionRow } from '../../../src/app/playground/overlay/ActionRow.tsx';
 import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
 import { allowCode } from '../../../src/state/allowedCodeStore.ts';
-import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../../features/panels/testSession.tsx';
 
 const SECOND = 1_000_000;
 const button = (name: string | RegExp) => screen.getByRole('button', { name });

@@ -2,7 +2,7 @@ import { act } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Announcer } from '../../../src/app/playground/Announcer.tsx';
 import { scrubbing } from '../../../src/features/panels/scrubbing.ts';
-import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../../features/panels/testSession.tsx';
 
 test('announces a violation during playback, and the position after a pause', () => {
   vi.useFakeTimers();

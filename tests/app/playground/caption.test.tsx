@@ -2,11 +2,11 @@ import { act, renderHook, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { Caption } from '../../../src/app/playground/overlay/Caption.tsx';
-import { loadNarration } from '../../../src/app/playground/overlay/track.ts';
-import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
+import { loadNarration } from '../../../src/app/playground/overlay/captionTrack.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import type { Session } from '../../../src/playback/session.ts';
-import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../../features/panels/testSession.tsx';
 
 const SECOND = 1_000_000;
 let wallMs = 0;

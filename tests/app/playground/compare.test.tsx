@@ -1,8 +1,8 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import ComparisonView from '../../../src/app/playground/compare/ComparisonView.tsx';
 import { SideMenu } from '../../../src/app/playground/compare/SideMenu.tsx';
-import ComparisonView from '../../../src/app/playground/compare/Sides.tsx';
 import { Question } from '../../../src/app/playground/overlay/Question.tsx';
 import { performMainAction } from '../../../src/features/panels/actions.ts';
 import { getComparison } from '../../../src/playback/comparison.ts';
@@ -11,7 +11,7 @@ import { withResolvedTargets } from '../../../src/playback/targets.ts';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
 import { sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../../features/panels/testSession.tsx';
 
 beforeAll(() => loadCatalogue('distribution'));
 beforeEach(() => localStorage.clear());

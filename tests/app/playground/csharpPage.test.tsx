@@ -3,7 +3,7 @@ import { render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import CSharpPage from '../../../src/app/pages/CSharpPage.tsx';
 import { csharpInterfaces } from '../../../src/curriculum/reference/csharp.ts';
-import { isListed, getWorldIdOfPreset } from '../../../src/worlds/worldIndex.ts';
+import { getWorldIdOfPreset, isListed } from '../../../src/worlds/worldIndex.ts';
 
 const programs = Object.keys(import.meta.glob('../../../docs/csharp/*/Program.cs'));
 

@@ -2,7 +2,7 @@ import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import Playground from '../../../src/app/playground/Playground.tsx';
-import { resetRuleCode, saveRuleCode } from '../../../src/features/exercises/written.ts';
+import { resetRuleCode, saveRuleCode } from '../../../src/features/exercises/savedRule.ts';
 import NotesPage from '../../../src/features/presenter/NotesPage.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';

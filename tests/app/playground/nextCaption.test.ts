@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import {
-  type CaptionQueue,
-  isHeld,
   type CaptionLine,
-  nextCaption,
+  type CaptionQueue,
   EMPTY_CAPTION_QUEUE,
+  isHeld,
+  nextCaption,
 } from '../../../src/app/playground/overlay/nextCaption.ts';
 
 const news = (text: string): CaptionLine => ({ id: text, text, isNews: true });

@@ -4,16 +4,16 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { ActionRow } from '../../../src/app/playground/overlay/ActionRow.tsx';
 import Game from '../../../src/features/game/Game.tsx';
-import { closeHindsight } from '../../../src/features/panels/Hindsight/asking.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import Hindsight from '../../../src/features/panels/Hindsight/Hindsight.tsx';
+import { closeHindsight } from '../../../src/features/panels/Hindsight/hindsightQueries.ts';
 import { useHindsightQuery } from '../../../src/features/panels/Hindsight/hindsightStore.ts';
-import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
-import { CanRevealAnswersContext } from '../../../src/features/panels/opening.ts';
+import { CanRevealAnswersContext } from '../../../src/features/panels/useOpenScenario.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { loadCatalogue, getLoadedPreset } from '../../../src/state/catalogues.ts';
+import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
-import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../../features/panels/testSession.tsx';
 
 beforeAll(() => loadCatalogue('work-queue'));
 

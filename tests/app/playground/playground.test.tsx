@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import Playground from '../../../src/app/playground/Playground.tsx';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { loadCatalogue, getLoadedWorld } from '../../../src/state/catalogues.ts';
-import { autoplayRequest } from '../../../src/state/starting.ts';
+import { autoplayRequest } from '../../../src/state/autoplayRequest.ts';
+import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
 
 const open = (query: string) => render(<Playground query={new URLSearchParams(query)} />);
 /** Follows a link, which adds a history entry. */

@@ -5,7 +5,7 @@ import { handleShortcut } from '../../../src/app/playground/keyboard.ts';
 import { Question } from '../../../src/app/playground/overlay/Question.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { findOutage } from '../../../src/worlds/outages.ts';
-import { renderWithSession, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../../features/panels/testSession.tsx';
 
 beforeAll(() => loadCatalogue('replicated-queue'));
 beforeEach(() => localStorage.clear());

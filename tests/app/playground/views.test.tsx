@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import Playground from '../../../src/app/playground/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { preset, createTestSession } from '../../features/panels/withSession.tsx';
+import { createTestSession, preset } from '../../features/panels/testSession.tsx';
 
 const page = (query: string) => <Playground query={new URLSearchParams(query)} />;
 function open(query: string) {

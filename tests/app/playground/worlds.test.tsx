@@ -20,8 +20,8 @@ vi.mock('../../../src/worlds/worldIndex.prepared.ts', async (original) => {
   known.push({ world: 'belfry', title: 'Belfry', presets: ['evening', 'morning'] });
   return actual;
 });
-vi.mock('../../../src/worlds/parts.ts', async (original) => {
-  const actual = await original<typeof import('../../../src/worlds/parts.ts')>();
+vi.mock('../../../src/worlds/loaders.ts', async (original) => {
+  const actual = await original<typeof import('../../../src/worlds/loaders.ts')>();
   const load = () => {
     belfry.loads++;
     return belfry.answers.shift()?.() ?? Promise.resolve(fakeCatalogue);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runCode } from '../../../src/features/exercises/codeTries.ts';
+import { runCode } from '../../../src/features/exercises/runCode.ts';
 import { fetchEngine } from '../../../src/grader/engine.ts';
 import type { CodeEvent } from '../../../src/grader/messages.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { findAccessibilityViolations, expect, test } from '../../support/journey.ts';
+import { expect, findAccessibilityViolations, test } from '../../support/journey.ts';
 
 test('the built page opens from a sub-path without errors', async ({ open }) => {
   const { page } = await open();

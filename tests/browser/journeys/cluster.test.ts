@@ -4,19 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import {
-  waitForSeek,
   CRASHED_LABEL,
-  readDrawer,
   expect,
-  LAPTOP,
-  getShareLink,
-  menuItem,
   getPositionMicros,
+  getShareLink,
+  LAPTOP,
+  menuItem,
   node,
   PHONE,
-  waitForPlayground,
+  readDrawer,
   scrubTo,
   test,
+  waitForPlayground,
+  waitForSeek,
 } from '../../support/journey.ts';
 
 type Entry = { readonly kind: string; readonly atMicros: number; readonly address: string };

@@ -2,15 +2,15 @@ import type { Locator } from 'playwright';
 import {
   action,
   button,
-  getHorizontalOverflow,
   expect,
-  speedUpPlayback,
-  LAPTOP,
+  getHorizontalOverflow,
   getPositionMicros,
+  LAPTOP,
   node,
   PHONE,
-  waitForPlayground,
+  speedUpPlayback,
   test,
+  waitForPlayground,
 } from '../../support/journey.ts';
 
 for (const [device, options] of [

@@ -1,17 +1,17 @@
 import type { Page } from 'playwright';
 import {
   CRASHED_LABEL,
-  readDrawer,
   expect,
-  LAPTOP,
-  getShareLink,
-  menuItem,
   getPositionMicros,
+  getShareLink,
+  LAPTOP,
+  menuItem,
   node,
   PHONE,
-  waitForPlayground,
+  readDrawer,
   scrubTo,
   test,
+  waitForPlayground,
 } from '../../support/journey.ts';
 
 const leader = (page: Page) =>

@@ -3,11 +3,11 @@ import type { AddressInfo } from 'node:net';
 import type { BrowserContext, FrameLocator, Page } from 'playwright';
 import { inject } from 'vitest';
 import {
-  findAccessibilityViolations,
   button,
   expect,
-  test as journey,
+  findAccessibilityViolations,
   getPositionMicros,
+  test as journey,
   newDevice,
   waitForPlayground,
 } from '../../support/journey.ts';

@@ -2,7 +2,15 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
 import { inject } from 'vitest';
 import { worldIndex } from '../../../src/worlds/worldIndex.ts';
-import { button, expect, LAPTOP, getPositionMicros, newDevice, waitUntilPlayable, test } from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  getPositionMicros,
+  LAPTOP,
+  newDevice,
+  test,
+  waitUntilPlayable,
+} from '../../support/journey.ts';
 
 /*
  * Limits on the gzipped JavaScript and the requests needed before a page is usable. They are alarms against accidents, such as a
@@ -14,7 +22,7 @@ const MAX_REQUESTS = 15;
 
 /** The files that must suffice to play a link. All others load later. */
 const INITIAL_FILES =
-  /^(|index\.html|favicon\.svg|assets\/(page|front|qr-code|playground|worlds-shared|Sides|panels|rolldown-runtime|work-queue|distribution|leader-election|replicated-queue)-[\w-]{8}\.(js|css)|assets\/[\w-]+\.woff2)$/;
+  /^(|index\.html|favicon\.svg|assets\/(page|front|qr-code|playground|worlds-shared|ComparisonView|panels|rolldown-runtime|work-queue|distribution|leader-election|replicated-queue)-[\w-]{8}\.(js|css)|assets\/[\w-]+\.woff2)$/;
 
 type Fetched = { readonly path: string; readonly bytes: number };
 

@@ -3,16 +3,16 @@ import {
   button,
   CRASHED_LABEL,
   expect,
-  speedUpPlayback,
-  LAPTOP,
-  getShareLink,
-  menuItem,
   getPositionMicros,
+  getShareLink,
+  LAPTOP,
+  menuItem,
   node,
   PHONE,
-  waitForPlayground,
   scrubTo,
+  speedUpPlayback,
   test,
+  waitForPlayground,
 } from '../../support/journey.ts';
 
 for (const [device, options] of [

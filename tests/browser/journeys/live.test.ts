@@ -4,16 +4,16 @@ import type { Page } from 'playwright';
 import { inject } from 'vitest';
 import {
   action,
-  waitForSeek,
   button,
   expect,
   getPositionMicros,
-  waitUntilPlayable,
-  waitForPlayground,
   scrubTo,
   test as visit,
+  waitForPlayground,
+  waitForSeek,
+  waitUntilPlayable,
 } from '../../support/journey.ts';
-import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveRoom.ts';
+import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveSession.ts';
 
 const goTo = (page: Page, fragment: string) =>
   page.evaluate((hash) => {

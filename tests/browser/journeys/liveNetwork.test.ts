@@ -1,8 +1,16 @@
 import type { Page } from 'playwright';
-import { type FaultyProxy, startFaultyProxy, type ProxyFaults } from '../../support/badNetwork.ts';
-import { action, button, expect, LAPTOP, getPositionMicros, waitUntilPlayable, scrubTo } from '../../support/journey.ts';
-import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
+import { type FaultyProxy, type ProxyFaults, startFaultyProxy } from '../../support/faultyProxy.ts';
+import {
+  action,
+  button,
+  expect,
+  getPositionMicros,
+  LAPTOP,
+  scrubTo,
+  waitUntilPlayable,
+} from '../../support/journey.ts';
 import { SECRET } from '../../support/liveServer.ts';
+import { expectSameRun, liveTest } from '../../support/liveSession.ts';
 
 /** Freezes a page and its timers, as browsers do with background tabs. Returns a function that resumes it. */
 async function freeze(page: Page): Promise<() => Promise<void>> {

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright';
-import { button, expect, speedUpPlayback, getShareLink, waitUntilPlayable } from '../../support/journey.ts';
-import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveRoom.ts';
+import { button, expect, getShareLink, speedUpPlayback, waitUntilPlayable } from '../../support/journey.ts';
+import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveSession.ts';
 
 const voteCard = (page: Page) => page.getByRole('region', { name: 'A vote' });
 

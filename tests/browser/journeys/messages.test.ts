@@ -1,4 +1,4 @@
-import { expect, LAPTOP, getPositionMicros, PHONE, waitForPlayground, tapView, test } from '../../support/journey.ts';
+import { expect, getPositionMicros, LAPTOP, PHONE, tapView, test, waitForPlayground } from '../../support/journey.ts';
 
 const QUESTION = 'Who said what to whom, and when?';
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, menuItem, PHONE, PROJECTOR, waitForPlayground, test } from '../../support/journey.ts';
+import { button, expect, menuItem, PHONE, PROJECTOR, test, waitForPlayground } from '../../support/journey.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
 

@@ -1,4 +1,14 @@
-import { button, expect, speedUpPlayback, LAPTOP, getShareLink, getPositionMicros, PHONE, waitForPlayground, test } from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  getPositionMicros,
+  getShareLink,
+  LAPTOP,
+  PHONE,
+  speedUpPlayback,
+  test,
+  waitForPlayground,
+} from '../../support/journey.ts';
 
 test('a remark pauses a shared run and highlights its targets; an earlier action marks it as stale', async ({
   open,

@@ -1,4 +1,4 @@
-import { lessonDefaults } from '../../../src/worlds/openings.prepared.ts';
+import { lessonDefaults } from '../../../src/worlds/lessonDefaults.prepared.ts';
 import { expect, test } from '../../support/journey.ts';
 
 for (const { id } of lessonDefaults)

@@ -2,23 +2,23 @@ import type { Locator, Page } from 'playwright';
 import {
   action,
   button,
-  getHorizontalOverflow,
   expect,
-  LAPTOP,
-  getShareLink,
-  menuItem,
+  getHorizontalOverflow,
   getPositionMicros,
+  getShareLink,
+  getStageRegion,
+  LAPTOP,
+  menuItem,
   node,
   PHONE,
   PHONE_LANDSCAPE,
   PROJECTOR,
-  waitUntilPlayable,
-  waitForPlayground,
-  getStageRegion,
   tapView,
   test,
+  waitForPlayground,
+  waitUntilPlayable,
 } from '../../support/journey.ts';
-import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
+import { expectSameRun, liveTest } from '../../support/liveSession.ts';
 
 const chart = (page: Page) => page.getByRole('region', { name: 'States', exact: true });
 const state = (page: Page, name: string) => chart(page).getByRole('group', { name, exact: true });

@@ -4,7 +4,15 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inject } from 'vitest';
-import { button, expect, LAPTOP, newDevice, waitUntilPlayable, waitForPlayground, test as visit } from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  LAPTOP,
+  newDevice,
+  test as visit,
+  waitForPlayground,
+  waitUntilPlayable,
+} from '../../support/journey.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const SAMPLES = join(ROOT, 'tests/cases/own');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { waitForSeek, button, expect, LAPTOP, PHONE } from '../../support/journey.ts';
-import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveRoom.ts';
+import { button, expect, LAPTOP, PHONE, waitForSeek } from '../../support/journey.ts';
+import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveSession.ts';
 
 const ANSWER = 'In a table, and nobody would notice.';
 

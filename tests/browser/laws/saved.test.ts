@@ -1,5 +1,5 @@
 import { expect, inject, test } from 'vitest';
-import { computeHindsightRows } from '../../support/savedRows.ts';
+import { computeHindsightRows } from '../../support/hindsightRows.ts';
 
 test('“What would have saved it?” gives the same rows in Node and in Chromium', () => {
   const browserRows = computeHindsightRows();

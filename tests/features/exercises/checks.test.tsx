@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { CheckList } from '../../../src/features/exercises/Checks.tsx';
+import { CheckList } from '../../../src/features/exercises/CheckList.tsx';
 import { onResult } from '../../../src/worlds/work-queue/exercises/onResult/index.ts';
 
 it('counts no check as passed before its situation has run', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getNextHint, type GradingState } from '../../../src/features/exercises/useTried.ts';
+import { type GradingState, getNextHint } from '../../../src/features/exercises/useGrading.ts';
 import type { GradedSituation } from '../../../src/grader/gradeVersion.ts';
 import type { Hint } from '../../../src/worlds/exercise.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
@@ -18,7 +18,8 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
       ) as unknown as ReadonlyMap<string, GradedSituation>;
       const tried: GradingState = { situations, isOver: true };
       const given: Hint[] = [];
-      for (let next = getNextHint(exercise, given, tried); next; next = getNextHint(exercise, given, tried)) given.push(next);
+      for (let next = getNextHint(exercise, given, tried); next; next = getNextHint(exercise, given, tried))
+        given.push(next);
       expect(new Set(given)).toEqual(new Set(hints));
       const isAboutPassing = given.map(({ about }) => about === passing.id);
       expect(isAboutPassing).toEqual(isAboutPassing.toSorted());

@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
 import { runScenario } from '../../../src/analysis/run.ts';
-import { PolicyTable } from '../../../src/features/exercises/Policies.tsx';
+import { PolicyTable } from '../../../src/features/exercises/PolicyTable.tsx';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
-import { loadCatalogue, getLoadedPreset, getLoadedWorld } from '../../../src/state/catalogues.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { POLICY_BENCHMARK_MS, policyBenchmarks } from '../../../src/worlds/distribution/lesson/days.ts';
-import { renderWithSession, createTestSession } from '../panels/withSession.tsx';
+import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
 beforeAll(() => loadCatalogue('distribution'));
 

@@ -10,8 +10,8 @@ import { tapNode, tapNthNode } from '../../../src/features/panels/actions.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { loadCatalogue, getLoadedPreset, getLoadedWorld } from '../../../src/state/catalogues.ts';
-import { isRoundOver } from '../../../src/state/isRound.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
+import { isRoundOver } from '../../../src/state/gameRound.ts';
 
 beforeAll(() => loadCatalogue('distribution'));
 

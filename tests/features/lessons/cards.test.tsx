@@ -3,10 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { type Card, type LessonContent, stageIds } from '../../../src/curriculum/lesson.ts';
 import { markupToPlainText, parseMarkup } from '../../../src/curriculum/markup.ts';
 import { formatScenarioValue, parseValueReference } from '../../../src/curriculum/scenarioValue.ts';
+import {
+  type CardParts,
+  LessonContentContext,
+  LessonHostContext,
+} from '../../../src/features/lessons/lessonContext.ts';
 import { CardBody, StageCards } from '../../../src/features/lessons/parts/Cards.tsx';
 import { findCardRun } from '../../../src/features/lessons/parts/cardRun.ts';
-import { type CardParts, LessonHostContext, LessonContentContext } from '../../../src/features/lessons/room.ts';
-import { getSectionHeading } from '../../../src/features/presenter/cards.ts';
+import { getSectionHeading } from '../../../src/features/presenter/cardSections.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 import { getPreset } from '../../curriculum/support/library.ts';

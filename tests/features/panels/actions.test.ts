@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/features/panels/Actions/offered.ts';
+import { getAvailableActions } from '../../../src/features/panels/Actions/availableActions.ts';
 import { performAtPlayhead } from '../../../src/features/panels/actions.ts';
 import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
 import type { Session } from '../../../src/playback/session.ts';
@@ -10,7 +10,7 @@ import { writeLink } from '../../../src/simulation/scenarios/linkPacking.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
-import { createTestSession } from './withSession.tsx';
+import { createTestSession } from './testSession.tsx';
 
 /** The commands of all stage actions: each button, each slider at both ends, and a partition of every size. */
 function getStageCommands(world: World, view: WorldView): readonly Command[] {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { stepToKeyMoment } from '../../../src/features/panels/moments.ts';
+import { stepToKeyMoment } from '../../../src/features/panels/keyMoments.ts';
 import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
-import { preset, createTestSession } from './withSession.tsx';
+import { createTestSession, preset } from './testSession.tsx';
 
 /** Five servers with an established leader and no faults. */
 const createStableCluster = () =>

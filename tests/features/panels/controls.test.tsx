@@ -2,7 +2,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { Controls } from '../../../src/features/panels/Controls/Controls.tsx';
-import { renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, renderWithSession } from './testSession.tsx';
 
 const SECOND = 1_000_000;
 const failureRate = () => screen.getByRole('slider', { name: 'Failure rate' });

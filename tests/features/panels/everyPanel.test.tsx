@@ -5,7 +5,7 @@ import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import type { Selection } from '../../../src/playback/types.ts';
 import { preloadModules } from '../../../src/ui/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
-import { createTestSession } from './withSession.tsx';
+import { createTestSession } from './testSession.tsx';
 
 /** The first, middle and last scenario of each world. */
 const SCENARIOS = catalogue.worlds.flatMap((world) => {

@@ -6,18 +6,18 @@ import { createFixViewBuilder } from '../../../src/analysis/hindsight/fixView.ts
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { runScenario } from '../../../src/analysis/run.ts';
 import type { AnalysisResponse } from '../../../src/analysis/worker.ts';
-import { closeHindsight } from '../../../src/features/panels/Hindsight/asking.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import Hindsight from '../../../src/features/panels/Hindsight/Hindsight.tsx';
+import { closeHindsight } from '../../../src/features/panels/Hindsight/hindsightQueries.ts';
 import { useHindsightQuery } from '../../../src/features/panels/Hindsight/hindsightStore.ts';
 import { type RepairProgress, searchRepairs } from '../../../src/features/panels/Hindsight/search.ts';
-import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
-import { CanRevealAnswersContext } from '../../../src/features/panels/opening.ts';
-import { Invariants } from '../../../src/features/panels/Promises/Promises.tsx';
+import { Invariants } from '../../../src/features/panels/Promises/Invariants.tsx';
+import { CanRevealAnswersContext } from '../../../src/features/panels/useOpenScenario.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
-import { preset, renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, preset, renderWithSession } from './testSession.tsx';
 
 const QUESTION = 'What would have saved it? No job is lost';
 
@@ -138,7 +138,9 @@ async function startMultiFaultSearch(session: Session) {
 
 it('tries several faults if a single one is harmless, and opens the shrunk failing run', async () => {
   setAnalysisWorkerFactory(() => createLocalWorker(getWorld));
-  const session = createTestSession('idempotent', { parameters: { ...preset('idempotent').parameters, maxAttempts: 1 } });
+  const session = createTestSession('idempotent', {
+    parameters: { ...preset('idempotent').parameters, maxAttempts: 1 },
+  });
   await startMultiFaultSearch(session);
   await userEvent.click(await screen.findByRole('button', { name: 'Watch the short run' }));
   const { scenario } = session.getState();

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { LogGrid } from '../../../src/features/panels/LogGrid/LogGrid.tsx';
 import type { Server } from '../../../src/worlds/replicated-queue/protocol/index.ts';
-import { preset, renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, preset, renderWithSession } from './testSession.tsx';
 
 const MS = 1_000;
 const row = (name: string) => screen.getByText(name).closest<HTMLElement>('[role="row"]')!;

@@ -9,7 +9,7 @@ import type { Answer } from '../../../src/narration/why.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
 import { mockStageSize } from './Stage/support.ts';
-import { renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, renderWithSession } from './testSession.tsx';
 
 vi.mock('../../../src/features/panels/whyStore.ts');
 

@@ -2,7 +2,7 @@ import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { Operations } from '../../../src/features/panels/Operations/Operations.tsx';
-import { renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, renderWithSession } from './testSession.tsx';
 
 const MS = 1_000;
 const bars = (name: RegExp = /request/) => screen.queryAllByRole('button', { name });

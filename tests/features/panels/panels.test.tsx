@@ -4,17 +4,17 @@ import { describe, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { Why } from '../../../src/app/playground/overlay/Why.tsx';
 import { Actions } from '../../../src/features/panels/Actions/Actions.tsx';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { Inspector } from '../../../src/features/panels/Inspector/Inspector.tsx';
 import { Jobs } from '../../../src/features/panels/Jobs/Jobs.tsx';
 import { Leadership } from '../../../src/features/panels/Leadership/Leadership.tsx';
 import { Log } from '../../../src/features/panels/Log/Log.tsx';
-import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
 import { PanelBoundary } from '../../../src/features/panels/PanelBoundary.tsx';
-import { Invariants } from '../../../src/features/panels/Promises/Promises.tsx';
+import { Invariants } from '../../../src/features/panels/Promises/Invariants.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
-import { renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, renderWithSession } from './testSession.tsx';
 
 const SECOND = 1_000_000;
 const WhyAnswer = () => {

@@ -1,11 +1,11 @@
 import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { setAnalysisWorkerFactory } from '../../../src/features/panels/labWorker.ts';
+import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { Bands } from '../../../src/features/panels/Transport/Bands.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { renderWithSession, createTestSession } from './withSession.tsx';
+import { createTestSession, renderWithSession } from './testSession.tsx';
 
 const SECOND = 1_000_000;
 const button = (name: string | RegExp) => screen.getByRole('button', { name });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
-import { createTestSession } from './withSession.tsx';
+import { createTestSession } from './testSession.tsx';
 
 test.each([
   ['aLittleForward', { viewMicros: 1_100_000 }],

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { deferPanelUpdates } from '../../../src/features/panels/sessionThrottle.ts';
 import { SessionContext, useFrame, useIsPlaying, useSession } from '../../../src/features/panels/useSession.ts';
 import type { Session } from '../../../src/playback/session.ts';
-import { createTestSession } from './withSession.tsx';
+import { createTestSession } from './testSession.tsx';
 
 let renders = 0;
 

@@ -1,11 +1,11 @@
 import { act } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import type { NotesUpdate } from '../../../src/features/presenter/notes.ts';
+import { findRunSheetRow } from '../../../src/features/presenter/findRunSheetRow.ts';
+import { connectToTab, hostNotes } from '../../../src/features/presenter/notesChannel.ts';
+import type { NotesUpdate } from '../../../src/features/presenter/notesProtocol.ts';
 import { getTabId, renewTabId } from '../../../src/features/presenter/projectorStore.ts';
-import { connectToTab, hostNotes } from '../../../src/features/presenter/remote.ts';
-import { findRunSheetRow } from '../../../src/features/presenter/rowNow.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
-import { createTestSession } from '../panels/withSession.tsx';
+import { createTestSession } from '../panels/testSession.tsx';
 
 const CONTROLS = { own: undefined, onStep() {}, onOpen() {} };
 

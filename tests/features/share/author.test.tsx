@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from 'vitest';
 import { createPolicyComparison } from '../../../src/features/game/round.ts';
-import { getScenarioAuthor } from '../../../src/features/share/authorOf.ts';
+import { getScenarioAuthor } from '../../../src/features/share/scenarioAuthor.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { library } from '../../../src/worlds/released.ts';
 import { createCustomRuleScenario, createRungScenario, ladder } from '../../../src/worlds/work-queue/lesson/ladder.ts';
-import { preset } from '../panels/withSession.tsx';
+import { preset } from '../panels/testSession.tsx';
 
 beforeAll(() =>
   Promise.all(['work-queue', 'distribution', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))),

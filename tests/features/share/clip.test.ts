@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderClipFrames, getClipStartMicros } from '../../../src/features/share/clip/frames.ts';
+import { getClipStartMicros, renderClipFrames } from '../../../src/features/share/clip/frames.ts';
 import { createSession } from '../../../src/playback/session.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
@@ -41,5 +41,7 @@ test('near the end of the run, a clip starts early enough to have its full lengt
   const run = { scenario, untilMicros: 20_000_000, speed: 1 };
   expect(getClipStartMicros({ ...run, viewMicros: 3_000_000 })).toBe(3_000_000);
   expect(getClipStartMicros({ ...run, viewMicros: 20_000_000 })).toBe(10_000_000);
-  expect(getClipStartMicros({ ...run, viewMicros: 1_500_000, untilMicros: 2_000_000 })).toBe((scenario.opensAtMs ?? 0) * 1000);
+  expect(getClipStartMicros({ ...run, viewMicros: 1_500_000, untilMicros: 2_000_000 })).toBe(
+    (scenario.opensAtMs ?? 0) * 1000,
+  );
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, expect, it } from 'vitest';
 import { readScenario } from '../../../src/cli/input.ts';
-import { openFile } from '../../../src/features/share/file.ts';
+import { openFile } from '../../../src/features/share/openFile.ts';
 import { isLog } from '../../../src/log-parser/isLog.ts';
 import { readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';

@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, test } from 'vitest';
-import { SavedRuns } from '../../../src/features/share/Kept.tsx';
-import { saveDraft, readDrafts } from '../../../src/state/drafts.ts';
+import { SavedRuns } from '../../../src/features/share/SavedRuns.tsx';
+import { readDrafts, saveDraft } from '../../../src/state/drafts.ts';
 
 beforeEach(() => localStorage.clear());
 

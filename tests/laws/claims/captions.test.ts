@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { narrate } from '../../../src/analysis/narrate.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
-import { captionRulesByWorld } from '../../../src/worlds/told.ts';
-import { lawOptions } from '../../support/generated.ts';
+import { captionRulesByWorld } from '../../../src/worlds/narration.ts';
+import { lawOptions } from '../../support/generatedScenario.ts';
 import { distributionVerifiers } from './distribution.ts';
-import { GroundTruthRun } from './followed.ts';
+import type { ClaimVerifiers } from './groundTruth.ts';
+import { GroundTruthRun } from './groundTruthRun.ts';
 import { leaderElectionVerifiers } from './leaderElection.ts';
-import { hasWrongPlural } from './miscounted.ts';
-import { arbitraryUserRun } from './people.ts';
+import { hasWrongPlural } from './plurals.ts';
 import { replicatedQueueVerifiers } from './replicatedQueue.ts';
-import type { ClaimVerifiers } from './truth.ts';
+import { arbitraryUserRun } from './userRuns.ts';
 import { workQueueVerifiers } from './workQueue.ts';
 
 const VERIFIERS: { readonly [world: string]: ClaimVerifiers } = {
@@ -47,7 +47,9 @@ describe.each(Object.keys(captionRulesByWorld))('captions of %s', (id) => {
   });
 
   test('report events in order and promptly, at any speed', () => {
-    const counting = new Set(captionRulesByWorld[id]!.filter(({ count }) => count !== undefined).map((line) => line.id));
+    const counting = new Set(
+      captionRulesByWorld[id]!.filter(({ count }) => count !== undefined).map((line) => line.id),
+    );
     fc.assert(
       fc.property(arbitraryUserRun(getWorld(id)!), fc.constantFrom(0.5, 1, 5, 20), (scenario, factor) => {
         const speed = scenario.speed * factor;

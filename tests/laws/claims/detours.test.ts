@@ -8,8 +8,8 @@ import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
 import { getWorld, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
-import { lawOptions } from '../../support/generated.ts';
-import { arbitraryUserRun } from './people.ts';
+import { lawOptions } from '../../support/generatedScenario.ts';
+import { arbitraryUserRun } from './userRuns.ts';
 
 /** The text and lists that the page derives from a run's folds at one instant. */
 function getDisplayedData(world: World, scenario: Scenario, run: Instant): unknown {
@@ -56,7 +56,11 @@ describe.each(worlds.map(({ id }) => id))('after any sequence of playback operat
         arbitraryUserRun(getWorld(id)!),
         fc.array(arbitraryOperation, { minLength: 4, maxLength: 12 }),
         (scenario, operations) => {
-          const session = createSession({ world: getWorld(id)!, scenario: { ...scenario, script: [] }, worldOf: getWorld });
+          const session = createSession({
+            world: getWorld(id)!,
+            scenario: { ...scenario, script: [] },
+            worldOf: getWorld,
+          });
           for (const one of operations) {
             const state = session.getState();
             if (one.what === 'play') {

@@ -1,6 +1,6 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
 import { faultVerifiers } from './faults.ts';
-import type { ClaimVerifiers, GroundTruth } from './truth.ts';
+import type { ClaimVerifiers, GroundTruth } from './groundTruth.ts';
 
 const workers = (truth: GroundTruth): readonly Address[] => truth.all('worker').map(({ address }) => address);
 const getQueue = (worker: Address, truth: GroundTruth): readonly { id: number }[] => [

@@ -1,5 +1,5 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import type { ClaimVerifiers } from './truth.ts';
+import type { ClaimVerifiers } from './groundTruth.ts';
 
 /** Verifiers for the captions that all worlds share: crashes, pauses, the network and settings. */
 export const faultVerifiers: ClaimVerifiers = {

@@ -1,5 +1,5 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import type { GroundTruth } from './truth.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 /**
  * The numbers that a headline must contain, in order. Undefined skips an aggregate over time that has its own tests.
@@ -156,7 +156,8 @@ const getLeadershipNumbers = (truth: GroundTruth, { leaderless }: RunPeriods): r
     : [Number(newest.split('-')[1]), getTerm(truth, newest)];
 };
 /** Servers learn of a commit at different times, so the cluster's commit index is the highest one. */
-const commits = (truth: GroundTruth): number => Math.max(0, ...truth.noted('committed').map(({ data }) => data.to as number));
+const commits = (truth: GroundTruth): number =>
+  Math.max(0, ...truth.noted('committed').map(({ data }) => data.to as number));
 
 const replicatedQueue = {
   leaderless: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), commits(truth)],
@@ -191,7 +192,11 @@ const replicatedQueue = {
   },
   latency: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), undefined],
   available: () => [undefined, undefined],
-  transfer: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), undefined, undefined],
+  transfer: (truth: GroundTruth, periods: RunPeriods) => [
+    ...getLeadershipNumbers(truth, periods),
+    undefined,
+    undefined,
+  ],
 };
 
 const terms = (truth: GroundTruth): number =>

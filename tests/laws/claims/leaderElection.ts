@@ -1,6 +1,6 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
 import { faultVerifiers } from './faults.ts';
-import type { ClaimVerifiers, GroundTruth } from './truth.ts';
+import type { ClaimVerifiers, GroundTruth } from './groundTruth.ts';
 
 /** The coordinators that consider themselves leader, including paused ones. */
 const leaders = (truth: GroundTruth): readonly Address[] =>

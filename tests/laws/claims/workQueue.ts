@@ -1,5 +1,5 @@
 import { faultVerifiers } from './faults.ts';
-import type { ClaimVerifiers, GroundTruth } from './truth.ts';
+import type { ClaimVerifiers, GroundTruth } from './groundTruth.ts';
 
 const areAllIn = (ids: readonly number[], known: ReadonlySet<number>): boolean => ids.every((id) => known.has(id));
 

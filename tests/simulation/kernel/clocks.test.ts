@@ -9,7 +9,17 @@ import {
   toTrueTime,
 } from '../../../src/simulation/kernel/clock.ts';
 import type { Clock } from '../../../src/simulation/kernel/types.ts';
-import { ms, note, type StubProcessState, persist, stubProcess, send, createKernelHarness, timer, work } from '../../support/stage.ts';
+import {
+  createKernelHarness,
+  ms,
+  note,
+  persist,
+  type StubProcessState,
+  send,
+  stubProcess,
+  timer,
+  work,
+} from '../../support/kernelHarness.ts';
 
 /** The process's clock reading at its last event, in milliseconds. */
 const lastClockReadingMs = (world: ReturnType<typeof createKernelHarness>, address: string) =>

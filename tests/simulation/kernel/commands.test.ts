@@ -1,8 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { WorldView } from '../../../src/simulation/kernel/types.ts';
-import { leave, ms, note, stubProcess, send, createKernelHarness, tellCommand, timer } from '../../support/stage.ts';
+import {
+  createKernelHarness,
+  leave,
+  ms,
+  note,
+  send,
+  stubProcess,
+  tellCommand,
+  timer,
+} from '../../support/kernelHarness.ts';
 
-const fourNodes = () => ({ 'node-1': stubProcess(), 'node-2': stubProcess(), 'node-3': stubProcess(), 'node-10': stubProcess() });
+const fourNodes = () => ({
+  'node-1': stubProcess(),
+  'node-2': stubProcess(),
+  'node-3': stubProcess(),
+  'node-10': stubProcess(),
+});
 
 const roles = {
   'any-node': (_: string, view: WorldView, random: () => number) => {
@@ -122,19 +136,28 @@ describe('a role', () => {
   });
 
   it('with a random choice draws again when reused in the same microsecond', () => {
-    const world = createKernelHarness({ cast: fourNodes(), roles }).crash('any-node').crash('any-node').crash('any-node').runFor(1);
+    const world = createKernelHarness({ cast: fourNodes(), roles })
+      .crash('any-node')
+      .crash('any-node')
+      .crash('any-node')
+      .runFor(1);
     expect(new Set(world.trace('crashed').map(({ address }) => address)).size).toBe(3);
   });
 
   it('is shadowed by an address of the same name', () => {
-    const world = createKernelHarness({ cast: { oldest: stubProcess(), younger: stubProcess() }, roles: { oldest: () => 'younger' } });
+    const world = createKernelHarness({
+      cast: { oldest: stubProcess(), younger: stubProcess() },
+      roles: { oldest: () => 'younger' },
+    });
     expect(world.crash('oldest').trace('crashed')).toMatchObject([{ address: 'oldest' }]);
   });
 });
 
 describe('the sides of a partition', () => {
   it('may name addresses, roles and the rest', () => {
-    const world = createKernelHarness({ cast: fourNodes(), roles }).crash('node-1').partition(['oldest', 'node-10'], ['rest']);
+    const world = createKernelHarness({ cast: fourNodes(), roles })
+      .crash('node-1')
+      .partition(['oldest', 'node-10'], ['rest']);
     expect(world.rules()).toEqual([
       {
         id: 'partition-1',
@@ -186,7 +209,8 @@ describe('the sides of a partition', () => {
 });
 
 describe('drop and delay', () => {
-  const sent = () => createKernelHarness({ cast: fourNodes() }).tell('node-1', send('node-2', 'hello'), send('node-3', 'hello'));
+  const sent = () =>
+    createKernelHarness({ cast: fourNodes() }).tell('node-1', send('node-2', 'hello'), send('node-3', 'hello'));
   const idOf = (world: ReturnType<typeof sent>) => world.trace('messageSent')[0]!.id;
 
   it('affect only the message with the given id', () => {
@@ -218,7 +242,10 @@ describe('drop and delay', () => {
   });
 
   it('affect all copies, and miss a message that has arrived at a paused process', () => {
-    const world = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
+    const world = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).tell(
+      'node-1',
+      send('node-2', 'twice'),
+    );
     const { id } = world.trace('messageSent')[0]!;
     world
       .pause('node-2')
@@ -227,7 +254,10 @@ describe('drop and delay', () => {
       .do({ do: 'delay', message: id, byMs: 5 })
       .runFor(1);
     expect(world.misses()).toEqual([`message ${id} is not on its way`, `message ${id} is not on its way`]);
-    const other = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
+    const other = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).tell(
+      'node-1',
+      send('node-2', 'twice'),
+    );
     other.do({ do: 'drop', message: id }).runFor(50);
     expect(other.trace('messageDropped')).toHaveLength(2);
     expect(other.heard('node-2')).toEqual([]);
@@ -258,7 +288,11 @@ describe('drop and delay of the next message', () => {
   });
 
   it('delay every copy, in addition to the link latency', () => {
-    const world = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).do({ do: 'delay', to: 'node-2', byMs: 25 });
+    const world = createKernelHarness({ cast: fourNodes(), duplicationProbability: 1 }).do({
+      do: 'delay',
+      to: 'node-2',
+      byMs: 25,
+    });
     sendHello(world, 'node-3', 'node-2', 'node-2');
     const affected = world.trace('messageSent')[1]!;
     expect(world.trace('messageDelayed')).toMatchObject([
@@ -338,7 +372,12 @@ describe('slowLink', () => {
   };
 
   it('slows a link in both directions or in one, and accumulates', () => {
-    const world = createKernelHarness({ cast: fourNodes() }).do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 });
+    const world = createKernelHarness({ cast: fourNodes() }).do({
+      do: 'slowLink',
+      from: 'node-1',
+      to: 'node-2',
+      byMs: 7,
+    });
     expect(measureLatencies(world)).toEqual([
       ['node-2', 17],
       ['node-1', 17],

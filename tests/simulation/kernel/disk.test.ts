@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { note, persist, stubProcess, send, createKernelHarness, timer } from '../../support/stage.ts';
+import { createKernelHarness, note, persist, send, stubProcess, timer } from '../../support/kernelHarness.ts';
 
 describe('the disk', () => {
   it('is replaced as a whole, and is durable after diskSyncMs', () => {
-    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 5 }).tell('a', persist({ term: 1, log: ['x'] }));
+    const world = createKernelHarness({ cast: { a: stubProcess() }, diskSyncMs: 5 }).tell(
+      'a',
+      persist({ term: 1, log: ['x'] }),
+    );
     expect(world.runFor(4.999).disk('a')).toBeUndefined();
     expect(world.runFor(0.001).disk('a')).toEqual({ term: 1, log: ['x'] });
     expect(
@@ -72,7 +75,10 @@ describe('the disk', () => {
   it('notifies subscribed processes after `then`, and always records the sync', () => {
     const cast = {
       deaf: stubProcess(),
-      keen: stubProcess({ hearsDiskSynced: true, on: (event) => (event.type === 'diskSynced' ? [note('heardIt')] : []) }),
+      keen: stubProcess({
+        hearsDiskSynced: true,
+        on: (event) => (event.type === 'diskSynced' ? [note('heardIt')] : []),
+      }),
     };
     for (const diskSyncMs of [0, 5]) {
       const world = createKernelHarness({ cast, diskSyncMs })
@@ -158,7 +164,10 @@ describe('the disk', () => {
   });
 
   it('ignores writes and sync notifications after `leave`', () => {
-    const world = createKernelHarness({ cast: { a: stubProcess({ hearsDiskSynced: true }), b: stubProcess() }, present: onlyWhile('a') })
+    const world = createKernelHarness({
+      cast: { a: stubProcess({ hearsDiskSynced: true }), b: stubProcess() },
+      present: onlyWhile('a'),
+    })
       .set('a', false)
       .tell('a', persist(1), { kind: 'leave' }, persist(2), timer('late', 1), note('late'))
       .runFor(50);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { decideDelivery, findBlockingRule } from '../../../src/simulation/kernel/network.ts';
 import { hashSubject } from '../../../src/simulation/kernel/random.ts';
 import type { Rule } from '../../../src/simulation/kernel/types.ts';
-import { ms, stubProcess, send, createKernelHarness } from '../../support/stage.ts';
+import { createKernelHarness, ms, send, stubProcess } from '../../support/kernelHarness.ts';
 
 const SUBJECT = hashSubject('a message');
 const trio = () => ({ a: stubProcess(), b: stubProcess(), c: stubProcess() });

@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { cancel, leave, ms, note, persist, stubProcess, send, createKernelHarness, timer } from '../../support/stage.ts';
+import {
+  cancel,
+  createKernelHarness,
+  leave,
+  ms,
+  note,
+  persist,
+  send,
+  stubProcess,
+  timer,
+} from '../../support/kernelHarness.ts';
 
 /** How crash, restart and pause affect a process. */
 describe('a crashed process', () => {

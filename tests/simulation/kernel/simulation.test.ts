@@ -1,7 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../../src/simulation/kernel/eventQueue.ts';
 import type { Fold, Process, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
-import { ms, note, type StubProcessState, persist, stubProcess, send, createKernelHarness, tellCommand, timer } from '../../support/stage.ts';
+import {
+  createKernelHarness,
+  ms,
+  note,
+  persist,
+  type StubProcessState,
+  send,
+  stubProcess,
+  tellCommand,
+  timer,
+} from '../../support/kernelHarness.ts';
 
 const pair = () => ({ a: stubProcess(), b: stubProcess() });
 
@@ -51,13 +61,15 @@ describe('time', () => {
       dataOf: () => undefined,
       inspect: () => null,
     });
-    const run = (afterMs: number) => () => createKernelHarness({ cast: { a: restless(afterMs) } }).simulation.runUntil(ms(250));
+    const run = (afterMs: number) => () =>
+      createKernelHarness({ cast: { a: restless(afterMs) } }).simulation.runUntil(ms(250));
     expect(run(0)).toThrow(/time stands still at 0 ms/);
     expect(run(0.001)).not.toThrow();
   });
 
   it('rejects seeds that are out of range', () => {
-    for (const seed of [-1, 0.5, 2 ** 32, Number.NaN]) expect(() => createKernelHarness({ cast: pair(), seed })).toThrow(/seed/);
+    for (const seed of [-1, 0.5, 2 ** 32, Number.NaN])
+      expect(() => createKernelHarness({ cast: pair(), seed })).toThrow(/seed/);
     for (const seed of [0, 2 ** 32 - 1]) expect(() => createKernelHarness({ cast: pair(), seed })).not.toThrow();
   });
 });

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { createSimulation } from '../../../src/simulation/kernel/simulation.ts';
 import { gossipWorld } from '../../support/gossip.ts';
-import { ms, note, persist, stubProcess, createKernelHarness } from '../../support/stage.ts';
+import { createKernelHarness, ms, note, persist, stubProcess } from '../../support/kernelHarness.ts';
 
 /** A process that records the disk that it boots from. */
-const reader = () => stubProcess({ onBoot: (disk) => [note('booted', { disk: (disk as string | undefined) ?? 'empty' })] });
+const reader = () =>
+  stubProcess({ onBoot: (disk) => [note('booted', { disk: (disk as string | undefined) ?? 'empty' })] });
 const pair = () => ({ a: reader(), b: reader() });
-const disks = (world: ReturnType<typeof createKernelHarness>) => world.trace('booted').map(({ address, disk }) => [address, disk]);
+const disks = (world: ReturnType<typeof createKernelHarness>) =>
+  world.trace('booted').map(({ address, disk }) => [address, disk]);
 
 describe('a start state', () => {
   it('provides the initial disks, and other processes boot with an empty one', () => {

@@ -1,8 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cancel, ms, stubProcess, type KernelHarness, createKernelHarness, tellCommand, timer } from '../../support/stage.ts';
+import {
+  cancel,
+  createKernelHarness,
+  type KernelHarness,
+  ms,
+  stubProcess,
+  tellCommand,
+  timer,
+} from '../../support/kernelHarness.ts';
 
-const getFiredTimers = (world: KernelHarness) => world.trace('timerFired').map(({ name, atMs }) => `${name} at ${atMs}`);
+const getFiredTimers = (world: KernelHarness) =>
+  world.trace('timerFired').map(({ name, atMs }) => `${name} at ${atMs}`);
 
 /** One timer command per millisecond. A null `afterMs` cancels the timer. */
 const orders = fc.array(
@@ -38,18 +47,28 @@ test('a timer fires according to its last start, and simultaneous timers fire in
 });
 
 test('a timer that came due during a pause and is restarted before it is handled fires at its new time', () => {
-  const p = stubProcess({ on: (event) => (event.type === 'timer' && event.name === 'first' ? [timer('second', 5)] : []) });
+  const p = stubProcess({
+    on: (event) => (event.type === 'timer' && event.name === 'first' ? [timer('second', 5)] : []),
+  });
   const script = [
     [0, tellCommand('p', timer('first', 2), timer('second', 3))],
     [1, { do: 'pause', target: 'p', forMs: 2 }],
   ] as const;
-  expect(getFiredTimers(createKernelHarness({ cast: { p }, script }).runUntil(20))).toEqual(['first at 3', 'second at 8']);
+  expect(getFiredTimers(createKernelHarness({ cast: { p }, script }).runUntil(20))).toEqual([
+    'first at 3',
+    'second at 8',
+  ]);
 });
 
 test('a postponed timer survives compaction of the event queue', () => {
   // Each is due before the one that it replaces, so each needs its own queue entry.
   const flood = Array.from({ length: 1_100 }, (_, index) => timer('flood', 2_000 - index));
-  const world = createKernelHarness({ cast: { p: stubProcess() } }).tell('p', timer('put off', 5), timer('put off', 7), ...flood);
+  const world = createKernelHarness({ cast: { p: stubProcess() } }).tell(
+    'p',
+    timer('put off', 5),
+    timer('put off', 7),
+    ...flood,
+  );
   expect(world.runUntil(1).simulation.snapshot().eventQueue.length).toBeLessThan(100);
   expect(getFiredTimers(world.runUntil(3_000))).toEqual(['put off at 7', 'flood at 901']);
 });

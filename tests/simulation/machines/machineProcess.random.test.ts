@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { draw } from '../../../src/simulation/kernel/random.ts';
 import type { Effect, Env, Process, ProcessEvent } from '../../../src/simulation/kernel/types.ts';
 import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
-import { compareWithXState, XStateMismatchError } from '../../support/besideXState.ts';
+import { compareWithXState, XStateMismatchError } from '../../support/compareWithXState.ts';
 import { EVENTS, randomMachine } from '../../support/randomMachine.ts';
 
 /** Totals over all machines, to check that the property is not vacuous. */

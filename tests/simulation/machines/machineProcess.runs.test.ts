@@ -14,7 +14,7 @@ import { world as replicatedQueue } from '../../../src/worlds/replicated-queue/i
 import * as raft from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import { world as workQueue } from '../../../src/worlds/work-queue/index.ts';
 import * as queue from '../../../src/worlds/work-queue/protocol/index.ts';
-import { compareWithXState } from '../../support/besideXState.ts';
+import { compareWithXState } from '../../support/compareWithXState.ts';
 
 const EXPORTED = [queue, sharing, raft].flatMap((protocol): readonly unknown[] => Object.values(protocol));
 

@@ -16,7 +16,7 @@ import {
   off,
   type ParamsOf,
 } from '../../../src/simulation/scenarios/parameterBuilder.ts';
-import { compareWithXState } from '../../support/besideXState.ts';
+import { compareWithXState } from '../../support/compareWithXState.ts';
 
 const definitions = [
   ...group('A', { limit: count('', '', 1), mode: choice('', '', { fast: ['', ''], safe: ['', ''] }) }),

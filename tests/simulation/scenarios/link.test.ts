@@ -14,7 +14,7 @@ import {
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
-import { belfry, evening, fakeCatalogue, catalogueWithStart, plainInput } from '../../support/fakeWorld.ts';
+import { belfry, catalogueWithStart, evening, fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
 
 const valid = (input: unknown): Scenario => {
   const checked = checkScenario(input, fakeCatalogue);

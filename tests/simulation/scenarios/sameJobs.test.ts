@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { everyFourthAVideo } from '../../../src/worlds/distribution/library/everyFourthAVideo.ts';
 import { distributionParameters } from '../../../src/worlds/distribution/parameters.ts';
-import { CheckedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/checkedRun.ts';
 
 const policy = distributionParameters.find(({ name }) => name === 'dispatchPolicy')!;
 const policies = policy.kind === 'choice' ? policy.choices.map(({ value }) => value) : [];

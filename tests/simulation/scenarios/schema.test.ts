@@ -15,7 +15,7 @@ import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '../../../src/sim
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
-import { belfry, fakeCatalogue, catalogueWithStart, plainInput } from '../../support/fakeWorld.ts';
+import { belfry, catalogueWithStart, fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
 
 const check = (input: unknown) => checkScenario(input, fakeCatalogue);
 const errorFor = (input: unknown): string => {

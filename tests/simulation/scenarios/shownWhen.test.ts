@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { library } from '../../../src/worlds/released.ts';
-import { AnswerRevealProbe } from '../../support/answerShown.ts';
-import { CheckedRun } from '../../support/watchedRun.ts';
+import { AnswerRevealProbe } from '../../support/answerRevealProbe.ts';
+import { CheckedRun } from '../../support/checkedRun.ts';
 
 const byId = (id: string): Scenario => library.find(({ preset }) => preset === id)!;
 

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { describeValue, editDistance, findClosestMatch, formatAlternatives } from '../../../src/simulation/scenarios/validation.ts';
+import {
+  describeValue,
+  editDistance,
+  findClosestMatch,
+  formatAlternatives,
+} from '../../../src/simulation/scenarios/validation.ts';
 
 test('edit distance is symmetric, zero only for equal words, and bounded by length', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { library as leaderElectionLibrary } from '../../../src/worlds/leader-election/library/index.ts';
-import { measureFailoverTimes } from '../../support/killedAtAnyMoment.ts';
+import { CheckedRun, findUnmetExpectations } from '../../support/checkedRun.ts';
+import { measureFailoverTimes } from '../../support/failoverTimes.ts';
 import { testLibrary } from '../../support/testLibrary.ts';
-import { findUnmetExpectations, CheckedRun } from '../../support/watchedRun.ts';
 
 const byId = (id: string): Scenario => leaderElectionLibrary.find(({ preset }) => preset === id)!;
 

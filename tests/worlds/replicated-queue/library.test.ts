@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { library as replicatedQueueLibrary } from '../../../src/worlds/replicated-queue/library/index.ts';
 import { killTheLeader } from '../../../src/worlds/replicated-queue/library/killTheLeader.ts';
-import { measureFailoverTimes } from '../../support/killedAtAnyMoment.ts';
+import { CheckedRun } from '../../support/checkedRun.ts';
+import { measureFailoverTimes } from '../../support/failoverTimes.ts';
 import { testAnswer, testLibrary } from '../../support/testLibrary.ts';
-import { CheckedRun } from '../../support/watchedRun.ts';
 
 // The chaos scenario teaches no single point; other tests sweep it over many more seeds.
 testLibrary(replicatedQueueLibrary.filter(({ preset }) => preset !== 'chaos-raft'));

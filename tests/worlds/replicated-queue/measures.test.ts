@@ -11,7 +11,7 @@ import { atLeastOnce } from '../../../src/worlds/replicated-queue/library/threeL
 import { transfer } from '../../../src/worlds/replicated-queue/library/transfer.ts';
 import { replicatedQueueMetric } from '../../../src/worlds/replicated-queue/metrics/index.ts';
 import type { ReplicatedQueueLedger } from '../../../src/worlds/replicated-queue/metrics/ledger.ts';
-import { CheckedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/checkedRun.ts';
 
 const ms = (entry: { readonly atMicros: number }) => microsToMs(entry.atMicros);
 const crashAtMs = 700;

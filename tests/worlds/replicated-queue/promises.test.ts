@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Server } from '../../../src/worlds/replicated-queue/protocol/index.ts';
-import { disk, MANUAL_ELECTIONS, parseLogTerms, type RaftServer, raftServer, voters } from '../../support/raftServer.ts';
-import { RaftCheckerHarness } from '../../support/raftWatching.ts';
+import { RaftCheckerHarness } from '../../support/raftCheckerHarness.ts';
+import {
+  disk,
+  MANUAL_ELECTIONS,
+  parseLogTerms,
+  type RaftServer,
+  raftServer,
+  voters,
+} from '../../support/raftServer.ts';
 
 /*
  * Feeds each cluster checker the violation that it should detect. The last section covers legal behaviour that it must
@@ -197,7 +204,11 @@ describe('commitment', () => {
 describe('disks', () => {
   it('diskReturnsWhatWasAcknowledged: a vote or entry is acknowledged before it is persisted', () => {
     const voter = raftServer({ self: 'server-2', term: 3, votedFor: 'server-1' });
-    const watching = new RaftCheckerHarness().sees(2, { data: voter.data, disk: disk('', { currentTerm: 3 }) }, 'started');
+    const watching = new RaftCheckerHarness().sees(
+      2,
+      { data: voter.data, disk: disk('', { currentTerm: 3 }) },
+      'started',
+    );
     watching.says(2, 1, { kind: 'requestVoteReply', term: 3, forTerm: 3, granted: true });
     expect(watching.broken).toEqual(['diskReturnsWhatWasAcknowledged']);
     const writer = new RaftCheckerHarness().sees(2, { data: serverAt(2, '1 1').data, disk: disk('1') }, 'started');

@@ -12,7 +12,7 @@ import type { Params } from '../../../src/worlds/replicated-queue/parameters.ts'
 import type { RaftDisk } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import { termAt } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
-import { CheckedRun } from '../../support/watchedRun.ts';
+import { CheckedRun } from '../../support/checkedRun.ts';
 
 const defaults = getDefaultParameters(world) as Params;
 const bare = { ...partition32, parameters: {}, script: [], start: undefined };

@@ -1,9 +1,14 @@
 import { memo, type RefObject, useContext, useEffect, useLayoutEffect, useReducer, useRef, useState } from 'react';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from '../../../features/panels/actionIcons.tsx';
-import { performAndPlay, getStageActions, performStageAction, ensurePlaying } from '../../../features/panels/actions.ts';
+import {
+  ensurePlaying,
+  getStageActions,
+  performAndPlay,
+  performStageAction,
+} from '../../../features/panels/actions.ts';
 import { setCutPreview } from '../../../features/panels/cutPreviewStore.ts';
-import { CanRevealAnswersContext } from '../../../features/panels/opening.ts';
 import { deferPanelUpdates } from '../../../features/panels/sessionThrottle.ts';
+import { CanRevealAnswersContext } from '../../../features/panels/useOpenScenario.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { cutOffCommand } from '../../../simulation/scenarios/cutOff.ts';
 import { formatParameterValue, getUnitLabel } from '../../../simulation/scenarios/formatParameter.ts';
@@ -14,7 +19,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { Button, cx, IconButton, lazyComponent, Slider, type SliderProps } from '../../../ui/index.ts';
 import styles from './ActionRow.module.css';
 import type { RuleNoteProps } from './RuleNote.tsx';
-import { SliderPopover } from './SmallSlider.tsx';
+import { SliderPopover } from './SliderPopover.tsx';
 
 // Lazy, because it imports the exercises of every world.
 const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));

@@ -1,13 +1,17 @@
 import { useLayoutEffect } from 'react';
 import type { Answer, Scenario } from '../../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, CrossIcon, cx, lazyComponent } from '../../../ui/index.ts';
-import { AnswerNumber } from './Place.tsx';
+import { AnswerNumber } from './AnswerNumber.tsx';
 import styles from './Question.module.css';
 import { RealOutage } from './RealOutage.tsx';
 
-const NextCard = lazyComponent('the next card', () => import('../../../features/authoring/lessons/NextCard.tsx'), {
-  silent: true,
-});
+const NextCard = lazyComponent(
+  'the next card',
+  () => import('../../../features/authoring/lessons/NextCardButton.tsx'),
+  {
+    silent: true,
+  },
+);
 
 export type OutcomeProps = {
   readonly scenario: Scenario;
@@ -24,7 +28,16 @@ export type OutcomeProps = {
 };
 
 /** The content of the question card after betting has closed. */
-export function Outcome({ scenario, isAnswered, isBetValid: isOn, bet, hasPicture, isFollowing, onReplay: onAgain, onMount: onHere }: OutcomeProps) {
+export function Outcome({
+  scenario,
+  isAnswered,
+  isBetValid: isOn,
+  bet,
+  hasPicture,
+  isFollowing,
+  onReplay: onAgain,
+  onMount: onHere,
+}: OutcomeProps) {
   useLayoutEffect(() => onHere(), [onHere]);
   const { answers = [], preset, watch } = scenario;
   const chosen = bet === undefined ? undefined : answers[bet];

@@ -1,21 +1,21 @@
 import { type ReactNode, useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { ScenarioByline } from '../../../features/authoring/Signed.tsx';
+import { ScenarioByline } from '../../../features/authoring/ScenarioByline.tsx';
 import type { SceneController } from '../../../features/panels/Stage/index.ts';
 import { deferPanelUpdates } from '../../../features/panels/sessionThrottle.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
-import { findLastAction } from '../../../playback/hasShown.ts';
+import { findLastAction } from '../../../playback/runCondition.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { markAnswered } from '../../../state/answeredStore.ts';
-import { hasBet, saveBet, readBet } from '../../../state/bets.ts';
-import { isRound } from '../../../state/isRound.ts';
-import { hasBegun, isAnswerRevealed } from '../../../state/isShown.ts';
+import { hasBet, readBet, saveBet } from '../../../state/bets.ts';
+import { isRound } from '../../../state/gameRound.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
+import { hasBegun, isAnswerRevealed } from '../../../state/runProgress.ts';
 import { CloseIcon, cx, IconButton, useEscape, VisuallyHidden } from '../../../ui/index.ts';
+import { AnswerNumber } from './AnswerNumber.tsx';
 import { Outcome } from './Outcome.tsx';
-import { AnswerNumber } from './Place.tsx';
 import styles from './Question.module.css';
 
 export type QuestionProps = {

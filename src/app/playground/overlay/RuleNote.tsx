@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
-import { rerecordRuleOnChange, rerecordRule } from '../../../features/exercises/ownRule.ts';
-import { importRuleCode } from '../../../features/exercises/written.ts';
+import { rerecordRule, rerecordRuleOnChange } from '../../../features/exercises/ruleRecording.ts';
+import { importRuleCode } from '../../../features/exercises/savedRule.ts';
 import { Votes } from '../../../features/live/votes/Votes.tsx';
-import type { OverlayHost } from '../../../features/panels/standQuietly.ts';
+import type { OverlayHost } from '../../../features/panels/positionOverlay.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { allowCode, useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { Button, PopoverButton } from '../../../ui/index.ts';

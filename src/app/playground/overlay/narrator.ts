@@ -1,10 +1,10 @@
 import type { Session } from '../../../playback/session.ts';
-import type { Frame, SessionState, EventLogRow } from '../../../playback/types.ts';
+import type { EventLogRow, Frame, SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
-import { hasBegun } from '../../../state/isShown.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
 import { formatDuration } from '../../../ui/index.ts';
-import { type CaptionQueue, isHeld, type CaptionLine, nextCaption, EMPTY_CAPTION_QUEUE } from './nextCaption.ts';
-import { CaptionTrack } from './track.ts';
+import { CaptionTrack } from './captionTrack.ts';
+import { type CaptionLine, type CaptionQueue, EMPTY_CAPTION_QUEUE, isHeld, nextCaption } from './nextCaption.ts';
 
 /** Outcomes are compared only if the old run had continued at least this long after the edit, in wall-clock time. */
 const MIN_COMPARISON_MS = 2_000;

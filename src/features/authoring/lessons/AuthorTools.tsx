@@ -4,16 +4,16 @@ import {
   MAX_LESSON_TEXT_LENGTHS,
   withoutPresenterNotes,
 } from '../../../simulation/scenarios/customLesson.ts';
+import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { saveFile } from '../../../state/saveFile.ts';
-import { getPermanentUrl } from '../../../state/wholeAddress.ts';
 import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
-import { LessonQrDialog } from '../../share/RoomCode.tsx';
-import { saveAuthorName } from '../own.ts';
-import { replaceControlCharacters } from '../plain.ts';
-import { adaptCustomLesson } from './asLesson.ts';
-import styles from './Own.module.css';
-import type { CustomLessonEditor } from './useOwnLesson.ts';
+import { LessonQrDialog } from '../../share/LessonQrDialog.tsx';
+import { saveAuthorName } from '../authorName.ts';
+import { replaceControlCharacters } from '../sanitizeText.ts';
+import { adaptCustomLesson } from './adaptCustomLesson.ts';
+import styles from './CustomLesson.module.css';
+import type { CustomLessonEditor } from './useCustomLessonEditor.ts';
 
 /** Controls for the whole lesson: title, author, sharing and deletion. */
 export function AuthorTools({ work }: { readonly work: CustomLessonEditor }) {

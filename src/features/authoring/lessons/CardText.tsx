@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import type { CardRun, LessonContent } from '../../../curriculum/lesson.ts';
 import type { CustomCard } from '../../../simulation/scenarios/customLesson.ts';
-import { retryWithBackoff } from '../../../ui/keepTrying.ts';
+import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
 import { lessonParts } from '../../exercises/lessonParts.ts';
+import { LessonContentLoader } from '../../lessons/LessonContentLoader.tsx';
+import { LessonContentContext } from '../../lessons/lessonContext.ts';
 import { Cards } from '../../lessons/parts/Cards.tsx';
-import { LessonContentContext } from '../../lessons/room.ts';
-import { LessonContentLoader } from '../../lessons/WithWords.tsx';
-import { toLessonCards } from './asLesson.ts';
-import { type ResolvedSection, loadSection } from './pieces.ts';
+import { toLessonCards } from './adaptCustomLesson.ts';
+import { loadSection, type ResolvedSection } from './sections.ts';
 
 const EMPTY_CONTENT: Pick<LessonContent, 'questions'> = { questions: [] };
 const CUSTOM_CARD_CONTEXT = { words: EMPTY_CONTENT as LessonContent, parts: lessonParts };

@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Card, CardRun, CollapsedCards, StageContent } from '../../../curriculum/lesson.ts';
-import { LessonContentContext, useLessonContent } from '../room.ts';
+import { LessonContentContext, useLessonContent } from '../lessonContext.ts';
+import { Collapsible } from './Collapsible.tsx';
 import { findCardRun, useCardScenario } from './cardRun.ts';
-import { Collapsible } from './Folded.tsx';
-import { TermComparison } from './Names.tsx';
+import { LessonMarkup, UntrustedMarkup } from './LessonMarkup.tsx';
 import { Notes, Question } from './Notes.tsx';
-import { PhotoUploadFigure } from './Photo.tsx';
-import { UntrustedMarkup, LessonMarkup } from './Words.tsx';
+import { PhotoUploadFigure } from './PhotoUploadFigure.tsx';
+import { TermComparison } from './TermComparison.tsx';
 
 /** All cards of a lesson stage, for reading. */
 export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: StageContent }) {
@@ -30,7 +30,12 @@ export const GoDeeper = ({ more }: { readonly more: readonly CollapsedCards[] })
 export function Cards({ cards, run: precedingRun, isOnStage = false }: CardsProps) {
   return groupByWait(cards).map(({ waits, after, cards: group }, index) => {
     const shown = group.map((card, row) => (
-      <CardView key={row} card={card} run={findCardRun(cards, cards.indexOf(card)) ?? precedingRun} isOnStage={isOnStage} />
+      <CardView
+        key={row}
+        card={card}
+        run={findCardRun(cards, cards.indexOf(card)) ?? precedingRun}
+        isOnStage={isOnStage}
+      />
     ));
     return waits === undefined ? (
       shown

@@ -1,9 +1,9 @@
 import { useId } from 'react';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { isString, readStored, useStored, writeStored } from '../../../state/storage.ts';
-import type { TextFieldProps } from '../room.ts';
-import { UnsavedWarning } from './NotKept.tsx';
+import type { TextFieldProps } from '../lessonContext.ts';
 import styles from './parts.module.css';
+import { UnsavedWarning } from './UnsavedWarning.tsx';
 
 const getStorageKey = (id: string) => `lockstep.guess.${id}`;
 /** The user's saved answer for a text field. */

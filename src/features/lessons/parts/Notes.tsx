@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { DiscussionQuestion } from '../../../curriculum/lesson.ts';
-import { useLessonHost } from '../room.ts';
+import { useLessonHost } from '../lessonContext.ts';
 import styles from './parts.module.css';
 
 /** Facilitator notes. Rendered only on the notes page, never for the audience. */

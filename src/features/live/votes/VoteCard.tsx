@@ -3,7 +3,7 @@ import { capitalise } from '../../../narration/wording.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import { Button, cx, isTyping } from '../../../ui/index.ts';
 import type { CastVoteQuestion } from '../../../worlds/replicated-queue/protocol/rules.ts';
-import { type OverlayHost, positionOverlay } from '../../panels/standQuietly.ts';
+import { type OverlayHost, positionOverlay } from '../../panels/positionOverlay.ts';
 import styles from './VoteCard.module.css';
 
 /** Candidate widths, widest first. */

@@ -2,7 +2,7 @@ import { answerQuestion, getOpenQuestion } from '../../../playback/openQuestion.
 import { usePresenter } from '../../../state/liveSession.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import type { CastVoteQuestion } from '../../../worlds/replicated-queue/protocol/rules.ts';
-import type { OverlayHost } from '../../panels/standQuietly.ts';
+import type { OverlayHost } from '../../panels/positionOverlay.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { VoteCard } from './VoteCard.tsx';
 

@@ -1,10 +1,10 @@
-import type { Mark, DisabledMark } from '../../../playback/types.ts';
+import type { DisabledMark, Mark } from '../../../playback/types.ts';
 import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
-import { Button, cx, formatTime, Panel, Checkbox } from '../../../ui/index.ts';
-import { EventList } from '../parts/Moments.tsx';
+import { Button, Checkbox, cx, formatTime, Panel } from '../../../ui/index.ts';
+import { EventList } from '../parts/EventList.tsx';
 import shared from '../parts/shared.module.css';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
-import { getAvailableActions } from './offered.ts';
+import { getAvailableActions } from './availableActions.ts';
 
 /** The Actions panel: the available actions, and those performed so far. Unticking one replays the run without it. */
 export function Actions() {

@@ -3,8 +3,8 @@ import { layoutChart, valueAt } from '../../../scene/charts/charts.ts';
 import type { ChartSeries, MetricUnit } from '../../../simulation/metrics/metric.ts';
 import { formatDuration, formatNumber, formatShare, Panel, VisuallyHidden } from '../../../ui/index.ts';
 import shared from '../parts/shared.module.css';
-import { usePauseAndSeek } from '../parts/useJump.ts';
-import { useElementSize } from '../parts/useRoom.ts';
+import { useElementSize } from '../parts/useElementSize.ts';
+import { usePauseAndSeek } from '../parts/usePauseAndSeek.ts';
 import { useSession } from '../useSession.ts';
 import styles from './Charts.module.css';
 

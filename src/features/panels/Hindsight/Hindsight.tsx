@@ -1,9 +1,13 @@
 import type { HindsightQuery } from './hindsightStore.ts';
-import { RepairResults } from './Saved.tsx';
+import { RepairResults } from './RepairResults.tsx';
 import type { HindsightProps } from './types.ts';
-import { WeakSpotResults } from './Weak.tsx';
+import { WeakSpotResults } from './WeakSpotResults.tsx';
 
 /** Shows the answer to a question about the whole run. */
 export default function Hindsight({ asked: query, ...props }: HindsightProps & { readonly asked: HindsightQuery }) {
-  return query.question === 'saved' ? <RepairResults asked={query} {...props} /> : <WeakSpotResults asked={query} {...props} />;
+  return query.question === 'saved' ? (
+    <RepairResults asked={query} {...props} />
+  ) : (
+    <WeakSpotResults asked={query} {...props} />
+  );
 }

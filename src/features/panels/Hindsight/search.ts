@@ -2,7 +2,7 @@ import type { FixView } from '../../../analysis/hindsight/fixView.ts';
 import { countSearchParts, type SearchPart, selectFixes } from '../../../analysis/hindsight/searchParts.ts';
 import { type AnalysisWorker, runInPool } from '../../../analysis/pool.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
-import { requestDedicatedAnalysis, createAnalysisWorker, getAnalysisWorkerCount } from '../labWorker.ts';
+import { createAnalysisWorker, getAnalysisWorkerCount, requestDedicatedAnalysis } from '../analysisClient.ts';
 
 export type RepairProgress = { readonly rows: readonly FixView[]; readonly isOver: boolean };
 
@@ -24,12 +24,15 @@ export function searchRepairs(
   let cancelLateSearch = () => {};
   const searchLateFixes = (rows: readonly FixView[]) => {
     const ends = rows.map(({ change, untilMicros }) => ({ change, untilMicros }));
-    cancelLateSearch = requestDedicatedAnalysis({ kind: 'late', scenario, promise: invariantId, rows: ends }, (message) => {
-      cancelLateSearch();
-      // On failure, the rows are still valid without this detail.
-      if (message.kind !== 'late') return;
-      onProgress({ rows: rows.map((row, index) => ({ ...row, late: message.late[index] })), isOver });
-    });
+    cancelLateSearch = requestDedicatedAnalysis(
+      { kind: 'late', scenario, promise: invariantId, rows: ends },
+      (message) => {
+        cancelLateSearch();
+        // On failure, the rows are still valid without this detail.
+        if (message.kind !== 'late') return;
+        onProgress({ rows: rows.map((row, index) => ({ ...row, late: message.late[index] })), isOver });
+      },
+    );
   };
   runInPool<SearchPart<FixView>>(
     {

@@ -3,13 +3,13 @@ import type { Micros, ProcessView, RunningTimer } from '../../../simulation/kern
 import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { Button, CloseIcon, formatCounted, formatDuration, formatTime, IconButton, Panel } from '../../../ui/index.ts';
 import { getNodeActions } from '../NodeMenu/nodeActions.ts';
+import { EventList, toEventListItem } from '../parts/EventList.tsx';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
-import { EventList, toEventListItem } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
+import { toDataRows } from './dataRows.ts';
 import { describeState } from './describe.ts';
 import styles from './Inspector.module.css';
-import { toDataRows } from './rowsOf.ts';
 
 /** The Inspector panel: the state and data of the selected process, or the history of the selected job. */
 export function Inspector() {

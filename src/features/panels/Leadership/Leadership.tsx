@@ -1,7 +1,7 @@
 import { isLeadershipBand } from '../../../scene/charts/timelineBands.ts';
 import { Panel } from '../../../ui/index.ts';
-import { getBands, describeBand } from '../bandWords.ts';
-import { EventList } from '../parts/Moments.tsx';
+import { describeBand, getBands } from '../bands.ts';
+import { EventList } from '../parts/EventList.tsx';
 import { useFrame, useSession } from '../useSession.ts';
 
 /** The Leaders panel: who led and for how long, latest first. */

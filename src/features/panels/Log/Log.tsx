@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Panel, Select } from '../../../ui/index.ts';
-import { EventList, toEventListItem } from '../parts/Moments.tsx';
+import { EventList, toEventListItem } from '../parts/EventList.tsx';
 import { useFrame, useSessionStore } from '../useSession.ts';
 
 type Level = 'worth' | 'trouble' | 'action' | 'all';

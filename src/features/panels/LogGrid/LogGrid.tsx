@@ -10,13 +10,13 @@ import {
 } from '../../../worlds/replicated-queue/logGrid.ts';
 import { type Discard, recentDiscards } from '../../../worlds/replicated-queue/metrics/discards.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/view.ts';
-import { useElementSize } from '../parts/useRoom.ts';
+import { useElementSize } from '../parts/useElementSize.ts';
 import { useFrame, useSession } from '../useSession.ts';
+import { COLUMN_REM, getColumnOffsetRem, getVisibleColumns } from './columns.ts';
+import { describeLogCell, describeReplicationProgress } from './descriptions.ts';
 import { LogLegend } from './Legend.tsx';
 import styles from './LogGrid.module.css';
-import { type Cell, ServerLogRow } from './LogRowOf.tsx';
-import { COLUMN_REM, getVisibleColumns, getColumnOffsetRem } from './places.ts';
-import { describeReplicationProgress, describeLogCell } from './words.ts';
+import { type Cell, ServerLogRow } from './ServerLogRow.tsx';
 
 const QUESTION = 'What do the servers agree on?';
 
@@ -180,7 +180,8 @@ function Rows({
           ? 'Point at an entry, or move to it with the arrow keys, to read it.'
           : [
               describeLogCell(activeRow, active.index, withDisplayNamesCapitalised(world, activeRow.address)),
-              describeReplicationProgress(activeRow) && withDisplayNames(world, describeReplicationProgress(activeRow)!),
+              describeReplicationProgress(activeRow) &&
+                withDisplayNames(world, describeReplicationProgress(activeRow)!),
             ]
               .filter(Boolean)
               .join(' ')}

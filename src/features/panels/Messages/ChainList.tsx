@@ -4,8 +4,8 @@ import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import type { TraceEntry } from '../../../simulation/kernel/types.ts';
 import { formatTime, VisuallyHidden } from '../../../ui/index.ts';
 import { useSessionStore } from '../useSession.ts';
-import type { DiagramController } from './sheet.ts';
-import { describeDiagramEntry } from './words.ts';
+import { describeDiagramEntry } from './describeDiagramEntry.ts';
+import type { DiagramController } from './diagramController.ts';
 
 /** The causal chain of a "Why?" answer as a list for screen readers. Each entry is a button that seeks to it. */
 export function ChainList({ diagram, world }: { readonly diagram: DiagramController; readonly world: LaneWorld }) {

@@ -1,8 +1,8 @@
 import type { ReactNode, Ref } from 'react';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getMessageColour, SYMBOL_SIZES } from '../../../scene/spaceTime/messageLines.ts';
-import { createMessageMarks } from '../Stage/faces.ts';
-import { SvgMarks } from '../Stage/Marks.tsx';
+import { createMessageMarks } from '../Stage/messageMarks.ts';
+import { SvgMarks } from '../Stage/SvgMarks.tsx';
 import styles from './Messages.module.css';
 
 export type LegendProps = {

@@ -4,17 +4,17 @@ import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';
 import type { SceneController } from '../Stage/index.ts';
-import { createStyleResolver, onThemeOrFontChange } from '../Stage/resolve.ts';
-import { useViewport } from '../Stage/useRoom.ts';
+import { createStyleResolver, onThemeOrFontChange } from '../Stage/styleResolver.ts';
+import { useViewport } from '../Stage/useViewport.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 import { useVisibleRangeStore } from '../visibleRangeStore.ts';
 import { useWhyQuery } from '../whyStore.ts';
 import { ChainList } from './ChainList.tsx';
+import { createDiagramController, type DiagramController } from './diagramController.ts';
 import { Legend } from './Legend.tsx';
 import styles from './Messages.module.css';
-import { createDiagramController, type DiagramController } from './sheet.ts';
+import { useDiagramKeyboard } from './useDiagramKeyboard.ts';
 import { type TooltipState, useGestures } from './useGestures.ts';
-import { useDiagramKeyboard } from './useWalking.ts';
 
 export type MessagesProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */

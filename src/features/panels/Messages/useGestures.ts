@@ -5,8 +5,8 @@ import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import type { DiagramTarget } from '../../../scene/spaceTime/navigation.ts';
 import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import { askWhy, closeWhy } from '../whyStore.ts';
-import type { DiagramController } from './sheet.ts';
-import { describeDiagramEntry } from './words.ts';
+import { describeDiagramEntry } from './describeDiagramEntry.ts';
+import type { DiagramController } from './diagramController.ts';
 
 /** The hit-test radius for each pointer type. */
 const HIT_RADIUS_PX = { mouse: 8, touch: 16 } as const;

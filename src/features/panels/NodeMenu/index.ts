@@ -1,2 +1,2 @@
 export { NodeMenu, type NodeMenuProps } from './NodeMenu.tsx';
-export { type NodeAction, getNodeActions } from './nodeActions.ts';
+export { getNodeActions, type NodeAction } from './nodeActions.ts';

@@ -6,8 +6,8 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 import { cx, formatDuration } from '../../../ui/index.ts';
 import type { ClientLane, OperationBar, UnavailabilityGap } from '../../../worlds/replicated-queue/operationBars.ts';
 import { AddressChip } from '../parts/ItemChip.tsx';
+import { describeClientOperation, formatOperationLabel, OUTCOME_SYMBOLS } from './descriptions.ts';
 import styles from './Operations.module.css';
-import { OUTCOME_SYMBOLS, describeClientOperation, formatOperationLabel } from './words.ts';
 
 /** The height of one line of bars. Must match the stylesheet. */
 const LINE_REM = 2.5;
@@ -29,7 +29,18 @@ type LaneProps = {
 };
 
 /** One client's operations as bars. Concurrent ones are stacked, and periods without answers are drawn behind them. */
-export function Lane({ world, lane, viewMicros, notes, window, selected: chosen, tabStop: stop, remPx, onSelect: onChoose, onHover: onPoint }: LaneProps) {
+export function Lane({
+  world,
+  lane,
+  viewMicros,
+  notes,
+  window,
+  selected: chosen,
+  tabStop: stop,
+  remPx,
+  onSelect: onChoose,
+  onHover: onPoint,
+}: LaneProps) {
   const clientName = withDisplayNamesCapitalised(world, lane.client);
   return (
     <li className={styles.lane}>

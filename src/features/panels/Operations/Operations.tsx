@@ -3,7 +3,7 @@ import type { Frame } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { Button, formatDuration, formatTime, StatusIndicator, Panel, Segmented } from '../../../ui/index.ts';
+import { Button, formatDuration, formatTime, Panel, Segmented, StatusIndicator } from '../../../ui/index.ts';
 import type { ReplicatedQueueLedger } from '../../../worlds/replicated-queue/metrics/ledger.ts';
 import {
   operationsInOrder,
@@ -20,13 +20,13 @@ import {
 } from '../../../worlds/replicated-queue/operationBars.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/view.ts';
 import { Legend, LegendItem } from '../parts/Legend.tsx';
-import { usePauseAndSeek } from '../parts/useJump.ts';
-import { useElementSize } from '../parts/useRoom.ts';
+import { useElementSize } from '../parts/useElementSize.ts';
+import { usePauseAndSeek } from '../parts/usePauseAndSeek.ts';
 import { useFrame, useSession } from '../useSession.ts';
-import { getLinearizabilityStatus } from './judged.ts';
+import { describeClientOperation, OUTCOME_LEGEND, OUTCOME_SYMBOLS } from './descriptions.ts';
 import { Lane } from './Lane.tsx';
+import { getLinearizabilityStatus } from './linearizability.ts';
 import styles from './Operations.module.css';
-import { OUTCOME_LEGEND, OUTCOME_SYMBOLS, describeClientOperation } from './words.ts';
 
 const QUESTION = 'What did the clients see?';
 

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { Lazy } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
-import { WorldStage, type StageProps } from './StageOf.tsx';
+import { type StageProps, WorldStage } from './WorldStage.tsx';
 
 /** The Picture view ("Who is doing what?"). Each node is a button with a menu. Fills its parent. */
 export const Stage = memo(function Stage(props: StageProps) {

@@ -9,8 +9,8 @@ import { NodeMenu } from '../NodeMenu/NodeMenu.tsx';
 import { useFrame, useSessionStore } from '../useSession.ts';
 import { CanSwitchViewContext } from '../viewSwitching.ts';
 import { askWhy } from '../whyStore.ts';
-import type { SceneController } from './show.ts';
-import type { StageMenuTarget } from './usePressing.ts';
+import type { SceneController } from './sceneController.ts';
+import type { StageMenuTarget } from './useStagePointer.ts';
 
 export type StageMenuProps = {
   readonly target: StageMenuTarget;
@@ -39,7 +39,13 @@ export function StageMenu({ target, ...rest }: StageMenuProps) {
   }
 }
 
-function NodeActionsMenu({ target: { address }, controller, getAnchor: anchorOf, onOpen: onAsk, onClose }: MenuPropsFor<'node'>) {
+function NodeActionsMenu({
+  target: { address },
+  controller,
+  getAnchor: anchorOf,
+  onOpen: onAsk,
+  onClose,
+}: MenuPropsFor<'node'>) {
   const session = useSessionStore();
   const { select, setStageView, world } = session.getState();
   const canSwitchView = useContext(CanSwitchViewContext);
@@ -77,7 +83,13 @@ function NodeActionsMenu({ target: { address }, controller, getAnchor: anchorOf,
 }
 
 /** Lists the node's peers, to cut a link or to restore one that is cut. */
-function PeersMenu({ target: { address }, controller, getAnchor: anchorOf, onOpen: onAsk, onClose }: MenuPropsFor<'links'>) {
+function PeersMenu({
+  target: { address },
+  controller,
+  getAnchor: anchorOf,
+  onOpen: onAsk,
+  onClose,
+}: MenuPropsFor<'links'>) {
   const session = useSessionStore();
   const { world } = session.getState();
   const perform = (command: Command) => performAtPlayhead(session, command);

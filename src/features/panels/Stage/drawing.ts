@@ -3,15 +3,15 @@ import { pointOnEdge } from '../../../scene/edges.ts';
 import type { Point, Size } from '../../../scene/parts/box.ts';
 import type { EdgeFlow, Gauge, Mark, Sprite } from '../../../scene/scene.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { type MarkDelta, applyMarkDeltas } from './changes.ts';
 import { createFlowTracker, type SmoothedFlow } from './flows.ts';
 import { getGaugeFraction } from './gauge.ts';
-import { createShapeAnimator, type AnimationLevel } from './glides.ts';
 import { createCachedLayer } from './layer.ts';
-import { type SpritePose, getSpritePose } from './motion.ts';
-import type { StyleResolver } from './paint.ts';
+import { applyMarkDeltas, type MarkDelta } from './markDeltas.ts';
+import type { StyleResolver } from './paintMarks.ts';
 import { drawPulse, PULSE_MS, type Pulse } from './pulses.ts';
-import { createStampCache, type ResourceId, type StampSource, type Stamp } from './stamps.ts';
+import { type AnimationLevel, createShapeAnimator } from './shapeAnimator.ts';
+import { getSpritePose, type SpritePose } from './spritePose.ts';
+import { createStampCache, type ResourceId, type Stamp, type StampSource } from './stamps.ts';
 
 /*
  * The canvas renderer. In every frame it draws gauges, pulses, messages and flows, and during playback also the shapes.
@@ -67,7 +67,12 @@ export type RendererCommand =
   | { readonly is: 'forgotten'; readonly ids: readonly ResourceId[] }
   | { readonly is: 'scene'; readonly scene: CanvasSceneDelta }
   /** A delta of the shapes. With a new `turn`, the renderer starts without any shapes. */
-  | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly MarkDelta[]; readonly motion: AnimationLevel }
+  | {
+      readonly is: 'figures';
+      readonly turn: number;
+      readonly changes: readonly MarkDelta[];
+      readonly motion: AnimationLevel;
+    }
   /** The SVG shows the shapes from now on. */
   | { readonly is: 'noFigures' }
   /** Starts these pulses. */
@@ -152,7 +157,12 @@ export function createCanvasRenderer(
     state.isConfirmed = true;
   }
 
-  function drawSprite(ctx: Context2D, item: EncodedSprite, now: FrameState, { ratio, unit }: Pick<CanvasScene, 'ratio' | 'unit'>): void {
+  function drawSprite(
+    ctx: Context2D,
+    item: EncodedSprite,
+    now: FrameState,
+    { ratio, unit }: Pick<CanvasScene, 'ratio' | 'unit'>,
+  ): void {
     const spriteWithPath = { ...item, points: paths.get(item.way)! };
     const pose = getSpritePose(spriteWithPath, now.viewMicros, now.inSteps);
     if (pose === undefined || pose.opacity <= 0) return;
@@ -237,7 +247,13 @@ function drawStamp(ctx: Context2D, { image, sidePx }: Stamp, { x, y }: Point, ra
   ctx.drawImage(image, snap(x - sidePx / 2), snap(y - sidePx / 2), sidePx, sidePx);
 }
 
-function drawGauge(ctx: Context2D, ring: Gauge, path: Path2D, { viewMicros, inSteps }: FrameState, resolve: StyleResolver): void {
+function drawGauge(
+  ctx: Context2D,
+  ring: Gauge,
+  path: Path2D,
+  { viewMicros, inSteps }: FrameState,
+  resolve: StyleResolver,
+): void {
   const fraction = getGaugeFraction(ring, viewMicros, inSteps);
   if (fraction <= 0) return;
   ctx.strokeStyle = resolve(ring.colour);

@@ -1,7 +1,7 @@
 import { getMarkBounds } from '../../../scene/markBounds.ts';
 import { type Box, overlap, type Size } from '../../../scene/parts/box.ts';
 import type { Mark } from '../../../scene/scene.ts';
-import { paintMarks, type StyleResolver } from './paint.ts';
+import { paintMarks, type StyleResolver } from './paintMarks.ts';
 
 /** An offscreen canvas that caches painted marks between frames, and repaints only the dirty rectangles. */
 export function createCachedLayer(resolve: StyleResolver) {

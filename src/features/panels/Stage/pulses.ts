@@ -1,7 +1,7 @@
 import { easeQuadOut } from 'd3-ease';
 import { type Box, getCentre } from '../../../scene/parts/box.ts';
 import type { SceneNode } from '../../../scene/scene.ts';
-import type { StyleResolver } from './paint.ts';
+import type { StyleResolver } from './paintMarks.ts';
 
 export const PULSE_MS = 600;
 /** How much wider than its node a pulse grows. */

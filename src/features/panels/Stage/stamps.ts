@@ -1,5 +1,5 @@
 import type { Mark } from '../../../scene/scene.ts';
-import { paintMarks, type StyleResolver } from './paint.ts';
+import { paintMarks, type StyleResolver } from './paintMarks.ts';
 
 /** Identifies a stamp or a path in messages to the renderer. */
 export type ResourceId = number;

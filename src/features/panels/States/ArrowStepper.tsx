@@ -1,6 +1,6 @@
 import type { ChartArrow } from '../../../simulation/machines/statechart.ts';
 import { Button, CloseIcon, IconButton, useEscape } from '../../../ui/index.ts';
-import { formatPlaybackClock } from '../clockWords.ts';
+import { formatPlaybackClock } from '../formatPlaybackClock.ts';
 import type { ChartModel } from './chartModel.ts';
 import styles from './Details.module.css';
 import type { Step } from './transitionLog.ts';
@@ -28,7 +28,8 @@ export function ArrowStepper({ model, arrow, step, onJump, onClose }: ArrowStepp
   const cursorId = step?.entry.atMicros === nowMicros ? step.entry.id : undefined;
   const previous = log.findLast(arrow.id, cursorId && cursorId - 1);
   const next = log.findNext(arrow.id, cursorId);
-  const format = ({ entry }: Step) => `${model.getInitials(entry.address)} at ${formatPlaybackClock(entry.atMicros, 0)}`;
+  const format = ({ entry }: Step) =>
+    `${model.getInitials(entry.address)} at ${formatPlaybackClock(entry.atMicros, 0)}`;
   // `aria-disabled` keeps the keyboard focus on a button that has reached the first or last time.
   return (
     <fieldset className={styles.stepper} aria-label="The selected arrow">

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import { TraceReplay } from '../../../playback/retelling.ts';
+import { TraceReplay } from '../../../playback/traceReplay.ts';
 import { useSessionStore } from '../useSession.ts';
 import { TransitionLog, TransitionRecorder } from './transitionLog.ts';
 

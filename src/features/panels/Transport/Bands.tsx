@@ -3,7 +3,7 @@ import { layoutTimelineBands, type PlacedBand } from '../../../scene/charts/time
 import { getTermHue } from '../../../scene/parts/hue.ts';
 import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { cx, formatDuration, VisuallyHidden } from '../../../ui/index.ts';
-import { getBands, describeBand } from '../bandWords.ts';
+import { describeBand, getBands } from '../bands.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 import { askWhy } from '../whyStore.ts';
 import styles from './Bands.module.css';

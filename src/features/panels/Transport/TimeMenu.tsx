@@ -1,7 +1,7 @@
 import { getMaxRunMs } from '../../../simulation/scenarios/commands.ts';
 import { Menu, type MenuProps } from '../../../ui/index.ts';
-import { hasKeyMoments, stepToKeyMoment } from '../moments.ts';
-import { formatTimeScale, getSpeedOptions, formatSpeed } from '../speeds.ts';
+import { hasKeyMoments, stepToKeyMoment } from '../keyMoments.ts';
+import { formatSpeed, formatTimeScale, getSpeedOptions } from '../speeds.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 
 /** The menu with seek commands and playback speeds. */
@@ -25,7 +25,11 @@ export function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) 
         ...(canStepMoments
           ? [
               { id: 'next', label: 'Next important moment (N)', onSelect: () => stepToKeyMoment(session, 1) },
-              { id: 'before', label: 'Previous important moment (Shift+N)', onSelect: () => stepToKeyMoment(session, -1) },
+              {
+                id: 'before',
+                label: 'Previous important moment (Shift+N)',
+                onSelect: () => stepToKeyMoment(session, -1),
+              },
             ]
           : []),
         'line',

@@ -1,11 +1,11 @@
 import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
 import { formatDuration, formatTime } from '../../../ui/index.ts';
-import { SMALL_STEP_MICROS } from '../playing.ts';
 import { scrubbing } from '../scrubbing.ts';
+import { SMALL_STEP_MICROS } from '../togglePlayback.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 import { useHasVisibleRange } from '../visibleRangeStore.ts';
 import { Bands } from './Bands.tsx';
-import { TimelineMarkers } from './Marks.tsx';
+import { TimelineMarkers } from './TimelineMarkers.tsx';
 import styles from './Transport.module.css';
 import { WindowFrame } from './WindowFrame.tsx';
 

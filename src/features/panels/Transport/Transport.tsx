@@ -11,10 +11,10 @@ import {
   StepBackIcon,
   StepForwardIcon,
 } from '../../../ui/index.ts';
-import { formatPlaybackClock } from '../clockWords.ts';
-import { togglePlayback } from '../playing.ts';
+import { formatPlaybackClock } from '../formatPlaybackClock.ts';
 import { deferPanelUpdates } from '../sessionThrottle.ts';
 import { formatSpeed } from '../speeds.ts';
+import { togglePlayback } from '../togglePlayback.ts';
 import { useIsPlaying, useSession, useSessionStore } from '../useSession.ts';
 import { Timeline } from './Timeline.tsx';
 import { TimeMenu } from './TimeMenu.tsx';

@@ -1,6 +1,6 @@
 import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { ClipRenderer } from '../../panels/Stage/film.ts';
+import type { ClipRenderer } from '../../panels/Stage/clipRenderer.ts';
 
 /** Playback time in a clip, not counting the pauses at remarks. */
 export const CLIP_SECONDS = 10;
@@ -28,7 +28,10 @@ export function getClipStartMicros({
  * Draws each frame of a clip on the film's canvas, where it stays until the next is requested. Yields the progress from
  * 0 to 1.
  */
-export function* renderClipFrames(film: Pick<ClipRenderer, 'session' | 'advance' | 'draw'>, fps: number): Generator<number> {
+export function* renderClipFrames(
+  film: Pick<ClipRenderer, 'session' | 'advance' | 'draw'>,
+  fps: number,
+): Generator<number> {
   const { session } = film;
   const playing = CLIP_SECONDS * fps;
   for (let frame = 0; frame < playing; frame++) {

@@ -1,8 +1,8 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
-import type { ClipRenderer } from '../../panels/Stage/film.ts';
-import { GIF } from './forms.ts';
+import type { ClipRenderer } from '../../panels/Stage/clipRenderer.ts';
+import { GIF } from './formats.ts';
 import { renderClipFrames } from './frames.ts';
-import { createTimeSlicer } from './turns.ts';
+import { createTimeSlicer } from './timeSlicer.ts';
 
 /** One of the 256 palette entries is reserved for transparency, which marks unchanged pixels. */
 const PALETTE_SIZE = 255;

@@ -1,8 +1,8 @@
 import { BufferTarget, CanvasSource, Mp4OutputFormat, Output, Quality } from 'mediabunny';
-import type { ClipRenderer } from '../../panels/Stage/film.ts';
-import { MP4 } from './forms.ts';
+import type { ClipRenderer } from '../../panels/Stage/clipRenderer.ts';
+import { MP4 } from './formats.ts';
 import { renderClipFrames } from './frames.ts';
-import { createTimeSlicer } from './turns.ts';
+import { createTimeSlicer } from './timeSlicer.ts';
 
 const KEY_FRAME_INTERVAL_SECONDS = 5;
 

@@ -84,7 +84,9 @@ function isImpossible<S, I, O>(
     calls,
     returns: createVector(core),
     outputs: createPersistentMap(core.map((item) => [item.call.index, item.output])),
-    abandoned: createPersistentMap([...abandoned.keys(), ...forgotten.map((item) => item.call.index)].map((index) => [index, true])),
+    abandoned: createPersistentMap(
+      [...abandoned.keys(), ...forgotten.map((item) => item.call.index)].map((index) => [index, true]),
+    ),
   };
   const granted = Math.min(MAX_STEPS_PER_CHECK, total.stepsLeft);
   const budget: StepBudget = { stepsLeft: granted };

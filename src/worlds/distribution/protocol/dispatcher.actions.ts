@@ -174,7 +174,11 @@ export function sendHealthCheck(data: DispatcherData, { env }: Event): Result {
     effects: [
       nextCheckTimer,
       { kind: 'startTimer', name: `late:${check}`, afterMicros: msToMicros(healthTimeoutMs) },
-      { kind: 'send', to: createAddress('worker', worker), message: { kind: 'checkHealth', key: String(check), check } },
+      {
+        kind: 'send',
+        to: createAddress('worker', worker),
+        message: { kind: 'checkHealth', key: String(check), check },
+      },
     ],
   };
 }

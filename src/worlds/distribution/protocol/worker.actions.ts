@@ -156,7 +156,11 @@ function requestSteal(worker: WorkerData, victims: readonly number[], env: Env):
   return {
     data: { toAsk: victims },
     effects: [
-      { kind: 'send', to: createAddress('worker', victim), message: { kind: 'mayITake', key: `${worker.done}:${victim}` } },
+      {
+        kind: 'send',
+        to: createAddress('worker', victim),
+        message: { kind: 'mayITake', key: `${worker.done}:${victim}` },
+      },
       { kind: 'startTimer', name: 'ask', afterMicros: msToMicros(TIMEOUT_LINK_DELAYS * env.parameters.linkMs) },
     ],
   };

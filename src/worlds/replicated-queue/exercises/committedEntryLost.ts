@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../../narration/entries.ts';
-import { getEntriesOfKind, formatEntryTime } from '../../../narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '../../../narration/entries.ts';
 import { capitalise } from '../../../narration/wording.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Exercise } from '../../exercise.ts';

@@ -1,6 +1,6 @@
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { emptySmallMap } from '../../../simulation/kernel/smallMap.ts';
-import { matches, getPeers, type Server, termAt } from '../protocol/index.ts';
+import { getPeers, matches, type Server, termAt } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 import {
   type Acknowledged,

@@ -5,7 +5,7 @@ import { readElapsed, TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts'
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { isFollowed, isVoter, listLeaders, getMajoritySize, quorumValue } from '../protocol/index.ts';
+import { getMajoritySize, isFollowed, isVoter, listLeaders, quorumValue } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { formatServerName, formatServerNameCapitalized, type Violation } from './history.ts';
 import { findConnectedMajority } from './majorities.ts';

@@ -2,7 +2,7 @@ import { TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
-import { isQuorum, listServers, getRunningServer } from '../protocol/index.ts';
+import { getRunningServer, isQuorum, listServers } from '../protocol/index.ts';
 import type { RaftProcess, RaftView } from '../types.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Address } from '../../../simulation/kernel/types.ts';
-import { isFollowed, listLeaders, listServers, getRunningServer, type Term } from '../protocol/index.ts';
+import { getRunningServer, isFollowed, listLeaders, listServers, type Term } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 
 /** The cluster's leadership at one instant. */

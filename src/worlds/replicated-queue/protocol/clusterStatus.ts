@@ -45,7 +45,9 @@ export function isFollowed(view: RaftView, leader: Address): boolean {
 
 /** The servers that this one can reach now: they are up, and so is the link. A server counts itself. */
 export const reachedBy = (address: Address, view: RaftView): readonly Address[] =>
-  listServers(view).filter((other) => getRunningServer(other, view) !== undefined && areConnected(view.rules(), address, other));
+  listServers(view).filter(
+    (other) => getRunningServer(other, view) !== undefined && areConnected(view.rules(), address, other),
+  );
 
 /** Whether a server has a vote and can collect a majority, in the configuration that it knows. */
 export function canDecide(address: Address, view: RaftView): boolean {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { reconcileMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
 import { createCachedLayer } from '../../../../src/features/panels/Stage/layer.ts';
-import { createSceneController } from '../../../../src/features/panels/Stage/show.ts';
+import { reconcileMarks } from '../../../../src/features/panels/Stage/reconcileMarks.ts';
+import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
 import { getMarkBounds } from '../../../../src/scene/markBounds.ts';
 import { contains } from '../../../../src/scene/parts/box.ts';
 import type { Mark } from '../../../../src/scene/scene.ts';
 import { library } from '../../../../src/worlds/released.ts';
-import { createTestSession } from '../../../features/panels/withSession.tsx';
+import { createTestSession } from '../../../features/panels/testSession.tsx';
 import { stages } from '../../../support/stages.ts';
 import '@fontsource-variable/inter/index.css';
 import '../../../../src/ui/tokens.css';

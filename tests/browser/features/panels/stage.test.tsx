@@ -3,7 +3,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { RendererCommand } from '../../../../src/features/panels/Stage/drawing.ts';
-import { WorldStage } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { WorldStage } from '../../../../src/features/panels/Stage/WorldStage.tsx';
 import { SessionContext } from '../../../../src/features/panels/useSession.ts';
 import { askWhy, closeWhy } from '../../../../src/features/panels/whyStore.ts';
 import type { Session } from '../../../../src/playback/session.ts';
@@ -12,7 +12,7 @@ import { estimateNumberWidth, estimateTextWidth } from '../../../../src/scene/pa
 import { stage as leaderElectionStage } from '../../../../src/worlds/leader-election/stage.ts';
 import { stage as replicatedQueueStage } from '../../../../src/worlds/replicated-queue/stage.ts';
 import { stage as workQueueStage } from '../../../../src/worlds/work-queue/stage.ts';
-import { createTestSession } from '../../../features/panels/withSession.tsx';
+import { createTestSession } from '../../../features/panels/testSession.tsx';
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../../../../src/ui/tokens.css';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getNodeActions } from '../../../../src/features/panels/NodeMenu/nodeActions.ts';
 import { world as workQueue } from '../../../../src/worlds/work-queue/index.ts';
 import { createWorkQueueSession } from '../Stage/support.ts';
-import { createTestSession } from '../withSession.tsx';
+import { createTestSession } from '../testSession.tsx';
 
 type Options = Parameters<typeof createWorkQueueSession>[0];
 

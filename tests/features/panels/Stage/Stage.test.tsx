@@ -2,14 +2,14 @@ import { act, configure, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { setCutPreview } from '../../../../src/features/panels/cutPreviewStore.ts';
-import { reconcileMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
-import { WorldStage } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { reconcileMarks } from '../../../../src/features/panels/Stage/reconcileMarks.ts';
+import { WorldStage } from '../../../../src/features/panels/Stage/WorldStage.tsx';
 import type { Session } from '../../../../src/playback/session.ts';
 import { stages } from '../../../support/stages.ts';
-import { preset, renderWithSession, createTestSession } from '../withSession.tsx';
-import { mockStageSize, createWorkQueueSession } from './support.ts';
+import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
+import { createWorkQueueSession, mockStageSize } from './support.ts';
 
-vi.mock('../../../../src/features/panels/Stage/drawMarks.ts', { spy: true });
+vi.mock('../../../../src/features/panels/Stage/reconcileMarks.ts', { spy: true });
 
 // Printing the stage's whole DOM in an error message takes a minute.
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });

@@ -1,5 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createCanvasRenderer, type EncodedSprite, type FrameState, type CanvasScene } from '../../../../src/features/panels/Stage/drawing.ts';
+import {
+  type CanvasScene,
+  createCanvasRenderer,
+  type EncodedSprite,
+  type FrameState,
+} from '../../../../src/features/panels/Stage/drawing.ts';
 
 /** Log of the drawing calls, such as "stroke red [50,200]" or "image 30 20". */
 let drawn: string[] = [];

@@ -1,11 +1,11 @@
 import { configure, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { WorldStage } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { WorldStage } from '../../../../src/features/panels/Stage/WorldStage.tsx';
 import { parseAddress } from '../../../../src/simulation/kernel/addresses.ts';
 import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
-import { stageLoaders } from '../../../../src/worlds/parts.ts';
+import { stageLoaders } from '../../../../src/worlds/loaders.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
-import { preset, renderWithSession, createTestSession } from '../withSession.tsx';
+import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
 import { mockStageSize } from './support.ts';
 
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
@@ -68,7 +68,10 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
     const first = catalogue.presets.find((one) => one.world === id)!;
     const row = WORLDS[id] ?? { scenario: first.preset!, parameters: {}, offers: {} };
     const { scenario, parameters, offers, unseen = [] } = row;
-    const session = createTestSession(scenario, { parameters: { ...preset(scenario).parameters, ...parameters }, script: [] });
+    const session = createTestSession(scenario, {
+      parameters: { ...preset(scenario).parameters, ...parameters },
+      script: [],
+    });
     session.getState().seek(session.getState().untilMicros / 2);
     renderWithSession(session, <WorldStage world={await stageLoaders[id]!()} />);
     const clickedKinds = new Set<string>();

@@ -7,7 +7,7 @@ import type { Session } from '../../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { mockStageSize } from '../Stage/support.ts';
-import { preset, renderWithSession, createTestSession } from '../withSession.tsx';
+import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
 
 const INSETS = { top: 52, bottom: 48 };
 

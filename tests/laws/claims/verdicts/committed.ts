@@ -1,5 +1,5 @@
 import type { Entry } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { type ServerChange, getEntriesByIndex, isSameEntry } from './servers.ts';
+import { getEntriesByIndex, isSameEntry, type ServerChange } from './servers.ts';
 
 /** Every entry that any server has considered committed, by index, with the term of the first server that did. */
 export class CommittedEntries {
@@ -13,7 +13,10 @@ export class CommittedEntries {
     const { disk, commitIndex, leadership } = now;
     const hasLed = leadership ?? (before?.disk.currentTerm === disk.currentTerm ? before.leadership : undefined);
     // A leader may commit an entry, compact it into a snapshot and step down in one event.
-    const own = [...(hasLed && before ? getEntriesByIndex(before.disk.log).values() : []), ...getEntriesByIndex(disk.log).values()];
+    const own = [
+      ...(hasLed && before ? getEntriesByIndex(before.disk.log).values() : []),
+      ...getEntriesByIndex(disk.log).values(),
+    ];
     return own
       .filter(({ index }) => index > (before?.commitIndex ?? 0) && index <= commitIndex)
       .flatMap((entry) => {

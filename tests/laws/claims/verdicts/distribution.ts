@@ -1,6 +1,6 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
-import type { GroundTruth } from '../truth.ts';
-import type { InvariantOracles } from './reading.ts';
+import type { GroundTruth } from '../groundTruth.ts';
+import type { InvariantOracles } from './oracle.ts';
 
 type Job = { readonly id: number; readonly attempt?: number };
 type Worker = { readonly queue: Iterable<Job>; readonly working: Job | undefined };

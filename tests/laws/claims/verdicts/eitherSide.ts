@@ -2,7 +2,7 @@ import type fc from 'fast-check';
 import { getSideScenario, SIDES } from '../../../../src/simulation/scenarios/compare.ts';
 import type { Scenario, World } from '../../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
-import { playUserStory, arbitraryUserStory } from '../../../support/peopleAct.ts';
+import { arbitraryUserStory, playUserStory } from '../../../support/userStories.ts';
 
 /** All library scenarios of a world, including both sides of each comparison. */
 export const getLibrarySides = ({ id }: World): readonly Scenario[] =>

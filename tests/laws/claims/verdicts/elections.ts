@@ -1,8 +1,8 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { CommittedEntries } from './committed.ts';
-import type { InvariantOracles } from './reading.ts';
-import { createChangeOracle, getEntriesByIndex, hasEntry, getRunningServers } from './servers.ts';
+import type { InvariantOracles } from './oracle.ts';
+import { createChangeOracle, getEntriesByIndex, getRunningServers, hasEntry } from './servers.ts';
 
 export const electionOracles: InvariantOracles = {
   /** Violated if two servers lead the same term. */

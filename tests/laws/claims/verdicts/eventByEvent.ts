@@ -4,7 +4,7 @@ import { microsToMs, msToMicros } from '../../../../src/simulation/kernel/time.t
 import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../../../src/worlds/index.ts';
-import { GroundTruth } from '../truth.ts';
+import { GroundTruth } from '../groundTruth.ts';
 
 /** A trace entry with its process's in-memory state at that point. One event can change the state several times. */
 export type EntryWithState = TraceEntry & { readonly held: unknown };

@@ -1,7 +1,7 @@
 import type { Address, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { GroundTruth } from '../truth.ts';
-import { getMemoryAndDisk, getProcessDisk, isStoredTwice } from './held.ts';
-import type { InvariantOracle, InvariantOracles } from './reading.ts';
+import type { GroundTruth } from '../groundTruth.ts';
+import type { InvariantOracle, InvariantOracles } from './oracle.ts';
+import { getMemoryAndDisk, getProcessDisk, isStoredTwice } from './processState.ts';
 
 /** The running coordinators that consider themselves leader. */
 const leaders = (truth: GroundTruth): readonly Address[] =>
@@ -16,7 +16,9 @@ const hasLockService = ({ view }: GroundTruth): boolean =>
  * An oracle that is violated if time passes while there are illegitimate leaders, or one of them writes. A leader that
  * steps down at the same instant is harmless.
  */
-function createLeaderOracle(getIllegitimate: (leading: readonly Address[], truth: GroundTruth) => readonly Address[]): InvariantOracle {
+function createLeaderOracle(
+  getIllegitimate: (leading: readonly Address[], truth: GroundTruth) => readonly Address[],
+): InvariantOracle {
   let isWrong = false;
   let lastMicros = 0;
   return (truth, newEntries) => {

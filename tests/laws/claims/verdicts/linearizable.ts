@@ -1,7 +1,7 @@
 import type { Operation } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { HistoryEvent } from '../../../simulation/invariants/linearizability/histories.ts';
 import { isLinearizableByWingGong } from '../../../simulation/invariants/linearizability/wingGong.ts';
-import type { InvariantOracle } from './reading.ts';
+import type { InvariantOracle } from './oracle.ts';
 
 type RegisterRequest = Operation & { readonly key: string; readonly value: number; readonly expected?: number | null };
 type RegisterResponse = { readonly value: number | null; readonly isSet?: boolean };

@@ -1,6 +1,6 @@
 import type { Entry } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { CommittedEntries } from './committed.ts';
-import type { InvariantOracles } from './reading.ts';
+import type { InvariantOracles } from './oracle.ts';
 import { createChangeOracle, getEntriesByIndex, hasEntry, isMajority, termAt } from './servers.ts';
 
 const getEntryKey = ({ index, term }: Entry): string => `${index} of term ${term}`;
@@ -50,7 +50,9 @@ export const logOracles: InvariantOracles = {
         before?.leadership !== undefined &&
         now.leadership !== undefined &&
         before.disk.currentTerm === now.disk.currentTerm &&
-        [...getEntriesByIndex(before.disk.log).values()].some(({ index, term }) => !hasEntry(now.disk.log, index, term)),
+        [...getEntriesByIndex(before.disk.log).values()].some(
+          ({ index, term }) => !hasEntry(now.disk.log, index, term),
+        ),
     ),
 
   /**

@@ -1,9 +1,9 @@
-import { acknowledgementOracles } from './answers.ts';
+import { acknowledgementOracles } from './acknowledgements.ts';
 import { electionOracles } from './elections.ts';
 import { linearizable } from './linearizable.ts';
 import { logOracles } from './logs.ts';
-import { raftLivenessOracles } from './raftInTime.ts';
-import type { InvariantOracles } from './reading.ts';
+import type { InvariantOracles } from './oracle.ts';
+import { raftLivenessOracles } from './raftLiveness.ts';
 import { requestOracles } from './requests.ts';
 
 export const replicatedQueueOracles: InvariantOracles = {

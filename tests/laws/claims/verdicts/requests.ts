@@ -1,6 +1,6 @@
 import type { Entry, Operation } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { CommittedEntries } from './committed.ts';
-import type { InvariantOracles } from './reading.ts';
+import type { InvariantOracles } from './oracle.ts';
 import { createChangeOracle } from './servers.ts';
 
 const getJobId = (entry: Entry | undefined): number | undefined =>

@@ -1,8 +1,8 @@
 import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Configuration, Entry, Log, Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import type { GroundTruth } from '../truth.ts';
+import type { GroundTruth } from '../groundTruth.ts';
 import type { EntryWithState } from './eventByEvent.ts';
-import type { InvariantOracle } from './reading.ts';
+import type { InvariantOracle } from './oracle.ts';
 
 /** A change of a server's state. `before` is undefined if it has just started. */
 export type ServerChange = { readonly self: Address; readonly before: Server | undefined; readonly now: Server };
@@ -39,7 +39,9 @@ function getChanges(truth: GroundTruth, newEntries: readonly EntryWithState[]): 
 
 /** Creates an oracle that applies `isViolation` to each server state change of an event. */
 export const createChangeOracle =
-  (isViolation: (change: ServerChange, truth: GroundTruth, newEntries: readonly EntryWithState[]) => boolean): InvariantOracle =>
+  (
+    isViolation: (change: ServerChange, truth: GroundTruth, newEntries: readonly EntryWithState[]) => boolean,
+  ): InvariantOracle =>
   (truth, newEntries) =>
     getChanges(truth, newEntries)
       .map((change) => isViolation(change, truth, newEntries))

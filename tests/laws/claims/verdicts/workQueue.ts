@@ -1,6 +1,6 @@
-import type { GroundTruth } from '../truth.ts';
-import { getMemoryAndDisk, isStoredTwice } from './held.ts';
-import type { InvariantOracles } from './reading.ts';
+import type { GroundTruth } from '../groundTruth.ts';
+import type { InvariantOracles } from './oracle.ts';
+import { getMemoryAndDisk, isStoredTwice } from './processState.ts';
 
 type Job = { readonly item: { readonly id: number } };
 type Letter = Job & {
@@ -13,7 +13,8 @@ type Letter = Job & {
 /** The ids of all jobs held by a process or carried by a message. */
 function findExistingJobs(truth: GroundTruth): ReadonlySet<number> {
   const jobs: Job[] = [];
-  for (const { messages, outgoing } of getMemoryAndDisk(truth, 'broker')) jobs.push(...messages.values(), ...outgoing.values());
+  for (const { messages, outgoing } of getMemoryAndDisk(truth, 'broker'))
+    jobs.push(...messages.values(), ...outgoing.values());
   for (const { letters } of getMemoryAndDisk(truth, 'dead-letter-queue')) jobs.push(...letters);
   for (const { state, data } of truth.all('worker')) {
     const { fetched = [], holding } = (data ?? {}) as { readonly fetched?: readonly Job[]; readonly holding?: Job };

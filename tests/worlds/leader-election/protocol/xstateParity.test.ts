@@ -9,7 +9,7 @@ import { toKernelScript } from '../../../../src/simulation/scenarios/scenario.ts
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-election/library/index.ts';
 import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
-import { compareWithXState } from '../../../support/besideXState.ts';
+import { compareWithXState } from '../../../support/compareWithXState.ts';
 
 /** The process kinds whose machines this world defines. */
 const OWN = ['coordinator', 'lock-service', 'storage', 'broker', 'worker'];

@@ -14,7 +14,8 @@ describe('chaos: varied clusters', () => {
     for (let seed = 1 + part; seed <= SEEDS; seed += PARTS) {
       const parameters = { ...randomClusterParameters(seed), faultsUntilMs: 3_000 };
       for (const [promise, because] of findChaosViolations(seed, { parameters, untilMs: 4_500 })) {
-        if (!getUnguaranteedInvariants(parameters).includes(promise)) found.push(`seed ${seed}: ${promise} at ${because}`);
+        if (!getUnguaranteedInvariants(parameters).includes(promise))
+          found.push(`seed ${seed}: ${promise} at ${because}`);
       }
     }
     expect(found).toEqual([]);

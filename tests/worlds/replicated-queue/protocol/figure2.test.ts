@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftMessage } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import { disk, plainServer, type RaftServerOptions, raftServer, formatLogTerms } from '../../../support/raftServer.ts';
+import { disk, formatLogTerms, plainServer, type RaftServerOptions, raftServer } from '../../../support/raftServer.ts';
 
 /*
  * The condensed summary of Raft (paper, Figure 2; DISS Figure 3.1) as a checklist, one test for each rule. AE:

@@ -5,8 +5,8 @@ import { world as replicatedQueue } from '../../../../src/worlds/replicated-queu
 import { advanceCommit } from '../../../../src/worlds/replicated-queue/protocol/commitment.ts';
 import { createOutput } from '../../../../src/worlds/replicated-queue/protocol/output.ts';
 import { createProgress } from '../../../../src/worlds/replicated-queue/protocol/replication.ts';
+import { createManualRaftNetwork, toServerAddress } from '../../../support/manualRaftNetwork.ts';
 import { parseLogTerms, raftServer, voters } from '../../../support/raftServer.ts';
-import { toServerAddress, createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /*
  * Several servers with manual message delivery, modelled on the election and replication tests of known
@@ -137,7 +137,11 @@ describe('elections', () => {
   });
 
   it('is lost if the others have longer logs with the same last term', () => {
-    const table = createManualRaftNetwork({ servers: 5, logs: { 1: '', 2: '1', 3: '1', 4: '1', 5: '' }, terms: 1 }).campaign(1);
+    const table = createManualRaftNetwork({
+      servers: 5,
+      logs: { 1: '', 2: '1', 3: '1', 4: '1', 5: '' },
+      terms: 1,
+    }).campaign(1);
     expect([table.leaders(), table.terms()]).toEqual([[], [2, 2, 2, 2, 2]]);
   });
 
@@ -296,7 +300,12 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   /** Elects server 1 with server 3's vote. Server 2 has the conflicting log. */
   function electWithConflictingLogs(leaderLog: string, followerLog: string) {
     const terms = Math.max(...`${leaderLog} ${followerLog}`.split(' ').map(Number));
-    const table = createManualRaftNetwork({ servers: 3, logs: { 1: leaderLog, 2: followerLog, 3: '' }, terms, parameters: BARE });
+    const table = createManualRaftNetwork({
+      servers: 3,
+      logs: { 1: leaderLog, 2: followerLog, 3: '' },
+      terms,
+      parameters: BARE,
+    });
     table.server(1).timeOut();
     return table.deliver({ to: 3 }).deliver({ from: 3 }).drop({ kind: 'requestVote' }).drop({ to: 3 });
   }
@@ -363,7 +372,10 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   });
 
   it('the in-flight window is bounded, and advances as replies arrive (DISS 10.2.1)', () => {
-    const table = createManualRaftNetwork({ servers: 2, parameters: { maxInFlightAppends: 3, maxEntriesPerAppend: 2 } }).campaign(1);
+    const table = createManualRaftNetwork({
+      servers: 2,
+      parameters: { maxInFlightAppends: 3, maxEntriesPerAppend: 2 },
+    }).campaign(1);
     for (let value = 1; value <= 12; value++) table.server(1).write(value);
     expect(table.on('appendEntries')).toHaveLength(3);
     table.settle();

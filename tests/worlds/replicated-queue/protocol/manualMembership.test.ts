@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { createManualRaftNetwork } from '../../../support/manualRaftNetwork.ts';
 import { voters } from '../../../support/raftServer.ts';
-import { createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /* Servers that join and leave (DISS 4), with manual message delivery. */
 
@@ -24,7 +24,10 @@ describe('adding and removing members', () => {
 
   it('of four, with two cut off, a third cannot be removed: the new three need two (HC: RemoveFollower_SplitCluster)', () => {
     for (const membershipMode of ['single', 'joint']) {
-      const table = createManualRaftNetwork({ servers: 4, parameters: { membershipMode } }).campaign(1).isolate(3).isolate(4);
+      const table = createManualRaftNetwork({ servers: 4, parameters: { membershipMode } })
+        .campaign(1)
+        .isolate(3)
+        .isolate(4);
       table.server(1).command('removeServer', { server: 'server-2' });
       table.settle().beat(1);
       expect(table.server(1).commitIndex).toBe(1);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { staleReadLease, staleReadLeaseDrift } from '../../../../src/worlds/replicated-queue/library/staleRead.ts';
+import { CheckedRun } from '../../../support/checkedRun.ts';
 import { findChaosViolations } from '../../../support/raftChaos.ts';
-import { CheckedRun } from '../../../support/watchedRun.ts';
 
 /*
  * Mutation tests: a checker that passes with its rule switched off checks nothing. Each row has a rule, the invariant

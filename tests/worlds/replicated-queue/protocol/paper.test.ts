@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { draw } from '../../../../src/simulation/kernel/random.ts';
+import { createManualRaftNetwork } from '../../../support/manualRaftNetwork.ts';
 import {
+  formatLogTerms,
   MANUAL_ELECTIONS,
   plainServer,
   type RaftServer,
   type RaftServerOptions,
   raftServer,
-  formatLogTerms,
 } from '../../../support/raftServer.ts';
-import { createManualRaftNetwork } from '../../../support/raftTable.ts';
 
 /* Checks the Raft paper (Ongaro and Ousterhout, 2014) section by section. Drives a single server directly. */
 

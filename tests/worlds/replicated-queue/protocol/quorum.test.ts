@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../../src/worlds/replicated-queue/protocol/entry.ts';
 import {
-  isQuorum,
   getMajoritySize,
+  isQuorum,
   quorumIndex,
   tallyVotes,
   type VoteOutcome,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type ManualRaftNetwork, createManualRaftNetwork } from '../../../support/raftTable.ts';
+import { createManualRaftNetwork, type ManualRaftNetwork } from '../../../support/manualRaftNetwork.ts';
 
 /*
  * Message-by-message schedules that random faults would hardly find. Each runs with the Raft rule that it tests, and

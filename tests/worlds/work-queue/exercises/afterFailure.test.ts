@@ -35,7 +35,10 @@ testExercise(
 
 /** The checks that fail in the visible runs with this function body. */
 async function failsWith(lines: string): Promise<readonly string[]> {
-  const decide = await compileToFunction(`export function afterFailure(failed: Failed): Decision {\n${lines}\n}`, words);
+  const decide = await compileToFunction(
+    `export function afterFailure(failed: Failed): Decision {\n${lines}\n}`,
+    words,
+  );
   return afterFailure.situations.flatMap((situation) =>
     gradeSituation(afterFailure, situation, decide, { world: workQueue, library: catalogue.presets }).checks.flatMap(
       ({ check, fault }) => (fault ? [check.id] : []),

@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '../../../../narration/entries.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
 import { formatSpan } from '../../../../narration/wording.ts';
 import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';

@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '../../../../narration/entries.ts';
 import { type RecordedRun, RunHistory } from '../../../../narration/runHistory.ts';
 import { capitalise, formatSpan } from '../../../../narration/wording.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
@@ -41,7 +41,8 @@ function checkFailureShare(run: RecordedRun<Distribution>): CheckFailure | undef
   if (failure === undefined) return undefined;
   const { address, atMicros } = failure;
   const dispatchCounts = new Map<string, number>();
-  for (const { data } of getEntriesOfKind(run, 'jobDispatched')) dispatchCounts.set(data.to, (dispatchCounts.get(data.to) ?? 0) + 1);
+  for (const { data } of getEntriesOfKind(run, 'jobDispatched'))
+    dispatchCounts.set(data.to, (dispatchCounts.get(data.to) ?? 0) + 1);
   const received = dispatchCounts.get(address)!;
   const isFavourite = [...dispatchCounts].every(([worker, count]) => worker === address || count * 1.25 < received);
   const what = isFavourite

@@ -5,7 +5,7 @@ import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
-import { type ExerciseCheck, type Exercise, type ExerciseSituation, parseRuleVersions } from '../../../exercise.ts';
+import { type Exercise, type ExerciseCheck, type ExerciseSituation, parseRuleVersions } from '../../../exercise.ts';
 import { MAY_STILL_ACT } from '../../protocol/rules.ts';
 import type { LeaderElection } from '../../types.ts';
 import * as versions from './versions.ts';

@@ -1,5 +1,5 @@
 import type { CheckFailure } from '../../../../narration/entries.ts';
-import { getEntriesOfKind, formatEntryTime } from '../../../../narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '../../../../narration/entries.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { type Exercise, parseRuleVersions } from '../../../exercise.ts';
 import { IS_COMMITTED } from '../../protocol/rules.ts';

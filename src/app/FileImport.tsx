@@ -1,0 +1,28 @@
+import { useEffect, useState } from 'react';
+import LogImportDialog from '../features/log-import/LogImportDialog.tsx';
+import { openFile, readLogFile } from '../features/share/openFile.ts';
+import { asSentence } from '../simulation/scenarios/validation.ts';
+import type { LogFile } from '../state/logFile.ts';
+
+/**
+ * Handles a file picked or dropped on the front page: a log shows its import card, and a scenario file opens as usual.
+ */
+export default function FileImport({ file, onClose }: { readonly file: File; readonly onClose: () => void }) {
+  const [importedLog, setImportedLog] = useState<LogFile>();
+  const [error, setError] = useState<string>();
+  useEffect(() => {
+    let isCancelled = false;
+    const read = async () => {
+      const log = await readLogFile(file);
+      if (log) return isCancelled || setImportedLog(log);
+      const message = await openFile(file);
+      if (!isCancelled) setError(message && asSentence(message));
+    };
+    read();
+    return () => {
+      isCancelled = true;
+    };
+  }, [file]);
+  if (importedLog) return <LogImportDialog given={importedLog} onClose={onClose} />;
+  return error && <p role="alert">{error}</p>;
+}

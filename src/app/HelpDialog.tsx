@@ -1,0 +1,42 @@
+import { Dialog, Kbd, useHelpSections } from '../ui/index.ts';
+import styles from './HelpDialog.module.css';
+import { usePreloadStatus } from './preload.ts';
+
+const GLOBAL_SHORTCUTS = {
+  title: 'Everywhere',
+  rows: [
+    { keys: ['?'], what: 'Open or close this help' },
+    { keys: ['Tab'], what: 'Go to the next button or field' },
+    { keys: ['Esc'], what: 'Close the open menu or dialog' },
+  ],
+};
+
+/** Help dialog with the keyboard shortcuts. Mounted components register their own with `useHelpSection`. */
+export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
+  const sections = useHelpSections();
+  const { message } = usePreloadStatus();
+  return (
+    <Dialog title="Help and keys" onClose={onClose}>
+      <p className={styles.about}>
+        Lockstep simulates a small distributed system. Press Play, break something, rewind, and find out why. The same
+        link always replays the same run.
+      </p>
+      {[...sections, GLOBAL_SHORTCUTS].map((section) => (
+        <section key={section.title} className={styles.section}>
+          <h3 className={styles.title}>{section.title}</h3>
+          <dl className={styles.keys}>
+            {section.rows.map((row) => (
+              <div key={row.what} className={styles.row}>
+                <dt>
+                  <Kbd keys={row.keys} />
+                </dt>
+                <dd>{row.what}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      ))}
+      {message && <p className={styles.about}>{message}</p>}
+    </Dialog>
+  );
+}

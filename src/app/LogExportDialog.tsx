@@ -1,0 +1,43 @@
+import { useState } from 'react';
+import { logSources } from '../log-parser/logSources.ts';
+import { Button, Dialog, Select, StatusLine } from '../ui/index.ts';
+import styles from './LogExportDialog.module.css';
+
+const systems = logSources.map(({ system }) => ({ value: system, label: system }));
+
+/** Shows the commands that export a log from the selected queue system. */
+export function LogExportDialog({ onClose }: { readonly onClose: () => void }) {
+  const [system, setSystem] = useState(logSources[0]!.system);
+  const [status, setStatus] = useState('');
+  const { about, code, source } = logSources.find((candidate) => candidate.system === system)!;
+  const copy = () =>
+    navigator.clipboard.writeText(code).then(
+      () => setStatus('Copied.'),
+      () => setStatus('Your browser blocked copying. Select the lines and copy them yourself.'),
+    );
+  return (
+    <Dialog title="How do I get such a log?" onClose={onClose}>
+      <div className={styles.sheet}>
+        <Select
+          label="Your queue"
+          value={system}
+          options={systems}
+          onChange={(next) => {
+            setSystem(next);
+            setStatus('');
+          }}
+        />
+        <p>{about}</p>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to reach what scrolls */}
+        <pre className={styles.code} tabIndex={0}>
+          {code}
+        </pre>
+        <div className={styles.below}>
+          <Button onClick={() => void copy()}>Copy</Button>
+          <a href={source}>Documentation</a>
+          <StatusLine>{status}</StatusLine>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

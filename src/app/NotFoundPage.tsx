@@ -1,0 +1,24 @@
+import { ErrorMessage, LinkButton } from '../ui/index.ts';
+import { to } from './route.ts';
+
+/** Shown for an unknown route. */
+export function NotFoundPage({ path }: { readonly path: string }) {
+  return (
+    <ErrorMessage
+      title="This page does not exist."
+      actions={
+        <>
+          <LinkButton kind="primary" href={to.front}>
+            Go to the start page
+          </LinkButton>
+          <LinkButton href={to.concepts}>Concepts and patterns</LinkButton>
+        </>
+      }
+    >
+      <p>
+        The link points to <code>{path.slice(0, 120)}</code>. If someone sent it to you, part of it may be missing. Ask
+        them to send it again.
+      </p>
+    </ErrorMessage>
+  );
+}

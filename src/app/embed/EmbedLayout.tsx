@@ -1,0 +1,117 @@
+import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
+import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
+import type { SceneController } from '../../features/panels/Stage/index.ts';
+import { Transport } from '../../features/panels/Transport/index.ts';
+import { CanRevealAnswersContext } from '../../features/panels/useOpenScenario.ts';
+import { useSecondSession } from '../../features/panels/useSecondSession.ts';
+import { useSession } from '../../features/panels/useSession.ts';
+import { useWhyQuery } from '../../features/panels/whyStore.ts';
+import { getComparison } from '../../playback/comparison.ts';
+import { createPlayer } from '../../playback/player.ts';
+import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
+import { createLink } from '../../state/links.ts';
+import { hasBegun } from '../../state/runProgress.ts';
+import { cx, lazyComponent, useMediaQuery } from '../../ui/index.ts';
+import type { ComparisonViewProps } from '../playground/compare/ComparisonView.tsx';
+import { ActionRow } from '../playground/overlay/ActionRow.tsx';
+import { Caption } from '../playground/overlay/Caption.tsx';
+import { Why } from '../playground/overlay/Why.tsx';
+import type { PlaygroundLayoutProps } from '../playground/PlaygroundLayout.tsx';
+import { STAGE_COMPONENTS } from '../playground/stageViews.ts';
+import { useFontScale } from '../playground/useFontScale.ts';
+import { useKeyboardShortcuts } from '../playground/useKeyboardShortcuts.ts';
+import styles from './EmbedLayout.module.css';
+import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
+
+const Sides = lazyComponent<ComparisonViewProps>(
+  'both stages',
+  () => import('../playground/compare/ComparisonView.tsx'),
+);
+
+/** Heights of the overlay's rows, before scaling by `unit`. */
+const ACTIONS_PX = 52;
+const CAPTION_PX = 48;
+
+/** These commands exist only in the full playground. */
+const NO_OP_COMMANDS = {
+  share: () => {},
+  qr: () => {},
+  drawer: () => {},
+  fullscreen: () => {},
+  nextView: () => {},
+  isTimed: false,
+  isGame: false,
+};
+
+const neverRevealAnswers = () => false;
+
+/** Layout of an iframe embed: actions, stage, caption and timeline. It persists nothing. */
+export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
+  const unit = useFontScale();
+  const isNarrow = useMediaQuery('(max-width: 46rem)');
+  const isShort = useMediaQuery('(max-height: 22rem)');
+  const isSmall = isNarrow || isShort;
+  const whyQuery = useWhyQuery();
+  const comparison = getComparison(session);
+  const second = useSecondSession(session);
+  const [selectedSide, setSelectedSide] = useState<SideName>('first');
+  // An embed has no switch: its author chose the view.
+  const stageView = useSession((state) => (second === undefined ? state.stageView : 'picture'));
+  const StageComponent = STAGE_COMPONENTS[stageView];
+  // Load the caption chunk only when there is something to show.
+  const needsCaption =
+    useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
+  const [show, setShow] = useState<Pick<SceneController, 'quietPlace'>>();
+
+  useEffect(() => {
+    const player = createPlayer(comparison.playable);
+    return () => player.destroy();
+  }, [comparison]);
+
+  useKeyboardShortcuts(session, NO_OP_COMMANDS);
+
+  const { theme, ui } = link.view;
+  const onOpen = useCallback(
+    (scenario: Scenario, viewMicros?: number) => {
+      const href = createLink(scenario, { theme, ui, stageView });
+      if (href === undefined) return;
+      session.getState().open(scenario, { viewMicros, stageView });
+      session.getState().play();
+      // Replace the entry, because the Back button belongs to the host page.
+      history.replaceState(history.state, '', href);
+    },
+    [session, theme, ui, stageView],
+  );
+  const insets = useMemo(() => ({ top: isShort ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isShort, unit]);
+
+  return (
+    <CanRevealAnswersContext value={neverRevealAnswers}>
+      <div className={styles.room} style={{ '--unit': unit } as CSSProperties}>
+        <div className={cx(styles.stage, second && styles.sides)}>
+          <PanelBoundary name="the stage">
+            {second === undefined ? (
+              <StageComponent insets={insets} onShow={setShow} />
+            ) : (
+              <Sides second={second} isPhone={isSmall} chosen={selectedSide} onChoose={setSelectedSide} />
+            )}
+          </PanelBoundary>
+          <div className={styles.layer}>
+            <div className={styles.caption}>
+              {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
+            </div>
+            {whyQuery && <Why asked={whyQuery} show={show} isSheet={isSmall} onOpen={onOpen} />}
+          </div>
+        </div>
+        <div className={cx(styles.actions, isSmall && styles.small)}>
+          <ActionRow isOnStage={!isSmall} show={show} />
+        </div>
+        <div className={styles.transport}>
+          <PanelBoundary name="the transport">
+            <Transport />
+          </PanelBoundary>
+        </div>
+        <OpenInPlaygroundLink />
+      </div>
+    </CanRevealAnswersContext>
+  );
+}

@@ -1,0 +1,107 @@
+import { memo, type ReactNode, useMemo, useState } from 'react';
+import { QuestionDialog } from '../../features/authoring/QuestionDialog.tsx';
+import { ScenarioByline } from '../../features/authoring/ScenarioByline.tsx';
+import { useSecondSession } from '../../features/panels/useSecondSession.ts';
+import { useFrame, useSession, useSessionStore } from '../../features/panels/useSession.ts';
+import type { StageView } from '../../simulation/scenarios/stageView.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { isRound } from '../../state/gameRound.ts';
+import { useLiveSession } from '../../state/liveSession.ts';
+import { hasBegun } from '../../state/runProgress.ts';
+import { isChangedRun } from '../../state/scenarioChanges.ts';
+import { Button, FullScreenIcon, IconButton, MenuButton, MoreIcon, ShareIcon } from '../../ui/index.ts';
+import { ComparisonHeadline } from './compare/ComparisonHeadline.tsx';
+import { ScenarioMenu } from './ScenarioMenu.tsx';
+import styles from './TopBar.module.css';
+import { ViewSwitch } from './ViewSwitch.tsx';
+
+export type TopBarProps = {
+  readonly isPhone: boolean;
+  readonly siteMenu: ReactNode;
+  readonly onOpen: (scenario: Scenario) => void;
+  readonly onShare: () => void;
+  readonly onFullscreen: () => void;
+  /** Undefined if the view can't be switched. */
+  readonly view: StageView | undefined;
+  readonly onView: (view: StageView) => void;
+};
+
+/** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. It never wraps. */
+export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: TopBarProps) {
+  const live = useLiveSession();
+  return (
+    <header className={styles.bar}>
+      {siteMenu}
+      <div className={styles.left}>
+        <ScenarioName {...menu} />
+        {!menu.isPhone && <ScenarioByline />}
+      </div>
+      <Headline isShort={menu.isPhone} />
+      <div className={styles.tools}>
+        {live && <live.Badge />}
+        {menu.isPhone ? (
+          <>
+            {view && <ViewSwitch isPhone view={view} onView={onView} />}
+            <IconButton label="Share" icon={<ShareIcon size={20} />} onClick={onShare} />
+          </>
+        ) : (
+          <>
+            {view && <ViewSwitch view={view} onView={onView} />}
+            <Button icon={<ShareIcon />} aria-keyshortcuts="S" title="Share (S)" onClick={onShare}>
+              Share
+            </Button>
+            <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={onFullscreen} />
+          </>
+        )}
+      </div>
+    </header>
+  );
+});
+
+/** The headline metric. In a comparison each side shows its own, so this shows what the sides have in common. */
+function Headline({ isShort }: { readonly isShort: boolean }) {
+  if (useSecondSession(useSessionStore()) === undefined) return <HeadlineMetric isShort={isShort} />;
+  return (
+    <p className={styles.headline}>
+      <ComparisonHeadline isShort={isShort} />
+    </p>
+  );
+}
+
+function HeadlineMetric({ isShort }: { readonly isShort: boolean }) {
+  const world = useSession((state) => state.world);
+  const id = useSession((state) => state.scenario.headline);
+  const title = useSession((state) => state.scenario.title);
+  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
+  const frame = useFrame(250);
+  // "0 jobs lost" would give away the outcome. A phone shows the title instead, which has no other place there.
+  const text = isQuestionOpen ? (isShort ? title : '') : world.headline(id ?? '', frame.figures, isShort);
+  return (
+    <p className={styles.headline} title={text}>
+      {withNonBreakingSpaces(text)}
+    </p>
+  );
+}
+
+/** The scenario's name, which opens the scenario menu. */
+function ScenarioName({ isPhone, onOpen }: Pick<TopBarProps, 'isPhone' | 'onOpen'>) {
+  const opened = useSession((state) => state.opened);
+  const scenario = useSession((state) => state.scenario);
+  const isChanged = useMemo(() => !isRound(scenario) && isChangedRun(opened, scenario), [opened, scenario]);
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <h1 className={styles.name}>
+      <MenuButton
+        kind="plain"
+        label={isChanged ? `${scenario.title} (changed)` : scenario.title}
+        hideLabel={isPhone}
+        icon={isPhone && <MoreIcon size={20} />}
+        menu={(menu) => <ScenarioMenu {...{ menu, onOpen }} onAsk={() => setAsking(true)} />}
+      />
+      {isAsking && <QuestionDialog onClose={() => setAsking(false)} />}
+    </h1>
+  );
+}
+
+/** Joins each number to the following word with a non-breaking space. */
+const withNonBreakingSpaces = (text: string): string => text.replace(/(\d) (?=[a-z])/g, '$1\u00a0');

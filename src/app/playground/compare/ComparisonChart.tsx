@@ -1,0 +1,85 @@
+import { useMemo } from 'react';
+import { useElementSize } from '../../../features/panels/parts/useElementSize.ts';
+import { SessionContext, useSession } from '../../../features/panels/useSession.ts';
+import type { Session } from '../../../playback/session.ts';
+import { layoutChart } from '../../../scene/charts/charts.ts';
+import type { ChartSeries, MetricValue } from '../../../simulation/metrics/metric.ts';
+import type { World } from '../../../simulation/scenarios/types.ts';
+import styles from './ComparisonChart.module.css';
+
+/** In multiples of the font size. */
+const HEIGHT = 3.75;
+const MARGIN = 1;
+
+/** Plots the headline metric of both sides over time in one chart. */
+export function ComparisonChart({ second }: { readonly second: Session }) {
+  const first = useHeadlineSeries();
+  return (
+    <SessionContext value={second}>
+      <Chart first={first} />
+    </SessionContext>
+  );
+}
+
+/** The series of the headline metric, or the world's first series if that metric has none. */
+function useHeadlineSeries(): ChartSeries | undefined {
+  const series = useSession((state) => state.series);
+  const world = useSession((state) => state.world);
+  const headline = useSession((state) => state.scenario.headline) ?? '';
+  const ids = useMemo(() => getHeadlineMetricIds(world, headline), [world, headline]);
+  return ids.flatMap((id) => series.find((candidate) => candidate.id === id) ?? [])[0] ?? series[0];
+}
+
+/** Returns the IDs of the metrics that a headline reads, in order, by spying on `Map.get`. */
+function getHeadlineMetricIds(world: World, headline: string): readonly string[] {
+  const accessedIds: string[] = [];
+  const metrics = new Map<string, MetricValue>();
+  metrics.get = (id) => {
+    accessedIds.push(id);
+    return undefined;
+  };
+  world.headline(headline, metrics, true);
+  return accessedIds;
+}
+
+function Chart({ first }: { readonly first: ChartSeries | undefined }) {
+  const second = useHeadlineSeries();
+  const sides = useSession((state) => state.scenario.compare);
+  const untilMicros = useSession((state) => state.untilMicros);
+  const viewMicros = useSession((state) => state.viewMicros);
+  const [box, { width, fontSize: text }] = useElementSize();
+  const innerWidth = Math.max(40, width - 2 * MARGIN * text);
+  const height = HEIGHT * text;
+  const chart = useMemo(
+    () =>
+      first &&
+      second &&
+      layoutChart([first, { ...second, id: 'second' }], [], { width: innerWidth, height: height - 4, untilMicros }),
+    [first, second, innerWidth, height, untilMicros],
+  );
+  return (
+    <figure ref={box} className={styles.chart}>
+      <figcaption className={styles.title}>
+        {first?.chart}
+        {(['first', 'second'] as const).map((side, index) => (
+          <span key={side} className={styles.side}>
+            <svg className={styles.key} viewBox="0 0 28 4" aria-hidden="true">
+              <path d="M0 2H28" className={styles.line} data-place={index} />
+            </svg>
+            {sides?.[side].label}
+          </span>
+        ))}
+      </figcaption>
+      {width > 0 && chart && (
+        <svg width={width} height={height} aria-hidden="true">
+          <g transform={`translate(${MARGIN * text} 2)`}>
+            {chart.lines.map(({ id, path }, index) => (
+              <path key={id} d={path} className={styles.line} data-place={index} />
+            ))}
+            <line x1={chart.x(viewMicros)} x2={chart.x(viewMicros)} y2={height} className={styles.cursor} />
+          </g>
+        </svg>
+      )}
+    </figure>
+  );
+}

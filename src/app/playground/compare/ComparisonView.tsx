@@ -1,0 +1,88 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
+import { Stage } from '../../../features/panels/Stage/index.ts';
+import { SessionContext, useFrame, useSession, useSessionStore } from '../../../features/panels/useSession.ts';
+import type { Session } from '../../../playback/session.ts';
+import { describeTargetMismatch } from '../../../playback/targets.ts';
+import type { SideName } from '../../../simulation/scenarios/types.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
+import { CloseIcon, cx, IconButton } from '../../../ui/index.ts';
+import { ComparisonChart } from './ComparisonChart.tsx';
+import styles from './ComparisonView.module.css';
+import { closeSide } from './closeSide.ts';
+import { SideMenu } from './SideMenu.tsx';
+
+export type ComparisonViewProps = {
+  readonly second: Session;
+  readonly isPhone: boolean;
+  /** The side that the drawers show. */
+  readonly chosen: SideName;
+  readonly onChoose: (side: SideName) => void;
+};
+
+/** Two runs on one clock, each with its name and headline metric: side by side, or stacked on a phone. */
+export default function ComparisonView({ second, isPhone, chosen, onChoose }: ComparisonViewProps) {
+  useDivergenceNotice(second);
+  return (
+    <div className={cx(styles.sides, isPhone && styles.phone)}>
+      <Side side="first" chosen={chosen} onChoose={onChoose} />
+      <SessionContext value={second}>
+        <Side side="second" chosen={chosen} onChoose={onChoose} />
+      </SessionContext>
+      {!isPhone && (
+        <PanelBoundary name="the chart of both runs">
+          <ComparisonChart second={second} />
+        </PanelBoundary>
+      )}
+    </div>
+  );
+}
+
+/** Shows a notice when an action hit different targets in the two runs, once both have reached it. */
+function useDivergenceNotice(second: Session): void {
+  const first = useSessionStore();
+  const lastNotice = useRef<string>(undefined);
+  const frame = useFrame(250);
+  useEffect(() => {
+    const [firstState, secondState] = [first.getState(), second.getState()];
+    if (firstState.frame !== frame || firstState.viewMicros !== secondState.viewMicros) return;
+    const notice = describeTargetMismatch(firstState, secondState);
+    if (notice !== undefined && notice !== lastNotice.current) first.setState({ notice });
+    lastNotice.current = notice;
+  }, [first, second, frame]);
+}
+
+function Side({
+  side,
+  chosen,
+  onChoose,
+}: Pick<ComparisonViewProps, 'chosen' | 'onChoose'> & { readonly side: SideName }): ReactNode {
+  const session = useSessionStore();
+  const label = useSession(({ scenario }) => scenario.compare?.[side].label);
+  const world = useSession((state) => state.world);
+  const headline = useSession((state) => state.scenario.headline) ?? '';
+  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
+  const { figures } = useFrame(250);
+  return (
+    <section className={styles.side} aria-label={label}>
+      <header className={styles.head}>
+        <h2 className={styles.label}>
+          <SideMenu side={side} isChosen={side === chosen} onChoose={() => onChoose(side)} />
+        </h2>
+        <p className={styles.number}>{isQuestionOpen ? '' : world.headline(headline, figures, true)}</p>
+        <IconButton
+          size="small"
+          className={styles.close}
+          label={`Close “${label}”`}
+          icon={<CloseIcon />}
+          onClick={() => closeSide(session, side)}
+        />
+      </header>
+      <div className={styles.stage}>
+        <PanelBoundary name="the stage">
+          <Stage />
+        </PanelBoundary>
+      </div>
+    </section>
+  );
+}

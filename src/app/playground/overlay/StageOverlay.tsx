@@ -1,0 +1,79 @@
+import { memo, useEffect } from 'react';
+import { AddRemarkButton } from '../../../features/authoring/AddRemarkButton.tsx';
+import { RemarkEditor } from '../../../features/authoring/RemarkEditor.tsx';
+import { stopEditingRemark, useRemarkTargets } from '../../../features/panels/remarkStore.ts';
+import type { SceneController } from '../../../features/panels/Stage/index.ts';
+import { useSession } from '../../../features/panels/useSession.ts';
+import { useWhyQuery } from '../../../features/panels/whyStore.ts';
+import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
+import { useFollowing, usePresenter } from '../../../state/liveSession.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
+import { cx } from '../../../ui/index.ts';
+import { ActionRow } from './ActionRow.tsx';
+import { Caption } from './Caption.tsx';
+import { Question } from './Question.tsx';
+import styles from './StageOverlay.module.css';
+import type { WhyProps } from './Why.tsx';
+import { Why } from './Why.tsx';
+
+export type StageOverlayProps = {
+  readonly isPhone: boolean;
+  readonly link: OpenedLink;
+  /** The stage shows the picture view. */
+  readonly hasPicture: boolean;
+  /** The picture under the overlay, once it has rendered. */
+  readonly show: Pick<SceneController, 'quietPlace'> | undefined;
+  /** The portal target for the question's chip on a phone, or null while there is none. */
+  readonly line: HTMLElement | null;
+  /** The user is writing a rule, so the question is hidden. */
+  readonly isBuilding: boolean;
+  /** The lesson introduces this run later, so the question starts collapsed. */
+  readonly isLater: boolean;
+} & Pick<WhyProps, 'onOpen'>;
+
+/**
+ * The stage's overlay: actions, question and caption. It fills its parent without shifting the layout, and lets clicks
+ * through to the picture. On a phone, the layout renders the `ActionRow` at the bottom instead.
+ */
+export const OnStage = memo(function StageOverlay({
+  isPhone,
+  link,
+  hasPicture,
+  show,
+  line,
+  isBuilding,
+  isLater,
+  onOpen,
+}: StageOverlayProps) {
+  const whyQuery = useWhyQuery();
+  const presenter = usePresenter();
+  const { canAct } = useFollowing();
+  const isWriting = useRemarkTargets() !== undefined;
+  // Stop editing a remark on unmount.
+  useEffect(() => stopEditingRemark, []);
+  const isPaused = useSession((state) => !state.playing && hasBegun(state));
+  return (
+    <div className={cx(styles.layer, isPhone && styles.phone)}>
+      <div className={styles.top}>
+        {isWriting ? (
+          <p>
+            <strong>Press whoever you mean.</strong>
+            {!isPhone && ' The run will stop here and say your sentence.'}
+          </p>
+        ) : isPhone ? (
+          !isBuilding && <Question isPhone {...{ hasPicture, line, isLater }} />
+        ) : (
+          canAct && <ActionRow isOnStage show={show} />
+        )}
+        {presenter && <presenter.RecentActions />}
+      </div>
+      <div className={styles.bottom}>
+        {isPaused && !isPhone && !isWriting && hasPicture && <AddRemarkButton />}
+        <Caption link={link} hasPicture={hasPicture} isAway={isWriting} />
+        {isWriting && <RemarkEditor />}
+        {!isPhone && !isBuilding && !isWriting && <Question {...{ hasPicture, show, isLater }} />}
+      </div>
+      {whyQuery && !isPhone && <Why asked={whyQuery} show={show} onOpen={onOpen} />}
+    </div>
+  );
+});

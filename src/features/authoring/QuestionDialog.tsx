@@ -1,0 +1,115 @@
+import { useId, useState } from 'react';
+import type { Answer } from '../../simulation/scenarios/types.ts';
+import { Button, Dialog } from '../../ui/index.ts';
+import { useSessionStore } from '../panels/useSession.ts';
+import { getAttribution, getAuthorName, saveAuthorName } from './authorName.ts';
+import styles from './QuestionDialog.module.css';
+import { sanitizeText } from './sanitizeText.ts';
+
+const MIN_ANSWER_FIELDS = 3;
+
+/** Dialog for editing the title, question and answers that are shown before the run plays. */
+export function QuestionDialog({ onClose }: { readonly onClose: () => void }) {
+  const session = useSessionStore();
+  const { scenario } = session.getState();
+  const initialAnswers = scenario.answers ?? [];
+  const [title, setTitle] = useState(scenario.title);
+  const [question, setQuestion] = useState(scenario.question ?? '');
+  const [texts, setTexts] = useState(() =>
+    Array.from(
+      { length: Math.max(MIN_ANSWER_FIELDS, initialAnswers.length) },
+      (_, index) => initialAnswers[index]?.text ?? '',
+    ),
+  );
+  const [correctIndex, setCorrectIndex] = useState(() =>
+    Math.max(
+      0,
+      initialAnswers.findIndex((answer) => answer.right),
+    ),
+  );
+  const [because, setBecause] = useState(initialAnswers.find((answer) => answer.right)?.because ?? '');
+  const [name, setName] = useState(getAuthorName);
+  const group = useId();
+
+  const hasQuestion = question.trim() !== '';
+  const hasValidAnswers = texts[correctIndex]!.trim() !== '' && texts.filter((text) => text.trim() !== '').length >= 2;
+  const validationError =
+    title.trim() === ''
+      ? 'The run needs a title.'
+      : hasQuestion && !hasValidAnswers
+        ? 'A question needs two answers, and the right one.'
+        : undefined;
+
+  const submit = () => {
+    saveAuthorName(sanitizeText(name));
+    const answers = texts.flatMap((text, index): readonly Answer[] => {
+      const right = index === correctIndex && {
+        right: true as const,
+        ...(sanitizeText(because) && { because: sanitizeText(because) }),
+      };
+      return sanitizeText(text) === '' ? [] : [{ text: sanitizeText(text), ...right }];
+    });
+    const metadata = { ...getAttribution(), title: sanitizeText(title) };
+    const isQuestionUnchanged = hasQuestion
+      ? sanitizeText(question) === scenario.question && JSON.stringify(answers) === JSON.stringify(scenario.answers)
+      : scenario.question === undefined;
+    if (isQuestionUnchanged) session.getState().write(metadata);
+    else
+      session.getState().open({
+        ...scenario,
+        ...metadata,
+        question: hasQuestion ? sanitizeText(question) : undefined,
+        answers: hasQuestion ? answers : undefined,
+        // `shownWhen` and `watch` belong to the preset's question. A new question is answered at the end of the run.
+        ...(sanitizeText(question) !== scenario.question && { shownWhen: undefined, watch: undefined }),
+      });
+    onClose();
+  };
+  const field = (label: string, value: string, set: (value: string) => void, maxLength: number) => (
+    <label className={styles.field}>
+      {label}
+      <input value={value} maxLength={maxLength} onChange={({ target }) => set(target.value)} />
+    </label>
+  );
+  return (
+    <Dialog
+      title="What people read first"
+      onClose={onClose}
+      actions={
+        <Button kind="primary" disabled={validationError !== undefined} onClick={submit}>
+          Show it
+        </Button>
+      }
+    >
+      <div className={styles.fields}>
+        {field('Title', title, setTitle, 200)}
+        {field('Question, to bet on before it plays', question, setQuestion, 600)}
+        {hasQuestion && (
+          <fieldset className={styles.answers}>
+            <legend>Answers. Choose the right one.</legend>
+            {texts.map((text, index) => (
+              <div key={index} className={styles.answer}>
+                <input
+                  type="radio"
+                  name={group}
+                  checked={correctIndex === index}
+                  aria-label={`Answer ${index + 1} is right`}
+                  onChange={() => setCorrectIndex(index)}
+                />
+                <input
+                  aria-label={`Answer ${index + 1}`}
+                  value={text}
+                  maxLength={300}
+                  onChange={({ target }) => setTexts(texts.with(index, target.value))}
+                />
+              </div>
+            ))}
+            {field('Why it is right', because, setBecause, 600)}
+          </fieldset>
+        )}
+        {field('Your name, or your team’s', name, setName, 60)}
+        {validationError && <p role="status">{validationError}</p>}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,175 @@
+import { useEffect, useRef, useState } from 'react';
+import { setLessonPosition } from '../../../state/lessonPosition.ts';
+import { isFromLink, type SavedLesson } from '../../../state/savedLessons.ts';
+import { Button, ChevronLeftIcon, PlayIcon, PlusIcon, Select, StatusLine, useIsPhone } from '../../../ui/index.ts';
+import { UndoIcon } from '../../panels/actionIcons.tsx';
+import { setOpenDrawer } from '../../panels/drawerStore.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { AuthorTools } from './AuthorTools.tsx';
+import { CardEditor } from './CardEditor.tsx';
+import { CustomCardList, CustomLessonHeader } from './CustomCardList.tsx';
+import styles from './CustomLesson.module.css';
+import { createCustomCard } from './customCards.ts';
+import { SectionPicker } from './SectionPicker.tsx';
+import { type CustomLessonEditor, useCustomLessonEditor } from './useCustomLessonEditor.ts';
+
+/** Sidebar for reading or editing a custom lesson. */
+export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void }) {
+  const work = useCustomLessonEditor();
+  const { lessons: kept, current: here, isOwn, status: said, before, undo, deleted, restoreDeleted: bringBack } = work;
+  const undoButtonRef = useRef<HTMLButtonElement>(null);
+  // If the clicked button has been removed, move the focus to the undo button.
+  useEffect(() => {
+    if ((before || deleted) && document.activeElement === document.body)
+      undoButtonRef.current?.focus({ preventScroll: true });
+  }, [before, deleted]);
+  return (
+    <div className={styles.own}>
+      <div className={styles.buttons}>
+        <Button size="small" icon={<ChevronLeftIcon />} onClick={onClose}>
+          The workshops
+        </Button>
+        {kept.length > (here ? 1 : 0) && (
+          <Select
+            label="Your lessons"
+            hideLabel
+            value={here?.key ?? ''}
+            options={[
+              ...(here ? [] : [{ value: '', label: 'Your lessons …' }]),
+              ...kept.map((one) => ({ value: one.key, label: getLessonLabel(one) })),
+            ]}
+            onChange={(key) => setLessonPosition({ key })}
+          />
+        )}
+      </div>
+      {here === undefined ? (
+        <>
+          <h2 className={styles.title}>Make a lesson</h2>
+          <p>
+            A lesson is a list of runs with your words. Add the run that stands on the stage, then open another one and
+            add that, too. Or begin with what a workshop has.
+          </p>
+        </>
+      ) : (
+        <CustomLessonHeader lesson={here.lesson} />
+      )}
+      <CardListEditor work={work} />
+      {isOwn && here && <AuthorTools work={work} />}
+      {!isOwn && (
+        <Button size="small" onClick={work.copy}>
+          Make it yours, and change it
+        </Button>
+      )}
+      <div className={styles.buttons}>
+        <StatusLine>{said}</StatusLine>
+        {before && (
+          <Button ref={undoButtonRef} size="small" icon={<UndoIcon />} onClick={undo}>
+            Undo
+          </Button>
+        )}
+        {deleted && (
+          <Button ref={before ? undefined : undoButtonRef} size="small" icon={<UndoIcon />} onClick={bringBack}>
+            {`Bring back “${deleted.lesson.title}”`}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Labels imported lessons, which may have the same title as the user's original. */
+const getLessonLabel = (kept: SavedLesson): string =>
+  isFromLink(kept) ? `${kept.lesson.title} (from ${kept.lesson.by ?? 'a link'})` : kept.lesson.title;
+
+/** The card list, with editing controls if the user is the author. */
+function CardListEditor({
+  work: { current: here, card, isOwn, open, change, changeCards },
+}: {
+  readonly work: CustomLessonEditor;
+}) {
+  const session = useSessionStore();
+  const isPhone = useIsPhone();
+  const scenario = useSession((state) => state.scenario);
+  /** Index of the card being edited. */
+  const [editingIndex, setEditingIndex] = useState<number>();
+  const cards = here?.lesson.cards ?? [];
+  // On a phone the drawer covers the card's run. Text-only cards have no run.
+  const currentCard = card === undefined ? undefined : cards[card];
+  const coversRun = isPhone && (typeof currentCard === 'string' || currentCard?.run !== undefined);
+  const insertCard = (one: (typeof cards)[number]) => {
+    const at = card === undefined ? cards.length : card + 1;
+    changeCards(cards.toSpliced(at, 0, one), at);
+    setEditingIndex(at);
+  };
+  return (
+    <>
+      {here && (
+        <CustomCardList lesson={here.lesson} current={card} onOpen={open}>
+          {card !== undefined && (
+            <>
+              {isOwn && editingIndex === card && (
+                <CardEditor
+                  cards={cards}
+                  at={card}
+                  runHere={() => createCustomCard(session.getState().scenario)}
+                  onWrite={(next) => change({ cards: cards.with(card, next) }, card)}
+                  onChange={(next, at) => {
+                    setEditingIndex(at);
+                    changeCards(next, at);
+                  }}
+                />
+              )}
+              <div className={styles.buttons}>
+                {coversRun && (
+                  <Button size="small" kind="primary" icon={<PlayIcon />} onClick={() => setOpenDrawer(undefined)}>
+                    To the run
+                  </Button>
+                )}
+                {card < cards.length - 1 && (
+                  <Button
+                    size="small"
+                    kind={coversRun ? undefined : 'primary'}
+                    icon={coversRun ? undefined : <PlayIcon />}
+                    onClick={() => open(card + 1)}
+                  >
+                    Next card
+                  </Button>
+                )}
+                {isOwn && (
+                  <>
+                    <Button size="small" onClick={() => setEditingIndex(editingIndex === card ? undefined : card)}>
+                      {editingIndex === card ? 'Done' : 'Change this card'}
+                    </Button>
+                    <Button
+                      size="small"
+                      kind="danger"
+                      onClick={() => {
+                        setEditingIndex(undefined);
+                        changeCards(cards.toSpliced(card, 1), undefined, 'The card is removed.');
+                      }}
+                    >
+                      Remove
+                    </Button>
+                  </>
+                )}
+              </div>
+            </>
+          )}
+        </CustomCardList>
+      )}
+      {isOwn && (
+        <div className={styles.buttons}>
+          <Button size="small" icon={<PlusIcon />} onClick={() => insertCard(createCustomCard(scenario))}>
+            Add this run
+          </Button>
+          <Button size="small" onClick={() => insertCard({ say: 'Your words' })}>
+            Add words
+          </Button>
+          <SectionPicker
+            onTake={(more) => changeCards(cards.toSpliced((card ?? cards.length) + 1, 0, ...more), card)}
+          />
+        </div>
+      )}
+    </>
+  );
+}

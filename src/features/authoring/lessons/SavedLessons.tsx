@@ -1,0 +1,13 @@
+import { readLessons } from '../../../state/savedLessons.ts';
+import { useStored } from '../../../state/storage.ts';
+import { Byline } from '../Byline.tsx';
+
+/** Lists the custom lessons saved in this browser, for the start page. */
+export default function SavedLessons() {
+  return useStored(readLessons).map(({ key, lesson: { title, by } }) => (
+    <div key={key}>
+      <a href={`#/lesson?kept=${encodeURIComponent(key)}`}>{title}</a>
+      <Byline by={by} />
+    </div>
+  ));
+}

@@ -1,0 +1,43 @@
+import { useState } from 'react';
+import { Button, PlusIcon, Select } from '../../../ui/index.ts';
+import { reusableSections } from '../../../worlds/reusableSections.prepared.ts';
+
+const NONE = '';
+const ALL = '*';
+
+/** Adds one section of a built-in workshop, or all its core sections, to the custom lesson. */
+export function SectionPicker({ onTake }: { readonly onTake: (cards: readonly string[]) => void }) {
+  // Arrow keys change a select's value, so only the button adds the selection.
+  const [value, setValue] = useState(NONE);
+  const add = () => {
+    const [id, sectionId] = value.split('/');
+    const workshop = reusableSections.find(({ lesson }) => lesson === id);
+    if (workshop === undefined) return;
+    const coreSections = workshop.pieces.filter(({ isDeeper }) => !isDeeper);
+    setValue(NONE);
+    onTake(sectionId === ALL ? coreSections.map((section) => `${id}/${section.id}`) : [value]);
+  };
+  return (
+    <>
+      <Select
+        label="From a workshop"
+        hideLabel
+        value={value}
+        options={[
+          { value: NONE, label: 'From a workshop …' },
+          ...reusableSections.flatMap(({ lesson, number, pieces: sections }) => {
+            const group = `Workshop ${number}`;
+            return [
+              { value: `${lesson}/${ALL}`, label: `All of Workshop ${number}`, group },
+              ...sections.map(({ id, title }) => ({ value: `${lesson}/${id}`, label: title, group })),
+            ];
+          }),
+        ]}
+        onChange={setValue}
+      />
+      <Button size="small" icon={<PlusIcon />} disabled={value === NONE} onClick={add}>
+        Add it
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+import { useState } from 'react';
+import { Button } from '../../ui/index.ts';
+import type { Exercise } from '../../worlds/exercise.ts';
+import CodeEditor from './CodeEditor.tsx';
+import styles from './CodeExercise.module.css';
+import { packageUrl } from './packageUrl.prepared.ts';
+
+const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+export type CSharpExerciseProps = {
+  readonly exercise: Exercise;
+  /** Lines generated from the sliders, which replace the starter's method body. */
+  readonly lines?: readonly string[] | undefined;
+};
+
+/**
+ * Shows the exercise as a C# program, with the command that grades it locally. The browser can't run C# (see
+ * `grader/README.md`).
+ */
+export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps) {
+  const program = programs[`../../../docs/csharp/${exercise.id}/Program.cs`] ?? '';
+  const code =
+    lines === undefined
+      ? program
+      : program.replace(
+          RULE_METHOD_PATTERN,
+          (_, head) => `${head}\n${lines.map((line) => `        ${line}\n`).join('')}    }`,
+        );
+  const file = `${exercise.id}.cs`;
+  const call = packageUrl === '' ? 'npm run exercise --' : `npx -y ${packageUrl} exercise`;
+  const command = `${call} ${exercise.id} ${file} --watch`;
+  return (
+    <>
+      <p className={styles.task}>
+        <strong>Copy this, and run it with one command.</strong> The page runs no C#. Your own computer does, with Node
+        and .NET 10 or 11{packageUrl === '' && ', in a copy of this repository'}.
+      </p>
+      <pre className={styles.command}>{command}</pre>
+      <CopyButton text={command}>Copy the command</CopyButton>
+      <p className={styles.task}>
+        {code === program ? 'It writes this program into ' : 'First save this program as '}
+        <code>{file}</code>. Each time you save that file, you see which checks hold, and get a link to the first run
+        that fails.
+      </p>
+      <div className={styles.program}>
+        <CodeEditor label="The rule in C#" value={code} language="csharp" />
+      </div>
+      <CopyButton text={code}>Copy the program</CopyButton>
+    </>
+  );
+}
+
+function CopyButton({ text, children }: { readonly text: string; readonly children: string }) {
+  const [status, setStatus] = useState<string>();
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+      setStatus('Copied');
+    } catch {
+      // The Clipboard API is unavailable over plain HTTP, which a live session on a local network uses.
+      setStatus('Your browser blocked it: select and copy it yourself');
+    }
+  };
+  return (
+    <Button size="small" className={styles.copy} onClick={() => void copy()}>
+      {status ?? children}
+    </Button>
+  );
+}
+
+/** Matches the first method with a body, which is the rule. */
+const RULE_METHOD_PATTERN = /(public [^\n]*\n {4}\{)\n[\s\S]*?\n {4}\}/;

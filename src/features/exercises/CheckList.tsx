@@ -1,0 +1,55 @@
+import type { GradedSituation } from '../../grader/gradeVersion.ts';
+import type { CheckFailure } from '../../narration/entries.ts';
+import { Button, StatusIcon, VisuallyHidden } from '../../ui/index.ts';
+import type { Exercise } from '../../worlds/exercise.ts';
+import styles from './CodeExercise.module.css';
+import { type GradingState, getCheckStatus } from './useGrading.ts';
+
+/** The exercise's checks and their results. Clicking one opens its situation on the stage. */
+export function CheckList({
+  exercise,
+  tried,
+  onOpen,
+}: {
+  readonly exercise: Exercise;
+  readonly tried: GradingState;
+  readonly onOpen: (tried: GradedSituation, fault?: CheckFailure) => void;
+}) {
+  const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...getCheckStatus(tried, exercise, id) }));
+  const passedCount = rows.filter(({ state }) => state === 'kept').length;
+  return (
+    <div className={styles.checks}>
+      <ul className={styles.list}>
+        {rows.map(({ id, title, run, fault, state }) => (
+          <li key={id} className={styles.row}>
+            <StatusIcon state={state} />
+            <div className={styles.what}>
+              <button
+                type="button"
+                className={styles.check}
+                title="Show this situation on the stage"
+                disabled={run === undefined}
+                onClick={() => run && onOpen(run)}
+              >
+                {title}
+              </button>
+              {fault && <p className={styles.because}>{fault.because}</p>}
+            </div>
+            {fault && run && (
+              <Button size="small" onClick={() => onOpen(run, fault)}>
+                See it happen
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <p role="status" className={styles.count}>
+        {passedCount === rows.length ? (
+          `${rows.length === 2 ? 'Both' : `All ${rows.length}`} hold.`
+        ) : (
+          <VisuallyHidden>{`${passedCount} of ${rows.length} hold.`}</VisuallyHidden>
+        )}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,130 @@
+import { autocompletion, closeBrackets, closeBracketsKeymap, completeFromList } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { javascript } from '@codemirror/lang-javascript';
+import { bracketMatching, HighlightStyle, StreamLanguage, syntaxHighlighting } from '@codemirror/language';
+import { csharp } from '@codemirror/legacy-modes/mode/clike';
+import { Annotation, Compartment, EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
+import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+import { useEffect, useEffectEvent, useRef } from 'react';
+import styles from './CodeEditor.module.css';
+
+export type CodeEditorProps = {
+  readonly label: string;
+  readonly value: string;
+  readonly language: 'typescript' | 'csharp';
+  /** Called with the new and the previous text when the user types. Without it, the editor is read-only. */
+  readonly onChange?: (value: string, before: string) => void;
+  /** Words to offer in autocompletion. */
+  readonly words?: readonly string[];
+  /** The 1-based line to mark as an error. */
+  readonly badLine?: number | undefined;
+};
+
+const highlighting = syntaxHighlighting(
+  HighlightStyle.define([
+    { tag: [tags.keyword, tags.modifier, tags.operatorKeyword], color: 'var(--state-duplicate-text)' },
+    { tag: [tags.typeName, tags.className], color: 'var(--state-active-text)' },
+    { tag: [tags.number, tags.bool, tags.null, tags.string], color: 'var(--state-suspect-text)' },
+    { tag: tags.comment, color: 'var(--ink-soft)' },
+  ]),
+);
+
+const setErrorLine = StateEffect.define<number | undefined>();
+const errorLineMark = Decoration.line({ class: styles.bad! });
+const errorLineField = StateField.define({
+  create: () => Decoration.none,
+  update(marks, transaction) {
+    let next = marks.map(transaction.changes);
+    for (const effect of transaction.effects) {
+      if (!effect.is(setErrorLine)) continue;
+      const isInRange = effect.value !== undefined && effect.value <= transaction.state.doc.lines;
+      next = isInRange
+        ? Decoration.set([errorLineMark.range(transaction.state.doc.line(effect.value!).from)])
+        : Decoration.none;
+    }
+    return next;
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/** Marks a programmatic change, which must not trigger `onChange`. */
+const externalChange = Annotation.define<true>();
+
+const languages: { readonly [language in CodeEditorProps['language']]: Extension } = {
+  typescript: javascript({ typescript: true }),
+  csharp: StreamLanguage.define(csharp),
+};
+
+/** A small CodeMirror editor. Tab moves the focus instead of indenting. */
+export default function CodeEditor({ label, value, language, onChange, words = [], badLine }: CodeEditorProps) {
+  const containerRef = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(undefined);
+  const labelCompartment = useRef(new Compartment());
+  const isReadOnly = onChange === undefined;
+
+  const onTyped = useEffectEvent((next: string, previous: string) => onChange?.(next, previous));
+  // Read only when the editor is created: creating it again would lose the cursor and the undo history.
+  const getInitialContent = useEffectEvent(() => ({ doc: value, completions: words }));
+
+  useEffect(() => {
+    const { doc, completions } = getInitialContent();
+    const complete = autocompletion({
+      override: [completeFromList(completions.map((word) => ({ label: word })))],
+      icons: false,
+    });
+    const editingExtensions: Extension = isReadOnly
+      ? [EditorState.readOnly.of(true)]
+      : [
+          history(),
+          closeBrackets(),
+          complete,
+          lineNumbers(),
+          errorLineField,
+          keymap.of([...closeBracketsKeymap, ...historyKeymap, ...defaultKeymap]),
+        ];
+    const editorView = new EditorView({
+      parent: containerRef.current!,
+      state: EditorState.create({
+        doc,
+        extensions: [
+          editingExtensions,
+          languages[language],
+          highlighting,
+          bracketMatching(),
+          EditorView.lineWrapping,
+          labelCompartment.current.of([]),
+          EditorView.updateListener.of((update) => {
+            const isTyped =
+              update.docChanged && !update.transactions.some((transaction) => transaction.annotation(externalChange));
+            if (isTyped) onTyped(update.state.doc.toString(), update.startState.doc.toString());
+          }),
+        ],
+      }),
+    });
+    view.current = editorView;
+    return () => editorView.destroy();
+  }, [language, isReadOnly]);
+
+  useEffect(() => {
+    view.current?.dispatch({
+      effects: labelCompartment.current.reconfigure(EditorView.contentAttributes.of({ 'aria-label': label })),
+    });
+  }, [label]);
+
+  // Apply outside changes to `value`, such as from the sliders or another tab.
+  useEffect(() => {
+    const editorView = view.current;
+    if (editorView === undefined || editorView.state.doc.toString() === value) return;
+    editorView.dispatch({
+      changes: { from: 0, to: editorView.state.doc.length, insert: value },
+      annotations: externalChange.of(true),
+    });
+  }, [value]);
+
+  useEffect(() => {
+    if (!isReadOnly) view.current?.dispatch({ effects: setErrorLine.of(badLine) });
+  }, [badLine, isReadOnly]);
+
+  return <div ref={containerRef} className={styles.editor} />;
+}

@@ -1,0 +1,235 @@
+import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
+import type { GradedSituation } from '../../grader/gradeVersion.ts';
+import type { CheckFailure } from '../../narration/entries.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { useParticipant } from '../../state/liveSession.ts';
+import { Button, cx, lazyComponent, Segmented } from '../../ui/index.ts';
+import { type Exercise, type GeneratedRule, type Hint, withStopAtFailure } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/lessonContext.ts';
+import { UnsavedWarning } from '../lessons/parts/UnsavedWarning.tsx';
+import { useSessionStore } from '../panels/useSession.ts';
+import { applyGradedRule, findOpenSituation } from './applyGradedRule.ts';
+import { CheckList } from './CheckList.tsx';
+import type { CodeEditorProps } from './CodeEditor.tsx';
+import styles from './CodeExercise.module.css';
+import { Hints } from './Hints.tsx';
+import { renderInlineCode } from './inlineCode.tsx';
+import { StressTest } from './StressTest.tsx';
+import {
+  getRuleStorageKey,
+  markExercisePassed,
+  resetRuleCode,
+  restoreRuleBackup,
+  saveRuleCode,
+  useSavedRule,
+} from './savedRule.ts';
+import { type GradingState, getNextHint, passesAllChecks, useGrading } from './useGrading.ts';
+
+const Editor = lazyComponent<CodeEditorProps>('the editor', () => import('./CodeEditor.tsx'));
+const CSharp = lazyComponent('the C# program', () => import('./CSharpExercise.tsx'));
+
+type Tab = 'typescript' | 'csharp' | 'sliders';
+
+export type CodeExerciseProps = {
+  readonly exercise: Exercise;
+  /** The code shown until the learner edits it. */
+  readonly starter: Pick<GeneratedRule, 'code'> & Partial<GeneratedRule>;
+  /** The slider version of the exercise. */
+  readonly sliders: ReactNode;
+};
+
+/** A coding exercise. The stage runs the learner's rule as they type, and the check results appear below the editor. */
+export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) {
+  const [tab, setTab] = useState<Tab>('typescript');
+  const [hints, setHints] = useState<readonly Hint[]>([]);
+  const tried = useRef<GradingState>(undefined);
+  const showNextHint = () => {
+    const next = getNextHint(exercise, hints, tried.current);
+    if (next) setHints([...hints, next]);
+  };
+  return (
+    <section className={styles.build} aria-label={exercise.question} data-wide="">
+      <h3>{exercise.question}</h3>
+      <p className={styles.task}>{renderInlineCode(exercise.task)}</p>
+      <div className={styles.tabs}>
+        <Segmented<Tab>
+          label="How to write it"
+          hideLabel
+          value={tab}
+          onChange={setTab}
+          options={[
+            { value: 'typescript', label: 'TypeScript' },
+            { value: 'csharp', label: 'C#' },
+            ...(sliders ? [{ value: 'sliders' as const, label: 'Sliders' }] : []),
+          ]}
+        />
+        {tab === 'typescript' && hints.length < exercise.hints.length && (
+          <Button size="small" onClick={showNextHint}>
+            {hints.length === 0 ? 'Hint' : 'Next hint'}
+          </Button>
+        )}
+      </div>
+      {tab === 'csharp' && <CSharp exercise={exercise} lines={starter.csharp} />}
+      {tab === 'sliders' && <Sliders exercise={exercise}>{sliders}</Sliders>}
+      {tab === 'typescript' && <RuleEditor exercise={exercise} starter={starter} hints={hints} onTried={tried} />}
+    </section>
+  );
+}
+
+/**
+ * Disables sliders that generate the code once the learner has edited it, because they can't represent arbitrary code.
+ */
+function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly children: ReactNode }) {
+  const isPassed = useSavedRule(exercise).code !== undefined && exercise.ruleOf !== undefined;
+  return (
+    <>
+      {isPassed && (
+        <p>
+          Your code says more than the sliders can.{' '}
+          <Button size="small" onClick={() => resetRuleCode(exercise)}>
+            Back to the sliders
+          </Button>
+        </p>
+      )}
+      <div className={cx(styles.build, isPassed && styles.still)} inert={isPassed}>
+        {children}
+      </div>
+    </>
+  );
+}
+
+function RuleEditor({
+  exercise,
+  starter,
+  hints,
+  onTried,
+}: Pick<CodeExerciseProps, 'exercise' | 'starter'> & {
+  readonly hints: readonly Hint[];
+  /** Receives the latest grading result. */
+  readonly onTried: RefObject<GradingState | undefined>;
+}) {
+  const session = useSessionStore();
+  const { onOpen } = useLessonHost();
+  const saved = useSavedRule(exercise);
+  const code = saved.code ?? starter.code.trimEnd();
+  const [isPlainText, setPlainText] = useState(false);
+  const hasOpened = useRef(false);
+  /** The run that was open when the code last changed, or that this component has opened since. */
+  const expectedRun = useRef<Scenario>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each edit of the code records the run that is open then.
+  useEffect(() => {
+    expectedRun.current = session.getState().opened;
+  }, [session, code]);
+
+  const open = useCallback(
+    ({ scenario }: GradedSituation, fault?: CheckFailure) => {
+      allowCode(scenario.code!);
+      expectedRun.current = withStopAtFailure(scenario, fault);
+      onOpen(expectedRun.current);
+    },
+    [onOpen],
+  );
+  const tried = useGrading(exercise, code, (graded) => {
+    const { edited, scenario, opened } = session.getState();
+    // Don't replace a run that the user opened during grading.
+    if (opened !== expectedRun.current) return;
+    const isElsewhere = findOpenSituation(exercise, scenario) === undefined;
+    if (hasOpened.current || !isElsewhere || edited) return applyGradedRule(session, exercise, graded);
+    // Open the exercise's situation on the first result.
+    hasOpened.current = true;
+    open(graded);
+  });
+  useEffect(() => {
+    onTried.current = tried;
+  });
+  const isPassed = passesAllChecks(tried);
+  useEffect(() => {
+    if (isPassed) markExercisePassed(exercise);
+  }, [exercise, isPassed]);
+
+  const participant = useParticipant();
+  const { isOver, situations } = tried;
+  const isEdited = useRef(false);
+  isEdited.current = saved.code !== undefined;
+  // `code` is not a dependency: right after a keystroke, the results still belong to the previous code.
+  useEffect(() => {
+    if (isOver && situations.size > 0 && isEdited.current)
+      participant?.reportChecks(exercise.id, [...situations.values()]);
+  }, [exercise, isOver, situations, participant]);
+
+  const write = (next: string, shown: string) => saveRuleCode(exercise, next, shown);
+  const name = `Your rule: ${exercise.question}`;
+  return (
+    <>
+      {isPlainText ? (
+        <textarea
+          className={styles.plain}
+          aria-label={name}
+          spellCheck={false}
+          value={code}
+          onChange={(event) => write(event.target.value, code)}
+        />
+      ) : (
+        <Editor
+          label={name}
+          value={code}
+          language="typescript"
+          onChange={write}
+          words={exercise.words.map(({ word }) => word)}
+          badLine={tried.mistake?.line}
+        />
+      )}
+      <UnsavedWarning storedAs={getRuleStorageKey(exercise)}>Your rule</UnsavedWarning>
+      {tried.mistake && (
+        <p className={styles.mistake} role="status">
+          {tried.mistake.line !== undefined && <strong>{`Line ${tried.mistake.line}: `}</strong>}
+          {`${tried.mistake.sentence} ${tried.situations.size > 0 ? 'Until then, your last version is used. ' : ''}`}
+          {tried.stopped && (
+            <Button size="small" onClick={() => open(tried.stopped!, tried.stopped?.checks[0]?.fault)}>
+              See where it stopped
+            </Button>
+          )}
+        </p>
+      )}
+      {tried.printed && <ConsoleOutput {...tried.printed} />}
+      <Hints exercise={exercise} given={hints} />
+      <CheckList exercise={exercise} tried={tried} onOpen={open} />
+      <StressTest exercise={exercise} code={code} isReady={isPassed} />
+      <dl className={styles.words}>
+        {exercise.words.map(({ word, means }) => (
+          <div key={word} className={styles.word}>
+            <dt>{word}</dt>
+            <dd>{means}</dd>
+          </div>
+        ))}
+      </dl>
+      <p className={styles.ways}>
+        {saved.code !== undefined && (
+          <Button size="small" kind="plain" onClick={() => resetRuleCode(exercise)}>
+            Start again
+          </Button>
+        )}
+        {saved.before !== undefined && (
+          <Button size="small" kind="plain" onClick={() => restoreRuleBackup(exercise)}>
+            Back to what I wrote
+          </Button>
+        )}
+        <Button size="small" kind="plain" pressed={isPlainText} onClick={() => setPlainText(!isPlainText)}>
+          Plain text field
+        </Button>
+      </p>
+    </>
+  );
+}
+
+/** The `console.log` output of all situations. */
+function ConsoleOutput({ lines, count }: NonNullable<GradingState['printed']>) {
+  return (
+    <details className={styles.printed} open>
+      <summary>{`Your rule printed ${count === 1 ? 'a line' : `${count} lines`}`}</summary>
+      <pre>{lines.join('\n')}</pre>
+      {count > lines.length && <p>{`These are the first ${lines.length}.`}</p>}
+    </details>
+  );
+}

@@ -1,0 +1,156 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { SweepLine } from '../../analysis/sweep.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { usePreset } from '../../state/useCatalogue.ts';
+import { formatDuration, lazyComponent } from '../../ui/index.ts';
+import { createCustomRuleScenario, createRungScenario, ladder } from '../../worlds/work-queue/lesson/ladder.ts';
+import { OpenScenarioButton } from '../lessons/parts/OpenRunButton.tsx';
+import styles from '../lessons/parts/parts.module.css';
+import { runBatch } from '../lessons/runBatch.ts';
+import type { SavedRuleRunProps } from './SavedRuleRun.tsx';
+
+const SavedRuleRun = lazyComponent<SavedRuleRunProps>('your own rule', () => import('./SavedRuleRun.tsx'), {
+  silent: true,
+});
+
+/**
+ * Table of lost jobs, duplicates and duration for each step of the reliability ladder and for the learner's rule. All
+ * runs use one seed and are simulated on mount.
+ */
+export function LadderTable() {
+  const [lines, setLines] = useState<readonly SweepLine[]>([]);
+  const [errorMessage, setErrorMessage] = useState<string>();
+  const preset = usePreset(ladder.preset);
+  useEffect(() => {
+    if (preset === undefined) return;
+    let isCancelled = false;
+    setLines([]);
+    const requests = ladder.rungs.map((_, rung) => ({
+      seed: preset.seed,
+      vary: createRungScenario(preset, rung).parameters,
+    }));
+    runBatch(
+      createRungScenario(preset, 0),
+      requests,
+      (line) => {
+        if (!isCancelled) setLines((previous) => [...previous, line]);
+      },
+      () => isCancelled,
+    ).catch((error: Error) => {
+      if (!isCancelled) setErrorMessage(error.message);
+    });
+    return () => {
+      isCancelled = true;
+    };
+  }, [preset]);
+  const customScenario = useMemo(() => preset && createCustomRuleScenario(preset), [preset]);
+  if (preset === undefined || customScenario === undefined) return null;
+  const maxCount = Math.max(1, ...lines.flatMap((line) => Object.keys(TONES).map((figure) => getMetric(line, figure))));
+  return (
+    <div className={styles.ladder}>
+      <p className={styles.soft}>{`All runs use seed ${preset.seed}.`}</p>
+      {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
+      <table className={styles.strip}>
+        <thead>
+          <tr>
+            <th scope="col">Step</th>
+            {ladder.columns.map(({ figure, title }) => (
+              <th key={figure} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {ladder.rungs.map(({ id, title, sentence }, index) => (
+          <Row
+            key={id}
+            {...{ title, sentence, most: maxCount }}
+            line={lines[index]}
+            scenario={createRungScenario(preset, index)}
+          />
+        ))}
+        <SavedRuleRun exercise="after-failure" scenario={customScenario}>
+          {({ scenario, line, mistake }) => (
+            <Row
+              title="Your rule"
+              sentence={
+                mistake === undefined ? 'What you wrote in “Implement”, on the same jobs.' : `It stopped: ${mistake}`
+              }
+              {...{ line, scenario, most: maxCount }}
+            />
+          )}
+        </SavedRuleRun>
+      </table>
+    </div>
+  );
+}
+
+function Row({
+  title,
+  sentence,
+  line,
+  scenario,
+  most: maxCount,
+}: {
+  readonly title: string;
+  readonly sentence: string;
+  readonly line: SweepLine | undefined;
+  readonly scenario: Scenario | undefined;
+  readonly most: number;
+}) {
+  return (
+    <tbody className={styles.rung}>
+      <tr>
+        <th scope="row">{title}</th>
+        {ladder.columns.map(({ figure }) => (
+          <td key={figure}>
+            <MetricCell line={line} figure={figure} most={maxCount} />
+          </td>
+        ))}
+      </tr>
+      <tr>
+        <td colSpan={ladder.columns.length + 1} className={styles.rungSays}>
+          {`${sentence} `}
+          {scenario && (
+            <OpenScenarioButton size="small" scenario={scenario}>
+              Open
+            </OpenScenarioButton>
+          )}
+        </td>
+      </tr>
+    </tbody>
+  );
+}
+
+const TONES: { readonly [figure: string]: string } = { lost: 'failed', duplicates: 'duplicate' };
+
+function MetricCell({
+  line,
+  figure,
+  most: maxCount,
+}: {
+  readonly line: SweepLine | undefined;
+  readonly figure: string;
+  readonly most: number;
+}) {
+  const value = line?.measures[figure];
+  if (typeof value !== 'number') return line === undefined ? '…' : '–';
+  const tone = TONES[figure];
+  return (
+    <>
+      {figure.endsWith('Ms') ? formatDuration(value * 1000) : value}
+      {tone && value > 0 && (
+        <span
+          className={styles.countBar}
+          style={{ width: `${(value / maxCount) * 100}%`, background: `var(--state-${tone}-fill)` }}
+          aria-hidden="true"
+        />
+      )}
+    </>
+  );
+}
+
+function getMetric(line: SweepLine, id: string): number {
+  const value = line.measures[id];
+  return typeof value === 'number' ? value : 0;
+}

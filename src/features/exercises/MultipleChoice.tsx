@@ -1,0 +1,175 @@
+import { useEffect, useRef, useState } from 'react';
+import type { GradedSituation } from '../../grader/gradeVersion.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { useParticipant } from '../../state/liveSession.ts';
+import { Button, cx, StatusIcon, useIsPhone } from '../../ui/index.ts';
+import { type Exercise, getRuleVersions, type RuleVersion, withStopAtFailure } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/lessonContext.ts';
+import { gradeInWorker } from './gradeInWorker.ts';
+import { renderInlineCode } from './inlineCode.tsx';
+import styles from './MultipleChoice.module.css';
+import { markExercisePassed, saveRuleCode, useSavedRule } from './savedRule.ts';
+import { TweakSolution } from './TweakSolution.tsx';
+
+const LETTERS = ['A', 'B', 'C', 'D'];
+const GRADING_FAILED_MESSAGE = 'The page could not run this version. Press it again in a moment.';
+
+/** Results by exercise and version. Module-level because closing the sheet on a phone unmounts the component. */
+const resultCache = new Map<string, ReadonlyMap<string, VersionResult>>();
+
+type VersionResult = {
+  readonly situations: readonly GradedSituation[];
+  readonly isOver: boolean;
+  readonly hasFailed?: true;
+};
+
+/** Four versions of the rule, of which one passes every check. Clicking a version grades it. */
+export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
+  const [results, setResults] = useState<ReadonlyMap<string, VersionResult>>(
+    () => resultCache.get(exercise.id) ?? new Map(),
+  );
+  const [chosen, setChosen] = useState(() => [...(resultCache.get(exercise.id)?.keys() ?? [])].at(-1));
+  const isPhone = useIsPhone();
+  const participant = useParticipant();
+  const { onOpen } = useLessonHost();
+  const stop = useRef(() => {});
+  useEffect(() => () => stop.current(), []);
+  const versions = exercise.four.map((version) => getRuleVersions(exercise).find((one) => one.id === version)!);
+  const { solution } = exercise;
+  const { code } = useSavedRule(exercise);
+
+  const choose = (version: string) => {
+    setChosen(version);
+    // Save the choice for the stress test in the Test stage, unless that would overwrite the learner's own code.
+    const hasOwnCode = code !== undefined && versions.every((one) => one.code !== code);
+    if (!hasOwnCode) saveRuleCode(exercise, versions.find(({ id }) => id === version)!.code, code);
+    if (results.get(version)?.isOver) return;
+    stop.current();
+    const situations: GradedSituation[] = [];
+    // Drop the results of any grading that this click cancelled.
+    const finished = [...results].filter(([, { isOver }]) => isOver);
+    setResults(new Map(finished).set(version, { situations, isOver: false }));
+    stop.current = gradeInWorker({ exercise: exercise.id, version }, (one) => {
+      if (one === 'failed')
+        return setResults(new Map(finished).set(version, { situations, isOver: false, hasFailed: true }));
+      if (one !== undefined) situations.push(one);
+      const result = { situations: [...situations], isOver: one === undefined };
+      setResults((before) => new Map(before).set(version, result));
+      if (one !== undefined) return;
+      if (!hasOwnCode && !situations.some(isBroken)) markExercisePassed(exercise);
+      participant?.reportChecks(exercise.id, situations);
+      resultCache.set(exercise.id, new Map(resultCache.get(exercise.id)).set(version, result));
+      // On a phone, opening the run would hide the result.
+      if (!isPhone) watch(situations.find(isBroken) ?? situations[0]!);
+    });
+  };
+  /**
+   * Whether to highlight a line: in a wrong version, one that the solution lacks; in the solution, one that no other
+   * version has.
+   */
+  const isDistinguishingLine = (line: string, version: RuleVersion): boolean => {
+    const others = versions.filter((one) => one !== version && (version === solution || one === solution));
+    return others.every(({ code }) => !getFunctionBody(code).split('\n').includes(line));
+  };
+  const watch = ({ scenario, checks }: GradedSituation) => {
+    allowCode(scenario.code!);
+    onOpen(withStopAtFailure(scenario, checks.find(({ fault }) => fault)?.fault));
+  };
+
+  return (
+    <section className={styles.four} aria-label={exercise.question}>
+      <p>{renderInlineCode(exercise.task)}</p>
+      <p className={styles.ask}>
+        Only one of these four keeps every promise. Which? On a computer you can write your own.
+      </p>
+      <ol className={styles.cards}>
+        {versions.map((version, index) => {
+          const result = results.get(version.id);
+          const faults = result?.situations.flatMap(({ checks }) => checks.filter(({ fault }) => fault)) ?? [];
+          const isRight = result?.isOver === true && faults.length === 0;
+          return (
+            <li
+              key={version.id}
+              className={cx(styles.card, isRight && styles.right, faults.length > 0 && styles.wrong)}
+            >
+              <button type="button" aria-pressed={chosen === version.id} onClick={() => choose(version.id)}>
+                <strong className={styles.letter}>{LETTERS[index]}</strong>
+                <code>
+                  {getFunctionBody(version.code)
+                    .split('\n')
+                    .map((line) => (
+                      <span
+                        key={line}
+                        className={cx(result?.isOver && isDistinguishingLine(line, version) && styles.telling)}
+                      >
+                        {line}
+                      </span>
+                    ))}
+                </code>
+              </button>
+              {result && (
+                <ul className={styles.checks} aria-live="polite">
+                  {result.situations.map((one) =>
+                    one.checks.map(({ id, title, fault }) => (
+                      <li key={`${one.situation} ${id}`}>
+                        <StatusIcon state={fault ? 'broken' : 'kept'} />
+                        <span>
+                          {title}
+                          {fault && <span className={styles.because}>{` ${fault.because}`}</span>}
+                          {fault && (
+                            <Button size="small" onClick={() => watch(one)}>
+                              See it happen
+                            </Button>
+                          )}
+                        </span>
+                      </li>
+                    )),
+                  )}
+                  {!result.isOver && <li>{result.hasFailed ? GRADING_FAILED_MESSAGE : 'Trying it …'}</li>}
+                </ul>
+              )}
+              {isRight && (
+                <>
+                  <p className={styles.won}>
+                    This one keeps every promise. {exercise.lesson}{' '}
+                    <Button size="small" onClick={() => watch(result.situations[0]!)}>
+                      Watch it
+                    </Button>
+                  </p>
+                  <TweakSolution exercise={exercise} code={version.code} />
+                </>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+      <dl className={styles.words}>
+        {exercise.words
+          .filter(({ word }) => versions.some(({ code }) => code.includes(getIdentifier(word))))
+          .map(({ word, means }) => (
+            <div key={word}>
+              <dt>
+                <code>{word}</code>
+              </dt>
+              <dd>{means}</dd>
+            </div>
+          ))}
+      </dl>
+    </section>
+  );
+}
+
+const isBroken = ({ checks }: GradedSituation): boolean => checks.some(({ fault }) => fault !== undefined);
+
+/** The function body, without comments, which would give the answer away. */
+const getFunctionBody = (code: string): string =>
+  code
+    .trim()
+    .split('\n')
+    .slice(1, -1)
+    .map((line) => line.replace(/^ {2}/, '').replace(/\s*\/\/.*$/, ''))
+    .filter((line) => line !== '')
+    .join('\n');
+
+/** The bare identifier of an API entry: `worker.waiting` → `waiting`, `retryAfter(ms)` → `retryAfter`. */
+const getIdentifier = (word: string): string => word.replace(/\(.*/, '').replace(/.*\./, '');

@@ -1,0 +1,55 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import type { SweepLine } from '../../analysis/sweep.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { exercises } from '../../worlds/exercises.ts';
+import { runBatch } from '../lessons/runBatch.ts';
+import { runCode } from './runCode.ts';
+import { useSavedRule } from './savedRule.ts';
+
+/** The result of running the learner's rule. */
+export type SavedRuleOutcome = {
+  /** The scenario with the rule's recorded decisions. Undefined while recording. */
+  readonly scenario?: Scenario;
+  readonly line?: SweepLine;
+  /** The rule's error message. */
+  readonly mistake?: string;
+};
+
+export type SavedRuleRunProps = {
+  readonly exercise: string;
+  /** The scenario to run the rule in. */
+  readonly scenario: Scenario;
+  readonly children: (outcome: SavedRuleOutcome) => ReactNode;
+};
+
+/** Runs a scenario with the rule saved in the Implement stage. Renders nothing if there is none. */
+export default function SavedRuleRun({ exercise: id, scenario, children }: SavedRuleRunProps) {
+  const exercise = exercises.find((one) => one.id === id)!;
+  const { code } = useSavedRule(exercise);
+  const [outcome, setOutcome] = useState<SavedRuleOutcome>({});
+  useEffect(() => {
+    if (code === undefined) return;
+    let isCancelled = false;
+    setOutcome({});
+    const stop = runCode({ do: 'record', exercise: id, code, scenario }, (event) => {
+      if (event.kind === 'mistake') setOutcome({ mistake: event.mistake.sentence });
+      if (event.kind !== 'recorded') return;
+      const recorded = { ...scenario, rule: event.rule, code };
+      allowCode(code);
+      setOutcome((previous) => ({ ...previous, scenario: recorded }));
+      runBatch(
+        recorded,
+        [{ seed: scenario.seed, vary: {} }],
+        (line) =>
+          isCancelled || setOutcome((previous) => (previous.mistake === undefined ? { ...previous, line } : previous)),
+        () => isCancelled,
+      ).catch((error: Error) => isCancelled || setOutcome({ mistake: error.message }));
+    });
+    return () => {
+      isCancelled = true;
+      stop();
+    };
+  }, [id, code, scenario]);
+  return code === undefined ? null : children(outcome);
+}

@@ -1,0 +1,154 @@
+import { useEffect, useRef, useState } from 'react';
+import { FAULT_KIND_LABELS } from '../../analysis/randomFaults.ts';
+import type { BrokenRun, StressTestProgress } from '../../grader/messages.ts';
+import type { CodeError } from '../../grader/ruleCodeError.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { useParticipant } from '../../state/liveSession.ts';
+import { Button, NumberField, PlayIcon, Slider } from '../../ui/index.ts';
+import { type Exercise, withStopAtFailure } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/lessonContext.ts';
+import styles from './CodeExercise.module.css';
+import { runCode } from './runCode.ts';
+
+const RUN_COUNT = 100;
+
+type State = {
+  readonly attacked?: StressTestProgress;
+  /** The failed runs, by run index. */
+  readonly broken: ReadonlyMap<number, BrokenRun>;
+  readonly isOver: boolean;
+  readonly mistake?: CodeError;
+};
+
+/**
+ * Stress-tests the learner's rule with 100 runs that vary the seed, network conditions and faults. The learner first
+ * bets how many will pass.
+ */
+export function StressTest({
+  exercise,
+  code,
+  isReady,
+}: {
+  readonly exercise: Exercise;
+  readonly code: string;
+  /** Whether the rule passes the visible checks. */
+  readonly isReady: boolean;
+}) {
+  const { onOpen } = useLessonHost();
+  const [bet, setBet] = useState(RUN_COUNT);
+  const participant = useParticipant();
+  const [state, setState] = useState<State>();
+  const stop = useRef(() => {});
+  // biome-ignore lint/correctness/useExhaustiveDependencies: editing the code cancels the runs and clears their counts; a `key` would clear the bet too.
+  useEffect(() => {
+    setState(undefined);
+    return () => stop.current();
+  }, [code]);
+  const start = () => {
+    stop.current();
+    let last: StressTestProgress | undefined;
+    setState({ broken: new Map(), isOver: false });
+    stop.current = runCode({ do: 'attack', exercise: exercise.id, code, runs: RUN_COUNT }, (event) => {
+      if (event.kind === 'mistake') setState((previous) => previous && { ...previous, mistake: event.mistake });
+      if (event.kind === 'attacked') {
+        last = event.attacked;
+        setState(
+          (previous) =>
+            previous && {
+              ...previous,
+              attacked: event.attacked,
+              broken: new Map([...previous.broken, ...event.attacked.broken]),
+            },
+        );
+      }
+      if (event.kind === 'over' && last !== undefined) participant?.reportAttack(exercise.id, last);
+      if (event.kind === 'over') setState((previous) => previous && { ...previous, isOver: true });
+    });
+  };
+  const watch = ({ scenario, fault }: BrokenRun) => {
+    allowCode(code);
+    onOpen(withStopAtFailure(scenario, fault));
+  };
+  const { runs = 0, held: totalPassed = 0, checks = [] } = state?.attacked ?? {};
+  return (
+    <div className={styles.attack}>
+      {isReady && (
+        <Slider
+          Field={NumberField}
+          label="How many of 100 runs will hold?"
+          value={bet}
+          min={0}
+          max={RUN_COUNT}
+          step={1}
+          onCommit={setBet}
+          disabled={state !== undefined}
+        />
+      )}
+      {state === undefined || state.isOver ? (
+        <Button kind={isReady ? 'primary' : undefined} icon={<PlayIcon />} onClick={start}>
+          {`Attack it with ${RUN_COUNT} runs`}
+        </Button>
+      ) : (
+        <Button
+          onClick={() => {
+            stop.current();
+            setState(undefined);
+          }}
+        >
+          Stop
+        </Button>
+      )}
+      {state && (
+        <>
+          <ul className={styles.runs} aria-label="All runs">
+            {Array.from({ length: runs }, (_, run) => {
+              const brokenRun = state.broken.get(run);
+              return (
+                <li key={run}>
+                  {brokenRun && (
+                    <button
+                      type="button"
+                      title={brokenRun.fault.because}
+                      aria-label={`Run ${run + 1}: ${brokenRun.fault.because}`}
+                      onClick={() => watch(brokenRun)}
+                    />
+                  )}
+                </li>
+              );
+            })}
+          </ul>
+          <ul className={styles.list}>
+            {checks.map(({ id, title, held, first }) => (
+              <li key={id}>
+                <span className={styles.tallyLine}>
+                  <span>{title}</span>
+                  <strong>{`${held} of ${runs}`}</strong>
+                </span>
+                {first && (
+                  <span className={styles.because}>
+                    {`${first.fault.because} `}
+                    <Button size="small" onClick={() => watch(first)}>
+                      See it happen
+                    </Button>
+                  </span>
+                )}
+              </li>
+            ))}
+          </ul>
+          <p role="status">
+            {state.isOver &&
+              (state.mistake
+                ? `${state.mistake.line === undefined ? '' : `Line ${state.mistake.line}: `}${state.mistake.sentence}`
+                : `${isReady ? `You said ${bet}. ` : ''}${totalPassed} of ${runs} runs hold. ${describeCoverage(exercise)}`)}
+          </p>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Describes what was tested, since the counts prove nothing beyond that. */
+function describeCoverage({ situations, randomFaults }: Exercise): string {
+  const kinds = randomFaults.situation.faults?.kinds.map((kind) => FAULT_KIND_LABELS[kind]) ?? ['random faults'];
+  return `Tried: ${situations.length} situations with ${RUN_COUNT} seeds each, and ${RUN_COUNT} runs with ${new Intl.ListFormat('en').format(kinds)}.`;
+}

@@ -1,0 +1,95 @@
+import { useState } from 'react';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { Button } from '../../ui/index.ts';
+import { type Exercise, withStopAtFailure } from '../../worlds/exercise.ts';
+import { useLessonHost } from '../lessons/lessonContext.ts';
+import { CheckList } from './CheckList.tsx';
+import styles from './MultipleChoice.module.css';
+import { useGrading } from './useGrading.ts';
+
+const NUMBER_PATTERN = /(\d+(?:\.\d+)?)/;
+
+/** Edited code by exercise. Module-level because closing the sheet on a phone unmounts the component. */
+const editCache = new Map<string, readonly string[]>();
+
+/**
+ * Lets the learner change the numbers in the solution to see which check fails first. Renders nothing if it has no
+ * numbers.
+ */
+export function TweakSolution({ exercise, code }: { readonly exercise: Exercise; readonly code: string }) {
+  // Odd indexes hold the numbers.
+  const [parts, setParts] = useState<readonly string[]>(
+    () =>
+      editCache.get(exercise.id) ??
+      code
+        .replace(/^\s*\/\/.*\n/gm, '')
+        .trim()
+        .split(NUMBER_PATTERN),
+  );
+  const change = (next: readonly string[]) => {
+    editCache.set(exercise.id, next);
+    setParts(next);
+  };
+  return parts.length === 1 ? null : <NumberEditor exercise={exercise} parts={parts} onParts={change} />;
+}
+
+type NumberEditorProps = {
+  readonly exercise: Exercise;
+  readonly parts: readonly string[];
+  readonly onParts: (parts: readonly string[]) => void;
+};
+
+function NumberEditor({ exercise, parts, onParts }: NumberEditorProps) {
+  const { onOpen } = useLessonHost();
+  const [selectedIndex, setSelectedIndex] = useState(1);
+  const tried = useGrading(exercise, parts.join(''), () => {});
+  const number = parts[selectedIndex]!;
+  const change = (sign: 1 | -1) => onParts(parts.with(selectedIndex, stepNumber(number, sign)));
+  return (
+    <div className={styles.worse}>
+      <p className={styles.ask}>Now make it worse. Press a number and change it. What breaks first?</p>
+      <pre className={styles.code}>
+        {parts.map((part, index) =>
+          index % 2 === 0 ? (
+            part
+          ) : (
+            <button
+              key={index}
+              type="button"
+              className={styles.number}
+              aria-pressed={index === selectedIndex}
+              onClick={() => setSelectedIndex(index)}
+            >
+              {part}
+            </button>
+          ),
+        )}
+      </pre>
+      <p className={styles.steps}>
+        <Button aria-label="Less" onClick={() => change(-1)}>
+          −
+        </Button>
+        <output>{number}</output>
+        <Button aria-label="More" onClick={() => change(1)}>
+          +
+        </Button>
+      </p>
+      <CheckList
+        exercise={exercise}
+        tried={tried}
+        onOpen={({ scenario }, fault) => {
+          allowCode(scenario.code!);
+          onOpen(withStopAtFailure(scenario, fault));
+        }}
+      />
+    </div>
+  );
+}
+
+/** Steps a number in proportion to its size: 8000 by 1000, 8 by 1, 0.75 by 0.05. */
+function stepNumber(number: string, sign: 1 | -1): string {
+  const value = Number(number);
+  if (number.includes('.')) return String(Math.max(0, Math.round((value + sign * 0.05) * 100) / 100));
+  const size = 10 ** (String(sign < 0 ? value - 1 : value).length - 1);
+  return String(Math.max(0, value + sign * (value < 10 ? 1 : size)));
+}

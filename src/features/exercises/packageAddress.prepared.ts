@@ -1,5 +1,0 @@
-import { type PackageManifest, getPackageUrl } from './packageAddress.ts';
-
-const [manifest] = Object.values(import.meta.glob<PackageManifest>('../../../package.json', { import: 'default', eager: true }));
-
-export const packageUrl: string = getPackageUrl(manifest!);

@@ -1,0 +1,88 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { GradedSituation } from '../../grader/gradeVersion.ts';
+import type { CodeError } from '../../grader/ruleCodeError.ts';
+import type { Exercise, Hint } from '../../worlds/exercise.ts';
+import { runCode } from './runCode.ts';
+
+const DEBOUNCE_MS = 300;
+
+export type GradingState = {
+  /** The latest result of each situation, which may be from the previous code. */
+  readonly situations: ReadonlyMap<string, GradedSituation>;
+  /** The error in the current code. The simulation keeps using the last version that ran. */
+  readonly mistake?: CodeError | undefined;
+  /** The run in which the rule failed, up to the error. */
+  readonly stopped?: GradedSituation | undefined;
+  /** The first lines of console output from the last grading, and the total line count. */
+  readonly printed?: { readonly lines: readonly string[]; readonly count: number } | undefined;
+  /** Whether grading of the current code has finished. */
+  readonly isOver: boolean;
+};
+
+/** Grades the code in every situation as it is edited. `onTried` is called with each result. */
+export function useGrading(exercise: Exercise, code: string, onTried: (tried: GradedSituation) => void): GradingState {
+  const [state, setState] = useState<GradingState>({ situations: new Map(), isOver: false });
+  const reportTried = useEffectEvent(onTried);
+  useEffect(() => {
+    let stop = () => {};
+    setState((previous) => ({ ...previous, isOver: false }));
+    // An error in one situation must not be cleared by a later one that succeeds.
+    let stopped: Pick<GradingState, 'mistake' | 'stopped'> = {};
+    let printed: GradingState['printed'];
+    const timer = setTimeout(() => {
+      stop = runCode({ do: 'try', exercise: exercise.id, code }, (event) => {
+        if (event.kind === 'mistake')
+          setState((previous) => ({ ...previous, mistake: event.mistake, stopped: undefined }));
+        if (event.kind === 'tried') {
+          const { tried, mistake } = event;
+          if (mistake !== undefined) {
+            stopped = { mistake, stopped: tried };
+            return setState((previous) => ({ ...previous, ...stopped }));
+          }
+          setState(({ situations }) => ({
+            situations: new Map(situations).set(tried.situation, tried),
+            isOver: false,
+            ...stopped,
+          }));
+          reportTried(tried);
+        }
+        if (event.kind === 'printed') printed = event;
+        if (event.kind === 'over') setState((previous) => ({ ...previous, printed, isOver: true }));
+      });
+    }, DEBOUNCE_MS);
+    return () => {
+      clearTimeout(timer);
+      stop();
+    };
+  }, [exercise, code]);
+  return state;
+}
+
+/** Whether the current code passes every check. */
+export const passesAllChecks = ({ situations, mistake, isOver }: GradingState): boolean =>
+  isOver &&
+  mistake === undefined &&
+  [...situations.values()].every(({ checks }) => checks.every(({ fault }) => !fault));
+
+/** A check's state, and the run that demonstrates it. */
+export function getCheckStatus(tried: GradingState, { checks }: Exercise, id: string) {
+  const { situations } = checks.find((check) => check.id === id)!;
+  const runs = situations.flatMap((situation) => tried.situations.get(situation) ?? []);
+  const broken = runs.find((run) => run.checks.some((check) => check.id === id && check.fault));
+  const isKnown = broken !== undefined || runs.length === situations.length;
+  const fault = broken?.checks.find((check) => check.id === id)?.fault;
+  const state = isKnown ? (fault ? 'broken' : 'kept') : 'pending';
+  return { run: broken ?? runs[0], fault, state } as const;
+}
+
+/** The next hint, preferring those about checks that don't pass yet. */
+export function getNextHint(
+  exercise: Exercise,
+  given: readonly Hint[],
+  tried: GradingState | undefined,
+): Hint | undefined {
+  const remaining = exercise.hints.filter((hint) => !given.includes(hint));
+  return (
+    remaining.find(({ about }) => !tried || getCheckStatus(tried, exercise, about).state !== 'kept') ?? remaining[0]
+  );
+}

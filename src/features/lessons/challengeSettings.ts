@@ -1,0 +1,72 @@
+import {
+  type Challenge,
+  type ChosenSettings,
+  createGoalScenario,
+  createTestScenario,
+  type Goal,
+} from '../../curriculum/challenge.ts';
+import { checkScenario } from '../../simulation/scenarios/schema.ts';
+import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
+import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
+import { readStored, useStored, writeStored } from '../../state/storage.ts';
+
+const getStorageKey = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
+const isRecord = (value: unknown): value is ChosenSettings =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** By lesson: the stored settings, and the validated settings derived from them. */
+const cache = new Map<string, { readonly kept: ChosenSettings | undefined; readonly chosen: ChosenSettings }>();
+
+/** The challenge's initial settings, overridden by the stored ones if those are still valid. */
+function readSettings(challenge: Challenge): ChosenSettings {
+  const kept = readStored(getStorageKey(challenge), isRecord);
+  const cached = cache.get(challenge.lesson);
+  if (cached !== undefined && cached.kept === kept) return cached.chosen;
+  const { choices, goals } = challenge;
+  const preset = getGoalPreset(goals[0]!);
+  const start: ChosenSettings = {
+    ...Object.fromEntries(
+      choices.flatMap((name) => (name in preset.parameters ? [[name, preset.parameters[name]!]] : [])),
+    ),
+    ...challenge.start,
+  };
+  const merged: ChosenSettings = {
+    ...start,
+    ...Object.fromEntries(choices.flatMap((name) => (kept !== undefined && name in kept ? [[name, kept[name]!]] : []))),
+  };
+  const isValid = checkScenario(
+    { ...preset, parameters: { ...preset.parameters, ...merged } },
+    getCatalogue(preset.world),
+  ).ok;
+  const chosen = isValid ? merged : start;
+  cache.set(challenge.lesson, { kept, chosen });
+  return chosen;
+}
+
+export function saveChallengeSetting(challenge: Challenge, name: string, value: Json): void {
+  writeStored(getStorageKey(challenge), { ...readSettings(challenge), [name]: value });
+}
+
+/** The settings chosen in the Implement stage, which the Test stage also uses. */
+export const useChallengeSettings = (challenge: Challenge): ChosenSettings => useStored(() => readSettings(challenge));
+
+export function getGoalPreset(goal: Goal): Scenario {
+  const preset = getLoadedPreset(goal.preset);
+  if (preset === undefined) throw new Error(`the library has no scenario ${goal.preset}`);
+  return preset;
+}
+
+/** The goal's scenario with the chosen settings. */
+export function getGoalScenario(challenge: Challenge, goal: Goal, settings: ChosenSettings): Scenario {
+  return createGoalScenario(challenge, goal, getGoalPreset(goal), settings);
+}
+
+/** The goal's scenario under the harsher conditions of the Test stage, with the given seed. */
+export function getGoalTestScenario(
+  challenge: Challenge,
+  goal: Goal,
+  settings: ChosenSettings,
+  seed: number,
+): Scenario {
+  return createTestScenario(challenge, goal, getGoalPreset(goal), settings, seed);
+}

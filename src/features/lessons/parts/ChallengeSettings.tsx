@@ -1,0 +1,102 @@
+import { useEffect, useState } from 'react';
+import type { RunResult } from '../../../analysis/run.ts';
+import type { Challenge } from '../../../curriculum/challenge.ts';
+import { getLoadedWorld } from '../../../state/catalogues.ts';
+import { StatusIcon } from '../../../ui/index.ts';
+import { ParameterControl } from '../../panels/Controls/ParameterControl.tsx';
+import { getGoalPreset, getGoalScenario, saveChallengeSetting, useChallengeSettings } from '../challengeSettings.ts';
+import { runBatch } from '../runBatch.ts';
+import { OpenScenarioButton } from './OpenRunButton.tsx';
+import styles from './parts.module.css';
+
+const DEBOUNCE_MS = 300;
+
+/**
+ * Controls for a challenge's settings. After each change, runs every goal once with its own seed and shows which checks
+ * pass.
+ */
+export function ChallengeSettings({ challenge }: { readonly challenge: Challenge }) {
+  const { choices, goals, readout } = challenge;
+  const settings = useChallengeSettings(challenge);
+  const world = getLoadedWorld(getGoalPreset(goals[0]!).world);
+  const [met, setMet] = useState<readonly (readonly boolean[] | undefined)[]>([]);
+  const [errorMessage, setErrorMessage] = useState<string>();
+  useEffect(() => {
+    let isCancelled = false;
+    setMet([]);
+    setErrorMessage(undefined);
+    const runAll = async () => {
+      for (const [goalIndex, goal] of challenge.goals.entries()) {
+        const scenario = getGoalScenario(challenge, goal, settings);
+        await runBatch(
+          scenario,
+          [{ seed: scenario.seed, vary: {} }],
+          (line) => {
+            const result: RunResult = { ...line, scenario, final: { processes: {} } };
+            const answers = goal.checks.map((check) => check.met(result));
+            if (!isCancelled) setMet((previous) => Object.assign([...previous], { [goalIndex]: answers }));
+          },
+          () => isCancelled,
+        );
+      }
+    };
+    const timer = setTimeout(
+      () => runAll().catch((error: Error) => isCancelled || setErrorMessage(error.message)),
+      DEBOUNCE_MS,
+    );
+    return () => {
+      isCancelled = true;
+      clearTimeout(timer);
+    };
+  }, [challenge, settings]);
+  if (world === undefined) return null;
+  return (
+    <div className={styles.choose}>
+      {choices.map((name) => {
+        const parameter = world.parameters.find((one) => one.name === name);
+        return (
+          parameter && (
+            <ParameterControl
+              key={name}
+              parameter={parameter}
+              value={settings[name] ?? parameter.default}
+              changed={false}
+              onCommit={(value) => saveChallengeSetting(challenge, name, value)}
+            />
+          )
+        );
+      })}
+      {readout && <p role="status">{readout(getGoalScenario(challenge, goals[0]!, settings))}</p>}
+      {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
+      <div className={styles.goals}>
+        {goals.map((goal, goalIndex) => (
+          <section key={goal.preset} className={styles.goal}>
+            <h4>{goal.title}</h4>
+            <ul>
+              {goal.checks.map((check, index) => {
+                const isMet = met[goalIndex]?.[index];
+                return (
+                  <li key={check.sentence}>
+                    <StatusIcon state={isMet === undefined ? 'pending' : isMet ? 'kept' : 'broken'} />
+                    <span>
+                      {check.sentence}
+                      <span className={styles.soft}>
+                        {isMet === undefined ? !errorMessage && ' running …' : isMet ? ' Yes.' : ' No.'}
+                      </span>
+                    </span>
+                  </li>
+                );
+              })}
+            </ul>
+            <OpenScenarioButton scenario={getGoalScenario(challenge, goal, settings)}>
+              Watch it with these settings
+            </OpenScenarioButton>
+          </section>
+        ))}
+      </div>
+      <p className={styles.soft}>
+        Each situation runs once here, with its own seed. In the stage Test it runs a hundred times.
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+import { useEffect, useRef, useState } from 'react';
+import type { RunResult } from '../../../analysis/run.ts';
+import type { Challenge, Goal } from '../../../curriculum/challenge.ts';
+import { Button, PlayIcon } from '../../../ui/index.ts';
+import { getGoalTestScenario, useChallengeSettings } from '../challengeSettings.ts';
+import { runBatch } from '../runBatch.ts';
+import { OpenScenarioButton } from './OpenRunButton.tsx';
+import styles from './parts.module.css';
+
+/** One goal's results: for each check, how many runs met it and the first seed that didn't. */
+type Tally = {
+  readonly runs: number;
+  readonly checks: readonly { readonly met: number; readonly firstMiss?: number }[];
+};
+
+const createTallies = (goals: readonly Goal[]): readonly Tally[] =>
+  goals.map((goal) => ({ runs: 0, checks: goal.checks.map(() => ({ met: 0 })) }));
+
+/** Runs the chosen settings with many seeds, and shows how often each check passes. */
+export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
+  const { goals, runCount } = challenge;
+  const settings = useChallengeSettings(challenge);
+  const [tallies, setTallies] = useState(() => createTallies(goals));
+  const [state, setState] = useState<'idle' | 'running' | 'done'>('idle');
+  const [errorMessage, setErrorMessage] = useState<string>();
+  const latestSweepId = useRef(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changing a setting cancels the runs and clears their counts.
+  useEffect(() => {
+    latestSweepId.current++;
+    setState('idle');
+    setTallies(createTallies(goals));
+    return () => {
+      latestSweepId.current++;
+    };
+  }, [settings, goals]);
+
+  const run = async () => {
+    const sweepId = ++latestSweepId.current;
+    const isCancelled = () => latestSweepId.current !== sweepId;
+    setTallies(createTallies(goals));
+    setErrorMessage(undefined);
+    setState('running');
+    try {
+      for (const [goalIndex, goal] of goals.entries()) {
+        const scenario = getGoalTestScenario(challenge, goal, settings, 1);
+        const variations = Array.from({ length: runCount }, (_, k) => ({ seed: k + 1, vary: {} }));
+        let tally: Tally = createTallies([goal])[0]!;
+        await runBatch(
+          scenario,
+          variations,
+          (line) => {
+            if (isCancelled()) return;
+            const result: RunResult = { ...line, scenario: { ...scenario, seed: line.seed }, final: { processes: {} } };
+            tally = {
+              runs: tally.runs + 1,
+              checks: tally.checks.map((check, index) => {
+                if (goal.checks[index]!.met(result)) return { ...check, met: check.met + 1 };
+                return { ...check, firstMiss: check.firstMiss ?? line.seed };
+              }),
+            };
+            const snapshot = tally;
+            setTallies((previous) => previous.map((one, other) => (other === goalIndex ? snapshot : one)));
+          },
+          isCancelled,
+        );
+        if (isCancelled()) return;
+      }
+      setState('done');
+    } catch (error) {
+      if (isCancelled()) return;
+      setErrorMessage(error instanceof Error ? error.message : String(error));
+      setState('idle');
+    }
+  };
+  const runs = tallies.reduce((sum, tally) => sum + tally.runs, 0);
+  return (
+    <div className={styles.hundred}>
+      {state === 'running' ? (
+        <Button
+          onClick={() => {
+            latestSweepId.current++;
+            setState('idle');
+          }}
+        >{`Stop (${runs} of ${runCount * goals.length})`}</Button>
+      ) : (
+        <Button kind="primary" icon={<PlayIcon />} onClick={run}>
+          {`Run your settings with ${runCount} seeds`}
+        </Button>
+      )}
+      {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
+      <p role="status" className={styles.soft}>
+        {state === 'done' ? `${runs} runs finished.` : ''}
+      </p>
+      {goals.map((goal, goalIndex) => {
+        const tally = tallies[goalIndex]!;
+        return (
+          <section key={goal.preset} className={styles.goal}>
+            <h4>{goal.title}</h4>
+            <ul className={styles.tallies}>
+              {goal.checks.map((check, index) => {
+                const { met, firstMiss } = tally.checks[index]!;
+                return (
+                  <li key={check.sentence}>
+                    <span className={styles.tallyLine}>
+                      <span>{check.sentence}</span>
+                      <strong>{tally.runs === 0 ? '–' : `${met} of ${tally.runs}`}</strong>
+                    </span>
+                    <span className={styles.tally} aria-hidden="true">
+                      <span style={{ width: `${(met / runCount) * 100}%` }} data-good />
+                      <span style={{ width: `${((tally.runs - met) / runCount) * 100}%` }} />
+                    </span>
+                    {firstMiss !== undefined && (
+                      <OpenScenarioButton scenario={getGoalTestScenario(challenge, goal, settings, firstMiss)}>
+                        {`Watch seed ${firstMiss}, where it failed`}
+                      </OpenScenarioButton>
+                    )}
+                  </li>
+                );
+              })}
+            </ul>
+          </section>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import type { LiveHost } from '../../state/absoluteUrl.ts';
+import { saveFile } from '../../state/saveFile.ts';
+import { exercises } from '../../worlds/exercises.ts';
+import { textFields } from '../../worlds/textFields.prepared.ts';
+import { readSavedRule } from '../exercises/savedRule.ts';
+import { readGuess } from '../lessons/parts/Guess.tsx';
+import type { SessionLog } from './sessionLog.ts';
+import { getSummaryFileName, groupAnswersByQuestion, renderSessionSummary } from './sessionSummary.ts';
+
+/** Downloads a summary of the runs, bets, answers and rules of this participant. */
+export function saveParticipantSummary(sessionLog: SessionLog, live: LiveHost): void {
+  const date = new Date();
+  const sentences = Object.keys(textFields).map((field) => [field, [readGuess(field) ?? []].flat()] as const);
+  const text = renderSessionSummary(
+    {
+      title: 'Your Lockstep workshop',
+      date,
+      runs: sessionLog.runs(),
+      formatBets: () => 'You bet on it.',
+      sentences: groupAnswersByQuestion(Object.fromEntries(sentences)),
+      rules: exercises.flatMap((exercise) => {
+        const { code, hasPassed } = readSavedRule(exercise);
+        const words = hasPassed ? 'It kept every promise.' : '';
+        return code === undefined ? [] : [{ question: exercise.question, words, code }];
+      }),
+    },
+    live,
+  );
+  saveFile(getSummaryFileName(date), text, 'text/html');
+}

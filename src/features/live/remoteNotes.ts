@@ -1,0 +1,32 @@
+import type { ConnectNotes, LiveSessionStatus, NotesCommand, NotesUpdate } from '../presenter/notesProtocol.ts';
+import { openLiveConnection } from './connection.ts';
+
+/** Connects the notes on the presenter's phone to the projected page, through the live server. */
+export function createRemoteNotes(name: string, key: string): ConnectNotes {
+  let latest: NotesUpdate | undefined;
+  let longFields: Pick<LiveSessionStatus, 'sentences' | 'board'> = { sentences: {}, board: [] };
+  let listener = (_: NotesUpdate) => {};
+  const emit = () => {
+    if (latest === undefined) return;
+    listener(latest.do === 'follow' && latest.room ? { ...latest, room: { ...latest.room, ...longFields } } : latest);
+  };
+  const connection = openLiveConnection(
+    { name, key },
+    ({ notes, sentences = longFields.sentences, board = longFields.board }) => {
+      longFields = { sentences, board };
+      latest = (notes as NotesUpdate | undefined) ?? latest;
+      emit();
+    },
+    (isConnected) => (isConnected ? emit() : listener({ do: 'leave' })),
+  );
+  return (next) => {
+    listener = next;
+    emit();
+    return {
+      ask: (command: NotesCommand) => void connection.post('steer', command),
+      stop() {
+        listener = () => {};
+      },
+    };
+  };
+}

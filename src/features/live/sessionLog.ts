@@ -1,0 +1,59 @@
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { getQuestionKey } from './questionKey.ts';
+
+/** Links to the run as it was opened, and with the user actions applied. */
+type RunLinks = { readonly opened: string; readonly now?: string | undefined };
+
+/** A run played during the live session. */
+type RunEntry = RunLinks & {
+  readonly title: string;
+  /** The question's key. Empty if the run has no question. */
+  readonly ask: string;
+  readonly question?: string | undefined;
+  readonly answers: readonly { readonly text: string; readonly right?: true }[];
+};
+
+/** A played run, with the number of bets on each answer. */
+export type PlayedRun = RunEntry & { readonly bets: readonly number[] };
+
+/** The runs and bets of a live session, in order. Stored in `sessionStorage`, so it survives a reload. */
+export type SessionLog = {
+  readonly runs: () => readonly PlayedRun[];
+  /** Records a played run, or updates its entry if it is already recorded. */
+  readonly recordRun: (opened: Scenario, links: RunLinks) => void;
+  /** Records the number of bets on each answer to a question. */
+  readonly recordBets: (ask: string, bets: readonly number[]) => void;
+};
+
+type StoredLog = {
+  readonly workshop: string;
+  readonly played: readonly RunEntry[];
+  readonly bets: { readonly [ask: string]: readonly number[] };
+};
+
+const STORAGE_KEY = 'lockstep.played';
+
+export function openSessionLog(workshop: string): SessionLog {
+  const stored: StoredLog | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
+  let log: StoredLog = stored?.workshop === workshop ? stored : { workshop, played: [], bets: {} };
+  const save = (change: Partial<StoredLog>) => {
+    log = { ...log, ...change };
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(log));
+  };
+  return {
+    runs: () => log.played.map((run) => ({ ...run, bets: log.bets[run.ask] ?? [] })),
+    recordRun(opened, { opened: first, now }) {
+      const existing = log.played.find((run) => run.opened === first);
+      if (existing !== undefined && existing.now === now) return;
+      const { title, question, answers = [] } = opened;
+      const run: RunEntry = {
+        ...{ title, question, ask: getQuestionKey(opened), opened: first, now },
+        answers: answers.map(({ text, right }) => ({ text, ...(right && { right }) })),
+      };
+      save({ played: existing ? log.played.map((entry) => (entry === existing ? run : entry)) : [...log.played, run] });
+    },
+    recordBets(ask, bets) {
+      if (ask !== '' && bets.length > 0) save({ bets: { ...log.bets, [ask]: bets } });
+    },
+  };
+}

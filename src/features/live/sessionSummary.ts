@@ -1,0 +1,88 @@
+import { getPermanentUrl, type LiveHost } from '../../state/absoluteUrl.ts';
+import { textFields } from '../../worlds/textFields.prepared.ts';
+import type { PlayedRun } from './sessionLog.ts';
+
+/** The summary of a live session, saved as a self-contained HTML page with links that replay each run. */
+export type SessionSummary = {
+  readonly title: string;
+  readonly date: Date;
+  readonly runs: readonly PlayedRun[];
+  /** Formats the note next to an answer that received bets. */
+  readonly formatBets: (bets: number) => string;
+  /** Free-text answers, by question. */
+  readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
+  readonly rules: readonly {
+    readonly question: string;
+    readonly words: string;
+    readonly link?: string;
+    readonly code?: string;
+  }[];
+};
+
+const ENTITIES: { readonly [character: string]: string } = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character) => ENTITIES[character]!);
+
+const STYLE = `
+body { max-width: 44rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; color-scheme: light dark }
+h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre { overflow: auto }
+`.trim();
+
+export function renderSessionSummary(
+  { title, date, runs, formatBets: betWords, sentences, rules }: SessionSummary,
+  live?: LiveHost,
+): string {
+  const link = (fragment: string, words: string) =>
+    `<a href="${escapeHtml(getPermanentUrl(fragment, live))}">${words}</a>`;
+  const section = (heading: string, parts: readonly string[]) =>
+    parts.length === 0 ? [] : [`<h2>${heading}</h2>`, ...parts];
+  const list = (items: readonly string[]) => `<ul>\n${items.map((item) => `<li>${item}</li>`).join('\n')}\n</ul>`;
+  const formatAnswer = ({ text, right }: PlayedRun['answers'][number], bets: number) =>
+    [escapeHtml(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)]
+      .filter(Boolean)
+      .join(' ');
+  const day = new Intl.DateTimeFormat('en', { dateStyle: 'long' }).format(date);
+  return [
+    '<!doctype html>',
+    `<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">`,
+    `<title>${escapeHtml(title)}</title><style>${STYLE}</style></head><body>`,
+    `<h1>${escapeHtml(title)}</h1>`,
+    `<p>${day}. Each link replays its run exactly.</p>`,
+    ...section(
+      'The runs',
+      runs.flatMap(({ title: name, opened, now, question, answers, bets }) => [
+        `<h3>${escapeHtml(name)}</h3>`,
+        `<p>${link(opened, 'Play it')}${now === undefined ? '' : ` · ${link(now, 'with all that was done to it')}`}</p>`,
+        ...(question && answers.length > 0
+          ? [
+              `<p>${escapeHtml(question)}</p>`,
+              list(answers.map((answer, index) => formatAnswer(answer, bets[index] ?? 0))),
+            ]
+          : []),
+      ]),
+    ),
+    ...section(
+      'What was written',
+      sentences.flatMap(({ question, texts }) => [`<p>${escapeHtml(question)}</p>`, list(texts.map(escapeHtml))]),
+    ),
+    ...section(
+      'The rules',
+      rules.flatMap(({ question, words, link: run, code }) => [
+        `<p>${escapeHtml(question)} ${escapeHtml(words)}${run === undefined ? '' : ` ${link(run, 'Play it')}`}</p>`,
+        ...(code === undefined ? [] : [`<pre>${escapeHtml(code)}</pre>`]),
+      ]),
+    ),
+    '</body></html>',
+    '',
+  ].join('\n');
+}
+
+export const getSummaryFileName = (date: Date): string => `workshop-${date.toISOString().slice(0, 10)}.html`;
+
+/** Pairs the answers for each text field with its question. */
+export const groupAnswersByQuestion = (written: {
+  readonly [field: string]: readonly string[];
+}): SessionSummary['sentences'] =>
+  Object.entries(written).flatMap(([field, texts]) => {
+    const question = textFields[field];
+    return question === undefined || texts.length === 0 ? [] : [{ question, texts }];
+  });

@@ -1,0 +1,269 @@
+import { useEffect, useMemo, useState } from 'react';
+import { formatDuration } from '../../format/format.ts';
+import {
+  type Column,
+  type ColumnRole,
+  columnRoleLabels,
+  type ImportChoices,
+  type ImportQuestion,
+  type QueueLog,
+  readLog,
+} from '../../log-parser/index.ts';
+import { countFailedJobs, summarizeLog } from '../../log-parser/summary.ts';
+import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import type { LogFile } from '../../state/logFile.ts';
+import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
+import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
+import styles from './LogImportDialog.module.css';
+import { isModelAccurate, type ModelAccuracy, measureModelAccuracy } from './modelAccuracy.ts';
+import { loadLogScenario, navigateToScenario, playScenario, trimLargeLog } from './playLog.ts';
+import { rescueAnalysisRequest } from './rescueAnalysisRequest.ts';
+
+export type LogImportDialogProps = {
+  readonly given: LogFile;
+  readonly onClose: () => void;
+  readonly onOpened?: (() => void) | undefined;
+};
+
+/** Shows how an imported queue log was interpreted, so that the user can correct it before playing it. */
+export default function LogImportDialog({ given, onClose, onOpened }: LogImportDialogProps) {
+  const [choices, setChoices] = useState<ImportChoices>({});
+  const [keepNames, setKeepNames] = useState(false);
+  const [hasDeadLetters, setDeadLetters] = useState(false);
+  const parsed = useMemo(() => readLog(given.bytes, choices), [given, choices]);
+  const log = useMemo(() => (parsed.ok ? trimLargeLog(parsed.log) : undefined), [parsed]);
+  const checked = useScenario(log, given.name, keepNames, hasDeadLetters);
+  const scenario = checked?.ok ? checked.value : undefined;
+  const accuracy = useAccuracy(log, scenario);
+
+  const setColumnRole = (column: number, meaning: ColumnRole | undefined) => {
+    const before = choices.meanings ?? parsed.columns.map((item) => item.meaning);
+    // Each role belongs to at most one column.
+    setChoices({
+      ...choices,
+      meanings: before.map((item, index) => (index === column ? meaning : item === meaning ? undefined : item)),
+    });
+  };
+  const play = () => {
+    if (scenario === undefined) return;
+    playScenario(scenario);
+    onClose();
+    onOpened?.();
+  };
+  const analyze = () => {
+    if (scenario === undefined) return;
+    rescueAnalysisRequest.ask(scenario);
+    navigateToScenario(scenario);
+    onClose();
+    onOpened?.();
+  };
+  return (
+    <Dialog
+      title="Is this right?"
+      onClose={onClose}
+      actions={
+        <>
+          {log && countFailedJobs(log) > 0 && !hasDeadLetters && (
+            <Button disabled={scenario === undefined} onClick={analyze}>
+              What would have saved them?
+            </Button>
+          )}
+          <Button kind="primary" icon={<PlayIcon />} disabled={scenario === undefined} onClick={play}>
+            Play what happened
+          </Button>
+        </>
+      }
+    >
+      {parsed.ok && log ? (
+        <LogSummary log={log} odd={parsed.odd} isPart={log !== parsed.log} />
+      ) : (
+        !parsed.ok && (
+          <div className={styles.problem} role="alert">
+            <p>{asSentence(parsed.problem.sentence)}</p>
+            {parsed.question && (
+              <QuestionOptions
+                question={parsed.question}
+                onAnswer={(answer) => setChoices({ ...choices, ...answer })}
+                words={choices.words}
+              />
+            )}
+          </div>
+        )
+      )}
+      {checked?.ok === false && (
+        <p className={styles.problem} role="alert">
+          {asSentence(checked.problem.sentence)}
+        </p>
+      )}
+      {accuracy && <AccuracyNote trust={accuracy} />}
+      {log && countFailedJobs(log) > 0 && (
+        <Switch
+          label="Jobs that fail for good are kept somewhere"
+          description="In a dead-letter queue, buried, or in a list of failed jobs. No log says so. Then they are not lost."
+          checked={hasDeadLetters}
+          onChange={setDeadLetters}
+        />
+      )}
+      {parsed.columns.length > 0 && <ColumnTable columns={parsed.columns} onMean={setColumnRole} />}
+      {parsed.ok && (
+        <Switch
+          label="Keep the names"
+          description="Links and files then hold the ids of your jobs. Otherwise they have numbers. Your log itself never leaves this page."
+          checked={keepNames}
+          onChange={setKeepNames}
+        />
+      )}
+    </Dialog>
+  );
+}
+
+/** The log's scenario. Undefined while its world is loading. */
+function useScenario(
+  log: QueueLog | undefined,
+  name: string,
+  keepNames: boolean,
+  hasDeadLetters: boolean,
+): Checked<Scenario> | undefined {
+  const [scenario, setScenario] = useState<Checked<Scenario>>();
+  useEffect(() => {
+    setScenario(undefined);
+    if (log === undefined) return;
+    return retryWithBackoff(
+      () => loadLogScenario(log, { title: keepNames ? name : undefined, keepNames, hasDeadLetters }),
+      setScenario,
+    );
+  }, [log, name, keepNames, hasDeadLetters]);
+  return scenario;
+}
+
+function useAccuracy(log: QueueLog | undefined, scenario: Scenario | undefined): ModelAccuracy | undefined {
+  const [accuracy, setAccuracy] = useState<ModelAccuracy>();
+  useEffect(() => {
+    let isCancelled = false;
+    setAccuracy(undefined);
+    if (log && scenario)
+      measureModelAccuracy(log, scenario, () => isCancelled).then(
+        (next) => !isCancelled && setAccuracy(next),
+        () => {},
+      );
+    return () => {
+      isCancelled = true;
+    };
+  }, [log, scenario]);
+  return accuracy;
+}
+
+function LogSummary({
+  log,
+  odd,
+  isPart,
+}: {
+  readonly log: QueueLog;
+  readonly odd: readonly string[];
+  readonly isPart: boolean;
+}) {
+  return (
+    <>
+      <p className={styles.found} role="status">
+        {summarizeLog(log)}
+      </p>
+      <ul className={styles.odd}>
+        {isPart && <li>The log is long. You see up to an hour of it, from where the longest queue began.</li>}
+        {log.outages.map(({ fromMs, toMs }) => (
+          <li key={fromMs}>
+            {`An outage: nearly everything failed from ${formatDuration(fromMs * 1_000)} to ${formatDuration(toMs * 1_000)}.`}
+          </li>
+        ))}
+        {odd.map((sentence) => (
+          <li key={sentence}>{sentence}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function AccuracyNote({ trust: accuracy }: { readonly trust: ModelAccuracy }) {
+  const [simulated, real] = [accuracy.simulatedMs, accuracy.observedMs].map((ms) =>
+    formatDuration(Math.round(ms) * 1_000),
+  );
+  return (
+    <p className={styles.trust} data-trusted={isModelAccurate(accuracy)}>
+      <strong>Can you trust it?</strong> {isModelAccurate(accuracy) ? 'Yes: ' : 'Hardly: '}
+      {`with the settings that we found, the simulation lets your jobs wait ${simulated} on average. They really waited ${real}. `}
+      {!isModelAccurate(accuracy) &&
+        'So don’t rely on what it says about other settings. Perhaps your workers share something, or other work kept them busy.'}
+    </p>
+  );
+}
+
+function QuestionOptions({
+  question,
+  words,
+  onAnswer,
+}: {
+  readonly question: ImportQuestion;
+  readonly words: ImportChoices['words'];
+  readonly onAnswer: (choices: ImportChoices) => void;
+}) {
+  const options: readonly (readonly [answer: string, choices: ImportChoices])[] =
+    question.about === 'word'
+      ? question.answers.map((answer) => [answer, { words: { ...words, [question.word]: answer } }])
+      : question.answers.map((answer) => [answer, { [question.about]: answer }]);
+  return (
+    <p className={styles.answers}>
+      {options.map(([answer, choices]) => (
+        <Button key={answer} onClick={() => onAnswer(choices)}>
+          {answer.charAt(0).toUpperCase() + answer.slice(1)}
+        </Button>
+      ))}
+    </p>
+  );
+}
+
+const NO_ROLE = '';
+
+function ColumnTable({
+  columns,
+  onMean,
+}: {
+  readonly columns: readonly Column[];
+  readonly onMean: (column: number, meaning: ColumnRole | undefined) => void;
+}) {
+  return (
+    <table className={styles.columns}>
+      <thead>
+        <tr>
+          <th scope="col">Column</th>
+          <th scope="col">Means</th>
+          <th scope="col">For example</th>
+        </tr>
+      </thead>
+      <tbody>
+        {columns.map(({ name, meaning, values, mayMean }, index) => (
+          <tr key={index}>
+            <th scope="row">{name}</th>
+            <td>
+              <Select
+                label={`What ${name} means`}
+                hideLabel
+                value={meaning ?? NO_ROLE}
+                options={[
+                  { value: NO_ROLE, label: 'Not needed' },
+                  ...mayMean.map((item) => ({ value: item, label: columnRoleLabels[item] })),
+                ]}
+                onChange={(next) =>
+                  onMean(
+                    index,
+                    mayMean.find((item) => item === next),
+                  )
+                }
+              />
+            </td>
+            <td className={styles.values}>{values.join(' · ')}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,69 @@
+import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { CloseIcon, cx, IconButton, useEscape } from '../../../ui/index.ts';
+import styles from './Hindsight.module.css';
+import { closeHindsight } from './hindsightQueries.ts';
+
+export type HindsightContainerProps = {
+  readonly question: string;
+  /** A one-sentence summary of the results so far. */
+  readonly status: string;
+  readonly isBusy: boolean;
+  /** The phone layout: a bottom sheet, with each label above its band. */
+  readonly isSheet: boolean;
+  readonly controls?: ReactNode;
+  readonly className?: string | false;
+  readonly style?: CSSProperties;
+  readonly children: ReactNode;
+};
+
+/** The container for an answer about the whole run. It is above the timeline and uses the same scale. */
+export function HindsightContainer({
+  question,
+  status,
+  isBusy,
+  isSheet,
+  controls,
+  className,
+  style,
+  children,
+}: HindsightContainerProps) {
+  const sheet = useRef<HTMLElement>(null);
+  useEscape(closeHindsight);
+  useLayoutEffect(() => sheet.current!.focus({ preventScroll: true }), []);
+  useTimelineAlignment(sheet, isSheet);
+  return (
+    <section
+      ref={sheet}
+      className={cx(styles.hindsight, isSheet && styles.sheet, className)}
+      style={style}
+      aria-label={question}
+      aria-busy={isBusy}
+      tabIndex={-1}
+    >
+      <header>
+        <h2>{question}</h2>
+        <p role="status">{status}</p>
+        {controls}
+        <IconButton label="Close" size="small" icon={<CloseIcon />} onClick={closeHindsight} />
+      </header>
+      {children}
+    </section>
+  );
+}
+
+/** Aligns the bands horizontally with the timeline. */
+function useTimelineAlignment(sheet: { readonly current: HTMLElement | null }, isSheet: boolean): void {
+  useLayoutEffect(() => {
+    const timeline = document.querySelector('[data-timeline]');
+    if (isSheet || timeline === null || typeof ResizeObserver === 'undefined') return;
+    const align = () => {
+      const [bounds, track] = [sheet.current!.getBoundingClientRect(), timeline.getBoundingClientRect()];
+      sheet.current!.style.setProperty('--track-start', `${track.left - bounds.left}px`);
+      sheet.current!.style.setProperty('--track-width', `${track.width}px`);
+    };
+    align();
+    const observer = new ResizeObserver(align);
+    observer.observe(timeline);
+    return () => observer.disconnect();
+  }, [sheet, isSheet]);
+}

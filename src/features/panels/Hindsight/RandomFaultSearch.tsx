@@ -1,0 +1,83 @@
+import { useEffect, useRef, useState } from 'react';
+import { describeFruitlessSearch } from '../../../analysis/descriptions.ts';
+import { getDefaultFaultMix } from '../../../analysis/randomFaults.ts';
+import type { ShrunkRun } from '../../../analysis/worker.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { Button } from '../../../ui/index.ts';
+import { requestAnalysis } from '../analysisClient.ts';
+import { useSession } from '../useSession.ts';
+import styles from './Hindsight.module.css';
+
+/** The search pauses after this many runs: random search finds most failures early, and some never. */
+const BATCH_SIZE = 300;
+
+type Search = {
+  readonly tried: number;
+  readonly state: 'trying' | 'over' | 'failed';
+  readonly found?: ShrunkRun;
+};
+
+export type RandomFaultSearchProps = {
+  readonly run: Scenario;
+  readonly onOpen: (scenario: Scenario) => void;
+};
+
+/** Offered if no single fault breaks an invariant: tries other seeds with random faults until one does. */
+export function RandomFaultSearch({ run, onOpen }: RandomFaultSearchProps) {
+  const world = useSession((state) => state.world);
+  const invariants = useSession((state) => state.frontier.promises);
+  const mix = getDefaultFaultMix(run, world);
+  const [search, setSearch] = useState<Search>();
+  const cancel = useRef(() => {});
+  useEffect(() => () => cancel.current(), []);
+
+  const trySeed = (seed: number) => {
+    setSearch({ tried: seed - 1, state: 'trying' });
+    const holdingIds = invariants.flatMap(({ id, verdict }) => (verdict.kind === 'broken' ? [] : [id]));
+    cancel.current = requestAnalysis({ kind: 'attack', scenario: run, promises: holdingIds, mix, seed }, (message) => {
+      cancel.current();
+      if (message.kind !== 'attacked') setSearch({ tried: seed - 1, state: 'failed' });
+      else if (message.short) setSearch({ tried: seed, state: 'over', found: message.short });
+      else if (seed % BATCH_SIZE === 0) setSearch({ tried: seed, state: 'over' });
+      else trySeed(seed + 1);
+    });
+  };
+
+  if (search?.state === 'trying')
+    return (
+      <div className={styles.several}>
+        <p role="status">{search.tried === 0 ? 'Trying …' : `${search.tried} runs tried …`}</p>
+        <Button
+          size="small"
+          onClick={() => {
+            cancel.current();
+            setSearch({ ...search, state: 'over' });
+          }}
+        >
+          Stop
+        </Button>
+      </div>
+    );
+  const found = search?.found;
+  if (found)
+    return (
+      <div className={styles.several}>
+        <p role="status">{`Run ${search.tried} breaks a promise: ${found.words.join(' ')}`}</p>
+        <Button size="small" onClick={() => onOpen(found.scenario)}>
+          Watch the short run
+        </Button>
+      </div>
+    );
+  return (
+    <div className={styles.several}>
+      {search && (
+        <p role="status">
+          {search.state === 'failed' ? 'The search ended with an error.' : describeFruitlessSearch(search.tried, mix)}
+        </p>
+      )}
+      <Button size="small" onClick={() => trySeed((search?.tried ?? 0) + 1)}>
+        {search ? 'Try more runs' : 'Try several faults at once'}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+import type { CSSProperties } from 'react';
+import type { SingleFault } from '../../../analysis/hindsight/singleFault.ts';
+import type { VulnerabilityStripView, VulnerablePeriodView } from '../../../analysis/hindsight/stripView.ts';
+import { formatDuration, formatShare, Segmented } from '../../../ui/index.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
+import styles from './Hindsight.module.css';
+import { HindsightContainer } from './HindsightContainer.tsx';
+import { queryWeakSpots } from './hindsightQueries.ts';
+import type { WeakSpotQuery } from './hindsightStore.ts';
+import { RandomFaultSearch } from './RandomFaultSearch.tsx';
+import type { HindsightProps } from './types.ts';
+
+const FAULTS: readonly { readonly value: SingleFault; readonly label: string }[] = [
+  { value: 'crash', label: 'Crash' },
+  { value: 'pause', label: 'Pause' },
+  { value: 'cut', label: 'Cut off' },
+];
+
+/** Playback starts this long before the fault. */
+const LEAD_IN_MICROS = 500_000;
+
+/**
+ * "Where is it weak?": a strip per process, red where a single fault breaks an invariant. Clicking a red period plays
+ * that run.
+ */
+export function WeakSpotResults({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
+  const { fault, strips, state, run } = query;
+  const session = useSessionStore();
+  const untilMicros = useSession(({ untilMicros }) => untilMicros);
+  return (
+    <HindsightContainer
+      question="Where is it weak?"
+      status={describeStatus(query)}
+      isBusy={state === 'looking'}
+      isSheet={isSheet}
+      controls={
+        <Segmented
+          label="Which fault?"
+          hideLabel
+          options={FAULTS}
+          value={fault}
+          onChange={(next) => queryWeakSpots(session, next)}
+        />
+      }
+    >
+      <ul>
+        {strips.map((strip) => (
+          <li key={strip.name} className={styles.strip}>
+            <span className={styles.words}>{strip.name}</span>
+            <span className={styles.weak}>
+              {strip.stretches.map((period) => (
+                <VulnerablePeriodButton
+                  key={period.fromMicros}
+                  stretch={period}
+                  untilMicros={untilMicros}
+                  onPress={() => onOpen(period.scenario, Math.max(0, period.hitMicros - LEAD_IN_MICROS))}
+                />
+              ))}
+            </span>
+            <span className={styles.share}>{describeVulnerableShare(strip, untilMicros, state === 'over')}</span>
+          </li>
+        ))}
+      </ul>
+      {state === 'over' && !hasWeakSpots(query) && <RandomFaultSearch run={run} onOpen={onOpen} />}
+    </HindsightContainer>
+  );
+}
+
+function VulnerablePeriodButton({
+  stretch: { fromMicros, toMicros, title },
+  untilMicros,
+  onPress,
+}: {
+  readonly stretch: VulnerablePeriodView;
+  readonly untilMicros: number;
+  readonly onPress: () => void;
+}) {
+  const name = `From ${formatDuration(fromMicros)} to ${formatDuration(toMicros)}: breaks “${title}”`;
+  const style = { '--from': fromMicros / untilMicros, '--until': toMicros / untilMicros } as CSSProperties;
+  return <button type="button" className={styles.red} style={style} aria-label={name} title={name} onClick={onPress} />;
+}
+
+function describeVulnerableShare({ stretches }: VulnerabilityStripView, untilMicros: number, isOver: boolean): string {
+  const vulnerableMicros = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
+  if (vulnerableMicros === 0) return isOver ? 'none found' : '';
+  return `${formatShare(vulnerableMicros / untilMicros)} of the time`;
+}
+
+const hasWeakSpots = ({ strips }: WeakSpotQuery): boolean => strips.some(({ stretches }) => stretches.length > 0);
+
+function describeStatus(query: WeakSpotQuery): string {
+  const { state } = query;
+  if (state === 'failed') return 'The search ended with an error. Ask again.';
+  if (state === 'looking') return 'Trying one fault after another …';
+  if (!hasWeakSpots(query)) return 'No single fault of this kind breaks a promise that this run keeps.';
+  return 'In a red moment, one fault breaks a promise that this run keeps. Press it to see how.';
+}

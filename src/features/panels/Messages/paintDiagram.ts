@@ -1,0 +1,440 @@
+import { getSoftColour, getStrokeColour, getTextColour } from '../../../scene/painter.ts';
+import type { Point } from '../../../scene/parts/box.ts';
+import { estimateTextWidth } from '../../../scene/parts/text.ts';
+import { BAND_LABEL_PADDING, type LaneBand } from '../../../scene/spaceTime/bands.ts';
+import type { CausalChain, ChainLabel, ChainMessage } from '../../../scene/spaceTime/causalChain.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from '../../../scene/spaceTime/lanes.ts';
+import type { LaneStatus } from '../../../scene/spaceTime/laneWorld.ts';
+import {
+  type Density,
+  getMessageColour,
+  type MessageLines,
+  type MessageSymbol,
+} from '../../../scene/spaceTime/messageLines.ts';
+import { getTimeTicks, type TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import { createMessageMarks } from '../Stage/messageMarks.ts';
+import { paintMarks, type StyleResolver } from '../Stage/paintMarks.ts';
+
+/** The spacing between ticks for each orientation, in units. */
+const TICK_SPACING = { x: 150, y: 64 } as const;
+/** The opacity of the other messages while a causal chain is shown. */
+const DIMMED_OPACITY = 0.3;
+const FAINT_OPACITY = 0.5;
+const BOLD_OPACITY = 0.9;
+/** With more lines than this, they become more transparent. */
+const DENSE_LINE_COUNT = 500;
+const MIN_DENSE_OPACITY = 0.4;
+/** Message symbols are smaller than on the stage. */
+const SYMBOL_SCALE = 0.72;
+
+export type DiagramContent = {
+  readonly lanes: LaneLayout;
+  readonly window: TimeWindow;
+  /** Periods without a leader. */
+  readonly leaderless: readonly TimeWindow[];
+  readonly bands: readonly LaneBand[];
+  readonly messageLines: MessageLines;
+};
+
+/** Draws in coordinates along and across the time axis, which may be horizontal or vertical. */
+export class LanePainter {
+  readonly unit: number;
+  private readonly isHorizontal: boolean;
+
+  constructor(
+    readonly pen: CanvasRenderingContext2D,
+    readonly lanes: LaneLayout,
+    readonly resolve: StyleResolver,
+  ) {
+    this.unit = lanes.unit;
+    this.isHorizontal = lanes.axis === 'x';
+  }
+
+  moveTo(along: number, across: number): void {
+    if (this.isHorizontal) this.pen.moveTo(along, across);
+    else this.pen.moveTo(across, along);
+  }
+
+  lineTo(along: number, across: number): void {
+    if (this.isHorizontal) this.pen.lineTo(along, across);
+    else this.pen.lineTo(across, along);
+  }
+
+  line(along1: number, across1: number, along2: number, across2: number): void {
+    this.pen.beginPath();
+    this.moveTo(along1, across1);
+    this.lineTo(along2, across2);
+    this.pen.stroke();
+  }
+
+  /** Builds the path of a bar on a lane. */
+  bar(from: number, to: number, across: number, thickness: number, corner: number): void {
+    const [along, height] = [Math.max(0, to - from), thickness];
+    this.pen.beginPath();
+    if (this.isHorizontal) this.pen.roundRect(from, across - thickness / 2, along, height, Math.min(corner, along / 2));
+    else this.pen.roundRect(across - thickness / 2, from, height, along, Math.min(corner, along / 2));
+  }
+
+  /** Fills a time range across all lanes. */
+  area(from: number, to: number): void {
+    const { top, bottom } = this.lanes;
+    if (this.isHorizontal) this.pen.fillRect(from, top, to - from, bottom - top);
+    else this.pen.fillRect(top, from, bottom - top, to - from);
+  }
+
+  dot(along: number, across: number, radius: number): void {
+    const { x, y } = toDiagramPoint(this.lanes, along, across);
+    this.pen.beginPath();
+    this.pen.arc(x, y, radius, 0, 2 * Math.PI);
+  }
+
+  stroke(colour: string, width: number, dash: readonly number[] = []): void {
+    this.pen.strokeStyle = this.resolve(colour);
+    this.pen.lineWidth = width;
+    this.pen.setLineDash([...dash]);
+  }
+
+  fill(colour: string): void {
+    this.pen.fillStyle = this.resolve(colour);
+  }
+
+  font(px: number, weight = 450, isNumber = false): void {
+    this.pen.font = `${weight} ${px}px ${this.resolve(isNumber ? 'var(--font-numbers)' : 'var(--font-words)')}`;
+  }
+
+  /** Draws text at a point, with a halo in the background colour if one is given. */
+  text(text: string, x: number, y: number, textColour: string, background?: string): void {
+    this.pen.textBaseline = 'middle';
+    if (background !== undefined) {
+      this.stroke(background, 4 * this.unit);
+      this.pen.lineJoin = 'round';
+      this.pen.strokeText(text, x, y + 1);
+    }
+    this.fill(textColour);
+    this.pen.fillText(text, x, y + 1);
+  }
+
+  /** Runs `draw` clipped to the time axis. */
+  clipped(draw: () => void): void {
+    const { start, end, top, bottom } = this.lanes;
+    this.pen.save();
+    this.pen.beginPath();
+    if (this.isHorizontal) this.pen.rect(start, top - 40, end - start, bottom - top + 80);
+    else this.pen.rect(top - 40, start, bottom - top + 80, end - start);
+    this.pen.clip();
+    draw();
+    this.pen.restore();
+  }
+}
+
+/** Paints the lanes, their state bands and all messages. `labels` are those of the causal chain, if one is shown. */
+export function paintDiagram(
+  painter: LanePainter,
+  content: DiagramContent,
+  labels: readonly ChainLabel[] | undefined,
+): void {
+  const isDimmed = labels !== undefined;
+  const { pen } = painter;
+  paintGridLines(painter, content.window);
+  paintLanes(painter, content);
+  painter.clipped(() => {
+    paintLeaderless(painter, content);
+    for (const band of content.bands) paintBand(painter, band);
+    const { strokes, losses, symbols: shapes, density } = content.messageLines;
+    const opacity = isDimmed ? DIMMED_OPACITY : 1;
+    const densityOpacity = Math.max(MIN_DENSE_OPACITY, Math.min(1, DENSE_LINE_COUNT / content.messageLines.count));
+    if (density !== undefined) paintDensity(painter, density, opacity);
+    for (const { colour, isDashed, isFaint, lines } of strokes) {
+      pen.globalAlpha = opacity * (isFaint ? FAINT_OPACITY : BOLD_OPACITY) * densityOpacity;
+      // Dashes are invisible among many lines, and ten times slower to draw.
+      const dash = isDashed && densityOpacity === 1 ? [4 * painter.unit, 3 * painter.unit] : [];
+      painter.stroke(colour, (isFaint ? 1 : 1.6) * painter.unit, dash);
+      pen.beginPath();
+      for (let k = 0; k < lines.length; k += 4) {
+        painter.moveTo(lines[k]!, lines[k + 1]!);
+        painter.lineTo(lines[k + 2]!, lines[k + 3]!);
+      }
+      pen.stroke();
+    }
+    pen.globalAlpha = isDimmed ? 0.6 : 1;
+    paintLosses(painter, losses);
+    pen.globalAlpha = 1;
+    if (!isDimmed) for (const shape of shapes) paintShape(painter, shape);
+    painter.font(content.lanes.fontPx - 2, 650);
+    pen.textAlign = 'left';
+    for (const band of content.bands) paintBandLabel(painter, band, labels ?? []);
+    if (!isDimmed) paintWhyPrompts(painter, content);
+  });
+  paintNames(painter, content);
+}
+
+/** The ticks of a time window, with their positions and labels. */
+export function getAxisTicks(
+  lanes: LaneLayout,
+  window: TimeWindow,
+): readonly { readonly along: number; readonly words: string }[] {
+  const { start, end, axis, unit } = lanes;
+  const { at } = createTimeScale(lanes, window);
+  return getTimeTicks(window, (end - start) / (TICK_SPACING[axis] * unit))
+    .map(({ atMicros, words }) => ({ along: at(atMicros), words }))
+    .filter(({ along }) => along >= start && along <= end);
+}
+
+function paintGridLines(painter: LanePainter, window: TimeWindow): void {
+  const { top, bottom } = painter.lanes;
+  painter.stroke('var(--line)', 1, [2 * painter.unit, 4 * painter.unit]);
+  for (const { along } of getAxisTicks(painter.lanes, window)) painter.line(along, top, along, bottom);
+}
+
+function paintLanes(painter: LanePainter, { lanes }: DiagramContent): void {
+  const { start, end, step } = lanes;
+  painter.stroke('var(--line)', Math.max(1, Math.min(2, step / 12)) * painter.unit);
+  painter.pen.beginPath();
+  for (const { at } of lanes.lanes) {
+    painter.moveTo(start, at);
+    painter.lineTo(end, at);
+  }
+  painter.pen.stroke();
+}
+
+const LEADERLESS_OPACITY = 0.45;
+
+function paintLeaderless(painter: LanePainter, { lanes, window, leaderless }: DiagramContent): void {
+  const { at } = createTimeScale(lanes, window);
+  painter.fill('var(--state-failed-soft)');
+  painter.pen.globalAlpha = LEADERLESS_OPACITY;
+  for (const { fromMicros, toMicros } of leaderless) painter.area(at(fromMicros), at(toMicros));
+  painter.pen.globalAlpha = 1;
+}
+
+const WHY_PROMPTS = ['nobody leads · why?', 'why?'];
+
+/** Paints a "why?" prompt between the middle lanes of each leaderless period that has space for it. */
+function paintWhyPrompts(painter: LanePainter, { lanes, window, leaderless }: DiagramContent): void {
+  const { unit } = painter;
+  const { at } = createTimeScale(lanes, window);
+  const middle = Math.floor(lanes.lanes.length / 2);
+  const across = (lanes.lanes[middle - 1]!.at + lanes.lanes[middle]!.at) / 2;
+  for (const { fromMicros, toMicros } of leaderless) {
+    const [from, to] = [Math.max(lanes.start, at(fromMicros)), Math.min(lanes.end, at(toMicros))];
+    const available = to - from - 2 * BAND_LABEL_PADDING * unit;
+    const getPillWidth = (words: string) =>
+      estimateTextWidth(words, PILL_FONT_SIZE * unit, true) + 2 * PILL_PADDING * unit;
+    const words = WHY_PROMPTS.find((one) => (lanes.axis === 'x' ? getPillWidth(one) : PILL_HEIGHT * unit) <= available);
+    if (words !== undefined)
+      paintPill(painter, toDiagramPoint(lanes, (from + to) / 2, across), getPillWidth(words), words, 'failed');
+  }
+}
+
+const getBandFill = ({ hue, tone = 'waiting' }: LaneStatus): string =>
+  hue === undefined ? `var(--state-${tone}-soft)` : getSoftColour(hue);
+const getBandStroke = ({ hue, tone = 'waiting' }: LaneStatus): string =>
+  hue === undefined ? `var(--state-${tone})` : getStrokeColour(hue);
+
+function paintBand(painter: LanePainter, { standing, from, to, across }: LaneBand): void {
+  const { pen, lanes, unit } = painter;
+  const { bandPx } = lanes;
+  painter.fill(getBandFill(standing));
+  painter.bar(from, to, across, bandPx, 5 * unit);
+  pen.fill();
+  if (standing.isDown && bandPx > 6) {
+    pen.save();
+    pen.clip();
+    painter.stroke('var(--surface)', 5 * unit);
+    pen.beginPath();
+    const slant = 12 * unit;
+    for (let along = Math.floor(from / slant) * slant - bandPx; along < to + bandPx; along += slant) {
+      painter.moveTo(along, across + bandPx / 2 + 2);
+      painter.lineTo(along + bandPx, across - bandPx / 2 - 2);
+    }
+    pen.stroke();
+    pen.restore();
+    painter.bar(from, to, across, bandPx, 5 * unit);
+  }
+  if (to - from < 3) return;
+  pen.globalAlpha = 0.7;
+  painter.stroke(getBandStroke(standing), Math.min(1.2 * unit, bandPx / 6));
+  pen.stroke();
+  pen.globalAlpha = 1;
+}
+
+function paintBandLabel(
+  painter: LanePainter,
+  { standing, words, from, to, across }: LaneBand,
+  labels: readonly ChainLabel[],
+): void {
+  if (words === undefined) return;
+  const { pen, lanes, unit } = painter;
+  const textColour = standing.hue === undefined ? getTextColour(standing.tone ?? 'waiting') : getBandStroke(standing);
+  const padding = BAND_LABEL_PADDING * unit;
+  let start = from + padding;
+  const width = pen.measureText(words).width;
+  // Shift the label past any chain label that it overlaps, and omit it if it no longer fits.
+  for (const label of labels)
+    if (label.across === across && label.along + label.size / 2 > start && label.along - label.size / 2 < start + width)
+      start = label.along + label.size / 2 + padding / 2;
+  if (start + width > to) return;
+  const { x, y } = toDiagramPoint(lanes, start, across);
+  pen.save();
+  pen.translate(x, y);
+  if (lanes.axis === 'y') pen.rotate(Math.PI / 2);
+  painter.text(words, 0, 0, textColour, standing.isDown ? 'var(--surface)' : getBandFill(standing));
+  pen.restore();
+}
+
+function paintNames(painter: LanePainter, { lanes, bands }: DiagramContent): void {
+  const { pen, unit } = painter;
+  const isWide = lanes.axis === 'x';
+  painter.font(lanes.fontPx, 650);
+  pen.textAlign = isWide ? 'right' : 'center';
+  for (const { address, at, name } of lanes.lanes) {
+    if (name === undefined) continue;
+    const last = bands.findLast((band) => band.address === address && band.to > lanes.end - 1);
+    const textColour = last?.standing.tone === 'failed' ? 'var(--state-failed-text)' : 'var(--ink)';
+    if (isWide) painter.text(name, lanes.start - 12 * unit, at, textColour);
+    else painter.text(name, at, lanes.start - 12 * unit, textColour);
+  }
+}
+
+function paintLosses(painter: LanePainter, losses: readonly number[]): void {
+  const r = 4 * painter.unit;
+  painter.stroke('var(--state-failed)', 2 * painter.unit);
+  painter.pen.lineCap = 'round';
+  painter.pen.beginPath();
+  for (let k = 0; k < losses.length; k += 2) {
+    const [along, across] = [losses[k]!, losses[k + 1]!];
+    painter.moveTo(along - r, across - r);
+    painter.lineTo(along + r, across + r);
+    painter.moveTo(along + r, across - r);
+    painter.lineTo(along - r, across + r);
+  }
+  painter.pen.stroke();
+  painter.pen.lineCap = 'butt';
+}
+
+function paintShape({ pen, unit, resolve }: LanePainter, { face, x, y }: MessageSymbol): void {
+  pen.save();
+  pen.translate(x, y);
+  pen.scale(SYMBOL_SCALE, SYMBOL_SCALE);
+  pen.textBaseline = 'alphabetic';
+  paintMarks(pen, createMessageMarks(face, unit, false), resolve);
+  pen.restore();
+}
+
+const MAX_DENSITY_OPACITY = 0.55;
+
+/**
+ * Paints traffic that is too dense for lines as a heat map. Each count is one pixel, stretched between its lanes,
+ * because thousands of rectangles would be ten times slower.
+ */
+function paintDensity(painter: LanePainter, { steps, gaps, counts, maxCount: peak }: Density, opacity: number): void {
+  const { pen, lanes } = painter;
+  const heatMap = document.createElement('canvas');
+  [heatMap.width, heatMap.height] = [steps, gaps];
+  const context = heatMap.getContext('2d')!;
+  const image = context.createImageData(steps, gaps);
+  for (let place = 0; place < counts.length; place++)
+    image.data[4 * place + 3] = 255 * MAX_DENSITY_OPACITY * Math.sqrt(Math.max(0, counts[place]!) / peak);
+  context.putImageData(image, 0, 0);
+  context.globalCompositeOperation = 'source-in';
+  context.fillStyle = painter.resolve('var(--state-waiting)');
+  context.fillRect(0, 0, steps, gaps);
+  pen.save();
+  pen.globalAlpha = opacity;
+  pen.imageSmoothingEnabled = false;
+  // With a vertical time axis, transpose the image.
+  if (lanes.axis === 'y') pen.transform(0, 1, 1, 0, 0, 0);
+  for (let gap = 0; gap < gaps && gap + 1 < lanes.lanes.length; gap++) {
+    const [{ at: top }, { at: bottom }] = [lanes.lanes[gap]!, lanes.lanes[gap + 1]!];
+    pen.drawImage(heatMap, 0, gap, steps, 1, lanes.start, top, lanes.end - lanes.start, bottom - top);
+  }
+  pen.restore();
+}
+
+/** Paints the causal chain of a "Why?" answer in bold. */
+export function paintChain(painter: LanePainter, chain: CausalChain, window: TimeWindow): void {
+  const { pen, lanes, unit } = painter;
+  const { at } = createTimeScale(lanes, window);
+  const getLanePosition = (address: string) => lanes.positions.get(address) ?? lanes.top;
+  painter.clipped(() => {
+    pen.lineCap = 'round';
+    for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
+      const across = getLanePosition(address);
+      painter.stroke(isSilence ? 'var(--state-suspect)' : 'var(--ink)', (isSilence ? 7 : 4) * unit);
+      painter.line(at(fromMicros), across, at(toMicros), across);
+    }
+    for (const link of chain.links) paintLink(painter, link, at);
+    pen.lineCap = 'butt';
+    for (const { address, atMicros } of chain.notes) {
+      if (address === undefined) continue;
+      painter.dot(at(atMicros), getLanePosition(address), 5.5 * unit);
+      painter.fill('var(--ink)');
+      pen.fill();
+      painter.stroke('var(--surface)', 2 * unit);
+      pen.stroke();
+    }
+  });
+}
+
+function paintLink(
+  painter: LanePainter,
+  { from, to, sentMicros, endMicros, isLost, segment, row }: ChainMessage,
+  at: (micros: Micros) => number,
+) {
+  const { lanes, unit, pen } = painter;
+  const [one, other] = [lanes.positions.get(from), lanes.positions.get(to)];
+  if (one === undefined || other === undefined) return;
+  const colour = isLost ? 'var(--state-failed)' : getMessageColour(segment.faces[row], 'var(--ink-soft)');
+  const [start, end] = [at(sentMicros), at(endMicros)];
+  painter.stroke('var(--surface)', 7 * unit);
+  painter.line(start, one, end, other);
+  painter.stroke(colour, 3.5 * unit);
+  painter.line(start, one, end, other);
+  painter.dot(end, other, 5 * unit);
+  painter.fill(colour);
+  pen.fill();
+}
+
+/** Paints the chain's step numbers and silence durations, on top of everything else. */
+export function paintChainLabels(painter: LanePainter, labels: readonly ChainLabel[]): void {
+  const { pen, unit, lanes } = painter;
+  for (const label of labels) {
+    const { x, y } = toDiagramPoint(lanes, label.along, label.across);
+    pen.textAlign = 'center';
+    if (label.kind === 'number') {
+      painter.dot(label.along, label.across, label.size / 2);
+      painter.fill('var(--ink)');
+      pen.fill();
+      painter.stroke('var(--surface)', 2.5 * unit);
+      pen.stroke();
+      painter.font(14 * unit, 700);
+      painter.text(label.words, x, y, 'var(--surface)');
+    } else paintPill(painter, { x, y }, label.size, label.words, 'suspect');
+  }
+}
+
+/** A pill's height, font size and padding, in units. */
+const PILL_HEIGHT = 26;
+const PILL_FONT_SIZE = 14;
+const PILL_PADDING = 12;
+
+/** Paints a pill-shaped label. */
+function paintPill(
+  painter: LanePainter,
+  { x, y }: Point,
+  width: number,
+  words: string,
+  tone: 'failed' | 'suspect',
+): void {
+  const { pen, unit } = painter;
+  pen.beginPath();
+  pen.roundRect(x - width / 2, y - (PILL_HEIGHT / 2) * unit, width, PILL_HEIGHT * unit, (PILL_HEIGHT / 2) * unit);
+  painter.fill('var(--surface)');
+  pen.fill();
+  painter.stroke(`var(--state-${tone})`, 1.5 * unit);
+  pen.stroke();
+  painter.font(PILL_FONT_SIZE * unit, 650);
+  pen.textAlign = 'center';
+  painter.text(words, x, y, `var(--state-${tone}-text)`);
+}

@@ -1,0 +1,100 @@
+import { useContext } from 'react';
+import type { InvariantStatus } from '../../../playback/types.ts';
+import { Button, formatTime, Panel, StatusIndicator } from '../../../ui/index.ts';
+import { queryRepairs, queryWeakSpots } from '../Hindsight/hindsightQueries.ts';
+import shared from '../parts/shared.module.css';
+import { usePauseAndSeek } from '../parts/usePauseAndSeek.ts';
+import { CanRevealAnswersContext } from '../useOpenScenario.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
+import { askWhy } from '../whyStore.ts';
+import styles from './Invariants.module.css';
+
+/**
+ * The "Promises" panel: the status of each invariant. Those that break in this run come first, with a button that seeks
+ * to the violation.
+ */
+export function Invariants() {
+  const { promises: invariants } = useFrame();
+  const frontier = useSession((state) => state.frontier.promises);
+  const session = useSessionStore();
+  const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
+  const canRevealAnswers = useContext(CanRevealAnswersContext);
+  const all = invariants.map((now, k) => ({ now, finalVerdict: frontier[k]!.verdict }));
+  const broken = all.filter(({ finalVerdict }) => finalVerdict.kind === 'broken');
+  const others = all.filter(({ finalVerdict }) => finalVerdict.kind !== 'broken');
+  return (
+    <Panel question="Which promises hold?">
+      <p className={shared.soft}>Press a promise to read it.</p>
+      <ul className={styles.list}>
+        {[...broken, ...others].map(({ now, finalVerdict }) => (
+          <li key={now.id}>
+            <InvariantItem {...now} finalVerdict={finalVerdict} />
+          </li>
+        ))}
+      </ul>
+      {broken.length === 0 && !isRecorded && canRevealAnswers() && (
+        <Button size="small" onClick={() => queryWeakSpots(session, 'crash')}>
+          Where is it weak?
+        </Button>
+      )}
+    </Panel>
+  );
+}
+
+type InvariantItemProps = InvariantStatus & { readonly finalVerdict: InvariantStatus['verdict'] };
+
+function InvariantItem({ id, title, sentence, verdict, finalVerdict }: InvariantItemProps) {
+  const jump = usePauseAndSeek();
+  const session = useSessionStore();
+  // A run with a learner's rule replays recorded decisions, and a variant of it would need new ones.
+  const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
+  const canRevealAnswers = useContext(CanRevealAnswersContext);
+  if (verdict.kind !== 'kept')
+    return (
+      <>
+        <StatusIndicator state={verdict.kind} label={title} detail={toSentence(verdict.because)} />
+        {verdict.kind === 'broken' && (
+          <div className={styles.questions}>
+            <Button
+              size="small"
+              aria-label={`Why is it broken? ${title}`}
+              onClick={() => askWhy(session, { kind: 'promise', id })}
+            >
+              Why?
+            </Button>
+            {!isRecorded && canRevealAnswers() && (
+              <Button
+                size="small"
+                aria-label={`What would have saved it? ${title}`}
+                onClick={() => queryRepairs(session, id)}
+              >
+                What would have saved it?
+              </Button>
+            )}
+          </div>
+        )}
+      </>
+    );
+  return (
+    <>
+      <details>
+        <summary>
+          <StatusIndicator state="kept" label={title} />
+        </summary>
+        <p className={shared.soft}>{sentence}</p>
+      </details>
+      {finalVerdict.kind === 'broken' && (
+        <Button size="small" aria-label={`See how it breaks: ${title}`} onClick={() => jump(finalVerdict.atMicros)}>
+          {`Breaks at ${formatTime(finalVerdict.atMicros)}: see how`}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function toSentence(text: string): string {
+  const capitalised = text.charAt(0).toUpperCase() + text.slice(1);
+  return capitalised.endsWith('.') ? capitalised : `${capitalised}.`;
+}
+
+export default Invariants;

@@ -1,0 +1,125 @@
+import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import type { SceneDescription } from '../../../scene/buildScene.ts';
+import type { Viewport } from '../../../scene/scene.ts';
+import { cx, VisuallyHidden } from '../../../ui/index.ts';
+import { useAfterPaint } from '../../../ui/useAfterPaint.ts';
+import { useCutPreview } from '../cutPreviewStore.ts';
+import { useRemarkTargets } from '../remarkStore.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
+import { AccessibleNodeTable } from './AccessibleNodeTable.tsx';
+import styles from './Stage.module.css';
+import { StageCanvas } from './StageCanvas.tsx';
+import { StageMenu } from './StageMenu.tsx';
+import { StageNode } from './StageNode.tsx';
+import { SvgMarks } from './SvgMarks.tsx';
+import { createSceneController, type SceneController } from './sceneController.ts';
+import { useNodeNavigation } from './useNodeNavigation.ts';
+import { useStagePointer } from './useStagePointer.ts';
+import { useViewport } from './useViewport.ts';
+
+export type StageProps = {
+  /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
+  readonly insets?: Viewport['insets'];
+  /** Called with the scene controller, and again with a new one after each resize. */
+  readonly onShow?: ((controller: SceneController) => void) | undefined;
+};
+
+const NO_INSETS: Viewport['insets'] = { top: 0, bottom: 0 };
+
+/** Renders a world's stage from its scene description. */
+export function WorldStage({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: SceneDescription }) {
+  const box = useRef<HTMLElement>(null);
+  const ruler = useRef<HTMLElement>(null);
+  const heading = useId();
+  const viewport = useViewport(box, ruler, insets);
+  return (
+    <section ref={box} className={styles.stage} aria-labelledby={heading}>
+      <VisuallyHidden>
+        <h2 id={heading}>Who is doing what?</h2>
+      </VisuallyHidden>
+      <i ref={ruler} className={styles.measure} aria-hidden="true" />
+      {viewport && <StageContent world={world} viewport={viewport} onShow={onShow} />}
+    </section>
+  );
+}
+
+function StageContent({
+  world,
+  viewport,
+  onShow,
+}: {
+  readonly world: SceneDescription;
+  readonly viewport: Viewport;
+  readonly onShow: StageProps['onShow'];
+}) {
+  const session = useSessionStore();
+  const controller = useMemo(() => createSceneController(session, world, viewport), [session, world, viewport]);
+  useLayoutEffect(() => onShow?.(controller), [onShow, controller]);
+  useEffect(() => session.subscribe(controller.renew), [session, controller]);
+  const { size, unit, ground, furniture, nodes } = useStore(controller.store);
+  const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
+  const cutOff = useCutPreview();
+  const remarkTargets = useRemarkTargets();
+  const stopTargets = useSession((state) => state.meant);
+  const highlighted = remarkTargets ?? stopTargets;
+  const hasHighlight = remarkTargets === undefined && highlighted.length > 0;
+  const svg = useRef<SVGSVGElement>(null);
+  const isPainted = useAfterPaint();
+  const { menuTarget, openMenu, activateNode, close, handlers } = useStagePointer(session, controller, svg);
+  const { tabStop, setTabStop, onKey } = useNodeNavigation(controller, svg, activateNode);
+
+  const viewBox = `0 0 ${size.width} ${size.height}`;
+  return (
+    <>
+      <svg
+        className={cx(styles.ground, hasHighlight && styles.dim)}
+        viewBox={viewBox}
+        aria-hidden="true"
+        focusable="false"
+      >
+        <SvgMarks marks={ground} />
+        <g className={styles.inside}>
+          {furniture.map((object) => (
+            <SvgMarks key={object.key} marks={object.marks} />
+          ))}
+        </g>
+      </svg>
+      {/* biome-ignore lint/a11y/useSemanticElements: a picture is no fieldset */}
+      <svg
+        ref={svg}
+        className={cx(styles.nodes, hasHighlight && styles.lit)}
+        viewBox={viewBox}
+        role="group"
+        aria-label="The stage. Choose a node to see what you can do to it"
+        {...handlers}
+      >
+        {nodes.map((node) => (
+          <StageNode
+            key={node.address}
+            node={node}
+            unit={unit}
+            isTabStop={node.address === tabStop}
+            isSelected={node.address === selected}
+            isCutOff={cutOff.includes(node.address)}
+            isHighlighted={highlighted.includes(node.address)}
+            onPress={activateNode}
+            onKey={onKey}
+            onFocus={setTabStop}
+          />
+        ))}
+      </svg>
+      {isPainted && <StageCanvas {...{ controller, svg, nodes, size }} isDim={hasHighlight} />}
+      {isPainted && <AccessibleNodeTable nodes={nodes} />}
+      {menuTarget && (
+        <StageMenu
+          target={menuTarget}
+          controller={controller}
+          getAnchor={(address) => svg.current?.querySelector(`[data-address="${address}"]`) ?? undefined}
+          onOpen={openMenu}
+          onClose={close}
+        />
+      )}
+    </>
+  );
+}

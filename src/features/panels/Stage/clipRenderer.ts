@@ -1,0 +1,139 @@
+import { type Comparison, createComparison } from '../../../playback/comparison.ts';
+import { createSession, type Session, type SessionOptions } from '../../../playback/session.ts';
+import type { Size } from '../../../scene/parts/box.ts';
+import type { Stop } from '../../../simulation/scenarios/types.ts';
+import { getWorldModule } from '../../../state/worldModules.ts';
+import { type CaptionLines, CLIP_FOOTER_PX, drawClipFooter, getCaptionHeight, wrapCaption } from './clipFooter.ts';
+import { type ClipPane, createClipPane } from './clipPane.ts';
+import { createStyleResolver } from './styleResolver.ts';
+
+/** The run to record, and the time at which to start. */
+export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'presetOf' | 'viewMicros'>;
+
+/**
+ * The logical stage width, which is scaled to the output size: a narrower stage makes everything larger. Comparisons
+ * and the replicated queue, whose servers have labels, need more space.
+ */
+const getStageWidth = ({ scenario: { compare, world } }: ClipSource): number =>
+  compare !== undefined || world === 'replicated-queue' ? 800 : 640;
+
+/** Renders a run to a separate canvas for export, independently of the page's session and the screen's resolution. */
+export type ClipRenderer = {
+  readonly canvas: HTMLCanvasElement;
+  /** A separate session, which only this renderer advances. */
+  readonly session: Session;
+  /** Seeks to a time. The caption is `said` if given, otherwise the run's own. */
+  lookAt(micros: number, said?: Pick<Stop, 'why' | 'at'>): Promise<void>;
+  /** Advances playback by this much wall-clock time, however long that takes to compute. */
+  advance(wallMs: number): void;
+  /** `light`: the opacity (0 to 1) of everything that the remark does not refer to. */
+  draw(light?: number): void;
+  end(): void;
+};
+
+/** A long seek yields to the event loop after this much work. */
+const TIME_SLICE_MS = 30;
+const DIMMED_OPACITY = 0.3;
+
+/**
+ * Creates a clip renderer with the given size in pixels. For a video it reserves space for the longest caption, so that
+ * the stage does not jump; for a still image, only for the current caption.
+ */
+export async function createClipRenderer(
+  source: ClipSource,
+  { width: widthPx, height: heightPx }: Size,
+  isVideo = false,
+): Promise<ClipRenderer> {
+  const { drawing: stage } = await getWorldModule(source.world.id).load();
+  // The clock is frozen during playback, so that no frame runs out of its time budget. It runs during a seek, which has
+  // to yield.
+  let isSeeking = true;
+  const now = () => (isSeeking ? performance.now() : 0);
+  const session = createSession({ ...source, now });
+  const comparison = createComparison(session, { now });
+
+  const probe = document.body.appendChild(document.createElement('span'));
+  probe.hidden = true;
+  const { resolve } = createStyleResolver(probe);
+  const canvas = document.createElement('canvas');
+  [canvas.width, canvas.height] = [widthPx, heightPx];
+  const ctx = canvas.getContext('2d', { willReadFrequently: isVideo })!;
+  const width = getStageWidth(source);
+  const ratio = widthPx / width;
+  const height = heightPx / ratio;
+
+  let wallMs = 0;
+  let panes: readonly ClipPane[] = [];
+  let reservedHeight: number | undefined;
+
+  const getCurrentCaption = (): CaptionLines | undefined => {
+    const { stoppedBecause } = session.getState();
+    return stoppedBecause === undefined ? undefined : wrapCaption(ctx, stoppedBecause, width, resolve);
+  };
+  const getReservedCaptionHeight = (caption: CaptionLines | undefined): number => {
+    const later = isVideo ? session.getState().stops : [];
+    const all = [caption, ...later.map(({ why }) => wrapCaption(ctx, why, width, resolve))];
+    return Math.max(...all.map(getCaptionHeight));
+  };
+
+  async function finishSeek(): Promise<void> {
+    isSeeking = true;
+    for (;;) {
+      const seeking = getSessions(session, comparison).filter((side) => side.getState().goingMicros !== undefined);
+      if (seeking.length === 0) break;
+      await new Promise((done) => setTimeout(done));
+      for (const side of seeking) side.getState().advance(0, TIME_SLICE_MS);
+    }
+    isSeeking = false;
+    const text = [session.getState().stoppedBecause, ...session.getState().stops.map(({ why }) => why)].join('');
+    await Promise.all(['words', 'numbers'].map((font) => loadFont(resolve(`var(--font-${font})`), text)));
+  }
+  await finishSeek();
+
+  return {
+    canvas,
+    session,
+    async lookAt(micros, said) {
+      const { seek, lookAt } = session.getState();
+      if (said === undefined) seek(micros);
+      else lookAt(micros, said.why, said.at);
+      await finishSeek();
+    },
+    advance(passedMs) {
+      wallMs += passedMs;
+      comparison.playable.getState().advance(passedMs);
+    },
+    draw(light = DIMMED_OPACITY) {
+      const caption = getCurrentCaption();
+      const footerHeight = CLIP_FOOTER_PX + getReservedCaptionHeight(caption);
+      if (footerHeight !== reservedHeight) {
+        reservedHeight = footerHeight;
+        const sides = getSessions(session, comparison);
+        const paneSize = { width: width / sides.length, height: height - footerHeight };
+        panes = sides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
+      }
+      ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+      ctx.globalAlpha = 1;
+      ctx.fillStyle = resolve('var(--surface)');
+      ctx.fillRect(0, 0, width, height);
+      for (const [index, pane] of panes.entries()) {
+        ctx.save();
+        ctx.translate((index * width) / panes.length, 0);
+        pane.draw(ctx, light);
+        ctx.restore();
+      }
+      drawClipFooter(ctx, { width, height }, session.getState(), caption, resolve);
+    },
+    end: () => probe.remove(),
+  };
+}
+
+const getSessions = (first: Session, comparison: Comparison): readonly Session[] => {
+  const { second } = comparison.getState();
+  return second === undefined ? [first] : [first, second];
+};
+
+/** Loads every subset of the font that the text needs. */
+async function loadFont(family: string, text: string): Promise<void> {
+  await document.fonts?.load(`600 16px ${family}`, `Aa1${text}`);
+}

@@ -1,0 +1,43 @@
+import { getRecentDrops } from '../../../playback/folds.ts';
+import type { Frame } from '../../../playback/types.ts';
+import {
+  buildScene,
+  layoutScene,
+  type SceneDescription,
+  type SceneLayout,
+  type SceneOptions,
+} from '../../../scene/buildScene.ts';
+import type { Size } from '../../../scene/parts/box.ts';
+import type { Mark, Sprite } from '../../../scene/scene.ts';
+import { gaugeToMark } from './gauge.ts';
+import { createLostMessageMarks, createMessageMarks } from './messageMarks.ts';
+import { getSpritePose } from './spritePose.ts';
+
+/** Renders one frame of a run as static marks, including the gauges and sprites that the stage draws on its canvas. */
+export function renderStillFrame(
+  stage: SceneDescription,
+  frame: Frame,
+  size: Size,
+): { readonly plan: SceneLayout; readonly marks: readonly Mark[] } {
+  const { atMicros } = frame;
+  const options: SceneOptions = { drops: getRecentDrops(frame), fold: (id) => frame.fold(id) };
+  const plan = layoutScene(stage, frame.view, options, { size, unit: 1, insets: { top: 0, bottom: 0 } });
+  const scene = buildScene(stage, plan, frame.view, atMicros, options);
+  const objects = [...scene.furniture, ...scene.nodes];
+  const marks = [
+    ...scene.ground,
+    ...objects.flatMap((object) => object.marks),
+    ...objects.flatMap((object) => object.gauges.map((gauge) => gaugeToMark(gauge, atMicros))),
+    ...scene.sprites.flatMap((sprite) => spriteToMarks(sprite, atMicros)),
+  ];
+  return { plan, marks };
+}
+
+function spriteToMarks(sprite: Sprite, atMicros: number): readonly Mark[] {
+  const pose = getSpritePose(sprite, atMicros);
+  if (pose === undefined) return [];
+  const { face, kind } = sprite;
+  const marks = kind === 'lost' ? createLostMessageMarks(face, 1) : createMessageMarks(face, 1, false);
+  const transform = `translate(${Math.round(pose.x)} ${Math.round(pose.y)})`;
+  return [{ tag: 'g', attributes: { transform, opacity: pose.opacity }, marks }];
+}

@@ -1,0 +1,146 @@
+import { type MouseEvent, type PointerEvent, type RefObject, useCallback, useRef, useState } from 'react';
+import type { Session } from '../../../playback/session.ts';
+import { type HitTarget, hitTest, nodeAt } from '../../../scene/hitTest.ts';
+import { getSpritePosition } from '../../../scene/traffic.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { Rect } from '../../../ui/index.ts';
+import { canTap, tapNode } from '../actions.ts';
+import { isEditingRemark, toggleRemarkTarget } from '../remarkStore.ts';
+import { deferPanelUpdates } from '../sessionThrottle.ts';
+import { askWhy, isJobLost } from '../whyStore.ts';
+import type { SceneController } from './sceneController.ts';
+
+/** What the open menu is for: a node, its links, one link, or a message at a position in the window. */
+export type StageMenuTarget =
+  | { readonly kind: 'node'; readonly address: Address }
+  | { readonly kind: 'links'; readonly address: Address }
+  | { readonly kind: 'link'; readonly address: Address; readonly to: Address }
+  | { readonly kind: 'message'; readonly id: number; readonly jobId: number | undefined; readonly at: Rect };
+
+/** The hit-test radius: half a finger's width. */
+const HIT_RADIUS_PX = 22;
+/** A long press opens the menu. Mobile browsers use a similar delay. */
+const LONG_PRESS_MS = 500;
+/** Haptic feedback for a tap, where supported. */
+const VIBRATION_MS = 15;
+/** A finger that moves further than this is scrolling. */
+const DRAG_THRESHOLD_PX = 10;
+
+/** Handles mouse, touch and screen reader input on the stage, and tracks the open menu. */
+export function useStagePointer(session: Session, controller: SceneController, svg: RefObject<SVGSVGElement | null>) {
+  const [menuTarget, setMenuTarget] = useState<StageMenuTarget>();
+  const shouldResume = useRef(false);
+  const isTap = useRef(false);
+  const longPress = useRef<{ timer: ReturnType<typeof setTimeout>; x: number; y: number; isDone: boolean }>(undefined);
+
+  /** Opens a menu. Playback pauses until the menu closes. */
+  const openMenu = useCallback(
+    (next: StageMenuTarget) => {
+      const { playing, pause } = session.getState();
+      if (playing) {
+        shouldResume.current = true;
+        deferPanelUpdates(pause);
+      }
+      setMenuTarget(next);
+    },
+    [session],
+  );
+  const close = useCallback(() => {
+    setMenuTarget(undefined);
+    if (shouldResume.current) session.getState().play();
+    shouldResume.current = false;
+  }, [session]);
+  const activateNode = useCallback(
+    (address: Address) => {
+      if (isEditingRemark()) toggleRemarkTarget(address);
+      else if (!tapNode(session, address)) openMenu({ kind: 'node', address });
+    },
+    [openMenu, session],
+  );
+
+  const hitTestAt = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }) => {
+    const { left, top } = svg.current!.getBoundingClientRect();
+    const at = { x: clientX - left, y: clientY - top };
+    return hitTest(controller.picture(), session.getState().viewMicros, at, HIT_RADIUS_PX);
+  };
+  const activate = (hit: HitTarget | undefined) => {
+    if (hit?.kind === 'address') {
+      svg.current!.querySelector<SVGGElement>(`[data-address="${hit.id}"]`)?.focus({ preventScroll: true });
+      activateNode(hit.id);
+    } else if (isEditingRemark()) {
+      // A remark can refer only to nodes.
+    } else if (hit?.kind === 'message') {
+      const sprite = controller.picture().sprites.find(({ messageId }) => messageId === hit.id)!;
+      const { left, top } = svg.current!.getBoundingClientRect();
+      const { x, y } = getSpritePosition(sprite, session.getState().viewMicros)!;
+      const at = {
+        left: left + x - HIT_RADIUS_PX / 2,
+        top: top + y - HIT_RADIUS_PX / 2,
+        width: HIT_RADIUS_PX,
+        height: HIT_RADIUS_PX,
+      };
+      openMenu({ kind: 'message', id: hit.id, jobId: sprite.jobId, at });
+    } else {
+      session.getState().select(hit);
+      if (hit?.kind === 'item' && isJobLost(session, hit.id)) askWhy(session, { kind: 'job', id: hit.id });
+    }
+  };
+  /**
+   * While the user steers the run by tapping, a tap anywhere on the stage goes to the nearest tappable node in reach.
+   */
+  const tapAt = ({ clientX, clientY }: PointerEvent): boolean => {
+    const nodes = controller.picture().nodes.filter(({ address }) => canTap(session, address));
+    if (nodes.length === 0) return false;
+    const { left, top } = svg.current!.getBoundingClientRect();
+    const address = nodeAt(nodes, { x: clientX - left, y: clientY - top }, HIT_RADIUS_PX);
+    if (address !== undefined) {
+      navigator.vibrate?.(VIBRATION_MS);
+      tapNode(session, address);
+    }
+    return true;
+  };
+  const cancelLongPress = () => clearTimeout(longPress.current?.timer);
+
+  const handlers = {
+    onClick(event: MouseEvent) {
+      // Clicks from a keyboard or screen reader have no position; the node handles them.
+      if (event.detail === 0 || longPress.current?.isDone || isTap.current) return;
+      const hit = hitTestAt(event);
+      const isOpen = menuTarget?.kind === 'node' && hit?.kind === 'address' && menuTarget.address === hit.id;
+      if (isOpen) close();
+      else activate(hit);
+    },
+    onContextMenu(event: MouseEvent) {
+      if (isTap.current) return event.preventDefault();
+      const hit = hitTestAt(event);
+      if (hit === undefined) return;
+      event.preventDefault();
+      if (!longPress.current?.isDone) activate(hit);
+    },
+    onPointerDown(event: PointerEvent) {
+      cancelLongPress();
+      longPress.current = undefined;
+      isTap.current = tapAt(event);
+      if (isTap.current) return;
+      if (event.pointerType === 'mouse') return;
+      const { clientX, clientY } = event;
+      const press = {
+        x: clientX,
+        y: clientY,
+        isDone: false,
+        timer: setTimeout(() => {
+          press.isDone = true;
+          activate(hitTestAt({ clientX, clientY }));
+        }, LONG_PRESS_MS),
+      };
+      longPress.current = press;
+    },
+    onPointerMove({ clientX, clientY }: PointerEvent) {
+      const { x, y } = longPress.current ?? { x: clientX, y: clientY };
+      if (Math.abs(clientX - x) + Math.abs(clientY - y) > DRAG_THRESHOLD_PX) cancelLongPress();
+    },
+    onPointerUp: cancelLongPress,
+    onPointerCancel: cancelLongPress,
+  };
+  return { menuTarget, openMenu, activateNode, close, handlers };
+}

@@ -1,0 +1,123 @@
+import { useState } from 'react';
+import { findDivergenceMicros } from '../../../playback/divergence.ts';
+import type { Mark } from '../../../playback/types.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
+import { cx, formatTime, Menu } from '../../../ui/index.ts';
+import { useSecondSession } from '../useSecondSession.ts';
+import { isShallowEqual, useSession, useSessionStore } from '../useSession.ts';
+import styles from './Transport.module.css';
+
+type Violation = { readonly id: string; readonly title: string; readonly atMicros: number; readonly because: string };
+
+/**
+ * The timeline's clickable markers: actions, broken invariants, remarks, and the point at which compared runs diverge.
+ */
+export function TimelineMarkers() {
+  const session = useSessionStore();
+  const second = useSecondSession(session);
+  const divergedMicros = useSession(
+    ({ frontier }) => second && findDivergenceMicros(frontier, second.getState().frontier),
+  );
+  const marks = useSession((state) => state.marks);
+  const world = useSession((state) => state.world);
+  const untilMicros = useSession((state) => state.untilMicros);
+  const flags = useSession(
+    (state) =>
+      [...state.stops, ...(state.scenario.stops ?? []).filter(({ stale }) => stale)]
+        .flatMap((stop) => ('atMs' in stop.when ? [{ stop, atMicros: msToMicros(stop.when.atMs) }] : []))
+        .sort((a, b) => a.atMicros - b.atMicros),
+    (a, b) => a.length === b.length && a.every((item, index) => item.stop === b[index]!.stop),
+  );
+  const broken = useSession<readonly Violation[]>(
+    (state) =>
+      state.frontier.promises.flatMap(({ id, title, verdict }) =>
+        verdict.kind === 'broken' ? [{ id, title, atMicros: verdict.atMicros, because: verdict.because }] : [],
+      ),
+    (a, b) => a.length === b.length && a.every((item, index) => isShallowEqual(item, b[index]!)),
+  );
+  const [open, setOpen] = useState<{ readonly mark: Mark; readonly anchor: HTMLElement }>();
+  const getPositionStyle = (micros: number) => ({
+    insetInlineStart: `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`,
+  });
+  const jump = (micros: number) => {
+    session.getState().pause();
+    session.getState().seek(micros);
+  };
+
+  return (
+    <>
+      {flags.map(({ stop, atMicros }, index) => (
+        <button
+          key={`stop-${atMicros}`}
+          type="button"
+          className={cx(styles.flag, stop.stale && styles.stale)}
+          style={getPositionStyle(atMicros)}
+          aria-label={`Remark ${index + 1}, at ${formatTime(atMicros)}${stop.stale ? ', may no longer be true' : ''}. Go there`}
+          title={
+            stop.stale
+              ? 'You changed the run after you wrote this. It says nothing until you look at it again.'
+              : 'The run pauses here'
+          }
+          onClick={() => (stop.stale ? jump(atMicros) : session.getState().lookAt(atMicros, stop.why, stop.at))}
+        >
+          {index + 1}
+        </button>
+      ))}
+      {divergedMicros !== undefined && (
+        <button
+          type="button"
+          className={cx(styles.mark, styles.parted)}
+          style={getPositionStyle(divergedMicros)}
+          aria-label={`The two runs differ from ${formatTime(divergedMicros)} on. Go there`}
+          title="From here on the two runs differ."
+          onClick={() => session.getState().lookAt(divergedMicros, 'From here on the two runs differ.')}
+        />
+      )}
+      {marks.map((mark) => (
+        <button
+          key={mark.index}
+          type="button"
+          className={cx(styles.mark, mark.own ? styles.own : styles.opened, mark.missed && styles.missed)}
+          style={getPositionStyle(mark.atMicros)}
+          aria-label={`${formatCommand(mark.command, world)} at ${formatTime(mark.atMicros)}${mark.missed ? ', it had no effect' : ''}`}
+          title={formatCommand(mark.command, world)}
+          aria-haspopup="menu"
+          onClick={(event) => setOpen({ mark, anchor: event.currentTarget })}
+        />
+      ))}
+      {broken.map(({ id, title, atMicros, because }) => (
+        <button
+          key={id}
+          type="button"
+          className={cx(styles.mark, styles.broken)}
+          style={getPositionStyle(atMicros)}
+          aria-label={`Broken: ${title}, at ${formatTime(atMicros)}. Go there`}
+          title={`Broken: ${title}. ${because}`}
+          onClick={() => session.getState().lookAt(atMicros, `A promise is broken: “${title}”. ${because}`)}
+        />
+      ))}
+      {open && (
+        <Menu
+          label={formatCommand(open.mark.command, world)}
+          showLabel
+          anchor={open.anchor}
+          sides={['above', 'below', 'right', 'left']}
+          onClose={() => setOpen(undefined)}
+          items={[
+            { id: 'jump', label: `Go to ${formatTime(open.mark.atMicros)}`, onSelect: () => jump(open.mark.atMicros) },
+            {
+              id: 'remove',
+              label: 'Remove',
+              sentence: open.mark.own
+                ? 'The run continues without it.'
+                : 'It belongs to the scenario. You can go back to the old run.',
+              danger: true,
+              onSelect: () => session.getState().removeEntry(open.mark.index),
+            },
+          ]}
+        />
+      )}
+    </>
+  );
+}

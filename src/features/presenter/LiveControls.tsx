@@ -1,0 +1,54 @@
+import type { CSSProperties } from 'react';
+import { Button, Switch } from '../../ui/index.ts';
+import styles from './LiveControls.module.css';
+import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.ts';
+
+/** The participants' bets, and the presenter's controls for a live session. */
+export function LiveControls({
+  room: { here, bets, areBetsShown, isOpen },
+  run,
+  ask,
+}: {
+  readonly room: LiveSessionStatus;
+  readonly run: NotesRun | undefined;
+  readonly ask: (command: NotesCommand) => void;
+}) {
+  const totalBets = bets.reduce((sum, betCount) => sum + betCount, 0);
+  const canBet = run !== undefined && run.answers.length > 0;
+  return (
+    <section className={styles.room} aria-label="The room">
+      <h2 role="status">{canBet ? `${here} here, ${totalBets} have bet` : `${here} here`}</h2>
+      {canBet && (
+        <>
+          <ol className={styles.bets}>
+            {run.answers.map((text, index) => {
+              const betCount = bets[index] ?? 0;
+              const style = { '--share': `${totalBets === 0 ? 0 : (betCount / totalBets) * 100}%` } as CSSProperties;
+              return (
+                <li key={text} style={style}>
+                  <span>{text}</span> <strong>{betCount}</strong>
+                </li>
+              );
+            })}
+          </ol>
+          <Button disabled={areBetsShown} onClick={() => ask({ do: 'room', wish: { do: 'showBets' } })}>
+            {areBetsShown ? 'Everybody sees the bets' : 'Show the bets'}
+          </Button>
+        </>
+      )}
+      <Switch
+        label="Everyone may break it"
+        description="What people press on their phones is done to the run on the wall."
+        checked={isOpen}
+        onChange={(next) => ask({ do: 'room', wish: { do: 'letAct', isOpen: next } })}
+      />
+      <Button
+        kind="plain"
+        title="The computer that projects saves a page with all runs, bets and sentences, without names."
+        onClick={() => ask({ do: 'room', wish: { do: 'keep' } })}
+      >
+        Keep this workshop
+      </Button>
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+import { Button, PauseIcon, PlayIcon } from '../../ui/index.ts';
+import { lessons } from '../../worlds/lessons.ts';
+import { LiveControls } from './LiveControls.tsx';
+import styles from './NotesPage.module.css';
+import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.ts';
+
+/** The notes page of a live session while no lesson is projected. */
+export function NotesWithoutLesson({
+  run,
+  room,
+  ask,
+}: {
+  readonly run: NotesRun | undefined;
+  readonly room: LiveSessionStatus | undefined;
+  readonly ask: (command: NotesCommand) => void;
+}) {
+  if (room === undefined)
+    return (
+      <p role="status" className={styles.page}>
+        Looking for the wall …
+      </p>
+    );
+  return (
+    <div className={styles.page}>
+      <header className={styles.head}>
+        <h1>{run?.title ?? 'Your wall'}</h1>
+      </header>
+      <LiveControls {...{ room, run, ask }} />
+      <section className={styles.card} aria-label="Workshops">
+        <h2>Begin a workshop on the wall</h2>
+        {lessons.map(({ id, number, title }) => (
+          <Button key={id} onClick={() => ask({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
+            {`${number}. ${title}`}
+          </Button>
+        ))}
+        {room.lessons.length > 0 && <h2>Or a lesson of your own</h2>}
+        {room.lessons.map(({ id, title }) => (
+          <Button key={id} onClick={() => ask({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
+            {title}
+          </Button>
+        ))}
+        <h2>Or an election</h2>
+        <Button
+          title="Each server asks one of the phones for its vote."
+          onClick={() => ask({ do: 'room', wish: { do: 'vote' } })}
+        >
+          You are the servers
+        </Button>
+      </section>
+      {run && (
+        <nav className={styles.remote} aria-label="Remote">
+          <Button
+            size="large"
+            icon={run.isPlaying ? <PauseIcon /> : <PlayIcon />}
+            onClick={() => ask({ do: 'playOrPause' })}
+          >
+            {run.isPlaying ? 'Pause' : 'Play'}
+          </Button>
+        </nav>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+import { Button } from '../../ui/index.ts';
+import { exercises } from '../../worlds/exercises.ts';
+import styles from './LiveControls.module.css';
+import type { LiveSessionStatus, NotesCommand } from './notesProtocol.ts';
+import { useNow } from './useNow.ts';
+
+/** Each participant's exercise progress. Only the presenter sees it. */
+export function Scoreboard({
+  board,
+  ask,
+}: {
+  readonly board: LiveSessionStatus['board'];
+  readonly ask: (command: NotesCommand) => void;
+}) {
+  const nowMs = useNow();
+  if (board.length === 0) return null;
+  return (
+    <section className={styles.room} aria-label="Rules">
+      <h2>Their rules</h2>
+      <ul className={styles.board}>
+        {board
+          .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+          .map(({ name, exercise, kept, checks, held, runs, atMs, link }) => {
+            const minutes = Math.floor((nowMs - atMs) / 60_000);
+            return (
+              <li key={name}>
+                <div>
+                  <strong>{name}</strong>
+                  <span className={styles.soft}>
+                    {`${exercises.find(({ id }) => id === exercise)?.question ?? ''} ${minutes > 0 ? `${minutes} min ago` : 'Just now'}`}
+                  </span>
+                  <span>{`${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}`}</span>
+                </div>
+                <Button size="small" onClick={() => ask({ do: 'room', wish: { do: 'watch', link } })}>
+                  Put on the wall
+                </Button>
+              </li>
+            );
+          })}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,73 @@
+import type { CardRun } from '../../curriculum/lesson.ts';
+import type { ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
+import type { CardPosition } from './cardPosition.ts';
+
+/* Messages between the projected page and its notes. */
+
+/** The current run, with its question and correct answer. */
+export type NotesRun = {
+  readonly title: string;
+  readonly isPlaying: boolean;
+  readonly question?: string | undefined;
+  readonly answers: readonly string[];
+  readonly answer?: string | undefined;
+  readonly because?: string | undefined;
+};
+
+/** The state of a live session, as the notes show it. */
+export type LiveSessionStatus = {
+  readonly here: number;
+  /** The number of bets on each answer. */
+  readonly bets: readonly number[];
+  /** Whether the bet counts are projected. */
+  readonly areBetsShown: boolean;
+  /** Whether participants may act on the presenter's run. */
+  readonly isOpen: boolean;
+  /** The participants' free-text answers. `shown` lists the projected ones. */
+  readonly sentences: TextAnswers;
+  readonly shown: readonly string[];
+  readonly board: readonly ScoreboardEntry[];
+  /** The custom lessons saved in the presenter's browser. */
+  readonly lessons: readonly { readonly id: string; readonly title: string }[];
+  /** The URL that opens these notes on the presenter's phone. */
+  readonly address: string;
+};
+
+/** A command from the notes to the live session. */
+export type LiveSessionCommand =
+  /**
+   * `keep` downloads the session summary on the presenter's computer. `vote` starts an election with participants as
+   * the servers.
+   */
+  | { readonly do: 'showBets' | 'keep' | 'vote' }
+  | { readonly do: 'letAct'; readonly isOpen: boolean }
+  | { readonly do: 'goTo'; readonly lesson: string }
+  | { readonly do: 'showSentence'; readonly text: string; readonly isShown: boolean }
+  /** Projects a participant's run. */
+  | { readonly do: 'watch'; readonly link: string };
+
+/** A message from the projected page to its notes. */
+export type NotesUpdate =
+  | {
+      readonly do: 'follow';
+      /** Undefined if no lesson is projected. */
+      readonly place?: CardPosition | undefined;
+      /** The lesson's link, if it is a custom lesson. */
+      readonly own?: string | undefined;
+      readonly run?: NotesRun | undefined;
+      readonly room?: LiveSessionStatus | undefined;
+    }
+  | { readonly do: 'leave' };
+
+export type StepDirection = 1 | -1;
+
+/** A message from the notes to the projected page. `tell` requests the current state. */
+export type NotesCommand =
+  | { readonly do: 'tell' | 'playOrPause' }
+  | { readonly do: 'step'; readonly by: StepDirection }
+  | { readonly do: 'open'; readonly what: CardRun }
+  | { readonly do: 'room'; readonly wish: LiveSessionCommand };
+
+/** The notes' connection to a projected page. */
+export type NotesConnection = { readonly ask: (command: NotesCommand) => void; readonly stop: () => void };
+export type ConnectNotes = (onUpdate: (update: NotesUpdate) => void) => NotesConnection;

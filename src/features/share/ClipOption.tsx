@@ -1,0 +1,87 @@
+import { useEffect, useRef, useState } from 'react';
+import { getLoadedPreset } from '../../state/catalogues.ts';
+import { saveFile } from '../../state/saveFile.ts';
+import { Button, lazyModule, NewVersionError } from '../../ui/index.ts';
+import { createClipRenderer } from '../panels/Stage/clipRenderer.ts';
+import { canEncodeMp4, GIF, MP4 } from './clip/formats.ts';
+import { CLIP_SECONDS, getClipStartMicros } from './clip/frames.ts';
+import { ShareOption } from './ShareOption.tsx';
+import type { ShareOptionProps } from './types.ts';
+
+type ClipFormat = 'MP4' | 'GIF';
+
+/** Each encoder is loaded on first use. */
+const ENCODERS = {
+  MP4: {
+    size: MP4,
+    maker: lazyModule(async () => (await import('./clip/mp4.ts')).encodeMp4),
+  },
+  GIF: {
+    size: GIF,
+    maker: lazyModule(async () => (await import('./clip/gif.ts')).encodeGif),
+  },
+};
+
+/** Exports a short clip of the run as MP4 or GIF. */
+export function ClipOption({ seen, picture, say }: ShareOptionProps) {
+  const [hasMp4, setHasMp4] = useState(false);
+  const [progress, setProgress] = useState<{ readonly kind: ClipFormat; readonly percent: number }>();
+  const isUnmounted = useRef(false);
+  useEffect(() => {
+    isUnmounted.current = false;
+    canEncodeMp4().then(setHasMp4, () => {});
+    return () => {
+      isUnmounted.current = true;
+    };
+  }, []);
+
+  const make = async (kind: ClipFormat) => {
+    const { world, scenario, speed } = seen;
+    const onProgress = (fraction: number) => {
+      if (isUnmounted.current) throw new Error('Nobody waits for the clip.');
+      setProgress({ kind, percent: Math.floor(fraction * 100) });
+    };
+    say('');
+    onProgress(0);
+    try {
+      const { size, maker } = ENCODERS[kind];
+      const make = await maker.load();
+      const filmed = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(seen) };
+      const film = await createClipRenderer(filmed, size, true);
+      try {
+        film.session.getState().setSpeed(speed);
+        film.draw();
+        const clip = await make(film, onProgress);
+        const megabytes = (clip.size / 1_000_000).toFixed(1);
+        saveFile(`${scenario.preset ?? 'run'}.${kind.toLowerCase()}`, clip, clip.type);
+        say(`The ${kind} is saved: ${megabytes} MB.`);
+      } finally {
+        film.end();
+      }
+    } catch (error) {
+      if (isUnmounted.current) return;
+      say(
+        error instanceof NewVersionError
+          ? 'This page has a new version: reload it, then try again.'
+          : `The ${kind} could not be made.`,
+      );
+    }
+    if (!isUnmounted.current) setProgress(undefined);
+  };
+  const hasRemarks = seen.stops.length > 0;
+  const kinds: readonly ClipFormat[] = hasMp4 ? ['MP4', 'GIF'] : ['GIF'];
+  return (
+    <ShareOption
+      title="Clip"
+      about={`${CLIP_SECONDS} seconds from this moment on${hasRemarks ? ', with time to read each remark' : ''}.`}
+      picture={picture}
+      badge={`0:${CLIP_SECONDS}`}
+    >
+      {kinds.map((kind) => (
+        <Button key={kind} disabled={progress !== undefined} onClick={() => make(kind)}>
+          {progress?.kind === kind ? `${kind} … ${progress.percent}%` : kind}
+        </Button>
+      ))}
+    </ShareOption>
+  );
+}

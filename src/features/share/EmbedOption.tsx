@@ -1,0 +1,72 @@
+import { useEffect, useState } from 'react';
+import { areLinksTemporary, getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { createLink } from '../../state/links.ts';
+import { useLiveSession } from '../../state/liveSession.ts';
+import { getViewKeys } from '../../state/viewLink.ts';
+import { Button } from '../../ui/index.ts';
+import { embedHtml, findFrameBlockingHeader } from './embedHtml.ts';
+import { ShareOption } from './ShareOption.tsx';
+import type { ShareOptionProps } from './types.ts';
+
+/** Offers the HTML that embeds the run in another page. */
+export function EmbedOption({ seen, picture, say }: ShareOptionProps) {
+  const { scenario } = seen;
+  // Fallback for manual copying if the clipboard is unavailable.
+  const [isManualCopy, setManualCopy] = useState(false);
+  const live = useLiveSession();
+  const blockingHeader = useFrameBlockingHeader();
+  const link = createLink(scenario, getViewKeys(seen));
+  if (link === undefined) return null;
+  const html = embedHtml(scenario.title, getPermanentUrl(link, live));
+  const offerManualCopy = () => {
+    setManualCopy(true);
+    say('The HTML is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
+  };
+  const copy = () =>
+    navigator.clipboard
+      .writeText(html)
+      .then(() => say('Copied. Paste it where your page takes HTML.'), offerManualCopy);
+  return (
+    <ShareOption
+      title="Embed"
+      about="The live stage, without its question. Readers play it, and break it."
+      picture={picture}
+      badge="▶"
+    >
+      {areLinksTemporary() ? (
+        <p>This needs Lockstep on a website. Here it is only on a laptop.</p>
+      ) : blockingHeader === undefined ? (
+        <Button onClick={() => (navigator.clipboard ? copy() : offerManualCopy())}>Copy HTML</Button>
+      ) : (
+        <p>
+          {'This website doesn’t let other pages show it in a frame. Whoever runs it can change that: it sends '}
+          <code>{blockingHeader}</code>.
+        </p>
+      )}
+      {isManualCopy && (
+        <textarea
+          aria-label="HTML to copy"
+          readOnly
+          rows={4}
+          value={html}
+          ref={(field) => field?.select()}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      )}
+    </ShareOption>
+  );
+}
+
+/** The host's response header that forbids framing, if any. Undefined until it has been fetched. */
+function useFrameBlockingHeader(): string | undefined {
+  const [blockingHeader, setBlockingHeader] = useState<string>();
+  useEffect(() => {
+    // A locally served page is embedded from its published site, so the local headers are irrelevant.
+    if (import.meta.env.DEV || document.documentElement.dataset.site !== undefined) return;
+    fetch(location.pathname, { method: 'HEAD', cache: 'no-store' }).then(
+      ({ headers }) => setBlockingHeader(findFrameBlockingHeader(headers)),
+      () => {},
+    );
+  }, []);
+  return blockingHeader;
+}

@@ -1,0 +1,68 @@
+import { useEffect, useState } from 'react';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { autoplayRequest } from '../../state/autoplayRequest.ts';
+import type { LogFile } from '../../state/logFile.ts';
+import { longRuns } from '../../state/longRuns.ts';
+import { isTyping, lazyComponent } from '../../ui/index.ts';
+import type { LogImportDialogProps } from '../log-import/LogImportDialog.tsx';
+import { rescueAnalysisRequest } from '../log-import/rescueAnalysisRequest.ts';
+import { useSessionStore } from '../panels/useSession.ts';
+import { openFile, readLogFile } from './openFile.ts';
+
+const LogImportDialog = lazyComponent<LogImportDialogProps>(
+  'what reads a log',
+  () => import('../log-import/LogImportDialog.tsx'),
+);
+
+/** A log has at least a header row and a data row. */
+const hasRows = (text: string): boolean => /\n.*\S/.test(text.trim());
+
+/**
+ * Opens a scenario file, exported picture or log that is dropped or pasted onto the playground. Shows a notice if it is
+ * invalid.
+ */
+export function FileDropHandler() {
+  const session = useSessionStore();
+  const [log, setLog] = useState<LogFile>();
+  useEffect(() => {
+    const onDragOver = (event: DragEvent) => {
+      if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
+    };
+    const importFile = async (file: File) => {
+      const logFile = await readLogFile(file);
+      if (logFile !== undefined) return setLog(logFile);
+      const error = await openFile(file);
+      if (error !== undefined) session.setState({ notice: asSentence(error) });
+    };
+    const onDrop = (event: DragEvent) => {
+      const file = event.dataTransfer?.files[0];
+      if (file === undefined) return;
+      event.preventDefault();
+      importFile(file);
+    };
+    const onPaste = (event: ClipboardEvent) => {
+      const text = event.clipboardData?.getData('text/plain') ?? '';
+      if (isTyping(event.target) || !hasRows(text)) return;
+      // Pasted text may be a scenario as well as a log.
+      importFile(new File([text], 'pasted.txt'));
+    };
+    window.addEventListener('paste', onPaste);
+    window.addEventListener('dragover', onDragOver);
+    window.addEventListener('drop', onDrop);
+    return () => {
+      window.removeEventListener('paste', onPaste);
+      window.removeEventListener('dragover', onDragOver);
+      window.removeEventListener('drop', onDrop);
+    };
+  }, [session]);
+  useEffect(() => rescueAnalysisRequest.answerIn(session), [session]);
+  useEffect(
+    () =>
+      longRuns.receive((scenario) => {
+        session.getState().open(scenario);
+        if (autoplayRequest.take()) session.getState().play();
+      }),
+    [session],
+  );
+  return log && <LogImportDialog given={log} onClose={() => setLog(undefined)} />;
+}

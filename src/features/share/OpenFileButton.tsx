@@ -1,0 +1,68 @@
+import { type ReactNode, useRef, useState } from 'react';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import type { LogFile } from '../../state/logFile.ts';
+import { Button, ErrorMessage, lazyComponent, OpenIcon } from '../../ui/index.ts';
+import type { LogImportDialogProps } from '../log-import/LogImportDialog.tsx';
+import { openFile, readLogFile } from './openFile.ts';
+
+const LogImportDialog = lazyComponent<LogImportDialogProps>(
+  'what reads a log',
+  () => import('../log-import/LogImportDialog.tsx'),
+);
+
+/** Button that opens a scenario file, exported picture or log. An invalid file shows an error and changes nothing. */
+export function OpenFileButton({
+  beside,
+  unharmed,
+  onOpened,
+}: {
+  /** Rendered before the button, in the same row. */
+  readonly beside?: ReactNode;
+  /** Text below an error that says what was left unchanged. */
+  readonly unharmed: string;
+  readonly onOpened?: () => void;
+}) {
+  const inputRef = useRef<HTMLInputElement>(null);
+  const [errorMessage, setErrorMessage] = useState<string>();
+  const [log, setLog] = useState<LogFile>();
+  const open = async (chosen: File | undefined) => {
+    if (chosen === undefined) return;
+    const logFile = await readLogFile(chosen);
+    if (logFile !== undefined) return setLog(logFile);
+    const error = await openFile(chosen);
+    if (error === undefined) onOpened?.();
+    else setErrorMessage(error);
+  };
+  return (
+    <>
+      {beside}
+      <Button icon={<OpenIcon />} onClick={() => inputRef.current?.click()}>
+        Open a file …
+      </Button>
+      <input
+        ref={inputRef}
+        type="file"
+        accept=".json,.jsonl,.ndjson,.csv,.tsv,.log,.txt,application/json,image/*"
+        aria-label="Scenario file"
+        hidden
+        onChange={(event) => {
+          open(event.target.files?.[0]);
+          event.target.value = '';
+        }}
+      />
+      {log && <LogImportDialog given={log} onClose={() => setLog(undefined)} onOpened={onOpened} />}
+      {errorMessage && (
+        // Scroll to the error, which could be out of view in a small window.
+        <div
+          key={errorMessage}
+          style={{ flexBasis: '100%' }}
+          ref={(element) => element?.scrollIntoView?.({ block: 'nearest' })}
+        >
+          <ErrorMessage title={asSentence(errorMessage)}>
+            <p>{unharmed}</p>
+          </ErrorMessage>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
+import { getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { createLink } from '../../state/links.ts';
+import { useLiveSession } from '../../state/liveSession.ts';
+import { saveFile } from '../../state/saveFile.ts';
+import { Button } from '../../ui/index.ts';
+import { markdownPicture } from './markdown.ts';
+import { embedLinkInPng } from './pictureLink.ts';
+import { ShareOption } from './ShareOption.tsx';
+import type { ShareOptionProps } from './types.ts';
+
+/** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
+export function PictureOption({ seen, address, picture, say }: ShareOptionProps) {
+  const live = useLiveSession();
+  const { scenario, viewMicros, stoppedBecause } = seen;
+  const viewMs = Math.round(viewMicros) / 1000;
+  const link = createLink(scenario, { viewMs });
+  // An imported log may exceed the maximum link length.
+  const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;
+  const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;
+  const copy = async () => {
+    try {
+      await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture!.png })]);
+      say('Picture copied.');
+    } catch {
+      say('This browser can’t copy pictures. Save it instead.');
+    }
+  };
+  const save = async () => {
+    const bytes = new Uint8Array(await picture!.png.arrayBuffer());
+    saveFile(name, canEmbedLink ? embedLinkInPng(bytes, getPermanentUrl(link, live)) : bytes, 'image/png');
+  };
+  const saveForReadme = async () => {
+    await save();
+    try {
+      await navigator.clipboard.writeText(markdownPicture(scenario.title, name, address));
+      say(`Markdown copied, and ${name} saved. Put the picture beside your README.`);
+    } catch {
+      say('This browser can’t copy text. Copy the link above, and put it under the saved picture.');
+    }
+  };
+  const isLoading = picture === undefined;
+  return (
+    <ShareOption
+      title="Picture"
+      about={stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.'}
+      picture={picture}
+    >
+      <Button disabled={isLoading} onClick={copy}>
+        Copy
+      </Button>
+      <Button
+        disabled={isLoading}
+        onClick={() =>
+          save().then(() =>
+            say(`The picture is saved.${canEmbedLink ? ' Dropped on this page, it opens the run.' : ''}`),
+          )
+        }
+      >
+        Save
+      </Button>
+      <Button disabled={isLoading} onClick={saveForReadme}>
+        Markdown
+      </Button>
+    </ShareOption>
+  );
+}

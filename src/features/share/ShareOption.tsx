@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react';
+import styles from './ShareOptions.module.css';
+import type { RenderedPicture } from './types.ts';
+
+/** The card of one export option: preview, description and buttons. */
+export function ShareOption({
+  title,
+  about,
+  picture,
+  badge,
+  children,
+}: {
+  readonly title: string;
+  readonly about: string;
+  readonly picture: RenderedPicture | undefined;
+  /** Overlaid on the preview, such as a clip's duration. */
+  readonly badge?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section className={styles.way} aria-label={title}>
+      <div className={styles.look}>
+        {picture && <img src={picture.url} alt="" />}
+        {badge && <span className={styles.badge}>{badge}</span>}
+      </div>
+      <h4 className={styles.title}>{title}</h4>
+      <p className={styles.about}>{about}</p>
+      <div className={styles.buttons}>{children}</div>
+    </section>
+  );
+}

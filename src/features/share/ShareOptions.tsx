@@ -1,0 +1,61 @@
+import { useEffect, useState } from 'react';
+import type { SessionState } from '../../playback/types.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
+import { StatusLine } from '../../ui/index.ts';
+import { createClipRenderer } from '../panels/Stage/clipRenderer.ts';
+import { ClipOption } from './ClipOption.tsx';
+import { EmbedOption } from './EmbedOption.tsx';
+import { PictureOption } from './PictureOption.tsx';
+import styles from './ShareOptions.module.css';
+import type { RenderedPicture, ShareOptionProps } from './types.ts';
+
+/** The options for showing the run in other documents. */
+export function ShareOptions({ seen, address }: Pick<ShareOptionProps, 'seen' | 'address'>) {
+  const [picture, setPicture] = useState<RenderedPicture>();
+  const [status, setStatus] = useState('');
+  useEffect(() => {
+    let isCancelled = false;
+    let url: string | undefined;
+    const render = async () => {
+      const png = await renderPicture(seen);
+      if (isCancelled) return;
+      url = URL.createObjectURL(png);
+      setPicture({ png, url });
+    };
+    render().catch(() => setStatus('This browser can’t draw pictures of the run.'));
+    return () => {
+      isCancelled = true;
+      if (url !== undefined) URL.revokeObjectURL(url);
+    };
+  }, [seen]);
+  const props: ShareOptionProps = { seen, address, picture, say: setStatus };
+  return (
+    <section className={styles.ways}>
+      <h3 className={styles.heading}>In slides, a blog, a wiki or a README</h3>
+      <div className={styles.cards}>
+        <EmbedOption {...props} />
+        <PictureOption {...props} />
+        <ClipOption {...props} />
+      </div>
+      <StatusLine>{status}</StatusLine>
+    </section>
+  );
+}
+
+/** The usual size of a link preview (Open Graph) image. */
+const PICTURE_SIZE = { width: 1200, height: 630 };
+
+/** Renders the current moment and its caption as a PNG. */
+async function renderPicture(seen: SessionState): Promise<Blob> {
+  const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = seen;
+  const film = await createClipRenderer({ world, scenario, presetOf: getLoadedPreset, viewMicros }, PICTURE_SIZE);
+  try {
+    if (why !== undefined) await film.lookAt(viewMicros, { why, at });
+    film.draw();
+    return await new Promise((resolve, reject) =>
+      film.canvas.toBlob((png) => (png ? resolve(png) : reject(png)), 'image/png'),
+    );
+  } finally {
+    film.end();
+  }
+}

@@ -1,0 +1,115 @@
+import { isLog, MAX_LOG_BYTES } from '../../log-parser/isLog.ts';
+import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
+import { isObject } from '../../simulation/scenarios/json.ts';
+import {
+  MAX_SCENARIO_FILE_BYTES,
+  parseScenarioText,
+  readFileText,
+  refuseLargeFile,
+} from '../../simulation/scenarios/scenarioFile.ts';
+import { checkScenario } from '../../simulation/scenarios/schema.ts';
+import type { Checked, Json } from '../../simulation/scenarios/types.ts';
+import { loadCatalogue } from '../../state/catalogues.ts';
+import { createVerifiedLink } from '../../state/links.ts';
+import type { LogFile } from '../../state/logFile.ts';
+import { longRuns } from '../../state/longRuns.ts';
+import { lazyModule, NewVersionError } from '../../ui/index.ts';
+import { getWorldIdFromInput } from '../../worlds/inputWorld.ts';
+import { extractLinkFromPng } from './pictureLink.ts';
+
+/** A chosen or dropped file. */
+type InputFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
+
+/** Parses a file as JSON, without validating it as a scenario or lesson. */
+async function readJson(file: InputFile, name: string): Promise<Checked<Json>> {
+  // Reject an oversized file without reading it.
+  if (file.size > MAX_SCENARIO_FILE_BYTES) return refuseLargeFile(name, file.size);
+  const text = readFileText(new Uint8Array(await file.arrayBuffer()), name);
+  return text.ok ? parseScenarioText(text.value, name) : text;
+}
+
+/** Loads a scenario's world. */
+async function loadWorld(content: Json): Promise<Checked<Catalogue>> {
+  const world = getWorldIdFromInput(content);
+  if (!world.ok) return world;
+  return { ok: true, value: await loadCatalogue(world.value) };
+}
+
+/** Returns the file as a queue log, or undefined if it isn't one. */
+export async function readLogFile(file: InputFile): Promise<LogFile | undefined> {
+  if (file.size > MAX_LOG_BYTES) return undefined;
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return isLog(file.name, bytes) ? { name: file.name, bytes } : undefined;
+}
+
+const IMAGE_PATTERN = /\.(?:png|jpe?g|webp|gif|avif)$/i;
+
+/** Opens the run linked in an exported picture. Other programs may have stripped the link when re-saving it. */
+async function openPicture(file: InputFile): Promise<string | undefined> {
+  const link = file.size > MAX_PICTURE_BYTES ? undefined : extractLinkFromPng(new Uint8Array(await file.arrayBuffer()));
+  if (link === undefined)
+    return `there is no link to a run in the picture ${file.name}: “Share” saves one with it, but other programs may take it out`;
+  // Dispatch even if the URL is unchanged, since the user may have moved away from the linked time.
+  history.pushState(null, '', link);
+  window.dispatchEvent(new HashChangeEvent('hashchange'));
+  return undefined;
+}
+
+const MAX_PICTURE_BYTES = 20_000_000;
+
+/**
+ * Opens a scenario file, lesson file or exported picture, by URL if it fits in a link. Returns an error message on
+ * failure.
+ */
+export async function openFile(file: InputFile): Promise<string | undefined> {
+  if (IMAGE_PATTERN.test(file.name)) return openPicture(file);
+  const name = `the file ${file.name}`;
+  const content = await readJson(file, name);
+  if (!content.ok) return prefixWithFileName(name, content.problem.sentence);
+  const isLesson = isObject(content.value) && Object.hasOwn(content.value, 'cards');
+  try {
+    await (isLesson ? lessonModules.load() : loadWorld(content.value));
+  } catch (error) {
+    if (error instanceof NewVersionError)
+      return `${name} needs the new version of this page: reload the page, then open the file again`;
+    return `${name} needs a part of this page that could not be loaded: wait a moment or reload the page, then open the file again`;
+  }
+  const sentence = await (isLesson ? openLesson : openScenario)(content.value);
+  return sentence && prefixWithFileName(name, sentence);
+}
+
+const lessonModules = lazyModule(() =>
+  Promise.all([import('../../simulation/scenarios/customLesson.ts'), import('../../state/savedLessons.ts')]),
+);
+
+async function openLesson(content: Json): Promise<string | undefined> {
+  const [{ checkLesson, withoutPresenterNotes, linkToLesson }, { saveLesson, createLessonKey, readLessons }] =
+    await lessonModules.load();
+  const lesson = checkLesson(content);
+  if (!lesson.ok) return lesson.problem.sentence;
+  const link = linkToLesson(lesson.value);
+  const text = JSON.stringify(lesson.value);
+  // Keep presenter notes out of the URL.
+  const hasNotes = JSON.stringify(withoutPresenterNotes(lesson.value)) !== text;
+  if (link !== undefined && !hasNotes) location.hash = link;
+  else {
+    // Reuse the key if this lesson is already saved.
+    const key = readLessons().find((one) => JSON.stringify(one.lesson) === text)?.key ?? createLessonKey();
+    saveLesson({ key, lesson: lesson.value });
+    location.hash = `#/lesson?kept=${key}`;
+  }
+  return undefined;
+}
+
+async function openScenario(content: Json): Promise<string | undefined> {
+  const world = await loadWorld(content);
+  const checked = world.ok ? checkScenario(content, world.value) : world;
+  if (!checked.ok) return checked.problem.sentence;
+  const link = createVerifiedLink(checked.value);
+  if (link !== undefined) location.hash = link;
+  else longRuns.open(checked.value);
+  return undefined;
+}
+
+const prefixWithFileName = (name: string, sentence: string): string =>
+  sentence.startsWith(name) ? sentence : `in ${name}, ${sentence}`;

@@ -1,0 +1,39 @@
+import { sortedJson } from '../../simulation/scenarios/json.ts';
+import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
+import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
+import { POLICY_COMPARISON_TITLE } from '../game/round.ts';
+import { ladderTitles } from './ladderTitles.prepared.ts';
+
+/** The preset of imported logs, whose title may be the file's name. */
+const LOG_PRESET = 'your-queue';
+
+/** Whether the app generated the title: for a rule's run, a comparison after a round, or a row of the ladder table. */
+function hasGeneratedTitle({ preset, title, rule, code, world }: Scenario, builtIn: Scenario | undefined): boolean {
+  if ((rule ?? code) !== undefined || preset === LOG_PRESET || title === builtIn?.title) return true;
+  if (builtIn === undefined) {
+    // Shrinking a run drops its preset but keeps its title.
+    return (
+      title === POLICY_COMPARISON_TITLE || getCatalogue(world).presets.some((candidate) => candidate.title === title)
+    );
+  }
+  const ladderSuffixes = ['your rule', ...ladderTitles.titles];
+  return (
+    preset === ladderTitles.preset && ladderSuffixes.some((candidate) => title === `${builtIn.title}: ${candidate}`)
+  );
+}
+
+/** The author of a scenario's text: undefined if it is built in, empty if it is user-written but unsigned. */
+export function getScenarioAuthor(scenario: Scenario): string | undefined {
+  const { by, preset, rule, question, answers, watch, stops } = scenario;
+  const builtIn = getLoadedPreset(preset);
+  const isUnchanged = (actual: unknown, original: unknown) =>
+    actual === undefined || sortedJson(actual as Json) === sortedJson((original ?? null) as Json);
+  const isBuiltInText =
+    hasGeneratedTitle(scenario, builtIn) &&
+    isUnchanged(question, builtIn?.question) &&
+    isUnchanged(answers, builtIn?.answers) &&
+    isUnchanged(watch, builtIn?.watch) &&
+    // In a rule's run, the app generates the stops to show where a check failed.
+    (rule !== undefined || isUnchanged(stops, builtIn?.stops));
+  return isBuiltInText ? undefined : (by ?? '');
+}

@@ -1,0 +1,146 @@
+import type { Micros } from '../simulation/kernel/types.ts';
+import { isSameScenario } from '../simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+import { type EditableScenario, getEntryMicros } from './editableScenario.ts';
+import { getMissedCommands, isIssuedByEntry, type MissedCommand } from './folds.ts';
+import { RunFrame } from './frame.ts';
+import type { RunView } from './history.ts';
+import type { Recording } from './recording.ts';
+import { getValidStops } from './stops.ts';
+import type { DisabledMark, Frame, Mark, SessionState } from './types.ts';
+
+/** The inputs of the derived state. */
+type Inputs = {
+  readonly recording: Recording;
+  readonly viewMicros: Micros;
+  /** The run at the playhead. */
+  readonly run: RunView;
+};
+
+/** The part of the session state that is derived from the recording and the playhead. */
+export type DerivedState = Pick<
+  SessionState,
+  | 'world'
+  | 'side'
+  | 'opened'
+  | 'scenario'
+  | 'marks'
+  | 'offMarks'
+  | 'stops'
+  | 'viewMicros'
+  | 'frontierMicros'
+  | 'untilMicros'
+  | 'frame'
+  | 'frontier'
+  | 'series'
+  | 'edited'
+>;
+
+/**
+ * While playing, chart series refresh at most this often and time-dependent metrics at least this often (wall time).
+ */
+const SERIES_INTERVAL_MS = 100;
+const METRICS_INTERVAL_MS = 250;
+
+/** Computes a session's derived state, preserving the identity of unchanged values. */
+export class DerivedStateCache {
+  private last: { readonly state: DerivedState; readonly current: EditableScenario } | undefined;
+  private frame: RunFrame | undefined;
+  private frontier: RunFrame | undefined;
+  private seriesFrame: RunFrame | undefined;
+  private missed: readonly MissedCommand[] | undefined;
+  private metricsAgeMs = 0;
+  private seriesAgeMs = 0;
+
+  /** Adds wall time that elapsed while playing to the refresh timers. */
+  addElapsed(wallMs: number): void {
+    this.metricsAgeMs += wallMs;
+    this.seriesAgeMs += wallMs;
+  }
+
+  /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
+  compute(inputs: Inputs, forceRefresh: boolean): DerivedState {
+    const { recording, viewMicros } = inputs;
+    const { world, opened, preset, current, side, history, untilMicros } = recording;
+    const before = this.last?.current === current ? this.last.state : undefined;
+    if (before === undefined) {
+      this.frame = undefined;
+      this.frontier = undefined;
+      this.seriesFrame = undefined;
+      this.missed = undefined;
+    }
+    const frontier = this.updateFrames(inputs, forceRefresh);
+    const state: DerivedState = {
+      world,
+      side,
+      opened,
+      scenario: current.scenario,
+      marks: this.marks(current, frontier, before),
+      offMarks: before?.offMarks ?? createDisabledMarks(current),
+      stops: before?.stops ?? getValidStops(current.scenario, preset),
+      viewMicros,
+      frontierMicros: history.frontierMicros,
+      untilMicros,
+      frame: this.frame!,
+      frontier,
+      series: this.series(frontier, before, forceRefresh),
+      edited: before?.edited ?? !isSameScenario(opened, current.scenario),
+    };
+    this.last = { state, current };
+    return state;
+  }
+
+  private updateFrames(inputs: Inputs, forceRefresh: boolean): RunFrame {
+    const { run, recording } = inputs;
+    const isStale = forceRefresh || this.metricsAgeMs >= METRICS_INTERVAL_MS;
+    if (isStale) this.metricsAgeMs = 0;
+    const refresh = (frame: RunFrame | undefined, moment: RunView): RunFrame => {
+      const isSame = frame !== undefined && frame.moment === moment && frame.eventCount === moment.eventCount;
+      return isSame && !(isStale && frame.atMicros !== moment.nowMicros) ? frame : createFrame(recording, moment);
+    };
+    const frontier = refresh(this.frontier, recording.history.frontier);
+    this.frame = run === recording.history.frontier ? frontier : refresh(this.frame, run);
+    this.frontier = frontier;
+    return frontier;
+  }
+
+  private series(frontier: RunFrame, before: DerivedState | undefined, forceRefresh: boolean): SessionState['series'] {
+    if (before !== undefined && !forceRefresh && this.seriesAgeMs < SERIES_INTERVAL_MS) return before.series;
+    this.seriesAgeMs = 0;
+    if (before !== undefined && this.seriesFrame === frontier) return before.series;
+    this.seriesFrame = frontier;
+    return frontier.series();
+  }
+
+  private marks(current: EditableScenario, frontier: Frame, before: DerivedState | undefined): readonly Mark[] {
+    const missed = getMissedCommands(frontier);
+    if (before !== undefined && missed === this.missed) return before.marks;
+    this.missed = missed;
+    return createMarks(current, missed);
+  }
+}
+
+function createFrame({ world, history }: Recording, moment: RunView): RunFrame {
+  return new RunFrame(
+    moment,
+    world,
+    history.folds.map(({ id }) => id),
+  );
+}
+
+function createMarks({ scenario, own }: EditableScenario, missed: readonly MissedCommand[]): readonly Mark[] {
+  return scenario.script.map((entry, index) => ({
+    ...toTimedCommand(entry),
+    index,
+    own: own[index] === true,
+    missed: missed.some((one) => isIssuedByEntry(entry, one)),
+  }));
+}
+
+const createDisabledMarks = ({ off }: EditableScenario): readonly DisabledMark[] =>
+  off.map(({ place, entry, own }) => ({ ...toTimedCommand(entry), place, own }));
+
+function toTimedCommand(entry: ScenarioEntry): Pick<Mark, 'atMicros' | 'command'> {
+  const { atMs: _, ...command } = entry;
+  return { atMicros: getEntryMicros(entry), command };
+}

@@ -1,0 +1,189 @@
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros, Parameters } from '../simulation/kernel/types.ts';
+import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
+import { getSideScenario, withParameter, withSeed } from '../simulation/scenarios/compare.ts';
+import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
+import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
+import { asSentence } from '../simulation/scenarios/validation.ts';
+import {
+  type EditableScenario,
+  getEntryMicros,
+  withAction,
+  withCommand,
+  withEntryDisabled,
+  withEntryEnabled,
+} from './editableScenario.ts';
+import { describeMissedCommand, getMissedCommands, isIssuedByEntry } from './folds.ts';
+import { getRunExtensionMs, roundUpRunMs } from './runExtension.ts';
+import { RULE_CHANGE_BUDGET_MS, type SessionCore } from './sessionCore.ts';
+import { recordStopOrigins, withStaleStopsMarked } from './stops.ts';
+import type { SessionActions } from './types.ts';
+
+export const PAST_CHANGED = 'You changed the past. The run before is kept.';
+export const RUN_STARTED_AGAIN = 'The run starts again with this change. The run before is kept.';
+export const RUN_HAS_ENDED = 'A run can’t go on for longer. Rewind to act.';
+
+type EditActions = Pick<
+  SessionActions,
+  | 'perform'
+  | 'setParameter'
+  | 'setSeed'
+  | 'setRule'
+  | 'write'
+  | 'changeSide'
+  | 'removeEntry'
+  | 'putEntryBack'
+  | 'editEntry'
+>;
+
+/**
+ * Names of the enabled parameters that make the run replay a real system's log. A log says what happened, not what
+ * would have happened, so the first user action turns them off.
+ */
+const getLogReplayParameters = ({ parameters }: World, values: Parameters): readonly string[] =>
+  parameters.flatMap(({ name, ofRecord }) => (ofRecord && values[name] === true ? [name] : []));
+
+/** Creates the session actions that edit the open scenario. */
+export function createEditActions(core: SessionCore): EditActions {
+  const { recording, playhead, undoStack } = core;
+  const isAtFrontierZero = (): boolean => recording.history.frontierMicros === 0;
+
+  /**
+   * Checks the edited scenario against the schema and shows a notice if it fails. An invalid run could not be shared.
+   */
+  function validate(scenario: Scenario): boolean {
+    const checked = checkChange(recording.world, scenario);
+    if (!checked.ok) core.store.setState({ notice: asSentence(`nothing was changed: ${checked.problem.sentence}`) });
+    return checked.ok;
+  }
+
+  /** Switches to the edited scenario and pushes an undo step. */
+  function applyEdit(next: EditableScenario): void {
+    undoStack.steps = undoStack.withStep({ state: recording.current, atMicros: playhead.micros });
+    recording.switchTo({ ...next, scenario: withStaleStopsMarked(next.scenario, recording.opened, recording.preset) });
+  }
+
+  /** The run's end time after an action at `atMicros`, extended if needed so that the action's effects are visible. */
+  function getEndMsAfterAction(atMicros: Micros): number {
+    const { opened, current } = recording;
+    const endMs = microsToMs(atMicros) + getRunExtensionMs(playhead.moment.view, opened.untilMs);
+    const { untilMs } = current.scenario;
+    return endMs <= untilMs ? untilMs : Math.min(getMaxRunMs(untilMs), roundUpRunMs(endMs, opened.untilMs));
+  }
+
+  /** Applies an edit of one script entry. Branches the run if the entry was already executed. */
+  function applyEntryEdit(entry: ScenarioEntry, next: EditableScenario): void {
+    if (!validate(next.scenario)) return;
+    const atMicros = getEntryMicros(entry);
+    const isPast = atMicros <= recording.history.frontierMicros;
+    const runA = isPast ? recording.captureRun() : core.state.runA;
+    const toEvent = playhead.micros < atMicros ? playhead.event : undefined;
+    applyEdit(next);
+    core.seek({ toMicros: playhead.micros, toEvent }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+  }
+
+  /** Restarts the run, for a change that cannot be expressed as a script entry. */
+  function restartWith(scenario: Scenario): void {
+    if (!validate(scenario)) return;
+    const isPast = !isAtFrontierZero();
+    const { runA, playing } = core.state;
+    const before = isPast ? recording.captureRun() : runA;
+    applyEdit({ ...recording.current, scenario });
+    core.stopTracker.reset();
+    core.seek(
+      { toMicros: isPast ? recording.openingMicros : 0 },
+      { runA: before, playing: !isPast && playing, notice: isPast ? RUN_STARTED_AGAIN : undefined },
+    );
+  }
+
+  const actions: EditActions = {
+    perform(command, stepMicros = 1) {
+      const { current, history, world, side } = recording;
+      const earliestMicros = Math.max(playhead.moment.lastEventMicros, playhead.micros) + 1;
+      const atMicros = Math.ceil(earliestMicros / stepMicros) * stepMicros;
+      // A game round has a fixed length, so player actions don't extend it.
+      const untilMs = stepMicros > 1 ? current.scenario.untilMs : getEndMsAfterAction(atMicros);
+      if (atMicros > msToMicros(untilMs)) {
+        core.store.setState({ notice: RUN_HAS_ENDED });
+        return;
+      }
+      const opened: EditableScenario = { ...current, scenario: { ...current.scenario, untilMs } };
+      const withoutLogReplay = getLogReplayParameters(world, playhead.moment.view.parameters)
+        .filter((name) => name !== command.parameter)
+        .reduce((state, name) => withAction(state, atMicros, { do: 'set', parameter: name, value: false }), opened);
+      const next = withAction(withoutLogReplay, atMicros, command);
+      if (!validate(next.scenario)) return;
+      const isPast = atMicros <= history.frontierMicros || next.left > 0;
+      const runA = isPast ? recording.captureRun() : core.state.runA;
+      applyEdit(next);
+      const reportIfMissed = (): void => {
+        const entry = next.scenario.script[next.index]!;
+        const missed = getMissedCommands(core.state.frontier).find((one) => isIssuedByEntry(entry, one));
+        if (missed === undefined) return;
+        const sentence = describeMissedCommand({ world, scenario: next.scenario }, side, missed.reason);
+        core.store.setState({ notice: isPast ? `${sentence} ${PAST_CHANGED}` : sentence });
+      };
+      core.seek({ toMicros: atMicros, arrive: reportIfMissed }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+    },
+
+    setParameter(name, value) {
+      const { current, world, side } = recording;
+      const { scenario } = current;
+      const isFromTheStart =
+        isAtFrontierZero() || world.parameters.find((one) => one.name === name)?.changes === 'restart';
+      const { parameters } = isFromTheStart ? getSideScenario(scenario, side) : playhead.moment.view;
+      if (JSON.stringify(parameters[name]) === JSON.stringify(value)) return;
+      if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value });
+      const withoutLogReplay = getLogReplayParameters(world, parameters)
+        .filter((one) => one !== name)
+        .reduce((state, one) => withParameter(state, one, false), scenario);
+      restartWith(withParameter(withoutLogReplay, name, value));
+    },
+
+    setSeed(seed) {
+      const { scenario } = recording.current;
+      if (seed !== scenario.seed) restartWith(withSeed(scenario, seed));
+    },
+
+    setRule(rule, code) {
+      const { current } = recording;
+      const runA = current.scenario.code === code ? core.state.runA : recording.captureRun();
+      const next = { ...current.scenario, rule, code };
+      recording.switchTo({ ...current, scenario: withStaleStopsMarked(next, recording.opened, recording.preset) });
+      core.seek({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_CHANGE_BUDGET_MS);
+    },
+
+    write(words) {
+      const { current, opened, preset } = recording;
+      recordStopOrigins({ scenario: current.scenario, opened, preset }, words.stops ?? []);
+      applyEdit({ ...current, scenario: { ...current.scenario, ...words } });
+      core.publish({ notice: undefined });
+    },
+
+    changeSide(name, side) {
+      const { current } = recording;
+      const { scenario } = current;
+      if (scenario.compare === undefined) return;
+      const next = { ...scenario, compare: { ...scenario.compare, [name]: side } };
+      if (!validate(next)) return;
+      applyEdit({ ...current, scenario: next });
+      core.seek({ toMicros: playhead.micros }, { notice: undefined });
+    },
+
+    removeEntry(index) {
+      const entry = recording.current.scenario.script[index];
+      if (entry !== undefined) applyEntryEdit(entry, withEntryDisabled(recording.current, index));
+    },
+
+    putEntryBack(place) {
+      const one = recording.current.off.find((off) => off.place === place);
+      if (one !== undefined) applyEntryEdit(one.entry, withEntryEnabled(recording.current, place));
+    },
+
+    editEntry(index, command) {
+      const entry = recording.current.scenario.script[index];
+      if (entry !== undefined) applyEntryEdit(entry, withCommand(recording.current, index, command));
+    },
+  };
+  return actions;
+}

@@ -1,0 +1,109 @@
+import type { Micros } from '../simulation/kernel/types.ts';
+import type { Comparison } from './comparison.ts';
+import type { EditableScenario } from './editableScenario.ts';
+import { PAUSED_WHILE_AWAY, type Playable } from './player.ts';
+import type { Session } from './session.ts';
+import { ACTION_BUDGET_MS, FRAME_BUDGET_MS } from './sessionCore.ts';
+
+/** The presenter's playback position at time `atMs` of the presenter's clock. `speed` is 0 while paused. */
+export type PlaybackAnchor = {
+  readonly viewMicros: Micros;
+  readonly atMs: number;
+  readonly speed: number;
+  /** The event count, to distinguish events with the same timestamp. */
+  readonly event?: number | undefined;
+};
+
+/** Participants lag the presenter by this much, as a jitter buffer for late updates. */
+export const FOLLOWER_LAG_MS = 120;
+/** Extrapolation stops this long after the last update, so that a participant never overtakes a frozen presenter. */
+export const MAX_EXTRAPOLATION_MS = 800;
+/** The clock offset is the minimum over this many recent anchors. */
+const OFFSET_SAMPLES = 12;
+/** A smaller backward correction would look like jitter, so the view waits for the presenter instead. */
+const MIN_REWIND_MS = 500;
+
+/** Estimates the presenter's playback position from anchors that may arrive late, in bursts or not at all. */
+export class PresenterClock {
+  /** Recent samples of local clock minus presenter clock, including network latency. */
+  private offsetsMs: number[] = [];
+  private anchor: PlaybackAnchor | undefined;
+  private lastMicros: Micros = 0;
+
+  update(anchor: PlaybackAnchor, nowMs: number): void {
+    // The presenter or its clock has changed, so the old offsets are invalid.
+    if (anchor.atMs < (this.anchor?.atMs ?? 0)) this.offsetsMs = [];
+    this.offsetsMs = [...this.offsetsMs.slice(1 - OFFSET_SAMPLES), nowMs - anchor.atMs];
+    if (anchor.speed === 0) this.lastMicros = anchor.viewMicros;
+    this.anchor = anchor;
+  }
+
+  get isMoving(): boolean {
+    return this.anchor !== undefined && this.anchor.speed > 0;
+  }
+
+  /** The event count to show, or undefined if the time alone determines the position. */
+  get event(): number | undefined {
+    return this.anchor?.event;
+  }
+
+  /** The estimated position, or undefined before the first anchor. */
+  at(nowMs: number): Micros | undefined {
+    const { anchor, lastMicros } = this;
+    if (anchor === undefined || anchor.speed === 0) return anchor?.viewMicros;
+    const sinceMs = nowMs - Math.min(...this.offsetsMs) - anchor.atMs - FOLLOWER_LAG_MS;
+    const estimate = Math.max(
+      0,
+      Math.round(anchor.viewMicros + Math.min(MAX_EXTRAPOLATION_MS, sinceMs) * 1000 * anchor.speed),
+    );
+    const isJitter = estimate < lastMicros && lastMicros - estimate < MIN_REWIND_MS * 1000 * anchor.speed;
+    this.lastMicros = isJitter ? lastMicros : estimate;
+    return this.lastMicros;
+  }
+}
+
+/** Makes a session follow the presenter's run. */
+export type Follower = {
+  /** Lets the player move the view according to the presenter's clock. */
+  readonly playable: Playable;
+  /** Applies the presenter's current run and latest anchor. */
+  update(run: EditableScenario, anchor: PlaybackAnchor | undefined): void;
+};
+
+export function followPresenter(session: Session, comparison: Comparison, nowMs: () => number): Follower {
+  const { playable } = comparison;
+  const clock = new PresenterClock();
+  let run = session.present();
+  let lastAnchor: PlaybackAnchor | undefined;
+
+  const leader = {
+    present: () => run,
+    getState() {
+      const { viewMicros, untilMicros } = session.getState();
+      return { viewMicros: Math.min(clock.at(nowMs()) ?? viewMicros, untilMicros), playing: clock.isMoving };
+    },
+    standsAtEvent: () => clock.event,
+  };
+  const move = (wallMs: number, withinMs: number) => session.follow(leader, withinMs, wallMs);
+  const advance = (wallMs: number) => {
+    const second = comparison.getState().second?.getState();
+    // The second side may still be seeking after the first has arrived.
+    if (second?.goingMicros !== undefined) second.advance(wallMs);
+    move(wallMs, FRAME_BUDGET_MS);
+  };
+
+  return {
+    playable: {
+      ...playable,
+      getState: () => ({ ...playable.getState(), pause: () => {}, advance }),
+      // Don't pause after an absence: a returning participant jumps to the presenter's position.
+      setState: (change) => change.notice !== PAUSED_WHILE_AWAY && playable.setState(change),
+    },
+    update(next, anchor) {
+      run = next;
+      if (anchor !== undefined && anchor !== lastAnchor) clock.update(anchor, nowMs());
+      lastAnchor = anchor;
+      move(0, ACTION_BUDGET_MS);
+    },
+  };
+}

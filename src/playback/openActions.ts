@@ -1,0 +1,123 @@
+import { isSameScenario } from '../simulation/scenarios/scenario.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
+import { type EditableScenario, toEditableScenario } from './editableScenario.ts';
+import { NO_STOP, type SessionCore } from './sessionCore.ts';
+import { clampSpeed } from './speed.ts';
+import type { SessionActions } from './types.ts';
+import { EMPTY_UNDO_HISTORY, type UndoHistory, type UndoStep } from './undoStack.ts';
+
+/**
+ * Whether `next` is a variant of the same scenario: with other settings, its twin, or with a comparison added or
+ * removed.
+ */
+const isVariantOf = (scenario: Scenario, next: Scenario): boolean =>
+  scenario.world === next.world &&
+  (scenario.preset === undefined || next.preset === undefined
+    ? scenario.title === next.title
+    : [scenario.preset, ...(scenario.pair ?? [])].includes(next.preset));
+
+type OpenActions = Pick<SessionActions, 'open' | 'openTwin' | 'undo' | 'redo' | 'swapRunA'>;
+
+/** Creates the session actions that replace the scenario with a new or an earlier one. */
+export function createOpenActions(core: SessionCore): OpenActions {
+  const { recording, playhead, undoStack } = core;
+  /** The twin that was last open, so that switching back restores its user actions. */
+  let otherTwin: { readonly opened: Scenario; readonly current: EditableScenario } | undefined;
+
+  /** Captures the current state as the inverse of a step that is being undone or redone. */
+  function captureStep({ atMicros, opened: other }: Pick<UndoStep, 'atMicros' | 'opened'>): UndoStep {
+    const { current, opened } = recording;
+    return { state: current, atMicros, ...(other !== undefined && { opened, runA: core.state.runA }) };
+  }
+
+  /** Restores a step's scenario and seeks to the time of its change. */
+  function restoreStep(step: UndoStep | undefined): void {
+    if (step === undefined) return;
+    const isOpening = step.opened !== undefined;
+    const runA = isOpening ? step.runA : recording.captureRun();
+    if (isOpening) core.load(step.opened, step.state);
+    else recording.switchTo(step.state);
+    core.seek(
+      { toMicros: recording.clamp(step.atMicros) },
+      { runA, playing: false, notice: undefined, ...(isOpening && { selection: undefined, ghost: [] }) },
+    );
+  }
+
+  /** The undo history with the current scenario pushed, for a replacement that can be undone. */
+  const historyWithCurrent = (): UndoHistory =>
+    undoStack.withStep(captureStep({ atMicros: playhead.micros, opened: recording.opened }));
+
+  /** Opening a variant of the current scenario can be undone. Any other scenario starts with an empty history. */
+  function historyAfterOpening(scenario: Scenario): UndoHistory {
+    if (!isVariantOf(recording.opened, scenario)) return EMPTY_UNDO_HISTORY;
+    return isSameScenario(recording.current.scenario, scenario) ? undoStack.steps : historyWithCurrent();
+  }
+
+  function replaceScenario(scenario: Scenario, state: EditableScenario, steps: UndoHistory): void {
+    const before = recording.current.scenario;
+    core.load(scenario, state);
+    undoStack.saveAndSwitch(before, steps);
+  }
+
+  return {
+    open(scenario, at) {
+      replaceScenario(
+        scenario,
+        toEditableScenario(scenario),
+        at?.isByAddress ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
+      );
+      otherTwin = undefined;
+      const speed = clampSpeed(scenario.speed);
+      core.seek(
+        {
+          toMicros: at?.viewMicros === undefined ? recording.openingMicros : recording.clamp(at.viewMicros),
+          arrive: core.showStopAtPlayhead,
+        },
+        {
+          ...NO_STOP,
+          playing: false,
+          speed,
+          effectiveSpeed: speed,
+          ghost: [],
+          runA: undefined,
+          selection: undefined,
+          stageView: at?.stageView ?? 'picture',
+          notice: undefined,
+        },
+      );
+    },
+
+    openTwin(scenario) {
+      const { opened, current } = recording;
+      const ghost = playhead.deriveState(true).series;
+      const { micros } = playhead;
+      const isKnown = otherTwin !== undefined && isSameScenario(otherTwin.opened, scenario);
+      replaceScenario(scenario, isKnown ? otherTwin!.current : toEditableScenario(scenario), historyWithCurrent());
+      otherTwin = { opened, current };
+      core.stopTracker.markPassedUntil(scenario.stops ?? [], micros);
+      core.seek({ toMicros: recording.clamp(micros) }, { ghost, runA: undefined, notice: undefined });
+    },
+
+    undo() {
+      restoreStep(undoStack.undo(captureStep));
+    },
+
+    redo() {
+      restoreStep(undoStack.redo(captureStep));
+    },
+
+    swapRunA() {
+      const { runA } = core.state;
+      if (runA === undefined) return;
+      const currentRun = recording.captureRun();
+      recording.restoreRun(runA);
+      core.seek(
+        {
+          toMicros: recording.clamp(playhead.micros),
+          frontierMicros: Math.min(runA.frontierMicros, recording.untilMicros),
+        },
+        { runA: currentRun, notice: undefined, playing: false },
+      );
+    },
+  };
+}

@@ -1,0 +1,122 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
+import type { EditableScenario } from './editableScenario.ts';
+import { Playhead, type SeekTarget } from './playhead.ts';
+import { Recording, type RecordingOptions } from './recording.ts';
+import { clampSpeed } from './speed.ts';
+import { StopTracker } from './stopTracker.ts';
+import type { SessionActions, SessionState } from './types.ts';
+import { type UndoHistory, UndoStack } from './undoStack.ts';
+
+/** State patch that clears the stop explanation and its highlighted processes. */
+export const NO_STOP = { stoppedBecause: undefined, meant: [] } as const;
+
+/** Wall time that one frame may spend on simulating. */
+export const FRAME_BUDGET_MS = 8;
+/** A user action may block for a few frames. Most seeks finish by then, so no intermediate state is drawn. */
+export const ACTION_BUDGET_MS = 4 * FRAME_BUDGET_MS;
+/**
+ * A rule change reruns the simulation from the start. The larger budget keeps the stage from jumping back meanwhile.
+ */
+export const RULE_CHANGE_BUDGET_MS = 100;
+
+export type SessionOptions = RecordingOptions & {
+  readonly viewMicros?: Micros;
+  /** Undo history inherited from an earlier session. */
+  readonly steps?: UndoHistory | undefined;
+};
+
+/** What all session actions operate on: the recording, its playhead, the undo stack and the store. */
+export class SessionCore {
+  readonly recording: Recording;
+  readonly playhead: Playhead;
+  readonly undoStack: UndoStack;
+  readonly stopTracker = new StopTracker();
+  readonly store: StoreApi<SessionState & SessionActions>;
+
+  constructor(options: SessionOptions, createActions: (deck: SessionCore) => SessionActions) {
+    this.recording = new Recording(options);
+    this.playhead = new Playhead(this.recording);
+    this.undoStack = new UndoStack(options.steps);
+    const { openingMicros, opened } = this.recording;
+    this.playhead.pendingSeek = {
+      toMicros: options.viewMicros === undefined ? openingMicros : this.recording.clamp(options.viewMicros),
+      arrive: this.showStopAtPlayhead,
+    };
+    const initialPatch = this.playhead.continueSeek(ACTION_BUDGET_MS);
+    const speed = clampSpeed(opened.speed);
+    this.store = createStore<SessionState & SessionActions>(() => ({
+      ...this.deriveState(true),
+      playing: false,
+      speed,
+      effectiveSpeed: speed,
+      ghost: [],
+      runA: undefined,
+      selection: undefined,
+      stageView: 'picture',
+      notice: undefined,
+      ...NO_STOP,
+      ...initialPatch,
+      ...createActions(this),
+    }));
+    if (this.playhead.pendingSeek === undefined) this.showStopAtPlayhead();
+  }
+
+  /** Shows why the run stopped and highlights the processes concerned. Roles that no process holds are skipped. */
+  showStop({ why, at = [] }: Pick<Stop, 'why' | 'at'>): void {
+    const { view } = this.playhead.moment;
+    const { kernel } = this.recording.world;
+    const meant = at.flatMap((name) => (view.process(name) ? name : (kernel.resolveRole(name, view, () => 0) ?? [])));
+    this.store.setState({ stoppedBecause: why, meant });
+  }
+
+  /** Shows the stop at the playhead's position, if there is one. Called when a run opens. */
+  readonly showStopAtPlayhead = (): void => {
+    const stop = this.state.stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === this.playhead.micros);
+    if (stop !== undefined) this.showStop(stop);
+  };
+
+  get state(): SessionState {
+    return this.store.getState();
+  }
+
+  /** Writes the derived state and `change` to the store. See `DerivedStateCache.compute` for `forceRefresh`. */
+  publish(change: Partial<SessionState> = {}, forceRefresh = true): void {
+    this.store.setState({ ...this.deriveState(forceRefresh), ...change });
+  }
+
+  /** Seeks to a target: synchronously if the time budget allows, otherwise over several frames through `advance`. */
+  seek(target: SeekTarget, change: Partial<SessionState> = {}, withinMs = ACTION_BUDGET_MS): void {
+    this.playhead.carryMicros = 0;
+    this.playhead.pendingSeek = target;
+    this.continueSeek(withinMs, { ...NO_STOP, ...change });
+  }
+
+  continueSeek(withinMs: number, change: Partial<SessionState> = {}): void {
+    const { playhead } = this;
+    const { arrive } = playhead.pendingSeek!;
+    const seekPatch = playhead.continueSeek(withinMs);
+    this.publish({ ...change, ...seekPatch }, playhead.pendingSeek === undefined);
+    if (playhead.pendingSeek === undefined) arrive?.();
+  }
+
+  /** Loads a scenario of any world and rewinds to its start. */
+  load(scenario: Scenario, state: EditableScenario): void {
+    this.recording.load(scenario, state);
+    this.playhead.rewind();
+    this.stopTracker.reset();
+  }
+
+  private deriveState(forceRefresh: boolean) {
+    const { undone, redone } = this.undoStack.steps;
+    const { playhead } = this;
+    return {
+      ...playhead.deriveState(forceRefresh),
+      canUndo: undone.length > 0,
+      canRedo: redone.length > 0,
+      goingMicros: playhead.pendingSeek?.toMicros,
+    };
+  }
+}

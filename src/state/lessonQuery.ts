@@ -1,0 +1,37 @@
+import { type StageId, stageIds } from '../curriculum/lesson.ts';
+import type { Problem } from '../simulation/scenarios/types.ts';
+import { describeValue, formatAlternatives } from '../simulation/scenarios/validation.ts';
+import { lessonDefaults } from '../worlds/lessonDefaults.prepared.ts';
+
+export type OpenLesson = {
+  readonly id: string;
+  readonly stage: StageId;
+  /** The preset to open if the URL names no scenario. */
+  readonly startsWith: string;
+  /** Whether the URL names a scenario. */
+  readonly namesRun: boolean;
+};
+
+/** Parses the lesson and stage from a query. Undefined if it names no available lesson. */
+export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined {
+  const lesson = lessonDefaults.find(({ id }) => id === query.get('lesson'));
+  if (lesson === undefined) return undefined;
+  const stage = stageIds.find((id) => id === query.get('stage')) ?? stageIds[0];
+  return { id: lesson.id, stage, startsWith: lesson.opens[stage], namesRun: query.has('s') || query.has('d') };
+}
+
+/** Returns the problem with the query's lesson or stage, if any. */
+export function validateLessonQuery(query: URLSearchParams): Problem | undefined {
+  const lessonId = query.get('lesson');
+  if (lessonId === null) return undefined;
+  if (!lessonDefaults.some(({ id }) => id === lessonId)) {
+    const sentence = `there is no open workshop ${describeValue(lessonId)}: expected ${formatAlternatives(lessonDefaults.map(({ id }) => id))}`;
+    return { where: 'lesson', sentence };
+  }
+  const stage = query.get('stage');
+  if (stage === null || stageIds.some((id) => id === stage)) return undefined;
+  return {
+    where: 'stage',
+    sentence: `a workshop has no stage ${describeValue(stage)}: expected ${formatAlternatives(stageIds)}`,
+  };
+}

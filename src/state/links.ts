@@ -1,0 +1,25 @@
+import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
+import { linkTo } from '../simulation/scenarios/linkPacking.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
+import { getCatalogue } from './catalogues.ts';
+import { openLink } from './openLink.ts';
+
+/**
+ * Creates a link to a scenario of a loaded world, for the current engine version. Undefined if the scenario is invalid.
+ */
+export function createLink(scenario: Scenario, view: LinkView = {}): string | undefined {
+  return linkTo(scenario, view, getCatalogue(scenario.world));
+}
+
+/** Like `createLink`, but also undefined if the link would fail to open, for example because it is too long. */
+export function createVerifiedLink(scenario: Scenario, view: LinkView = {}): string | undefined {
+  const link = createLink(scenario, view);
+  return link !== undefined && openLink(link).ok ? link : undefined;
+}
+
+/** Rewrites a playground link as a lesson URL, so that the lesson stays open with the run. */
+export function toLessonLink(link: string, lesson: string | undefined, stage: string | undefined): string {
+  if (lesson === undefined) return link;
+  const query = link.slice(link.indexOf('?') + 1);
+  return `#/learn/${lesson}?${stage === undefined ? '' : `stage=${stage}&`}${query}`;
+}

@@ -1,0 +1,39 @@
+import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../simulation/scenarios/linkFormat.ts';
+import { unpackLink } from '../simulation/scenarios/linkPacking.ts';
+import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { getWorldIdFromLink } from '../worlds/linkWorld.ts';
+import { getLoadedWorld } from './catalogues.ts';
+import { getPanelIds } from './panelIds.ts';
+import { getWorldModule, type WorldModule } from './worldModules.ts';
+
+/** The opened link, or the world that must be loaded before it can be opened. */
+export type OpenLinkResult = Checked<OpenedLink> | { readonly ok?: undefined; readonly missingWorld: WorldModule };
+
+export function openLink(text: string): OpenLinkResult {
+  const link = splitLink(text);
+  if (!link.ok) return link;
+  const content = isPacked(link.value) ? unpackLink(link.value) : accept(undefined);
+  if (!content.ok) return content;
+  const world = getWorldIdFromLink(link.value, content.value);
+  if (!world.ok) return world;
+  const module = getWorldModule(world.value);
+  const loaded = module.get();
+  if (loaded === undefined) return { missingWorld: module };
+  if (isPlain(link.value)) return validatePanel(openPlainLink(link.value, loaded.catalogue));
+  return validatePanel(openSplitLink(link.value, content.value, loaded.catalogue));
+}
+
+/** Validates the link's panel ID. The link parser can't, because it doesn't know the playground's panels. */
+function validatePanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
+  if (!opened.ok || opened.value.view.panel === undefined) return opened;
+  const { panel } = opened.value.view;
+  const world = getLoadedWorld(opened.value.scenario.world);
+  const ids: readonly string[] = world === undefined ? [] : getPanelIds(world);
+  if (ids.includes(panel)) return opened;
+  return refuse(
+    'p',
+    `the link's p (panel) is ${describeValue(panel)}: expected ${formatAlternatives(ids, ids.length)}`,
+  );
+}

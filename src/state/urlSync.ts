@@ -1,0 +1,128 @@
+import type { Session } from '../playback/session.ts';
+import type { SessionState } from '../playback/types.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
+import { type LinkView, MAX_LINK_LENGTH } from '../simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
+import { createDraftKey, saveDraft } from './drafts.ts';
+import { getSavedViewMs, updateHistoryEntry } from './historyEntries.ts';
+import type { OpenLesson } from './lessonQuery.ts';
+import { createLink, toLessonLink } from './links.ts';
+import { saveUndoHistory } from './undoStorage.ts';
+import { getViewKeys } from './viewLink.ts';
+
+/** The current run's history entry, and the parts of the URL that don't come from the run. */
+export type UrlContext = {
+  /** The ID of the browser history entry. */
+  readonly entry: string;
+  /** The link's display options (`theme`, `ui`), which are preserved when the run changes. */
+  readonly displayOptions: LinkView;
+  readonly lesson: OpenLesson | undefined;
+};
+
+/** Changes within this delay are batched into one write, so that a drag doesn't update the URL continuously. */
+const WRITE_DELAY_MS = 400;
+
+export const SAVE_FAILED_NOTICE =
+  'Your change could not be saved in this browser, because its storage is full or switched off. The address of this page still contains it.';
+
+/**
+ * Persists the session: the run and its view to the URL, the playback time to the history entry, and edits to a draft.
+ * Writes within `WRITE_DELAY_MS` of a change, even during playback, and immediately when the page is hidden or
+ * unloaded. Returns a function that stops syncing.
+ */
+export function startUrlSync(session: Session, getContext: () => UrlContext): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  // Start from `opened`, because the user may have edited the run before syncing began.
+  let lastWritten = session.getState().opened;
+  let isViewStale =
+    session.getState().stageView !== (new URLSearchParams(location.hash.split('?')[1]).get('view') ?? 'picture');
+  let hasReportedFailure = false;
+  /** One draft per opened scenario, reused when the user returns from its paired scenario. */
+  const draftKeys = new WeakMap<Scenario, string>();
+
+  const persistDraft = (state: SessionState) => {
+    if (!state.edited) return;
+    const { opened, scenario } = state;
+    const link = createLink(scenario, { ...getContext().displayOptions, ...getViewKeys(state), ...getTimeKeys(state) });
+    if (link === undefined) return;
+    const key = draftKeys.get(opened) ?? createDraftKey();
+    draftKeys.set(opened, key);
+    const isSaved = saveDraft({ key, title: scenario.title, link, savedAtMs: Date.now() });
+    if (isSaved || hasReportedFailure) return;
+    hasReportedFailure = true;
+    const { notice } = session.getState();
+    session.setState({ notice: notice === undefined ? SAVE_FAILED_NOTICE : `${notice} ${SAVE_FAILED_NOTICE}` });
+  };
+
+  /** Writes to the history entry that this state belongs to, even if the user has since left it. */
+  const write = (state: SessionState) => {
+    clearTimeout(timer);
+    timer = undefined;
+    const { scenario } = state;
+    const { entry, displayOptions: looks, lesson } = getContext();
+    const viewMs = getTargetMs(state);
+    const linkView = { ...looks, ...getViewKeys(state) };
+    if (scenario === lastWritten) {
+      const link = isViewStale ? createLink(scenario, linkView) : undefined;
+      if (link !== undefined) isViewStale = false;
+      // A run that is too long for a link keeps the URL that it came with.
+      const fits = link !== undefined && link.length <= MAX_LINK_LENGTH;
+      return updateHistoryEntry(entry, {
+        viewMs,
+        fragment: fits ? toLessonLink(link, lesson?.id, lesson?.stage) : undefined,
+      });
+    }
+    isViewStale = false;
+    lastWritten = scenario;
+    saveUndoHistory(session);
+    const link = createLink(scenario, linkView);
+    if (link === undefined) return;
+    updateHistoryEntry(entry, { viewMs, fragment: toLessonLink(link, lesson?.id, lesson?.stage) });
+    persistDraft(state);
+  };
+
+  const save = (state: SessionState) => {
+    write(state);
+    persistDraft(state);
+  };
+  const flush = () => save(session.getState());
+  const onVisibility = () => {
+    if (document.hidden) flush();
+  };
+
+  const unsubscribe = session.subscribe((state, before) => {
+    // Flush the previous run now: `Playground.tsx` switches the context to the new entry only afterwards.
+    if (state.opened !== before.opened) save(before);
+    const hasNewView = isViewChanged(state, before);
+    isViewStale ||= hasNewView;
+    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasNewView)
+      timer ??= setTimeout(() => write(session.getState()), WRITE_DELAY_MS);
+  });
+  const initial = session.getState();
+  const hasMoved = getTargetMs(initial) !== (getSavedViewMs() ?? initial.scenario.opensAtMs ?? 0);
+  if (initial.scenario !== lastWritten || hasMoved || isViewStale)
+    timer = setTimeout(() => write(session.getState()), WRITE_DELAY_MS);
+  window.addEventListener('pagehide', flush);
+  document.addEventListener('visibilitychange', onVisibility);
+  return () => {
+    unsubscribe();
+    window.removeEventListener('pagehide', flush);
+    document.removeEventListener('visibilitychange', onVisibility);
+    flush();
+  };
+}
+
+/** Whether the view part of the link changed. Links to the picture view don't include the selection. */
+const isViewChanged = (state: SessionState, before: SessionState): boolean =>
+  state.stageView !== before.stageView || (state.stageView !== 'picture' && state.selection !== before.selection);
+
+/** The playback time, or the target of a seek in progress. */
+function getTargetMs({ viewMicros, goingMicros }: SessionState): number {
+  return microsToMs(goingMicros ?? viewMicros);
+}
+
+/** The link's `viewMs`, omitted if the scenario opens at that time anyway. */
+function getTimeKeys(state: SessionState): LinkView {
+  const viewMs = getTargetMs(state);
+  return viewMs === (state.scenario.opensAtMs ?? 0) ? {} : { viewMs };
+}

@@ -1,0 +1,17 @@
+import type { Line } from '../narration/commentator.ts';
+import type { Difference } from '../narration/oneVoice.ts';
+import type { Reasons } from '../narration/why.ts';
+import { byWorld } from './order.ts';
+
+/** Caption rules, by world id. */
+export const captionRulesByWorld = byWorld(
+  import.meta.glob<readonly Line[]>('./*/captions.ts', { eager: true, import: 'lines' }),
+);
+
+/** Describes how the two sides of a comparison decide differently, for the worlds that support it. */
+export const differenceByWorld = byWorld(
+  import.meta.glob<Difference>('./*/difference.ts', { eager: true, import: 'difference' }),
+);
+
+/** The explanations for "Why?", by world id. */
+export const reasonsByWorld = byWorld(import.meta.glob<Reasons>('./*/reasons.ts', { eager: true, import: 'reasons' }));

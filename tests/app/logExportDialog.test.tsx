@@ -1,0 +1,14 @@
+import { fireEvent, render, screen } from '@testing-library/react';
+import { expect, it, vi } from 'vitest';
+import { LogExportDialog } from '../../src/app/LogExportDialog.tsx';
+import { logSources } from '../../src/log-parser/logSources.ts';
+
+it('copies the snippet for the chosen system', async () => {
+  const writeText = vi.fn(async () => {});
+  vi.stubGlobal('navigator', { ...navigator, clipboard: { writeText } });
+  render(<LogExportDialog onClose={() => {}} />);
+  fireEvent.change(screen.getByLabelText('Your queue'), { target: { value: 'BullMQ' } });
+  fireEvent.click(screen.getByRole('button', { name: 'Copy' }));
+  expect(await screen.findByText('Copied.')).toBeTruthy();
+  expect(writeText).toHaveBeenCalledWith(logSources.find(({ system }) => system === 'BullMQ')!.code);
+});

@@ -1,0 +1,83 @@
+import type { Page } from 'playwright';
+import {
+  button,
+  CRASHED_LABEL,
+  expect,
+  getPositionMicros,
+  LAPTOP,
+  node,
+  PHONE,
+  PROJECTOR,
+  test,
+  waitForPlayground,
+} from '../../support/journey.ts';
+
+/** Presses Tab until `target` has the focus, at most 60 times. */
+async function tabTo(page: Page, target: ReturnType<typeof button>): Promise<void> {
+  const hasFocus = () => target.evaluate((element) => element === document.activeElement);
+  for (let stops = 0; stops < 60 && !(await hasFocus()); stops++) await page.keyboard.press('Tab');
+  expect(await hasFocus()).toBe(true);
+}
+
+const hasFocus = (page: Page, name: string) =>
+  expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toMatch(new RegExp(`^${name}`));
+
+for (const [device, options] of [
+  ['a phone', PHONE],
+  ['a laptop', LAPTOP],
+] as const) {
+  test(`on ${device} a user bets, kills the leader, rewinds and shares by keyboard`, async ({ open }) => {
+    const { page } = await open('#/play?s=kill-the-leader', options);
+    await waitForPlayground(page);
+    await tabTo(page, button(page, 'Between 150'));
+    await page.keyboard.press('Enter');
+    await hasFocus(page, 'Pause');
+    await page.keyboard.press('KeyK');
+    await page.keyboard.press('Space');
+    await hasFocus(page, 'Play');
+    await node(page, 'server-1', CRASHED_LABEL).waitFor();
+    const before = await getPositionMicros(page);
+    await page.keyboard.press('Shift+ArrowLeft');
+    expect(await getPositionMicros(page)).toBeLessThan(before);
+    await node(page, 'server-1', 'leads').waitFor();
+
+    await button(page, 'Share').press('Enter');
+    await page.locator('dialog:modal:focus-within').waitFor();
+    await page.keyboard.press('Escape');
+    await expect.poll(() => button(page, 'Share').evaluate((one) => one === document.activeElement)).toBe(true);
+    if (options !== PHONE) return;
+    await button(page, 'More').press('Enter');
+    await page.locator('aside:focus').waitFor();
+    expect(await button(page, 'More').count()).toBe(0);
+    await page.keyboard.press('Escape');
+    await hasFocus(page, 'More');
+  });
+}
+
+test('a drawer opened by keyboard gets the focus, and Esc returns it to the rail', async ({ open }) => {
+  const { page } = await open('#/play?s=naive');
+  await waitForPlayground(page);
+  await tabTo(page, button(page, 'Story'));
+  await page.keyboard.press('Enter');
+  await hasFocus(page, 'What is it doing');
+  await page.keyboard.press('Escape');
+  await page.getByRole('complementary').waitFor({ state: 'detached' });
+  await hasFocus(page, 'Story');
+});
+
+test('on a projector, the keyboard moves the focus between the lesson and the question, and on to the next stage', async ({
+  open,
+}) => {
+  const { page } = await open('#/learn/01-work-queues?theme=projector', PROJECTOR);
+  await waitForPlayground(page);
+  const next = page.getByRole('navigation', { name: 'Cards' }).getByRole('button', { name: /^Next/ });
+  await next.focus();
+  await page.keyboard.press('KeyD');
+  await hasFocus(page, '30% of the attempts');
+  await page.keyboard.press('KeyD');
+  await hasFocus(page, 'Next');
+  while ((await next.innerText()).trim() === 'Next') await next.press('Enter');
+  await next.press('Enter');
+  await page.getByRole('button', { name: /Observe · 1 of/ }).waitFor();
+  await hasFocus(page, 'Next');
+});

@@ -1,0 +1,66 @@
+import { button, expect, test, waitUntilPlayable } from '../../support/journey.ts';
+
+/** Forty invoices, two workers, and an outage in which eight of them are lost. */
+function createInvoiceLog(): string {
+  const at = (ms: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, 0, ms)).toISOString();
+  const rows = Array.from({ length: 40 }, (_, job) => {
+    const startMs = job * 400 + 30;
+    const isLost = job >= 20 && job < 28;
+    const endMs = startMs + (isLost ? 40 : 300 + (job % 5) * 40);
+    return [`invoice-ACME-${job}`, at(job * 400), at(startMs), at(endMs), `w${job % 2}`, isLost ? 'failed' : 'done'];
+  });
+  return [['job_id', 'enqueued_at', 'started_at', 'finished_at', 'worker', 'status'], ...rows]
+    .map((row) => row.join(','))
+    .join('\n');
+}
+
+test('an imported queue log replays, and its names are never stored or shared', async ({ open }) => {
+  const { page } = await open('#/play?s=naive');
+  await waitUntilPlayable(page);
+  await button(page, 'Share').click();
+  await page
+    .getByLabel('Scenario file')
+    .setInputFiles({ name: 'invoices-of-ACME.csv', mimeType: 'text/csv', buffer: Buffer.from(createInvoiceLog()) });
+  const card = page.getByRole('dialog', { name: 'Is this right?' });
+  await card.getByText('40 jobs and 2 workers').waitFor();
+  await card.getByText('8 jobs never got done.').waitFor();
+  await card.getByText('Can you trust it?').waitFor();
+  await card.getByRole('button', { name: 'Play what happened' }).click();
+  await button(page, 'Pause').click();
+  await page.getByText('new jobs', { exact: true }).waitFor();
+
+  // A mid-run change is saved as a draft, and updates the URL.
+  await page.getByRole('button', { name: '+ Worker' }).click();
+  await expect.poll(() => page.url()).toMatch(/asRecorded|d=/);
+  const stored = await page.evaluate(() => [
+    decodeURIComponent(location.href),
+    JSON.stringify(history.state),
+    ...Object.values({ ...localStorage }),
+    ...Object.values({ ...sessionStorage }),
+    document.body.outerHTML,
+  ]);
+  for (const text of stored) expect(text).not.toMatch(/ACME|invoice/i);
+  // The exported scenario contains no names either.
+  await button(page, 'Share').click();
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: /Download scenario/ }).click(),
+  ]);
+  const stream = await file.createReadStream();
+  const chunks: Buffer[] = [];
+  for await (const chunk of stream) chunks.push(chunk as Buffer);
+  const text = Buffer.concat(chunks).toString();
+  expect(text).toContain('"record"');
+  expect(text).not.toMatch(/ACME|invoice/i);
+});
+
+test('importing a log on the front page leads straight to what would have saved the jobs', async ({ open }) => {
+  const { page } = await open('');
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'night.csv', mimeType: 'text/csv', buffer: Buffer.from(createInvoiceLog()) });
+  await page.getByRole('button', { name: 'What would have saved them?' }).click();
+  await page.getByText('32 of 40 done · 8 lost').waitFor();
+  await page.getByRole('heading', { name: 'What would have saved it?' }).waitFor();
+  await button(page, 'Maximum attempts').waitFor();
+});

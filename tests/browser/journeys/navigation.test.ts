@@ -1,0 +1,102 @@
+import type { Page } from 'playwright';
+import { button, expect, freezeClock, menuItem, readDrawer, test } from '../../support/journey.ts';
+
+const scrubBar = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
+const isPlaying = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true }).isVisible();
+
+async function ready(page: Page): Promise<void> {
+  await page.locator('[data-address="worker-2"]').waitFor();
+  await scrubBar(page).waitFor();
+}
+
+/** Seeks, and waits until the time is saved in the history state. */
+async function seekTo(page: Page, ms: number): Promise<void> {
+  await scrubBar(page).fill(String(ms * 1_000));
+  await expect.poll(() => page.evaluate(() => history.state?.viewMs)).toBe(ms);
+}
+
+/** The time at which worker 2 crashed, found by clicking its row in the log. */
+async function getCrashMicros(page: Page): Promise<string> {
+  await readDrawer(page, 'Story');
+  await page
+    .getByRole('complementary', { name: 'Story' })
+    .getByRole('button', { name: /Worker 2 crashes/i })
+    .first()
+    .click();
+  return scrubBar(page).inputValue();
+}
+
+test('the URL includes a recent action while the run plays', async ({ open }) => {
+  const { page } = await open('#/play?s=naive');
+  await ready(page);
+  await freezeClock(page);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.clock.runFor(2_000);
+  await page.locator('[data-address="worker-2"]').click();
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
+  await page.clock.runFor(1_000);
+  const href = page.url();
+  expect(href).toMatch(/do=crash:worker-2@/);
+  expect(await isPlaying(page)).toBe(true);
+  await page.clock.resume();
+
+  const { page: other } = await open(href.slice(href.indexOf('#')));
+  await ready(other);
+  const crashMicros = Math.round(Number(/worker-2@([\d.]+)/.exec(href)?.[1]) * 1_000);
+  for (const one of [page, other]) {
+    await scrubBar(one).fill('9000000');
+    expect(await getCrashMicros(one)).toBe(String(crashMicros));
+  }
+});
+
+test('a reload, Back and a draft restore the playback position', async ({ open }) => {
+  const { page } = await open('#/play?s=naive');
+  await ready(page);
+  await seekTo(page, 4_000);
+  await page.reload();
+  await ready(page);
+  expect(await scrubBar(page).inputValue()).toBe('4000000');
+
+  await page.locator('[data-address="worker-2"]').click();
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
+  await seekTo(page, 6_000);
+  await button(page, 'Lockstep').click();
+  await menuItem(page, /^Concepts/).click();
+  await scrubBar(page).waitFor({ state: 'detached' });
+  await page.goBack();
+  await ready(page);
+  expect(await scrubBar(page).inputValue()).toBe('6000000');
+
+  await page.evaluate(() => {
+    location.hash = '#/play?s=poison';
+  });
+  await page.getByRole('heading', { level: 1, name: 'One broken file' }).waitFor();
+  await page.getByRole('button', { name: /^Share/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('link', { name: /^Where is wedding-1.jpg/ })
+    .first()
+    .click();
+  await page.getByRole('heading', { level: 1, name: /^Where is wedding-1.jpg/ }).waitFor();
+  expect(await scrubBar(page).inputValue()).toBe('6000000');
+});
+
+test('a tab opened before a deployment announces the new version, and loads it', async ({ open }) => {
+  const { page, faults } = await open();
+  await page.locator('h1').first().waitFor();
+  await page.route(
+    (url) => url.protocol.startsWith('http'),
+    (route) =>
+      route.request().url().includes('/assets/')
+        ? route.fulfill({ status: 404, body: 'Not here' })
+        : route.fulfill({ contentType: 'text/html', body: '<script type="module" src="./assets/new.js"></script>' }),
+  );
+  await page.evaluate(() => {
+    location.hash = '#/play?s=naive';
+  });
+  await page.getByText('There is a new version of this page.').waitFor();
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Reload' }).click();
+  await ready(page);
+  faults.length = 0;
+});

@@ -1,0 +1,86 @@
+import { fireEvent, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import CodeEditor from '../../../src/features/exercises/CodeEditor.tsx';
+import { CodeExercise } from '../../../src/features/exercises/CodeExercise.tsx';
+import { LessonHostContext } from '../../../src/features/lessons/lessonContext.ts';
+import { Guess } from '../../../src/features/lessons/parts/Guess.tsx';
+import { exercises } from '../../../src/worlds/exercises.ts';
+import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
+
+const exercise = exercises.find(({ id }) => id === 'admit')!;
+const KEY = `lockstep.rule.${exercise.id}`;
+
+beforeEach(() => localStorage.clear());
+afterEach(() => {
+  vi.restoreAllMocks();
+  localStorage.clear();
+});
+
+const rule = () => screen.getByRole<HTMLTextAreaElement>('textbox', { name: /^Your rule/ });
+const write = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
+
+async function openExercise(): Promise<void> {
+  renderWithSession(
+    createTestSession('paused-zombie'),
+    <LessonHostContext value={{ notes: false, onOpen: () => {} }}>
+      <CodeExercise exercise={exercise} starter={exercise.starter} sliders={undefined} />
+    </LessonHostContext>,
+  );
+  await userEvent.click(screen.getByRole('button', { name: 'Plain text field' }));
+}
+
+/** Simulates a write by another tab, with or without its `storage` event. */
+function writeInOtherTab(code: string, firesEvent: boolean): void {
+  localStorage.setItem(KEY, JSON.stringify({ code }));
+  if (firesEvent) fireEvent(window, new StorageEvent('storage', { key: KEY }));
+}
+
+it('warns while a rule can’t be saved', async () => {
+  await openExercise();
+  const full = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  write(rule(), '// mine');
+  screen.getByText(/^Your rule could not be saved in this browser/);
+  expect(rule()).toHaveValue('// mine');
+  full.mockRestore();
+  write(rule(), '// mine too');
+  expect(screen.queryByText(/could not be saved/)).toBeNull();
+  expect(JSON.parse(localStorage.getItem(KEY)!)).toMatchObject({ code: '// mine too' });
+});
+
+it('warns when a lesson answer can’t be saved', () => {
+  render(<Guess id="where">Where is it?</Guess>);
+  vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  write(screen.getByRole('textbox'), 'In the queue');
+  screen.getByText(/^Your answer could not be saved in this browser/);
+  expect(screen.getByRole('textbox')).toHaveValue('In the queue');
+});
+
+it('shows what another tab wrote', async () => {
+  await openExercise();
+  write(rule(), '// old');
+  writeInOtherTab('// new', true);
+  expect(rule()).toHaveValue('// new');
+});
+
+it('can restore another tab’s text that was overwritten before it was shown', async () => {
+  await openExercise();
+  write(rule(), '// old');
+  writeInOtherTab('// new', false);
+  write(rule(), '// old, and more');
+  await userEvent.click(screen.getByRole('button', { name: 'Back to what I wrote' }));
+  expect(rule()).toHaveValue('// new');
+});
+
+it('the editor does not call onChange when its value prop changes', () => {
+  const onChange = vi.fn();
+  const props = { label: 'Rule', language: 'typescript', onChange } as const;
+  const { rerender } = render(<CodeEditor {...props} value="// old" />);
+  rerender(<CodeEditor {...props} value="// from another tab" />);
+  expect(screen.getByRole('textbox')).toHaveTextContent('// from another tab');
+  expect(onChange).not.toHaveBeenCalled();
+});

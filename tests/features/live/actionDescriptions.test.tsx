@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { describeParticipantAction, getActionTemplate } from '../../../src/features/live/actionDescriptions.ts';
+import { getCommands } from '../../../src/simulation/scenarios/commands.ts';
+import { worlds } from '../../../src/worlds/index.ts';
+
+test('every command has a description, which uses only that command’s fields', () => {
+  for (const world of worlds)
+    for (const { do: verb, fields } of getCommands(world)) {
+      const template = getActionTemplate(verb);
+      expect(template, `${world.id}: ${verb}`).toBeDefined();
+      for (const [, field] of template!.matchAll(/\{(\w+)\}/g)) expect(fields.map(({ name }) => name)).toContain(field);
+    }
+});
+
+test('uses display names for targets and parameters', () => {
+  const world = worlds.find(({ id }) => id === 'work-queue')!;
+  expect(describeParticipantAction({ do: 'crash', target: 'worker-2' }, world)).toBe('crashed worker 2');
+  expect(describeParticipantAction({ do: 'set', parameter: 'failureProbability', value: 0.5 }, world)).toBe(
+    'set failure rate to 50%',
+  );
+});

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { acceptsParticipantActions, performParticipantAction } from '../../../src/features/live/participantActions.ts';
+import type { Command } from '../../../src/simulation/kernel/types.ts';
+import { createWorkQueueSession } from '../panels/Stage/support.ts';
+
+const crash: Command = { do: 'crash', target: 'worker-1' };
+
+function createPlayingSession() {
+  const session = createWorkQueueSession();
+  session.getState().play();
+  return session;
+}
+
+test.each<[Command, string]>([
+  [crash, 'crashed worker 1'],
+  [{ do: 'cut', from: 'broker', to: 'worker-2' }, 'cut the link from the queue to worker 2'],
+  [{ do: 'partition', sides: [['worker-1'], ['rest']] }, 'split the network'],
+])('applies a participant’s command that the stage offers: %j', (command, description) => {
+  const session = createPlayingSession();
+  expect(performParticipantAction(session, command)).toBe(description);
+  expect(session.getState().scenario.script).toMatchObject([command]);
+});
+
+test.each<Command>([
+  { ...crash, words: 'Pair 3 was here' },
+  { do: 'crash', target: 'Pair 3 was here' },
+  { do: 'partition', sides: [['worker-1'], ['rest']], id: 'Pair 3 was here' },
+  { do: 'heal', id: 'Pair 3 was here' },
+  { do: 'drop', kind: 'Pair 3 was here' },
+  { do: 'set', parameter: 'seed', value: 1 },
+])('rejects %j, so that no participant text gets into a link', (command) => {
+  const session = createPlayingSession();
+  const { scenario } = session.getState();
+  expect(performParticipantAction(session, command)).toBeUndefined();
+  expect(session.getState().scenario).toBe(scenario);
+  // The presenter shows no notice for a rejected command.
+  expect(session.getState().notice).toBeUndefined();
+});
+
+test('rejects commands while the presenter is paused or rewound', () => {
+  const session = createWorkQueueSession({ atMs: 500 });
+  expect(performParticipantAction(session, crash)).toBeUndefined();
+  session.getState().seek(100_000);
+  session.getState().play();
+  expect(acceptsParticipantActions(session)).toBe(false);
+  expect(performParticipantAction(session, crash)).toBeUndefined();
+  expect(session.getState().scenario.script).toEqual([]);
+});

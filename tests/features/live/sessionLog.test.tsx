@@ -1,0 +1,21 @@
+import { beforeEach, expect, test } from 'vitest';
+import { getQuestionKey } from '../../../src/features/live/questionKey.ts';
+import { openSessionLog } from '../../../src/features/live/sessionLog.ts';
+import { preset } from '../panels/testSession.tsx';
+
+beforeEach(() => sessionStorage.clear());
+
+test('records each run once, with its latest link and its bets', () => {
+  const naive = preset('naive');
+  const first = openSessionLog('today');
+  first.recordBets(getQuestionKey(naive), [2, 5]);
+  first.recordRun(naive, { opened: '#/play?s=naive' });
+  first.recordRun(preset('poison'), { opened: '#/play?s=poison' });
+  first.recordRun(naive, { opened: '#/play?s=naive', now: '#/play?s=naive&do=crash' });
+  const runs = openSessionLog('today').runs();
+  expect(runs.map(({ opened, now, bets }) => [opened, now, bets])).toEqual([
+    ['#/play?s=naive', '#/play?s=naive&do=crash', [2, 5]],
+    ['#/play?s=poison', undefined, []],
+  ]);
+  expect(openSessionLog('tomorrow').runs()).toEqual([]);
+});

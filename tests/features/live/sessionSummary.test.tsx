@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { groupAnswersByQuestion, renderSessionSummary } from '../../../src/features/live/sessionSummary.ts';
+import { textFields } from '../../../src/worlds/textFields.prepared.ts';
+
+const UNSAFE_TEXT = '<img src=x onerror="alert(1)"> & "quotes"';
+const RUN = {
+  title: UNSAFE_TEXT,
+  opened: '#/play?s=naive&set=workers:2',
+  now: '#/play?d="><script>',
+  ask: 'naive',
+  question: UNSAFE_TEXT,
+  answers: [{ text: UNSAFE_TEXT }, { text: 'This one.', right: true as const }],
+  bets: [3, 1],
+};
+
+const parseHtml = (text: string) => new DOMParser().parseFromString(text, 'text/html');
+
+test('escapes user text, and links to the runs', () => {
+  const [[field, question] = ['', '']] = Object.entries(textFields);
+  const page = parseHtml(
+    renderSessionSummary({
+      title: UNSAFE_TEXT,
+      date: new Date(0),
+      runs: [RUN],
+      formatBets: (bets) => `${bets} bet on it.`,
+      sentences: groupAnswersByQuestion({ [field]: [UNSAFE_TEXT], unknown: ['asked by nobody'] }),
+      rules: [{ question: UNSAFE_TEXT, words: UNSAFE_TEXT, link: RUN.opened, code: UNSAFE_TEXT }],
+    }),
+  );
+  expect(page.querySelectorAll('img, script, [onerror]')).toHaveLength(0);
+  expect(page.title).toBe(UNSAFE_TEXT);
+  const links = [...page.querySelectorAll('a')].map(({ href }) => new URL(href));
+  expect(links.map(({ origin }) => origin)).toEqual(links.map(() => location.origin));
+  expect(links.map(({ hash }) => decodeURIComponent(hash))).toEqual([RUN.opened, RUN.now, RUN.opened]);
+  const items = [...page.querySelectorAll('li')].map(({ textContent }) => textContent);
+  expect(items).toEqual([`${UNSAFE_TEXT} 3 bet on it.`, 'This one. This was right. 1 bet on it.', UNSAFE_TEXT]);
+  expect(page.body.textContent).toContain(question);
+  expect(page.body.textContent).not.toContain('asked by nobody');
+});

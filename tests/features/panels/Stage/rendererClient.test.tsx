@@ -1,0 +1,146 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import type { EncodedSprite, RendererCommand } from '../../../../src/features/panels/Stage/drawing.ts';
+import { applyMarkDeltas } from '../../../../src/features/panels/Stage/markDeltas.ts';
+import { createRendererClient } from '../../../../src/features/panels/Stage/rendererClient.ts';
+import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
+import { startRenderer } from '../../../../src/features/panels/Stage/startRenderer.ts';
+import type { Gauge, Mark } from '../../../../src/scene/scene.ts';
+import { stage } from '../../../../src/worlds/work-queue/stage.ts';
+import { createTestSession } from '../testSession.tsx';
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+const VIEWPORT = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+const NOW = { viewMicros: 0, inSteps: false, isMoving: true, areNodesMoving: false };
+
+/** Creates a canvas for "naive" that records its messages. `take` removes and returns those of one kind. */
+function createRecordingCanvas() {
+  const session = createTestSession('naive');
+  const show = createSceneController(session, stage, VIEWPORT);
+  let messages: RendererCommand[] = [];
+  const canvas = createRendererClient({ tell: (message) => messages.push(message) }, (css) => `resolved ${css}`);
+  return {
+    canvas,
+    show,
+    at(ms: number) {
+      session.getState().seek(ms * 1_000);
+      show.renew();
+      canvas.adopt(show.picture());
+    },
+    take<Kind extends RendererCommand['is']>(is: Kind) {
+      const matching = messages.filter(
+        (message): message is Extract<RendererCommand, { is: Kind }> => message.is === is,
+      );
+      messages = messages.filter((message) => message.is !== is);
+      return matching;
+    },
+  };
+}
+
+it('sends each sprite image, path and colour once, before the scene that needs it', () => {
+  const { at, take, canvas, show } = createRecordingCanvas();
+  const [looks, paths, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
+  let moving: readonly EncodedSprite[] = [];
+  let rings: readonly Gauge[] = [];
+  let reusedCount = 0;
+  for (let ms = 0; ms < 10_000; ms += 50) {
+    at(ms);
+    for (const { id } of take('look')) expect(looks.has(id) || !looks.add(id)).toBe(false);
+    for (const { id } of take('way')) expect(paths.has(id) || !paths.add(id)).toBe(false);
+    for (const { css, value } of take('style')) {
+      expect(styles.has(css)).toBe(false);
+      expect(value).toBe(`resolved ${css}`);
+      styles.add(css);
+    }
+    const [{ scene }] = take('scene') as [Extract<RendererCommand, { is: 'scene' }>];
+    reusedCount += scene.moving.filter((one) => typeof one === 'number').length;
+    moving = scene.moving.map((one) => (typeof one === 'number' ? moving[one]! : one));
+    rings = scene.rings.map((one) => (typeof one === 'number' ? rings[one]! : one));
+    const { sprites: travellers, nodes } = show.picture();
+    expect(moving.map(({ endMicros }) => endMicros)).toEqual(travellers.map(({ endMicros }) => endMicros));
+    expect(rings).toEqual(nodes.flatMap(({ gauges }) => gauges));
+    for (const { look } of moving) expect(looks).toContain(look);
+    for (const { way } of moving) expect(paths).toContain(way);
+    for (const { colour } of rings) expect(styles).toContain(colour);
+  }
+  expect(looks.size).toBeGreaterThan(10);
+  expect(reusedCount).toBeGreaterThan(10);
+  canvas.drawAnew();
+  expect(
+    take('forgotten')
+      .flatMap(({ ids }) => ids)
+      .sort(),
+  ).toEqual([...looks].sort());
+  expect(take('style').length).toBeGreaterThan(5);
+  // The renderer may have been replaced, so the paths are sent again.
+  const sentPathIds = take('way').map(({ id }) => id);
+  const needed = take('scene')[0]!.scene.moving.map((one) => (one as EncodedSprite).way);
+  expect(needed.length).toBeGreaterThan(0);
+  expect(sentPathIds).toEqual(expect.arrayContaining(needed));
+});
+
+it('sends only the shapes that changed, and nothing if none did', () => {
+  const { at, take, canvas, show } = createRecordingCanvas();
+  let groups: readonly Mark[] = [];
+  let [deltaLength, fullLength] = [0, 0];
+  for (let ms = 0; ms < 10_000; ms += 50) {
+    at(ms);
+    canvas.paintFigures('all');
+    for (const { changes } of take('figures')) {
+      groups = applyMarkDeltas(groups, structuredClone(changes));
+      deltaLength += JSON.stringify(changes).length;
+      fullLength += JSON.stringify(groups).length;
+    }
+    const { furniture, nodes } = show.picture();
+    expect(groups.map(({ marks }) => marks)).toEqual([...furniture, ...nodes].map(({ marks }) => marks));
+    canvas.paintFigures('all');
+    expect(take('figures')).toEqual([]);
+  }
+  expect(deltaLength).toBeLessThan(fullLength / 4);
+});
+
+it('falls back to the main thread if the worker fails to start, and asks for a full resend', async () => {
+  const posted: unknown[] = [];
+  const workers: EventTarget[] = [];
+  class FailingWorker extends EventTarget {
+    isOver = false;
+    constructor() {
+      super();
+      workers.push(this);
+    }
+    postMessage(message: unknown) {
+      posted.push(message);
+    }
+    terminate() {
+      this.isOver = true;
+    }
+  }
+  vi.stubGlobal('Worker', FailingWorker);
+  const offscreen = {};
+  Object.assign(HTMLCanvasElement.prototype, { transferControlToOffscreen: () => offscreen });
+  const getContext = vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
+  const host = document.createElement('div');
+  const onAnew = vi.fn();
+  const drawing = startRenderer(host, onAnew, () => {});
+  const first = host.firstElementChild;
+  const cleared = { is: 'forgotten', ids: [1] } as const;
+  drawing.tell(cleared);
+  expect(posted).toEqual([offscreen]);
+  drawing.tell({ is: 'frame', now: NOW });
+  expect(posted).toEqual([offscreen, [cleared, { is: 'frame', now: NOW }]]);
+
+  workers[0]!.dispatchEvent(new Event('error'));
+  expect(workers[0]).toHaveProperty('isOver', true);
+  await vi.waitFor(() => expect(onAnew).toHaveBeenCalledOnce());
+  expect(getContext).toHaveBeenCalledOnce();
+  drawing.tell({ is: 'frame', now: NOW });
+  expect(posted).toHaveLength(2);
+  expect(host.children).toHaveLength(1);
+  expect(host.firstElementChild).not.toBe(first);
+  drawing.end();
+  expect(host.children).toHaveLength(0);
+  delete (HTMLCanvasElement.prototype as Partial<HTMLCanvasElement>).transferControlToOffscreen;
+});

@@ -1,0 +1,56 @@
+import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
+import { startRun } from '../../../src/analysis/run.ts';
+import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
+import type { WorldView } from '../../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { GroundTruth } from './groundTruth.ts';
+
+/**
+ * Steps through a run while maintaining its ground truth. No process reports a lost job, so those entries come from a
+ * recording of the run.
+ */
+export class GroundTruthRun {
+  readonly simulation: Simulation;
+  readonly truth: GroundTruth;
+  private readonly losses: ReturnType<typeof recordRunCached>['entries'];
+  private lost = 0;
+
+  constructor(scenario: Scenario) {
+    const world = getWorld(scenario.world)!;
+    this.losses = recordRunCached(scenario, world).entries.filter(({ kind }) => kind === 'jobLost');
+    let truth: GroundTruth | undefined;
+    const early: Parameters<GroundTruth['add']>[0][] = [];
+    this.simulation = startRun(scenario, world, {
+      onEntry: (entry) => (truth === undefined ? early.push(entry) : truth.add(entry)),
+    });
+    this.truth = new GroundTruth(this.simulation.view as WorldView);
+    truth = this.truth;
+    for (const entry of early) truth.add(entry);
+  }
+
+  /** Executes all events up to this time. */
+  runUntil(ms: number): GroundTruth {
+    this.simulation.runUntil(msToMicros(ms));
+    return this.look();
+  }
+
+  /** Executes one event. Returns false if none is left by `untilMs`. */
+  step(untilMs: number): boolean {
+    const next = this.simulation.nextAtMicros();
+    if (next === undefined || next > msToMicros(untilMs)) return false;
+    this.simulation.step();
+    this.look();
+    return true;
+  }
+
+  private look(): GroundTruth {
+    const { truth, simulation, losses } = this;
+    truth.nowMs = microsToMs(simulation.nowMicros);
+    // Compare by id, not time: the entry that causes a loss may still be pending at the same instant.
+    const lastId = truth.entries.findLast(({ kind }) => kind !== 'jobLost')?.id ?? 0;
+    while (this.lost < losses.length && losses[this.lost]!.causeId <= lastId) truth.add(losses[this.lost++]!);
+    return truth;
+  }
+}

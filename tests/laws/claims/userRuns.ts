@@ -1,0 +1,18 @@
+import type fc from 'fast-check';
+import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { arbitraryUserStory, playUserStory } from '../../support/userStories.ts';
+
+/** Runs are cut to this much playback (wall-clock) time. */
+const MAX_PLAYBACK_MS = 40_000;
+
+/** A world's library scenarios with random user actions added. */
+export function arbitraryUserRun(world: World): fc.Arbitrary<Scenario> {
+  const presets = catalogue.presets
+    .filter((preset) => preset.world === world.id && preset.compare === undefined)
+    .map((preset) => {
+      const untilMs = Math.round(Math.min(preset.untilMs, (preset.opensAtMs ?? 0) + MAX_PLAYBACK_MS * preset.speed));
+      return { ...preset, untilMs, script: preset.script.filter(({ atMs }) => atMs <= untilMs) };
+    });
+  return arbitraryUserStory(presets).map((story) => playUserStory(story, world));
+}

@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest';
+import { createComparison } from '../../src/playback/comparison.ts';
+import {
+  FOLLOWER_LAG_MS,
+  followPresenter,
+  MAX_EXTRAPOLATION_MS,
+  type PlaybackAnchor,
+  PresenterClock,
+} from '../../src/playback/followPresenter.ts';
+import { createSession, type Session } from '../../src/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+
+const playing = (atMs: number, speed = 1): PlaybackAnchor => ({ viewMicros: atMs * 1000 * speed, atMs, speed });
+
+describe('a participant’s estimate of the presenter’s clock', () => {
+  test('is never ahead of the presenter, and stays monotonic despite jitter', () => {
+    const clock = new PresenterClock();
+    const delays = [30, 400, 90, 31, 250, 480, 35];
+    const updates = delays.map((delay, at) => ({ anchor: playing(at * 500), heardMs: at * 500 + delay }));
+    let last = 0;
+    for (let nowMs = 30; nowMs < 3500; nowMs += 10) {
+      for (const { anchor, heardMs } of updates)
+        if (heardMs > nowMs - 10 && heardMs <= nowMs) clock.update(anchor, nowMs);
+      const view = clock.at(nowMs)!;
+      expect(view).toBeLessThanOrEqual(nowMs * 1000);
+      expect(view).toBeGreaterThanOrEqual(last);
+      last = view;
+    }
+    expect(last).toBeGreaterThan(3_000_000);
+  });
+
+  test('extrapolates briefly without updates, then waits', () => {
+    const clock = new PresenterClock();
+    clock.update(playing(1000), 1000);
+    expect(clock.at(1000 + FOLLOWER_LAG_MS + 500)).toBe(1_500_000);
+    expect(clock.at(60_000)).toBe((1000 + MAX_EXTRAPOLATION_MS) * 1000);
+  });
+
+  test('treats a burst of anchors like the last one', () => {
+    const clock = new PresenterClock();
+    clock.update(playing(0), 20);
+    // Twenty anchors were buffered during a network outage.
+    for (let at = 500; at <= 10_000; at += 500) clock.update(playing(at), 10_020);
+    expect(clock.at(10_020 + FOLLOWER_LAG_MS)).toBe(10_000_000);
+  });
+
+  test('matches a paused presenter exactly, even after a rewind, and resumes from there', () => {
+    const clock = new PresenterClock();
+    clock.update(playing(5000), 5000);
+    clock.at(5400);
+    clock.update({ viewMicros: 4_900_001, atMs: 5500, speed: 0, event: 7 }, 5510);
+    expect([clock.at(9000), clock.event, clock.isMoving]).toEqual([4_900_001, 7, false]);
+    clock.update({ viewMicros: 4_900_001, atMs: 9000, speed: 2 }, 9010);
+    expect(clock.at(9010)).toBe(4_900_001);
+  });
+
+  test('follows a new presenter whose clock differs by hours', () => {
+    const clock = new PresenterClock();
+    clock.update(playing(10_000_000), 500);
+    clock.update({ viewMicros: 3_000_000, atMs: 1000, speed: 1 }, 1500);
+    expect(clock.at(1500 + FOLLOWER_LAG_MS + 100)).toBe(3_100_000);
+  });
+});
+
+describe('a session that follows the presenter', () => {
+  const createTokenSession = () =>
+    createSession({ world: tokenWorld, scenario: tokenScenario({ untilMs: 5_000 }), now: () => 0, hash: true });
+
+  /** The event count and digest of a session's run at its current event. */
+  const getDigest = (session: Session) => {
+    const { eventCount } = session.getState().frame;
+    return `${eventCount} ${session.history().atEvent(eventCount).hash()}`;
+  };
+
+  function setUp() {
+    const wall = createTokenSession();
+    const phone = createTokenSession();
+    let nowMs = 0;
+    const follower = followPresenter(phone, createComparison(phone, { now: () => 0 }), () => nowMs);
+    const sendUpdate = () => {
+      const { viewMicros, playing, speed } = wall.getState();
+      const event = wall.eventInView();
+      follower.update(wall.present(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
+    };
+    /** Advances both sessions. The participant gets only one in `every` anchors. */
+    const pass = (ms: number, every: number) => {
+      for (let frame = 0; frame * 16 < ms; frame++) {
+        nowMs += 16;
+        wall.getState().advance(16);
+        if (frame % every === 0) sendUpdate();
+        follower.playable.getState().advance(16);
+      }
+    };
+    const expectSame = () => {
+      sendUpdate();
+      expect(phone.getState().viewMicros).toBe(wall.getState().viewMicros);
+      expect(getDigest(phone)).toBe(getDigest(wall));
+    };
+    return { wall: () => wall.getState(), phone: () => phone.getState(), pass, expectSame, follower };
+  }
+
+  test.each([1, 7, 500])(
+    'matches the presenter’s digest after any action, with one in %s updates delivered',
+    (every) => {
+      const { wall, pass, expectSame } = setUp();
+      wall().play();
+      pass(900, every);
+      wall().pause();
+      expectSame();
+      for (let step = 0; step < 5; step++) {
+        wall().stepEvent(1);
+        expectSame();
+      }
+      wall().stepEvent(-1);
+      expectSame();
+      wall().seek(300_000);
+      expectSame();
+      wall().perform({ do: 'crash', target: 'node-1' });
+      wall().play();
+      pass(600, every);
+      // The participant may already have simulated past this action.
+      wall().perform({ do: 'restart', target: 'node-1' });
+      pass(300, every);
+      wall().pause();
+      expectSame();
+      wall().undo();
+      expectSame();
+      wall().setSeed(99);
+      wall().seek(700_000);
+      expectSame();
+    },
+  );
+
+  test('is driven only by the presenter’s clock, and never pauses for an absence', () => {
+    const { wall, phone, pass, follower } = setUp();
+    wall().play();
+    pass(500, 4);
+    follower.playable.getState().pause();
+    follower.playable.setState({ notice: 'Paused while you were away.', playing: false });
+    expect(phone()).toMatchObject({ playing: true, notice: undefined });
+    expect(phone().viewMicros).toBeGreaterThan(0);
+    expect(phone().viewMicros).toBeLessThanOrEqual(wall().viewMicros);
+  });
+});

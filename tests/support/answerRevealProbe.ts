@@ -1,0 +1,41 @@
+import type { Mark, SessionState } from '../../src/playback/types.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { isAnswerRevealed } from '../../src/state/runProgress.ts';
+import type { CheckedRun, RunProbe } from './checkedRun.ts';
+
+/** How many times the run is sampled. */
+const SAMPLE_COUNT = 40;
+
+/**
+ * Finds when a run of `scenario` first reveals the answer to the question of `asked`. Pass `looks` to the run to sample
+ * it.
+ */
+export class AnswerRevealProbe {
+  /** Undefined until the answer is revealed. */
+  atMs: number | undefined;
+  readonly looks: readonly RunProbe[];
+
+  constructor(run: CheckedRun, scenario: Scenario, asked = scenario) {
+    const { script, opensAtMs = 0, untilMs } = scenario;
+    const marks = script.map(
+      ({ atMs, ...command }, index): Mark => ({
+        ...{ index, command, atMicros: msToMicros(atMs) },
+        ...{ own: false, missed: false },
+      }),
+    );
+    const promise = asked.shownWhen?.promise;
+    this.looks = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): RunProbe => {
+      const atMs = opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT;
+      const look = () => {
+        if (this.atMs !== undefined) return;
+        const atMicros = run.simulation.nowMicros;
+        const promises = promise === undefined ? [] : [{ id: promise, verdict: run.verdict(promise) }];
+        const frame = { atMicros, figures: run.figures(), promises } as unknown as SessionState['frame'];
+        const state = { frame, marks, viewMicros: atMicros, untilMicros: msToMicros(untilMs) };
+        if (isAnswerRevealed(asked, state)) this.atMs = atMs;
+      };
+      return [atMs, look];
+    });
+  }
+}

@@ -1,0 +1,79 @@
+import type { Server } from 'node:http';
+import type { BrowserContextOptions, Page } from 'playwright';
+import { expect, inject } from 'vitest';
+import { deriveNotesKey } from '../../src/cli/live/guards.ts';
+import type { LiveServerOptions } from '../../src/cli/live/server.ts';
+import { CHUNK_LOAD_ERROR, LAPTOP, newDevice, PHONE, test } from './journey.ts';
+import { killLiveServer, SECRET, startTestLiveServer } from './liveServer.ts';
+
+/** A live session on the built page. The presenter and each participant get their own browser context. */
+export type LiveSessionFixture = {
+  readonly openWall: (options?: BrowserContextOptions) => Promise<Page>;
+  readonly openPhone: (options?: BrowserContextOptions) => Promise<Page>;
+  /** Opens the presenter's notes, as on their own phone. */
+  readonly openNotes: (options?: BrowserContextOptions) => Promise<Page>;
+  /** Opens a URL in a new browser context. A path is relative to the server. */
+  readonly open: (url: string, options?: BrowserContextOptions) => Promise<Page>;
+  readonly port: number;
+  /** Stops the server, which loses its state. `startServer` restarts it on the same port. */
+  readonly killServer: () => Promise<void>;
+  readonly startServer: () => Promise<void>;
+};
+
+/** Identifies the run on a page, with its event count and hash. Undefined during playback. */
+export const getRunFingerprint = (page: Page): Promise<string | undefined> =>
+  page.evaluate(() => document.documentElement.dataset.run);
+
+/** Waits until every participant is at the presenter's position, with the same hash. */
+export async function expectSameRun(presenter: Page, participants: readonly Page[]): Promise<void> {
+  await expect.poll(() => getRunFingerprint(presenter)).toBeDefined();
+  const run = await getRunFingerprint(presenter);
+  for (const participant of participants) await expect.poll(() => getRunFingerprint(participant)).toBe(run);
+}
+
+export const liveTest = test
+  /** Overrides for the server's options. */
+  .extend('served', (): Partial<LiveServerOptions> => ({}))
+  .extend('room', async ({ browser, served }, { onCleanup }): Promise<LiveSessionFixture> => {
+    const options = { page: inject('pageFolder'), ...served };
+    let { server, port }: { server: Server | undefined; port: number } = await startTestLiveServer(options);
+    const pages: Page[] = [];
+    const faults: string[] = [];
+    let wasKilled = false;
+    onCleanup(async () => {
+      await Promise.all(pages.map((page) => page.context().close()));
+      if (server) await killLiveServer(server);
+      expect(faults, faults.join('\n')).toEqual([]);
+    });
+    const open = async (url: string, contextOptions: BrowserContextOptions = PHONE) => {
+      const context = await newDevice(browser, contextOptions);
+      const opened = await context.newPage();
+      pages.push(opened);
+      opened.on('pageerror', (error) => faults.push(error.stack || error.message));
+      opened.on('console', (message) => {
+        // Expected when the server or the presenter is offline, or another presenter has taken over.
+        const isExpected = /^Failed to load resource: (net::|.* (409|503) )/.test(message.text());
+        // Killing the server fails the chunks that were loading, and React logs each caught error.
+        const isChunkError = wasKilled && CHUNK_LOAD_ERROR.test(message.text());
+        const isFault = message.type() === 'error' && !isExpected && !isChunkError;
+        if (isFault) faults.push(message.text());
+      });
+      await opened.goto(new URL(url, `http://127.0.0.1:${port}`).href);
+      return opened;
+    };
+    return {
+      open,
+      port,
+      openWall: (contextOptions = LAPTOP) => open(`#lead=${SECRET}`, contextOptions),
+      openPhone: (contextOptions) => open('', contextOptions),
+      openNotes: (contextOptions) => open(`#notes=${deriveNotesKey(SECRET)}`, contextOptions),
+      async killServer() {
+        wasKilled = true;
+        await killLiveServer(server!);
+        server = undefined;
+      },
+      async startServer() {
+        ({ server } = await startTestLiveServer(options, port));
+      },
+    };
+  });

@@ -18,7 +18,7 @@ export default function EmbedApp() {
   }, []);
   return (
     <main className={styles.main}>
-      <Playground query={query} Inside={EmbedLayout} />
+      <Playground query={query} Layout={EmbedLayout} />
     </main>
   );
 }

@@ -9,9 +9,12 @@ export type Clip = {
   readonly height: number;
   readonly fromMicros: number;
   readonly toMicros: number;
+  /** The static background, drawn under every keyframe. */
   readonly ground: readonly MarkId[];
+  /** The keyframes, in time order. */
   readonly shots: readonly Keyframe[];
   readonly gauges: readonly ClipGauge[];
+  /** The sprites that move between processes. */
   readonly travellers: readonly ClipSprite[];
 };
 

@@ -18,7 +18,8 @@ const stem = (word: string): string => (word.length < 5 ? word : word.replace(/(
 function createWordMatcher(text: string): (word: string) => boolean {
   const words = tokenize(text);
   const joined = words.join('');
-  return (word) => words.some((own) => own.startsWith(stem(word))) || (word.length > 5 && joined.includes(word));
+  return (word) =>
+    words.some((candidate) => candidate.startsWith(stem(word))) || (word.length > 5 && joined.includes(word));
 }
 
 const getSearchText = ({ question, scenarios, words }: ScenarioIndexEntry): string =>
@@ -29,9 +30,9 @@ const getSearchText = ({ question, scenarios, words }: ScenarioIndexEntry): stri
  * prefix of it, and otherwise 0.
  */
 function scoreSynonym(name: string, words: readonly string[]): number {
-  const own = tokenize(name);
-  const isWhole = own.every((word) => words.some((typed) => stem(typed) === stem(word)));
-  return isWhole || words.every(createWordMatcher(name)) ? Math.min(own.length, words.length) : 0;
+  const nameWords = tokenize(name);
+  const isWhole = nameWords.every((word) => words.some((typed) => stem(typed) === stem(word)));
+  return isWhole || words.every(createWordMatcher(name)) ? Math.min(nameWords.length, words.length) : 0;
 }
 
 /** Returns the entries that best match the query, with matches by synonym first. */

@@ -11,7 +11,7 @@ type StorageState = {
 /** Updated on every write from this tab, which the `storage` event does not report. */
 const useStorageStore = create<StorageState>(() => ({ unsaved: new Map() }));
 
-/** By key, so that unchanged text yields the identical value. */
+/** Parsed JSON by storage key, so that unchanged text yields the same object reference. */
 const parseCache = new Map<string, { readonly text: string; readonly value: unknown }>();
 
 function readValue(key: string): unknown {

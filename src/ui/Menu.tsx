@@ -50,7 +50,7 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   const isDocked = useIsPhone() && sides === undefined;
-  const restoreFocus = useFloating(list, anchor, isDocked ? 'at the thumb' : (sides ?? CONTEXT_MENU_SIDES), onClose);
+  const restoreFocus = useFloating(list, anchor, isDocked ? 'docked' : (sides ?? CONTEXT_MENU_SIDES), onClose);
   const typeahead = useRef({ text: '', at: 0 });
 
   useEffect(() => {
@@ -93,7 +93,7 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   return (
     <div
       ref={list}
-      className={cx(styles.menu, isDocked && styles.atThumb)}
+      className={cx(styles.menu, isDocked && styles.docked)}
       popover={topLayer}
       role="menu"
       aria-label={label}

@@ -7,6 +7,7 @@ import hidden from './VisuallyHidden.module.css';
 type SelectOption<Value extends string> = {
   readonly value: Value;
   readonly label: string;
+  /** A one-sentence description of the option. */
   readonly sentence?: string;
   /** The label of the option's `<optgroup>`. */
   readonly group?: string;

@@ -8,19 +8,19 @@ const MAX_DELAY_MS = 10_000;
  * cancel function.
  */
 export function retryWithBackoff<T>(load: () => Promise<T>, onLoaded: (loaded: T) => void): () => void {
-  let isStopped = false;
+  let isCancelled = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const attempt = (waitMs: number) =>
+  const attempt = (retryDelayMs: number) =>
     load().then(
-      (loaded) => isStopped || onLoaded(loaded),
+      (loaded) => isCancelled || onLoaded(loaded),
       (error) => {
-        if (isStopped || error instanceof NewVersionError) return;
-        timer = setTimeout(attempt, waitMs, Math.min(MAX_DELAY_MS, 2 * waitMs));
+        if (isCancelled || error instanceof NewVersionError) return;
+        timer = setTimeout(attempt, retryDelayMs, Math.min(MAX_DELAY_MS, 2 * retryDelayMs));
       },
     );
   attempt(INITIAL_DELAY_MS);
   return () => {
-    isStopped = true;
+    isCancelled = true;
     clearTimeout(timer);
   };
 }

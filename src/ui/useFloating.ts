@@ -24,7 +24,7 @@ export const topLayer =
 export function useFloating(
   floating: RefObject<HTMLElement | null>,
   anchor: Anchor,
-  order: readonly Side[] | 'at the thumb',
+  placement: readonly Side[] | 'docked',
   onClose: () => void,
 ): () => void {
   const opener = useRef<Element | null>(null);
@@ -43,9 +43,9 @@ export function useFloating(
     const size = { width: element.offsetWidth, height: element.offsetHeight };
     const anchorRect = getAnchorRect(anchor);
     const { left, top, maxHeight } =
-      order === 'at the thumb'
+      placement === 'docked'
         ? placeDocked(anchorRect, size, viewport)
-        : placeBeside(anchorRect, size, viewport, order);
+        : placeBeside(anchorRect, size, viewport, placement);
     // Set directly: with state, React would render the contents twice before they appear.
     Object.assign(element.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });
   });

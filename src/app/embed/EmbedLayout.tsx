@@ -61,7 +61,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   // Load the caption chunk only when there is something to show.
   const needsCaption =
     useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
-  const [show, setShow] = useState<Pick<SceneController, 'quietPlace'>>();
+  const [sceneController, setSceneController] = useState<Pick<SceneController, 'quietPlace'>>();
 
   useEffect(() => {
     const player = createPlayer(comparison.playable);
@@ -90,7 +90,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
         <div className={cx(styles.stage, second && styles.sides)}>
           <PanelBoundary name="the stage">
             {second === undefined ? (
-              <StageComponent insets={insets} onShow={setShow} />
+              <StageComponent insets={insets} onShow={setSceneController} />
             ) : (
               <Sides second={second} isPhone={isSmall} chosen={selectedSide} onChoose={setSelectedSide} />
             )}
@@ -99,11 +99,11 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
             <div className={styles.caption}>
               {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
             </div>
-            {whyQuery && <Why asked={whyQuery} show={show} isSheet={isSmall} onOpen={onOpen} />}
+            {whyQuery && <Why asked={whyQuery} sceneController={sceneController} isSheet={isSmall} onOpen={onOpen} />}
           </div>
         </div>
         <div className={cx(styles.actions, isSmall && styles.small)}>
-          <ActionRow isOnStage={!isSmall} show={show} />
+          <ActionRow isOnStage={!isSmall} sceneController={sceneController} />
         </div>
         <div className={styles.transport}>
           <PanelBoundary name="the transport">

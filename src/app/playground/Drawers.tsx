@@ -24,11 +24,11 @@ export type DrawersProps = {
   readonly onOpen: (opened: OpenDrawer | undefined) => void;
   readonly lesson: ReactNode;
   /** Receives the portal target for the question on phones: a slot in the collapsed sheet's row. */
-  readonly onLine: (line: HTMLElement | null) => void;
+  readonly chipSlotRef: (line: HTMLElement | null) => void;
 };
 
 /** A rail of buttons that opens one drawer at a time. On a phone, rail and drawer form a draggable bottom sheet. */
-export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProps) {
+export function Drawers({ isPhone, opened, onOpen, lesson, chipSlotRef }: DrawersProps) {
   const world = useSession((state) => state.world);
   const isBroken = useSession((state) => state.frontier.promises.some(({ verdict }) => verdict.kind === 'broken'));
   const sheet = useRef<HTMLDivElement>(null);
@@ -62,7 +62,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
       <nav ref={rail} className={styles.rail} aria-label="Drawers">
         {isPhone && (
           <>
-            {!current && <div ref={onLine} className={styles.line} />}
+            {!current && <div ref={chipSlotRef} className={styles.line} />}
             <button
               ref={more}
               type="button"
@@ -119,7 +119,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             entry?.focus();
           }}
         >
-          {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
+          {current.id === 'lesson' ? lesson : <Panels drawer={current} requestedPanelId={opened?.panel} />}
         </aside>
       )}
     </div>
@@ -127,14 +127,22 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
 }
 
 /** The requested panel goes first, so that panels that load later can't push it out of view. */
-function Panels({ drawer, asked }: { readonly drawer: Drawer; readonly asked: string | undefined }) {
+function Panels({
+  drawer,
+  requestedPanelId,
+}: {
+  readonly drawer: Drawer;
+  readonly requestedPanelId: string | undefined;
+}) {
   const requestedPanel = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (asked !== undefined) requestedPanel.current?.scrollIntoView?.({ block: 'start' });
-  }, [asked]);
-  const panels = drawer.panels.toSorted((a, b) => Number(b.id === asked) - Number(a.id === asked));
+    if (requestedPanelId !== undefined) requestedPanel.current?.scrollIntoView?.({ block: 'start' });
+  }, [requestedPanelId]);
+  const panels = drawer.panels.toSorted(
+    (a, b) => Number(b.id === requestedPanelId) - Number(a.id === requestedPanelId),
+  );
   return panels.map(({ id, label, Panel }) => (
-    <div key={id} ref={id === asked ? requestedPanel : undefined}>
+    <div key={id} ref={id === requestedPanelId ? requestedPanel : undefined}>
       <PanelBoundary name={`the panel “${label}”`}>
         <Panel />
       </PanelBoundary>

@@ -45,7 +45,7 @@ export type PlaygroundProps = {
   /** The site's navigation menu. */
   readonly siteMenu?: ReactNode;
   /** The layout component. Defaults to `PlaygroundLayout`. */
-  readonly Inside?: ComponentType<PlaygroundLayoutProps>;
+  readonly Layout?: ComponentType<PlaygroundLayoutProps>;
 };
 
 /** Opens the scenario in the URL, with its lesson if the URL names one. */
@@ -65,7 +65,7 @@ export default function Playground(props: PlaygroundProps) {
 function PlaygroundContent({
   query,
   siteMenu,
-  Inside = PlaygroundLayout,
+  Layout = PlaygroundLayout,
   session,
 }: PlaygroundProps & {
   /** The session outlives the error boundary, so it survives a run that fails to start. */
@@ -180,7 +180,7 @@ function PlaygroundContent({
   if (activeSession === undefined) return null;
   return (
     <SessionContext value={activeSession}>
-      <Inside session={activeSession} link={opened.value} lesson={lesson} siteMenu={siteMenu} place={urlContext} />
+      <Layout session={activeSession} link={opened.value} lesson={lesson} siteMenu={siteMenu} urlContext={urlContext} />
     </SessionContext>
   );
 }

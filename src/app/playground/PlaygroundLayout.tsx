@@ -58,7 +58,7 @@ export type PlaygroundLayoutProps = {
   readonly lesson: OpenLesson | undefined;
   readonly siteMenu: ReactNode;
   /** The browser history entry that the current run belongs to. */
-  readonly place: RefObject<UrlContext>;
+  readonly urlContext: RefObject<UrlContext>;
 };
 
 /**
@@ -67,7 +67,7 @@ export type PlaygroundLayoutProps = {
  * The mode components are children of the layout, not wrappers around it. So the stage, its overlay, the bar and the drawers stay
  * mounted, and keep their state and focus, when the mode changes.
  */
-export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: PlaygroundLayoutProps) {
+export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }: PlaygroundLayoutProps) {
   const root = useRef<HTMLDivElement>(null);
   const shareDialog = useRef<ShareDialogHandle>(null);
   const isPhone = useIsPhone();
@@ -93,12 +93,12 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
   usePlayback(session);
   // Sync the URL and the drafts. The presenter's run is not a participant's draft.
   useEffect(() => {
-    if (hasPainted && !isFollowing) return startUrlSync(session, () => place.current);
-  }, [hasPainted, isFollowing, session, place]);
+    if (hasPainted && !isFollowing) return startUrlSync(session, () => urlContext.current);
+  }, [hasPainted, isFollowing, session, urlContext]);
 
   const { focusNext, toggleDrawerFocus } = useFocusManagement(root);
   const commands = useCommands({ session, mode, root, shareDialog, nextView: view.selectNext, toggleDrawerFocus });
-  const { openScenario, openPaused, goToStage } = useNavigation(session, link, lesson, place);
+  const { openScenario, openPaused, goToStage } = useNavigation(session, link, lesson, urlContext);
   const openFromDrawer = useCallback(
     (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) => {
       openScenario(scenario, viewMicros, stageView);
@@ -126,7 +126,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
             onShare={commands.share}
             onFullscreen={commands.toggleFullscreen}
             view={view.canSwitch ? view.current : undefined}
-            onView={view.select}
+            onViewChange={view.select}
           />
         )}
 
@@ -137,19 +137,19 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
             secondSession={secondSession}
             selectedSide={selectedSide}
             onSelectSide={setSelectedSide}
-            onPicture={setPicture}
+            onSceneController={setPicture}
           />
           {hasPainted && isGame && <GameMode {...gameProps} />}
           {hasPainted && !isGame && (
             <OnStage
               isPhone={isPhone}
               link={link}
-              show={picture}
-              line={questionSlot}
+              sceneController={picture}
+              chipSlot={questionSlot}
               onOpen={openScenario}
               hasPicture={view.current === 'picture'}
               isBuilding={openLesson?.stage === 'implement'}
-              isLater={introducesRunLater(openLesson) && isSameScenario(openedScenario, link.scenario)}
+              startsCollapsed={introducesRunLater(openLesson) && isSameScenario(openedScenario, link.scenario)}
             />
           )}
           {isGameDismissed && <BackToGameButton onClick={resume} />}
@@ -174,7 +174,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: Pla
                     isPhone={isPhone}
                     opened={drawer}
                     onOpen={setOpenDrawer}
-                    onLine={setQuestionSlot}
+                    chipSlotRef={setQuestionSlot}
                     lesson={
                       <LessonColumn open={lesson} onOpen={openFromDrawer} onCard={openPaused} onStage={goToStage} />
                     }

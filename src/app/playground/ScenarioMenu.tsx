@@ -19,7 +19,7 @@ import { areSingleKeysEnabled, setSingleKeysEnabled } from './useKeyboardShortcu
 export type ScenarioMenuProps = {
   readonly menu: Omit<MenuProps, 'items'>;
   readonly onOpen: (scenario: Scenario) => void;
-  readonly onAsk: () => void;
+  readonly onEditQuestion: () => void;
 };
 
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
@@ -30,7 +30,7 @@ function getCurrentRunUrl(session: Session, live: LiveHost): string {
 }
 
 /** Lists the world's other scenarios, paired ones first, and rarely used commands. */
-export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
+export function ScenarioMenu({ menu, onOpen, onEditQuestion }: ScenarioMenuProps) {
   const session = useSessionStore();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
@@ -59,7 +59,7 @@ export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
             sentence: 'At the moment in view.',
             onSelect: () => openRemarkEditor(session),
           },
-          { id: 'ask', label: 'Title and question …', onSelect: onAsk },
+          { id: 'ask', label: 'Title and question …', onSelect: onEditQuestion },
           'line' as const,
         ]
       : []),

@@ -53,11 +53,18 @@ type StageContentProps = {
   readonly secondSession: Session | undefined;
   readonly selectedSide: SideName;
   readonly onSelectSide: (side: SideName) => void;
-  readonly onPicture: (picture: Pick<SceneController, 'quietPlace'> | undefined) => void;
+  readonly onSceneController: (picture: Pick<SceneController, 'quietPlace'> | undefined) => void;
 };
 
 /** The run in its current view, or both runs of a comparison. */
-export function StageContent({ mode, view, secondSession, selectedSide, onSelectSide, onPicture }: StageContentProps) {
+export function StageContent({
+  mode,
+  view,
+  secondSession,
+  selectedSide,
+  onSelectSide,
+  onSceneController,
+}: StageContentProps) {
   const isPhone = useIsPhone();
   const unit = useFontScale();
   const isGame = mode === 'game';
@@ -71,7 +78,7 @@ export function StageContent({ mode, view, secondSession, selectedSide, onSelect
   return (
     <PanelBoundary name="the stage">
       <CanSwitchViewContext value={view.canSwitch}>
-        <View insets={insets} onShow={onPicture} canSeek={mode !== 'following' && mode !== 'onCall'} />
+        <View insets={insets} onShow={onSceneController} canSeek={mode !== 'following' && mode !== 'onCall'} />
       </CanSwitchViewContext>
     </PanelBoundary>
   );

@@ -23,11 +23,11 @@ export type TopBarProps = {
   readonly onFullscreen: () => void;
   /** Undefined if the view can't be switched. */
   readonly view: StageView | undefined;
-  readonly onView: (view: StageView) => void;
+  readonly onViewChange: (view: StageView) => void;
 };
 
 /** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. It never wraps. */
-export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: TopBarProps) {
+export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onViewChange, ...menu }: TopBarProps) {
   const live = useLiveSession();
   return (
     <header className={styles.bar}>
@@ -41,12 +41,12 @@ export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view,
         {live && <live.Badge />}
         {menu.isPhone ? (
           <>
-            {view && <ViewSwitch isPhone view={view} onView={onView} />}
+            {view && <ViewSwitch isPhone view={view} onViewChange={onViewChange} />}
             <IconButton label="Share" icon={<ShareIcon size={20} />} onClick={onShare} />
           </>
         ) : (
           <>
-            {view && <ViewSwitch view={view} onView={onView} />}
+            {view && <ViewSwitch view={view} onViewChange={onViewChange} />}
             <Button icon={<ShareIcon />} aria-keyshortcuts="S" title="Share (S)" onClick={onShare}>
               Share
             </Button>
@@ -96,7 +96,7 @@ function ScenarioName({ isPhone, onOpen }: Pick<TopBarProps, 'isPhone' | 'onOpen
         label={isChanged ? `${scenario.title} (changed)` : scenario.title}
         hideLabel={isPhone}
         icon={isPhone && <MoreIcon size={20} />}
-        menu={(menu) => <ScenarioMenu {...{ menu, onOpen }} onAsk={() => setAsking(true)} />}
+        menu={(menu) => <ScenarioMenu {...{ menu, onOpen }} onEditQuestion={() => setAsking(true)} />}
       />
       {isAsking && <QuestionDialog onClose={() => setAsking(false)} />}
     </h1>

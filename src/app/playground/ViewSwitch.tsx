@@ -5,6 +5,7 @@ import styles from './TopBar.module.css';
 
 type ViewOption = {
   readonly label: string;
+  /** A one-sentence description of the view. */
   readonly sentence: string;
   readonly Icon: ComponentType<{ readonly size?: number }>;
 };
@@ -20,17 +21,17 @@ const LABEL = 'The stage shows';
 export type ViewSwitchProps = {
   readonly isPhone?: boolean;
   readonly view: StageView;
-  readonly onView: (view: StageView) => void;
+  readonly onViewChange: (view: StageView) => void;
 };
 
 /** Switches between the stage's views. A phone's bar has room for one button, which names the current view and opens a menu. */
-export function ViewSwitch({ isPhone = false, view, onView }: ViewSwitchProps) {
+export function ViewSwitch({ isPhone = false, view, onViewChange }: ViewSwitchProps) {
   if (!isPhone) {
     const options = STAGE_VIEWS.map((value) => ({ value, label: OPTIONS[value].label }));
     return (
       // biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: only observes clicks on the radio buttons
       <div onClick={releasePointerFocus}>
-        <Segmented label={LABEL} hideLabel value={view} options={options} onChange={onView} />
+        <Segmented label={LABEL} hideLabel value={view} options={options} onChange={onViewChange} />
       </div>
     );
   }
@@ -38,7 +39,7 @@ export function ViewSwitch({ isPhone = false, view, onView }: ViewSwitchProps) {
     const { label, sentence, Icon } = OPTIONS[id];
     const onSelect = () => {
       releasePointerFocus();
-      onView(id);
+      onViewChange(id);
     };
     return { id, label, sentence, icon: <Icon />, checked: id === view, onSelect };
   });

@@ -9,7 +9,9 @@ import type { Session } from '../../playback/session.ts';
 /** The playground's keyboard commands other than the transport's. */
 export type KeyboardCommands = {
   readonly share: () => void;
+  /** Shows the QR code. */
   readonly qr: () => void;
+  /** Moves the focus into or out of the drawer. */
   readonly drawer: () => void;
   readonly fullscreen: () => void;
   readonly nextView: () => void;

@@ -154,7 +154,7 @@ it('numbers its answers, and the digit keys choose them', async () => {
 
 it('starts collapsed while the lesson is about something else', async () => {
   const session = createQuestionSession();
-  renderWithSession(session, <Question isLater />);
+  renderWithSession(session, <Question startsCollapsed />);
   expect(heading()).toBeNull();
   await userEvent.click(button('How long? Place your bet'));
   expect(heading()).not.toBeNull();

@@ -33,8 +33,8 @@ type OfKind<Kind extends StageAction['kind']> = Extract<StageAction, { readonly 
  */
 export const ActionRow = memo(function ActionRow({
   isOnStage = false,
-  show,
-}: { readonly isOnStage?: boolean } & Pick<RuleNoteProps, 'show'>) {
+  sceneController,
+}: { readonly isOnStage?: boolean } & Pick<RuleNoteProps, 'sceneController'>) {
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.opened);
@@ -61,7 +61,7 @@ export const ActionRow = memo(function ActionRow({
       {actions.map((action) => (
         <Action key={action.id} action={action} isSmall={!isOnStage} short={short} />
       ))}
-      {isRecorded && <RuleNote {...{ code, show }} />}
+      {isRecorded && <RuleNote {...{ code, sceneController }} />}
       {mayUndo && (
         <IconButton
           kind="quiet"

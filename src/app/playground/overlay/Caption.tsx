@@ -17,14 +17,14 @@ export type CaptionProps = {
   /** The stage shows the picture view. */
   readonly hasPicture?: boolean;
   /** Hides the caption while the remark editor takes its place. */
-  readonly isAway?: boolean;
+  readonly isHidden?: boolean;
 };
 
 /**
  * Shows one sentence at a time at the bottom of the stage: a notice if there is one (an edit in the past, an automatic
  * pause, a link from another engine version), or else the run's narration.
  */
-export function Caption({ link, hasPicture = true, isAway = false }: CaptionProps) {
+export function Caption({ link, hasPicture = true, isHidden = false }: CaptionProps) {
   const session = useSessionStore();
   const isPlaying = useSession((state) => state.playing);
   const hasRunA = useSession((state) => state.runA !== undefined);
@@ -44,7 +44,7 @@ export function Caption({ link, hasPicture = true, isAway = false }: CaptionProp
   const about = notice === undefined ? line?.about : undefined;
   const isCompared = useSession(({ scenario }) => scenario.compare !== undefined);
   const canSwapRuns = hasRunA && (notice !== undefined || !isPlaying);
-  if (isAway) return null;
+  if (isHidden) return null;
   return (
     // Don't announce every caption while the user steps through a paused run.
     <div className={styles.place} role="status" aria-live={notice || isPlaying || line?.isNews ? 'polite' : 'off'}>

@@ -35,7 +35,7 @@ export function Outcome({
   bet,
   hasPicture,
   isFollowing,
-  onReplay: onAgain,
+  onReplay,
   onMount: onHere,
 }: OutcomeProps) {
   useLayoutEffect(() => onHere(), [onHere]);
@@ -65,7 +65,7 @@ export function Outcome({
           <RealOutage preset={preset} />
           {!isFollowing && (
             <>
-              <Button onClick={onAgain}>Watch it again</Button>
+              <Button onClick={onReplay}>Watch it again</Button>
               {history.state?.lesson && <NextCard />}
             </>
           )}

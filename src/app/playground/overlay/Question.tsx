@@ -23,11 +23,11 @@ export type QuestionProps = {
   /** The stage shows the picture view, so the `watch` hint applies. */
   readonly hasPicture?: boolean;
   /** The picture, used to position the card where it covers no process. Not used on a phone. */
-  readonly show?: Pick<SceneController, 'quietPlace'> | undefined;
+  readonly sceneController?: Pick<SceneController, 'quietPlace'> | undefined;
   /** The portal target for the chip on a phone, or null while there is none. */
-  readonly line?: HTMLElement | null | undefined;
+  readonly chipSlot?: HTMLElement | null | undefined;
   /** Start collapsed to a chip, because the user is reading about something else. */
-  readonly isLater?: boolean;
+  readonly startsCollapsed?: boolean;
 };
 
 /**
@@ -55,9 +55,9 @@ function QuestionPrompt({
   scenario,
   isPhone = false,
   hasPicture,
-  show,
-  line,
-  isLater = false,
+  sceneController,
+  chipSlot,
+  startsCollapsed = false,
 }: QuestionProps & { readonly scenario: Scenario }) {
   const session = useSessionStore();
   const live = useLiveSession();
@@ -84,13 +84,15 @@ function QuestionPrompt({
   const [toggle, setToggle] = useState<{ readonly of: Scenario; readonly phase: Phase; readonly isOpen: boolean }>();
   // During playback, keep the picture clear.
   const opensByDefault =
-    phase === 'asking' ? bet === undefined && !isLater : !isPhone && answered?.by === currentScenario && !isPlaying;
+    phase === 'asking'
+      ? bet === undefined && !startsCollapsed
+      : !isPhone && answered?.by === currentScenario && !isPlaying;
   const [isOutcomeMounted, setOutcomeMounted] = useState(false);
   const onOutcomeShown = useCallback(() => setOutcomeMounted(true), []);
-  const [crowdedPicture, setCrowdedPicture] = useState<QuestionProps['show']>();
+  const [crowdedPicture, setCrowdedPicture] = useState<QuestionProps['sceneController']>();
   // In a comparison, the card has its own area below the stages.
   const isBelow = !isPhone && currentScenario.compare !== undefined;
-  const hasSpace = isBelow || show === undefined || crowdedPicture !== show;
+  const hasSpace = isBelow || sceneController === undefined || crowdedPicture !== sceneController;
   const isOpen = toggle?.of === scenario && toggle.phase === phase ? toggle.isOpen : opensByDefault && hasSpace;
   const open = (next: boolean) => setToggle({ of: scenario, phase, isOpen: next });
 
@@ -110,7 +112,11 @@ function QuestionPrompt({
     const chip = (
       <button
         type="button"
-        className={cx(styles.chip, line && styles.inLine, phase === 'asking' && chosen === undefined && styles.open)}
+        className={cx(
+          styles.chip,
+          chipSlot && styles.inLine,
+          phase === 'asking' && chosen === undefined && styles.open,
+        )}
         aria-expanded="false"
         data-next={phase === 'asking' || undefined}
         onClick={() => open(true)}
@@ -133,21 +139,21 @@ function QuestionPrompt({
     return (
       <>
         {liveRegion}
-        {line === undefined ? chip : line && createPortal(chip, line)}
+        {chipSlot === undefined ? chip : chipSlot && createPortal(chip, chipSlot)}
       </>
     );
   }
   // Position the card only once its content has mounted.
-  const placementPicture = phase === 'asking' || isOutcomeMounted ? show : undefined;
+  const placementPicture = phase === 'asking' || isOutcomeMounted ? sceneController : undefined;
   // On a phone, the answer slides up from the chip's row over the controls, leaving the picture visible.
-  const isSheet = line != null && phase === 'answered';
+  const isSheet = chipSlot != null && phase === 'answered';
   const card = (
     <Card
       key={phase}
       question={question}
       place={isSheet ? 'sheet' : isBelow ? 'below' : 'stage'}
       isNext={phase === 'asking'}
-      show={isBelow ? undefined : placementPicture}
+      sceneController={isBelow ? undefined : placementPicture}
       isWaiting={!isPhone && !isBelow && placementPicture === undefined}
       onCrowded={setCrowdedPicture}
       onClose={() => open(false)}
@@ -198,7 +204,7 @@ function QuestionPrompt({
   return (
     <>
       {liveRegion}
-      {isSheet ? createPortal(card, line) : card}
+      {isSheet ? createPortal(card, chipSlot) : card}
     </>
   );
 }
@@ -213,7 +219,7 @@ function Card({
   question,
   place,
   isNext,
-  show,
+  sceneController,
   isWaiting,
   onCrowded,
   onClose,
@@ -224,10 +230,10 @@ function Card({
   readonly place: 'stage' | 'below' | 'sheet';
   /** The run is waiting for an answer, so the card is the next focus target. */
   readonly isNext: boolean;
-  readonly show: QuestionProps['show'];
+  readonly sceneController: QuestionProps['sceneController'];
   /** The card can't be positioned yet. */
   readonly isWaiting: boolean;
-  readonly onCrowded: (show: QuestionProps['show']) => void;
+  readonly onCrowded: (sceneController: QuestionProps['sceneController']) => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
@@ -235,20 +241,20 @@ function Card({
   const card = useRef<HTMLElement>(null);
   // Position the card once per picture.
   useLayoutEffect(() => {
-    if (show === undefined) return;
+    if (sceneController === undefined) return;
     const element = card.current!;
     const sizes = CARD_WIDTHS_REM.map((width) => {
       element.style.cssText = `inset: 0 auto auto 0; width: ${width}rem; max-height: none`;
       return { width: element.offsetWidth, height: element.offsetHeight };
     });
-    const place = show.quietPlace(sizes);
+    const place = sceneController.quietPlace(sizes);
     element.style.cssText = place
       ? `inset: ${place.y}px auto auto ${place.x}px; width: ${place.width}px; min-height: ${place.height}px; max-height: calc(100% - ${place.y}px); --row: 4.5rem`
       : '';
     // If full-height answers would overflow the free area, they share the available height.
     if (place && element.offsetHeight > place.height + 1) element.style.setProperty('--row', '1fr');
-    if (place === undefined) onCrowded(show);
-  }, [show, onCrowded]);
+    if (place === undefined) onCrowded(sceneController);
+  }, [sceneController, onCrowded]);
   useEscape(onClose);
   return (
     <section

@@ -13,13 +13,13 @@ import styles from './RuleNote.module.css';
 export type RuleNoteProps = {
   readonly code: string | undefined;
   /** The picture under the overlay. */
-  readonly show?: OverlayHost | undefined;
+  readonly sceneController?: OverlayHost | undefined;
 };
 
 /** Shows what makes the decisions in a run with a custom rule: participants' votes, or code. */
-export default function RuleNote({ code, show }: RuleNoteProps) {
+export default function RuleNote({ code, sceneController }: RuleNoteProps) {
   const isVoted = useSession(({ scenario }) => scenario.rule?.name === CAST_VOTE.name);
-  return isVoted ? <Votes show={show} /> : <CodeNote code={code} />;
+  return isVoted ? <Votes show={sceneController} /> : <CodeNote code={code} />;
 }
 
 /**

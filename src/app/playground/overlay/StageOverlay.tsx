@@ -22,13 +22,13 @@ export type StageOverlayProps = {
   /** The stage shows the picture view. */
   readonly hasPicture: boolean;
   /** The picture under the overlay, once it has rendered. */
-  readonly show: Pick<SceneController, 'quietPlace'> | undefined;
+  readonly sceneController: Pick<SceneController, 'quietPlace'> | undefined;
   /** The portal target for the question's chip on a phone, or null while there is none. */
-  readonly line: HTMLElement | null;
+  readonly chipSlot: HTMLElement | null;
   /** The user is writing a rule, so the question is hidden. */
   readonly isBuilding: boolean;
   /** The lesson introduces this run later, so the question starts collapsed. */
-  readonly isLater: boolean;
+  readonly startsCollapsed: boolean;
 } & Pick<WhyProps, 'onOpen'>;
 
 /**
@@ -39,10 +39,10 @@ export const OnStage = memo(function StageOverlay({
   isPhone,
   link,
   hasPicture,
-  show,
-  line,
+  sceneController,
+  chipSlot,
   isBuilding,
-  isLater,
+  startsCollapsed,
   onOpen,
 }: StageOverlayProps) {
   const whyQuery = useWhyQuery();
@@ -61,19 +61,19 @@ export const OnStage = memo(function StageOverlay({
             {!isPhone && ' The run will stop here and say your sentence.'}
           </p>
         ) : isPhone ? (
-          !isBuilding && <Question isPhone {...{ hasPicture, line, isLater }} />
+          !isBuilding && <Question isPhone {...{ hasPicture, chipSlot, startsCollapsed }} />
         ) : (
-          canAct && <ActionRow isOnStage show={show} />
+          canAct && <ActionRow isOnStage sceneController={sceneController} />
         )}
         {presenter && <presenter.RecentActions />}
       </div>
       <div className={styles.bottom}>
         {isPaused && !isPhone && !isWriting && hasPicture && <AddRemarkButton />}
-        <Caption link={link} hasPicture={hasPicture} isAway={isWriting} />
+        <Caption link={link} hasPicture={hasPicture} isHidden={isWriting} />
         {isWriting && <RemarkEditor />}
-        {!isPhone && !isBuilding && !isWriting && <Question {...{ hasPicture, show, isLater }} />}
+        {!isPhone && !isBuilding && !isWriting && <Question {...{ hasPicture, sceneController, startsCollapsed }} />}
       </div>
-      {whyQuery && !isPhone && <Why asked={whyQuery} show={show} onOpen={onOpen} />}
+      {whyQuery && !isPhone && <Why asked={whyQuery} sceneController={sceneController} onOpen={onOpen} />}
     </div>
   );
 });

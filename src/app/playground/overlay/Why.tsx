@@ -22,9 +22,10 @@ import { Button, CloseIcon, cx, IconButton, useEscape } from '../../../ui/index.
 import styles from './Why.module.css';
 
 export type WhyProps = {
+  /** The open *Why?* query: its subject, its loading state and its answer. */
   readonly asked: WhyQuery;
   /** The picture, used to position the card where it covers the least. */
-  readonly show?: Pick<SceneController, 'quietPlace'> | undefined;
+  readonly sceneController?: Pick<SceneController, 'quietPlace'> | undefined;
   /** On a phone, the card is a bottom sheet that covers the controls instead of the stage. */
   readonly isSheet?: boolean;
   /** Opens another run in a new history entry, optionally at a given time. */
@@ -35,7 +36,7 @@ export type WhyProps = {
 const CARD_WIDTHS_REM = [27, 24, 21, 18];
 
 /** The answer to *Why?*: up to three sentences whose times are seek links, and what would have helped. */
-export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
+export function Why({ asked, sceneController, isSheet, onOpen }: WhyProps) {
   const { about, answer, isLoading, hasFailed, scenario, side } = asked;
   const mayAnswer = useContext(CanRevealAnswersContext);
   const id = useId();
@@ -44,8 +45,8 @@ export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
   useLayoutEffect(() => {
     const element = card.current!;
     if (hasAnswer) element.focus({ preventScroll: true });
-    if (show !== undefined) positionOverlay(element, show, CARD_WIDTHS_REM);
-  }, [show, hasAnswer]);
+    if (sceneController !== undefined) positionOverlay(element, sceneController, CARD_WIDTHS_REM);
+  }, [sceneController, hasAnswer]);
   useEscape(closeWhy);
   return (
     <section

@@ -72,7 +72,7 @@ export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) 
       </div>
       {tab === 'csharp' && <CSharp exercise={exercise} lines={starter.csharp} />}
       {tab === 'sliders' && <Sliders exercise={exercise}>{sliders}</Sliders>}
-      {tab === 'typescript' && <RuleEditor exercise={exercise} starter={starter} hints={hints} onTried={tried} />}
+      {tab === 'typescript' && <RuleEditor exercise={exercise} starter={starter} hints={hints} gradingRef={tried} />}
     </section>
   );
 }
@@ -103,11 +103,11 @@ function RuleEditor({
   exercise,
   starter,
   hints,
-  onTried,
+  gradingRef,
 }: Pick<CodeExerciseProps, 'exercise' | 'starter'> & {
   readonly hints: readonly Hint[];
   /** Receives the latest grading result. */
-  readonly onTried: RefObject<GradingState | undefined>;
+  readonly gradingRef: RefObject<GradingState | undefined>;
 }) {
   const session = useSessionStore();
   const { onOpen } = useLessonHost();
@@ -141,7 +141,7 @@ function RuleEditor({
     open(graded);
   });
   useEffect(() => {
-    onTried.current = tried;
+    gradingRef.current = tried;
   });
   const isPassed = passesAllChecks(tried);
   useEffect(() => {

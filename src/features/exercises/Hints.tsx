@@ -16,6 +16,7 @@ export function Hints({
   given,
 }: {
   readonly exercise: Exercise;
+  /** The hints revealed so far. */
   readonly given: readonly Hint[];
 }) {
   const [hasDelayPassed, setDelayPassed] = useState(false);

@@ -64,7 +64,7 @@ export function LadderTable() {
         {ladder.rungs.map(({ id, title, sentence }, index) => (
           <Row
             key={id}
-            {...{ title, sentence, most: maxCount }}
+            {...{ title, sentence, maxCount }}
             line={lines[index]}
             scenario={createRungScenario(preset, index)}
           />
@@ -76,7 +76,7 @@ export function LadderTable() {
               sentence={
                 mistake === undefined ? 'What you wrote in “Implement”, on the same jobs.' : `It stopped: ${mistake}`
               }
-              {...{ line, scenario, most: maxCount }}
+              {...{ line, scenario, maxCount }}
             />
           )}
         </SavedRuleRun>
@@ -90,13 +90,13 @@ function Row({
   sentence,
   line,
   scenario,
-  most: maxCount,
+  maxCount,
 }: {
   readonly title: string;
   readonly sentence: string;
   readonly line: SweepLine | undefined;
   readonly scenario: Scenario | undefined;
-  readonly most: number;
+  readonly maxCount: number;
 }) {
   return (
     <tbody className={styles.rung}>
@@ -104,7 +104,7 @@ function Row({
         <th scope="row">{title}</th>
         {ladder.columns.map(({ figure }) => (
           <td key={figure}>
-            <MetricCell line={line} figure={figure} most={maxCount} />
+            <MetricCell line={line} figure={figure} maxCount={maxCount} />
           </td>
         ))}
       </tr>
@@ -127,11 +127,11 @@ const TONES: { readonly [figure: string]: string } = { lost: 'failed', duplicate
 function MetricCell({
   line,
   figure,
-  most: maxCount,
+  maxCount,
 }: {
   readonly line: SweepLine | undefined;
   readonly figure: string;
-  readonly most: number;
+  readonly maxCount: number;
 }) {
   const value = line?.measures[figure];
   if (typeof value !== 'number') return line === undefined ? '…' : '–';

@@ -13,10 +13,12 @@ import { runCode } from './runCode.ts';
 const RUN_COUNT = 100;
 
 type State = {
+  /** The latest progress report. */
   readonly attacked?: StressTestProgress;
   /** The failed runs, by run index. */
   readonly broken: ReadonlyMap<number, BrokenRun>;
   readonly isOver: boolean;
+  /** An error in the user's code. */
   readonly mistake?: CodeError;
 };
 

@@ -30,21 +30,21 @@ export function TweakSolution({ exercise, code }: { readonly exercise: Exercise;
     editCache.set(exercise.id, next);
     setParts(next);
   };
-  return parts.length === 1 ? null : <NumberEditor exercise={exercise} parts={parts} onParts={change} />;
+  return parts.length === 1 ? null : <NumberEditor exercise={exercise} parts={parts} onPartsChange={change} />;
 }
 
 type NumberEditorProps = {
   readonly exercise: Exercise;
   readonly parts: readonly string[];
-  readonly onParts: (parts: readonly string[]) => void;
+  readonly onPartsChange: (parts: readonly string[]) => void;
 };
 
-function NumberEditor({ exercise, parts, onParts }: NumberEditorProps) {
+function NumberEditor({ exercise, parts, onPartsChange }: NumberEditorProps) {
   const { onOpen } = useLessonHost();
   const [selectedIndex, setSelectedIndex] = useState(1);
   const tried = useGrading(exercise, parts.join(''), () => {});
   const number = parts[selectedIndex]!;
-  const change = (sign: 1 | -1) => onParts(parts.with(selectedIndex, stepNumber(number, sign)));
+  const change = (sign: 1 | -1) => onPartsChange(parts.with(selectedIndex, stepNumber(number, sign)));
   return (
     <div className={styles.worse}>
       <p className={styles.ask}>Now make it worse. Press a number and change it. What breaks first?</p>

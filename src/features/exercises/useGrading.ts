@@ -19,10 +19,10 @@ export type GradingState = {
   readonly isOver: boolean;
 };
 
-/** Grades the code in every situation as it is edited. `onTried` is called with each result. */
-export function useGrading(exercise: Exercise, code: string, onTried: (tried: GradedSituation) => void): GradingState {
+/** Grades the code in every situation as it is edited. `onGraded` is called with each result. */
+export function useGrading(exercise: Exercise, code: string, onGraded: (tried: GradedSituation) => void): GradingState {
   const [state, setState] = useState<GradingState>({ situations: new Map(), isOver: false });
-  const reportTried = useEffectEvent(onTried);
+  const reportGraded = useEffectEvent(onGraded);
   useEffect(() => {
     let stop = () => {};
     setState((previous) => ({ ...previous, isOver: false }));
@@ -44,7 +44,7 @@ export function useGrading(exercise: Exercise, code: string, onTried: (tried: Gr
             isOver: false,
             ...stopped,
           }));
-          reportTried(tried);
+          reportGraded(tried);
         }
         if (event.kind === 'printed') printed = event;
         if (event.kind === 'over') setState((previous) => ({ ...previous, printed, isOver: true }));

@@ -39,7 +39,7 @@ function Round(props: GameProps) {
   const over = useSession(isRoundOver);
   useFastForwardAtEnd();
   const policyScores = usePolicyScores(useSession((state) => state.opened));
-  if (over) return <Score {...props} rungs={policyScores} />;
+  if (over) return <Score {...props} policyScores={policyScores} />;
   return isPlaying ? null : <StartScreen onClose={props.onClose} />;
 }
 
@@ -109,11 +109,11 @@ function StartScreen({ onClose }: Pick<GameProps, 'onClose'>) {
 type ScoreEntry = { readonly id: string; readonly label: string; readonly seconds: number };
 
 function Score({
-  rungs: policyScores,
+  policyScores,
   onOpen,
   onShare,
   onClose,
-}: GameProps & { readonly rungs: readonly ScoreEntry[] | undefined }) {
+}: GameProps & { readonly policyScores: readonly ScoreEntry[] | undefined }) {
   const session = useSessionStore();
   const opened = useSession((state) => state.opened);
   const seconds = useSession(({ frame }) => toScoreSeconds(frame.figures.get('totalWaitMs')?.value));
@@ -140,8 +140,8 @@ function Score({
         {`seconds in all${opened.speed < 1 ? ', at half speed' : ''}.`}
       </p>
       <Leaderboard
-        rungs={policyScores}
-        asks={!isReplay && !areSizesHidden(opened)}
+        policyScores={policyScores}
+        sawJobSizes={!isReplay && !areSizesHidden(opened)}
         you={{ id: 'you', label: isReplay ? 'This round' : 'You', seconds }}
         before={
           best === undefined
@@ -205,18 +205,18 @@ function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
 }
 
 type LeaderboardProps = {
-  readonly rungs: readonly ScoreEntry[] | undefined;
+  readonly policyScores: readonly ScoreEntry[] | undefined;
   readonly you: ScoreEntry;
   /**
    * Whether the player saw the job sizes, which the policies don't. If so, a good score prompts a question about it.
    */
-  readonly asks: boolean;
+  readonly sawJobSizes: boolean;
   /** The player's previous best, if any. */
   readonly before: readonly ScoreEntry[];
 };
 
 /** Ranks the player among the policies, best first. */
-function Leaderboard({ rungs: policyScores, you, asks, before }: LeaderboardProps) {
+function Leaderboard({ policyScores, you, sawJobSizes, before }: LeaderboardProps) {
   if (policyScores === undefined) return <p className={styles.beaten}>The policies are doing the same jobs …</p>;
   const all = [you, ...before, ...policyScores].toSorted((a, b) => a.seconds - b.seconds);
   const maxSeconds = all.at(-1)!.seconds;
@@ -240,7 +240,7 @@ function Leaderboard({ rungs: policyScores, you, asks, before }: LeaderboardProp
         {beaten === 0
           ? 'Every policy was faster this time.'
           : `${you.label} beat ${beaten === policyScores.length ? `all ${beaten}` : `${beaten} of ${policyScores.length}`} policies.`}
-        {asks && beaten * 2 > policyScores.length && ' What did you know that they didn’t?'}
+        {sawJobSizes && beaten * 2 > policyScores.length && ' What did you know that they didn’t?'}
       </p>
     </div>
   );

@@ -15,13 +15,13 @@ const isRecord = (value: unknown): value is ChosenSettings =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** By lesson: the stored settings, and the validated settings derived from them. */
-const cache = new Map<string, { readonly kept: ChosenSettings | undefined; readonly chosen: ChosenSettings }>();
+const cache = new Map<string, { readonly stored: ChosenSettings | undefined; readonly chosen: ChosenSettings }>();
 
 /** The challenge's initial settings, overridden by the stored ones if those are still valid. */
 function readSettings(challenge: Challenge): ChosenSettings {
-  const kept = readStored(getStorageKey(challenge), isRecord);
+  const stored = readStored(getStorageKey(challenge), isRecord);
   const cached = cache.get(challenge.lesson);
-  if (cached !== undefined && cached.kept === kept) return cached.chosen;
+  if (cached !== undefined && cached.stored === stored) return cached.chosen;
   const { choices, goals } = challenge;
   const preset = getGoalPreset(goals[0]!);
   const start: ChosenSettings = {
@@ -32,14 +32,16 @@ function readSettings(challenge: Challenge): ChosenSettings {
   };
   const merged: ChosenSettings = {
     ...start,
-    ...Object.fromEntries(choices.flatMap((name) => (kept !== undefined && name in kept ? [[name, kept[name]!]] : []))),
+    ...Object.fromEntries(
+      choices.flatMap((name) => (stored !== undefined && name in stored ? [[name, stored[name]!]] : [])),
+    ),
   };
   const isValid = checkScenario(
     { ...preset, parameters: { ...preset.parameters, ...merged } },
     getCatalogue(preset.world),
   ).ok;
   const chosen = isValid ? merged : start;
-  cache.set(challenge.lesson, { kept, chosen });
+  cache.set(challenge.lesson, { stored, chosen });
   return chosen;
 }
 

@@ -171,7 +171,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
 
   /** Sends who answers for which server, and the open question. */
   function sendVotes(session: Session): void {
-    const next = votes.look(session, store.getState().participantNames);
+    const next = votes.update(session, store.getState().participantNames);
     const text = JSON.stringify(next);
     if (text === sentVotes) return;
     sentVotes = text;
@@ -197,7 +197,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
       if (number <= lastAppliedAction) continue;
       lastAppliedAction = number;
       if (by === undefined) executeNotesCommand(press as unknown as NotesCommand, session, liveNotes);
-      else if (session !== undefined && press.do === 'vote') votes.hear(session, press);
+      else if (session !== undefined && press.do === 'vote') votes.handleVote(session, press);
       else if (session !== undefined) {
         const description = performParticipantAction(session, press as KernelCommand);
         if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
@@ -253,7 +253,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     store,
     notes: liveNotes,
     getBaseUrl,
-    getVoters: votes.votersOf,
+    getVoters: votes.getVoters,
     attach(next) {
       session = next;
       const player = createPlayer(getComparison(next).playable);

@@ -23,7 +23,7 @@ export function createRemoteNotes(name: string, key: string): ConnectNotes {
     listener = next;
     emit();
     return {
-      ask: (command: NotesCommand) => void connection.post('steer', command),
+      sendCommand: (command: NotesCommand) => void connection.post('steer', command),
       stop() {
         listener = () => {};
       },

@@ -1,8 +1,12 @@
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getQuestionKey } from './questionKey.ts';
 
-/** Links to the run as it was opened, and with the user actions applied. */
-type RunLinks = { readonly opened: string; readonly now?: string | undefined };
+type RunLinks = {
+  /** Link to the run as it was opened. */
+  readonly opened: string;
+  /** Link to the run with the user actions applied. */
+  readonly now?: string | undefined;
+};
 
 /** A run played during the live session. */
 type RunEntry = RunLinks & {
@@ -26,6 +30,7 @@ export type SessionLog = {
 };
 
 type StoredLog = {
+  /** The live session's name. A log stored under another name is discarded. */
   readonly workshop: string;
   readonly played: readonly RunEntry[];
   readonly bets: { readonly [ask: string]: readonly number[] };

@@ -11,8 +11,10 @@ export type SessionSummary = {
   readonly formatBets: (bets: number) => string;
   /** Free-text answers, by question. */
   readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
+  /** The rules written for exercises. */
   readonly rules: readonly {
     readonly question: string;
+    /** A sentence about the rule's result. May be empty. */
     readonly words: string;
     readonly link?: string;
     readonly code?: string;

@@ -15,17 +15,17 @@ export function createVoteCoordinator(): {
    * Updates the server assignments and returns them with the open question. Casts the default vote for a server without
    * participants.
    */
-  readonly look: (session: Session, participants: readonly string[]) => PresenterVotes;
+  readonly update: (session: Session, participants: readonly string[]) => PresenterVotes;
   /** Applies a participant's vote if it answers the open question. */
-  readonly hear: (session: Session, action: RemoteAction) => void;
-  readonly votersOf: (server: string) => readonly string[];
+  readonly handleVote: (session: Session, action: RemoteAction) => void;
+  readonly getVoters: (server: string) => readonly string[];
 } {
   let servers: ServerAssignments = {};
   /** The rule state that was last checked for an unassigned server, so that each question is checked once. */
   let lastChecked: RecordedRule | undefined;
 
   return {
-    look(session, participants) {
+    update(session, participants) {
       const { rule, parameters } = session.getState().scenario;
       if (rule?.name !== CAST_VOTE.name) {
         servers = {};
@@ -47,9 +47,9 @@ export function createVoteCoordinator(): {
         asked: { voter, number: rule.decisions.length, question },
       };
     },
-    hear(session, { number, isGranted }) {
+    handleVote(session, { number, isGranted }) {
       if (session.getState().scenario.rule?.decisions.length === number) answerQuestion(session, isGranted === true);
     },
-    votersOf: (server) => servers[server] ?? [],
+    getVoters: (server) => servers[server] ?? [],
   };
 }

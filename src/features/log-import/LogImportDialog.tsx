@@ -21,6 +21,7 @@ import { loadLogScenario, navigateToScenario, playScenario, trimLargeLog } from 
 import { rescueAnalysisRequest } from './rescueAnalysisRequest.ts';
 
 export type LogImportDialogProps = {
+  /** The file to import. */
   readonly given: LogFile;
   readonly onClose: () => void;
   readonly onOpened?: (() => void) | undefined;
@@ -76,7 +77,7 @@ export default function LogImportDialog({ given, onClose, onOpened }: LogImportD
       }
     >
       {parsed.ok && log ? (
-        <LogSummary log={log} odd={parsed.odd} isPart={log !== parsed.log} />
+        <LogSummary log={log} odd={parsed.odd} isExcerpt={log !== parsed.log} />
       ) : (
         !parsed.ok && (
           <div className={styles.problem} role="alert">
@@ -96,7 +97,7 @@ export default function LogImportDialog({ given, onClose, onOpened }: LogImportD
           {asSentence(checked.problem.sentence)}
         </p>
       )}
-      {accuracy && <AccuracyNote trust={accuracy} />}
+      {accuracy && <AccuracyNote accuracy={accuracy} />}
       {log && countFailedJobs(log) > 0 && (
         <Switch
           label="Jobs that fail for good are kept somewhere"
@@ -105,7 +106,7 @@ export default function LogImportDialog({ given, onClose, onOpened }: LogImportD
           onChange={setDeadLetters}
         />
       )}
-      {parsed.columns.length > 0 && <ColumnTable columns={parsed.columns} onMean={setColumnRole} />}
+      {parsed.columns.length > 0 && <ColumnTable columns={parsed.columns} onRoleChange={setColumnRole} />}
       {parsed.ok && (
         <Switch
           label="Keep the names"
@@ -157,11 +158,12 @@ function useAccuracy(log: QueueLog | undefined, scenario: Scenario | undefined):
 function LogSummary({
   log,
   odd,
-  isPart,
+  isExcerpt,
 }: {
   readonly log: QueueLog;
+  /** The parser's warnings about the log. */
   readonly odd: readonly string[];
-  readonly isPart: boolean;
+  readonly isExcerpt: boolean;
 }) {
   return (
     <>
@@ -169,7 +171,7 @@ function LogSummary({
         {summarizeLog(log)}
       </p>
       <ul className={styles.odd}>
-        {isPart && <li>The log is long. You see up to an hour of it, from where the longest queue began.</li>}
+        {isExcerpt && <li>The log is long. You see up to an hour of it, from where the longest queue began.</li>}
         {log.outages.map(({ fromMs, toMs }) => (
           <li key={fromMs}>
             {`An outage: nearly everything failed from ${formatDuration(fromMs * 1_000)} to ${formatDuration(toMs * 1_000)}.`}
@@ -183,7 +185,7 @@ function LogSummary({
   );
 }
 
-function AccuracyNote({ trust: accuracy }: { readonly trust: ModelAccuracy }) {
+function AccuracyNote({ accuracy }: { readonly accuracy: ModelAccuracy }) {
   const [simulated, real] = [accuracy.simulatedMs, accuracy.observedMs].map((ms) =>
     formatDuration(Math.round(ms) * 1_000),
   );
@@ -225,10 +227,10 @@ const NO_ROLE = '';
 
 function ColumnTable({
   columns,
-  onMean,
+  onRoleChange,
 }: {
   readonly columns: readonly Column[];
-  readonly onMean: (column: number, meaning: ColumnRole | undefined) => void;
+  readonly onRoleChange: (column: number, meaning: ColumnRole | undefined) => void;
 }) {
   return (
     <table className={styles.columns}>
@@ -253,7 +255,7 @@ function ColumnTable({
                   ...mayMean.map((item) => ({ value: item, label: columnRoleLabels[item] })),
                 ]}
                 onChange={(next) =>
-                  onMean(
+                  onRoleChange(
                     index,
                     mayMean.find((item) => item === next),
                   )

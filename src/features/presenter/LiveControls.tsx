@@ -7,11 +7,11 @@ import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.
 export function LiveControls({
   room: { here, bets, areBetsShown, isOpen },
   run,
-  ask,
+  sendCommand,
 }: {
   readonly room: LiveSessionStatus;
   readonly run: NotesRun | undefined;
-  readonly ask: (command: NotesCommand) => void;
+  readonly sendCommand: (command: NotesCommand) => void;
 }) {
   const totalBets = bets.reduce((sum, betCount) => sum + betCount, 0);
   const canBet = run !== undefined && run.answers.length > 0;
@@ -31,7 +31,7 @@ export function LiveControls({
               );
             })}
           </ol>
-          <Button disabled={areBetsShown} onClick={() => ask({ do: 'room', wish: { do: 'showBets' } })}>
+          <Button disabled={areBetsShown} onClick={() => sendCommand({ do: 'room', wish: { do: 'showBets' } })}>
             {areBetsShown ? 'Everybody sees the bets' : 'Show the bets'}
           </Button>
         </>
@@ -40,12 +40,12 @@ export function LiveControls({
         label="Everyone may break it"
         description="What people press on their phones is done to the run on the wall."
         checked={isOpen}
-        onChange={(next) => ask({ do: 'room', wish: { do: 'letAct', isOpen: next } })}
+        onChange={(next) => sendCommand({ do: 'room', wish: { do: 'letAct', isOpen: next } })}
       />
       <Button
         kind="plain"
         title="The computer that projects saves a page with all runs, bets and sentences, without names."
-        onClick={() => ask({ do: 'room', wish: { do: 'keep' } })}
+        onClick={() => sendCommand({ do: 'room', wish: { do: 'keep' } })}
       >
         Keep this workshop
       </Button>

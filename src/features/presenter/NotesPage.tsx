@@ -105,17 +105,17 @@ function ConnectedNotes({
 }) {
   const [place, setPlace] = useState(first);
   const [update, setUpdate] = useState<NotesUpdate>();
-  const ask = useRef<(command: NotesCommand) => void>(() => {});
+  const sendCommand = useRef<(command: NotesCommand) => void>(() => {});
   useEffect(() => {
     const connection = follow?.((next) => {
       setUpdate(next);
       if (next.do === 'follow' && (next.place !== undefined || next.room !== undefined)) setPlace(next.place);
     });
-    if (connection) ask.current = connection.ask;
+    if (connection) sendCommand.current = connection.sendCommand;
     return connection?.stop;
   }, [follow]);
   const { run, room, own } = update?.do === 'follow' ? update : {};
-  const parts = { run, room, ask: (command: NotesCommand) => ask.current(command) };
+  const parts = { run, room, sendCommand: (command: NotesCommand) => sendCommand.current(command) };
   const lesson =
     lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : getPresentedLesson(own));
   if (place === undefined || lesson === undefined) return <NotesWithoutLesson {...parts} />;
@@ -127,7 +127,7 @@ function LessonNotes({
   lesson,
   run,
   room,
-  ask,
+  sendCommand,
   place,
   setPlace,
   canFollow,
@@ -135,18 +135,18 @@ function LessonNotes({
   readonly lesson: Lesson;
   readonly run: NotesRun | undefined;
   readonly room: LiveSessionStatus | undefined;
-  readonly ask: (command: NotesCommand) => void;
+  readonly sendCommand: (command: NotesCommand) => void;
   readonly place: CardPosition;
   readonly setPlace: (place: CardPosition) => void;
   /** False on a device that has no connection to a projected page. */
   readonly canFollow: boolean;
 }) {
   const stage = lesson.stages.find(({ id }) => id === place.stage)!;
-  const openRemotely = run && ((what: CardRun) => ask({ do: 'open', what }));
+  const openRemotely = run && ((what: CardRun) => sendCommand({ do: 'open', what }));
   return (
     <LessonHostContext value={WITH_NOTES}>
       <OpenRemotelyContext value={openRemotely}>
-        <LiveControlContext value={room && { room, ask }}>
+        <LiveControlContext value={room && { room, sendCommand }}>
           <LessonContentLoader lesson={lesson} parts={PARTS}>
             {({ stages }) => {
               const { cards } = stages[stage.id];
@@ -155,7 +155,7 @@ function LessonNotes({
               const getAdjacentStage = (by: StepDirection) => lesson.stages[lesson.stages.indexOf(stage) + by];
               const isEnd = (by: StepDirection) => cards[at + by] === undefined && getAdjacentStage(by) === undefined;
               const step = (by: StepDirection) => {
-                if (run) return ask({ do: 'step', by });
+                if (run) return sendCommand({ do: 'step', by });
                 const next = getAdjacentStage(by);
                 const nowMs = Date.now();
                 if (cards[at + by]) setPlace(startLessonClock(moveToCard(place, at + by), nowMs));
@@ -167,8 +167,8 @@ function LessonNotes({
                   {run === undefined && <DisconnectedNotice isSecondWindow={canFollow} />}
                   <CurrentCard key={`${stage.id} ${at}`} cards={cards} at={at} />
                   {cards[at + 1] && <NextCardPreview key={`${stage.id} ${at + 1}`} cards={cards} at={at + 1} />}
-                  {room && <LiveControls {...{ room, run, ask }} />}
-                  {room && <Scoreboard board={room.board} ask={ask} />}
+                  {room && <LiveControls {...{ room, run, sendCommand }} />}
+                  {room && <Scoreboard board={room.board} sendCommand={sendCommand} />}
                   {extras.notes.map((card) => (
                     <CardNotes key={card.notes} card={card} />
                   ))}
@@ -188,7 +188,7 @@ function LessonNotes({
                       <Button
                         size="large"
                         icon={run.isPlaying ? <PauseIcon /> : <PlayIcon />}
-                        onClick={() => ask({ do: 'playOrPause' })}
+                        onClick={() => sendCommand({ do: 'playOrPause' })}
                       >
                         {run.isPlaying ? 'Pause' : 'Play'}
                       </Button>

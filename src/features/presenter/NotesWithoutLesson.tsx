@@ -8,11 +8,11 @@ import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.
 export function NotesWithoutLesson({
   run,
   room,
-  ask,
+  sendCommand,
 }: {
   readonly run: NotesRun | undefined;
   readonly room: LiveSessionStatus | undefined;
-  readonly ask: (command: NotesCommand) => void;
+  readonly sendCommand: (command: NotesCommand) => void;
 }) {
   if (room === undefined)
     return (
@@ -25,24 +25,24 @@ export function NotesWithoutLesson({
       <header className={styles.head}>
         <h1>{run?.title ?? 'Your wall'}</h1>
       </header>
-      <LiveControls {...{ room, run, ask }} />
+      <LiveControls {...{ room, run, sendCommand }} />
       <section className={styles.card} aria-label="Workshops">
         <h2>Begin a workshop on the wall</h2>
         {lessons.map(({ id, number, title }) => (
-          <Button key={id} onClick={() => ask({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
+          <Button key={id} onClick={() => sendCommand({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
             {`${number}. ${title}`}
           </Button>
         ))}
         {room.lessons.length > 0 && <h2>Or a lesson of your own</h2>}
         {room.lessons.map(({ id, title }) => (
-          <Button key={id} onClick={() => ask({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
+          <Button key={id} onClick={() => sendCommand({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
             {title}
           </Button>
         ))}
         <h2>Or an election</h2>
         <Button
           title="Each server asks one of the phones for its vote."
-          onClick={() => ask({ do: 'room', wish: { do: 'vote' } })}
+          onClick={() => sendCommand({ do: 'room', wish: { do: 'vote' } })}
         >
           You are the servers
         </Button>
@@ -52,7 +52,7 @@ export function NotesWithoutLesson({
           <Button
             size="large"
             icon={run.isPlaying ? <PauseIcon /> : <PlayIcon />}
-            onClick={() => ask({ do: 'playOrPause' })}
+            onClick={() => sendCommand({ do: 'playOrPause' })}
           >
             {run.isPlaying ? 'Pause' : 'Play'}
           </Button>

@@ -6,7 +6,7 @@ import type { LiveSessionStatus, NotesCommand } from './notesProtocol.ts';
 
 /** The live session that these notes control, if any. */
 export const LiveControlContext = createContext<
-  { readonly room: LiveSessionStatus; readonly ask: (command: NotesCommand) => void } | undefined
+  { readonly room: LiveSessionStatus; readonly sendCommand: (command: NotesCommand) => void } | undefined
 >(undefined);
 
 /**
@@ -23,7 +23,8 @@ export function ParticipantAnswers({ id, children }: TextFieldProps) {
         <ul className={styles.written}>
           {answers.map((text) => {
             const isShown = live.room.shown.includes(text);
-            const toggle = () => live.ask({ do: 'room', wish: { do: 'showSentence', text, isShown: !isShown } });
+            const toggle = () =>
+              live.sendCommand({ do: 'room', wish: { do: 'showSentence', text, isShown: !isShown } });
             return (
               <li key={text}>
                 <span>{text}</span>

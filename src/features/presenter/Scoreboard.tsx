@@ -7,10 +7,10 @@ import { useNow } from './useNow.ts';
 /** Each participant's exercise progress. Only the presenter sees it. */
 export function Scoreboard({
   board,
-  ask,
+  sendCommand,
 }: {
   readonly board: LiveSessionStatus['board'];
-  readonly ask: (command: NotesCommand) => void;
+  readonly sendCommand: (command: NotesCommand) => void;
 }) {
   const nowMs = useNow();
   if (board.length === 0) return null;
@@ -31,7 +31,7 @@ export function Scoreboard({
                   </span>
                   <span>{`${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}`}</span>
                 </div>
-                <Button size="small" onClick={() => ask({ do: 'room', wish: { do: 'watch', link } })}>
+                <Button size="small" onClick={() => sendCommand({ do: 'room', wish: { do: 'watch', link } })}>
                   Put on the wall
                 </Button>
               </li>

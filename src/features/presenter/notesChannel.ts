@@ -35,7 +35,7 @@ export type LessonControls = {
 let controls: LessonControls | undefined;
 let hosted: (NotesHost & { readonly session: Session }) | undefined;
 
-type NotesHost = { readonly tell: () => void; readonly stop: () => void };
+type NotesHost = { readonly publishIfChanged: () => void; readonly stop: () => void };
 
 /**
  * Lets this tab's notes follow and control the lesson. They stay connected when another drawer replaces the lesson, and
@@ -48,7 +48,7 @@ export function hostNotes(session: Session, next: LessonControls, live?: LiveNot
     hosted = { session, ...createHost(session, live) };
   }
   // The lesson may have changed.
-  hosted.tell();
+  hosted.publishIfChanged();
   live?.publish();
   return () => {
     if (controls === next) controls = { ...next, onStep: () => setOpenDrawer({ drawer: 'lesson' }) };
@@ -103,7 +103,7 @@ function createHost(session: Session, live: LiveNotes | undefined): NotesHost {
     channel.close();
     discovery.close();
   };
-  return { tell: () => publish(false), stop };
+  return { publishIfChanged: () => publish(false), stop };
 }
 
 /** The projected page's current state, for the notes. */
@@ -154,7 +154,7 @@ export function connectToTab(id: string, onUpdate: (update: NotesUpdate) => void
   let channel: BroadcastChannel | undefined;
   let isDisconnected = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const ask = (command: NotesCommand) => channel?.postMessage(command);
+  const sendCommand = (command: NotesCommand) => channel?.postMessage(command);
   const scheduleDiscovery = () => {
     clearTimeout(timer);
     timer = setTimeout(
@@ -171,7 +171,7 @@ export function connectToTab(id: string, onUpdate: (update: NotesUpdate) => void
       if (isDisconnected) scheduleDiscovery();
       onUpdate(data);
     };
-    ask({ do: 'tell' });
+    sendCommand({ do: 'tell' });
   };
   discovery.onmessage = ({ data }: MessageEvent<DiscoveryMessage>) => {
     if (data.do !== 'here') return;
@@ -186,5 +186,5 @@ export function connectToTab(id: string, onUpdate: (update: NotesUpdate) => void
     channel?.close();
     discovery.close();
   };
-  return { ask, stop };
+  return { sendCommand, stop };
 }

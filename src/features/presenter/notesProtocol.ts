@@ -11,11 +11,13 @@ export type NotesRun = {
   readonly question?: string | undefined;
   readonly answers: readonly string[];
   readonly answer?: string | undefined;
+  /** The explanation of the correct answer. */
   readonly because?: string | undefined;
 };
 
 /** The state of a live session, as the notes show it. */
 export type LiveSessionStatus = {
+  /** The number of connected participants. */
   readonly here: number;
   /** The number of bets on each answer. */
   readonly bets: readonly number[];
@@ -23,8 +25,9 @@ export type LiveSessionStatus = {
   readonly areBetsShown: boolean;
   /** Whether participants may act on the presenter's run. */
   readonly isOpen: boolean;
-  /** The participants' free-text answers. `shown` lists the projected ones. */
+  /** The participants' free-text answers. */
   readonly sentences: TextAnswers;
+  /** The free-text answers that are projected. */
   readonly shown: readonly string[];
   readonly board: readonly ScoreboardEntry[];
   /** The custom lessons saved in the presenter's browser. */
@@ -55,6 +58,7 @@ export type NotesUpdate =
       /** The lesson's link, if it is a custom lesson. */
       readonly own?: string | undefined;
       readonly run?: NotesRun | undefined;
+      /** Undefined outside a live session. */
       readonly room?: LiveSessionStatus | undefined;
     }
   | { readonly do: 'leave' };
@@ -66,8 +70,9 @@ export type NotesCommand =
   | { readonly do: 'tell' | 'playOrPause' }
   | { readonly do: 'step'; readonly by: StepDirection }
   | { readonly do: 'open'; readonly what: CardRun }
+  /** Forwards the command `wish` to the live session. */
   | { readonly do: 'room'; readonly wish: LiveSessionCommand };
 
 /** The notes' connection to a projected page. */
-export type NotesConnection = { readonly ask: (command: NotesCommand) => void; readonly stop: () => void };
+export type NotesConnection = { readonly sendCommand: (command: NotesCommand) => void; readonly stop: () => void };
 export type ConnectNotes = (onUpdate: (update: NotesUpdate) => void) => NotesConnection;

@@ -22,6 +22,7 @@ export default function BadLink({
   readonly lessonId?: string | undefined;
   /** The run that was open before, which is still intact. */
   readonly had?: Scenario | undefined;
+  /** The view settings of that run. */
   readonly hadView?: LinkView | undefined;
 }) {
   const lesson = lessons.find(({ id }) => id === lessonId);

@@ -23,7 +23,7 @@ const ENCODERS = {
 };
 
 /** Exports a short clip of the run as MP4 or GIF. */
-export function ClipOption({ seen, picture, say }: ShareOptionProps) {
+export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
   const [hasMp4, setHasMp4] = useState(false);
   const [progress, setProgress] = useState<{ readonly kind: ClipFormat; readonly percent: number }>();
   const isUnmounted = useRef(false);
@@ -36,17 +36,17 @@ export function ClipOption({ seen, picture, say }: ShareOptionProps) {
   }, []);
 
   const make = async (kind: ClipFormat) => {
-    const { world, scenario, speed } = seen;
+    const { world, scenario, speed } = snapshot;
     const onProgress = (fraction: number) => {
       if (isUnmounted.current) throw new Error('Nobody waits for the clip.');
       setProgress({ kind, percent: Math.floor(fraction * 100) });
     };
-    say('');
+    setStatus('');
     onProgress(0);
     try {
       const { size, maker } = ENCODERS[kind];
       const make = await maker.load();
-      const filmed = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(seen) };
+      const filmed = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(snapshot) };
       const film = await createClipRenderer(filmed, size, true);
       try {
         film.session.getState().setSpeed(speed);
@@ -54,13 +54,13 @@ export function ClipOption({ seen, picture, say }: ShareOptionProps) {
         const clip = await make(film, onProgress);
         const megabytes = (clip.size / 1_000_000).toFixed(1);
         saveFile(`${scenario.preset ?? 'run'}.${kind.toLowerCase()}`, clip, clip.type);
-        say(`The ${kind} is saved: ${megabytes} MB.`);
+        setStatus(`The ${kind} is saved: ${megabytes} MB.`);
       } finally {
         film.end();
       }
     } catch (error) {
       if (isUnmounted.current) return;
-      say(
+      setStatus(
         error instanceof NewVersionError
           ? 'This page has a new version: reload it, then try again.'
           : `The ${kind} could not be made.`,
@@ -68,12 +68,12 @@ export function ClipOption({ seen, picture, say }: ShareOptionProps) {
     }
     if (!isUnmounted.current) setProgress(undefined);
   };
-  const hasRemarks = seen.stops.length > 0;
+  const hasRemarks = snapshot.stops.length > 0;
   const kinds: readonly ClipFormat[] = hasMp4 ? ['MP4', 'GIF'] : ['GIF'];
   return (
     <ShareOption
       title="Clip"
-      about={`${CLIP_SECONDS} seconds from this moment on${hasRemarks ? ', with time to read each remark' : ''}.`}
+      description={`${CLIP_SECONDS} seconds from this moment on${hasRemarks ? ', with time to read each remark' : ''}.`}
       picture={picture}
       badge={`0:${CLIP_SECONDS}`}
     >

@@ -9,27 +9,27 @@ import { ShareOption } from './ShareOption.tsx';
 import type { ShareOptionProps } from './types.ts';
 
 /** Offers the HTML that embeds the run in another page. */
-export function EmbedOption({ seen, picture, say }: ShareOptionProps) {
-  const { scenario } = seen;
+export function EmbedOption({ snapshot, picture, setStatus }: ShareOptionProps) {
+  const { scenario } = snapshot;
   // Fallback for manual copying if the clipboard is unavailable.
   const [isManualCopy, setManualCopy] = useState(false);
   const live = useLiveSession();
   const blockingHeader = useFrameBlockingHeader();
-  const link = createLink(scenario, getViewKeys(seen));
+  const link = createLink(scenario, getViewKeys(snapshot));
   if (link === undefined) return null;
   const html = embedHtml(scenario.title, getPermanentUrl(link, live));
   const offerManualCopy = () => {
     setManualCopy(true);
-    say('The HTML is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
+    setStatus('The HTML is selected. Press Ctrl+C to copy it (⌘C on a Mac).');
   };
   const copy = () =>
     navigator.clipboard
       .writeText(html)
-      .then(() => say('Copied. Paste it where your page takes HTML.'), offerManualCopy);
+      .then(() => setStatus('Copied. Paste it where your page takes HTML.'), offerManualCopy);
   return (
     <ShareOption
       title="Embed"
-      about="The live stage, without its question. Readers play it, and break it."
+      description="The live stage, without its question. Readers play it, and break it."
       picture={picture}
       badge="▶"
     >

@@ -2,11 +2,14 @@ import type { LinkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './ShareDialog.module.css';
 
-const METER_LEVELS: { readonly [is in LinkClass]: { readonly words: string; readonly place: number } } = {
-  qr: { words: 'Short. The QR code is easy to scan, even from the back of the room.', place: 1 },
-  chat: { words: 'Works in chat and email. The QR code is dense, so people have to come close to scan it.', place: 2 },
-  long: { words: 'Long. Some chat programs will cut it off. A file is safer.', place: 3 },
-  file: { words: 'Too long for most programs. Download the file instead.', place: 4 },
+const METER_LEVELS: { readonly [is in LinkClass]: { readonly description: string; readonly level: number } } = {
+  qr: { description: 'Short. The QR code is easy to scan, even from the back of the room.', level: 1 },
+  chat: {
+    description: 'Works in chat and email. The QR code is dense, so people have to come close to scan it.',
+    level: 2,
+  },
+  long: { description: 'Long. Some chat programs will cut it off. A file is safer.', level: 3 },
+  file: { description: 'Too long for most programs. Download the file instead.', level: 4 },
 };
 
 export function LinkQrCode({
@@ -28,15 +31,15 @@ export function LinkQrCode({
 
 /** Shows how well a link of this length can be shared. */
 export function LinkLengthMeter({ kind, characters }: { readonly kind: LinkClass; readonly characters: number }) {
-  const { words, place } = METER_LEVELS[kind];
+  const { description, level } = METER_LEVELS[kind];
   return (
     <p className={styles.meter} data-kind={kind}>
       <span className={styles.steps} aria-hidden="true">
         {[1, 2, 3, 4].map((step) => (
-          <span key={step} data-on={step <= place || undefined} />
+          <span key={step} data-on={step <= level || undefined} />
         ))}
       </span>
-      {`${characters} characters. ${words}`}
+      {`${characters} characters. ${description}`}
     </p>
   );
 }

@@ -10,9 +10,9 @@ import { ShareOption } from './ShareOption.tsx';
 import type { ShareOptionProps } from './types.ts';
 
 /** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
-export function PictureOption({ seen, address, picture, say }: ShareOptionProps) {
+export function PictureOption({ snapshot, address, picture, setStatus }: ShareOptionProps) {
   const live = useLiveSession();
-  const { scenario, viewMicros, stoppedBecause } = seen;
+  const { scenario, viewMicros, stoppedBecause } = snapshot;
   const viewMs = Math.round(viewMicros) / 1000;
   const link = createLink(scenario, { viewMs });
   // An imported log may exceed the maximum link length.
@@ -21,9 +21,9 @@ export function PictureOption({ seen, address, picture, say }: ShareOptionProps)
   const copy = async () => {
     try {
       await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture!.png })]);
-      say('Picture copied.');
+      setStatus('Picture copied.');
     } catch {
-      say('This browser can’t copy pictures. Save it instead.');
+      setStatus('This browser can’t copy pictures. Save it instead.');
     }
   };
   const save = async () => {
@@ -34,16 +34,16 @@ export function PictureOption({ seen, address, picture, say }: ShareOptionProps)
     await save();
     try {
       await navigator.clipboard.writeText(markdownPicture(scenario.title, name, address));
-      say(`Markdown copied, and ${name} saved. Put the picture beside your README.`);
+      setStatus(`Markdown copied, and ${name} saved. Put the picture beside your README.`);
     } catch {
-      say('This browser can’t copy text. Copy the link above, and put it under the saved picture.');
+      setStatus('This browser can’t copy text. Copy the link above, and put it under the saved picture.');
     }
   };
   const isLoading = picture === undefined;
   return (
     <ShareOption
       title="Picture"
-      about={stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.'}
+      description={stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.'}
       picture={picture}
     >
       <Button disabled={isLoading} onClick={copy}>
@@ -53,7 +53,7 @@ export function PictureOption({ seen, address, picture, say }: ShareOptionProps)
         disabled={isLoading}
         onClick={() =>
           save().then(() =>
-            say(`The picture is saved.${canEmbedLink ? ' Dropped on this page, it opens the run.' : ''}`),
+            setStatus(`The picture is saved.${canEmbedLink ? ' Dropped on this page, it opens the run.' : ''}`),
           )
         }
       >

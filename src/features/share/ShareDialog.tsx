@@ -43,28 +43,28 @@ type ShareProps = {
 /** Shares the run as a link, a QR code, an embed or a file, and lists the runs saved on this device. */
 export default function ShareDialog({ session, start, onClose }: ShareProps) {
   // Snapshot the state, because playback may continue behind the dialog. During a seek, use its target time.
-  const [seen] = useState(() => {
+  const [snapshot] = useState(() => {
     const state = session.getState();
     return { ...state, viewMicros: state.goingMicros ?? state.viewMicros };
   });
   const [hasCode, setHasCode] = useState(start === 'qr');
   return (
     <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
-      <ShareContent {...{ session, seen, hasCode, setHasCode, onClose }} />
+      <ShareContent {...{ session, snapshot, hasCode, setHasCode, onClose }} />
     </Dialog>
   );
 }
 
 type ShareContentProps = Omit<ShareProps, 'start'> & {
-  readonly seen: ShareOptionProps['seen'];
+  readonly snapshot: ShareOptionProps['snapshot'];
   readonly hasCode: boolean;
   readonly setHasCode: (hasCode: boolean) => void;
 };
 
-function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareContentProps) {
+function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: ShareContentProps) {
   const live = useLiveSession();
   const id = useId();
-  const { scenario, viewMicros, speed } = seen;
+  const { scenario, viewMicros, speed } = snapshot;
   // Include the current time by default, except for a game round (watched from the start) or a custom question
   // (recipients should bet first).
   const [withMoment, setWithMoment] = useState(
@@ -73,17 +73,17 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
       !(
         scenario.question !== undefined &&
         getScenarioAuthor(scenario) !== undefined &&
-        isAnswerRevealed(scenario, seen)
+        isAnswerRevealed(scenario, snapshot)
       ),
   );
   const [status, setStatus] = useState('');
   const inputRef = useRef<HTMLInputElement>(null);
 
   const { link, page } = useMemo(() => {
-    const shared = { ...getViewKeys(seen), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
+    const shared = { ...getViewKeys(snapshot), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
     const link = createLink(scenario, shared);
     return { link, page: link && getPreviewPageUrl(scenario, link, shared) };
-  }, [seen, scenario, viewMicros, withMoment]);
+  }, [snapshot, scenario, viewMicros, withMoment]);
   if (link === undefined) return <ErrorMessage title="There is no link to this run." />;
   // The QR code links directly to the run, skipping the preview page that only link unfurling needs.
   const directUrl = getLiveUrl(link, live);
@@ -111,7 +111,7 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
       {hasCode && <LinkQrCode address={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
       <section className={styles.part}>
         <label className={styles.label} htmlFor={id}>
-          {describeLink(seen)}
+          {describeLink(snapshot)}
         </label>
         <div className={styles.row}>
           <input
@@ -146,7 +146,7 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
           {(hasCode || kind === 'long' || kind === 'file') && <LinkLengthMeter kind={kind} characters={url.length} />}
           <StatusLine>{status}</StatusLine>
         </div>
-        <StaleRemarks session={session} onGo={onClose} />
+        <StaleRemarks session={session} onNavigate={onClose} />
         {areLinksTemporary() && (
           <p className={styles.about}>
             The link works only while the laptop that serves this page is on. To keep the run, download the file.
@@ -155,7 +155,7 @@ function ShareContent({ session, seen, hasCode, setHasCode, onClose }: ShareCont
       </section>
       {!hasCode && (
         <>
-          <ShareOptions seen={seen} address={url} />
+          <ShareOptions snapshot={snapshot} address={url} />
           <SaveForOffline link={link} />
           <div className={styles.files}>
             <OpenFileButton

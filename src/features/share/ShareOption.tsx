@@ -5,13 +5,13 @@ import type { RenderedPicture } from './types.ts';
 /** The card of one export option: preview, description and buttons. */
 export function ShareOption({
   title,
-  about,
+  description,
   picture,
   badge,
   children,
 }: {
   readonly title: string;
-  readonly about: string;
+  readonly description: string;
   readonly picture: RenderedPicture | undefined;
   /** Overlaid on the preview, such as a clip's duration. */
   readonly badge?: ReactNode;
@@ -24,7 +24,7 @@ export function ShareOption({
         {badge && <span className={styles.badge}>{badge}</span>}
       </div>
       <h4 className={styles.title}>{title}</h4>
-      <p className={styles.about}>{about}</p>
+      <p className={styles.about}>{description}</p>
       <div className={styles.buttons}>{children}</div>
     </section>
   );

@@ -10,14 +10,14 @@ import styles from './ShareOptions.module.css';
 import type { RenderedPicture, ShareOptionProps } from './types.ts';
 
 /** The options for showing the run in other documents. */
-export function ShareOptions({ seen, address }: Pick<ShareOptionProps, 'seen' | 'address'>) {
+export function ShareOptions({ snapshot, address }: Pick<ShareOptionProps, 'snapshot' | 'address'>) {
   const [picture, setPicture] = useState<RenderedPicture>();
   const [status, setStatus] = useState('');
   useEffect(() => {
     let isCancelled = false;
     let url: string | undefined;
     const render = async () => {
-      const png = await renderPicture(seen);
+      const png = await renderPicture(snapshot);
       if (isCancelled) return;
       url = URL.createObjectURL(png);
       setPicture({ png, url });
@@ -27,8 +27,8 @@ export function ShareOptions({ seen, address }: Pick<ShareOptionProps, 'seen' | 
       isCancelled = true;
       if (url !== undefined) URL.revokeObjectURL(url);
     };
-  }, [seen]);
-  const props: ShareOptionProps = { seen, address, picture, say: setStatus };
+  }, [snapshot]);
+  const props: ShareOptionProps = { snapshot, address, picture, setStatus };
   return (
     <section className={styles.ways}>
       <h3 className={styles.heading}>In slides, a blog, a wiki or a README</h3>
@@ -46,8 +46,8 @@ export function ShareOptions({ seen, address }: Pick<ShareOptionProps, 'seen' | 
 const PICTURE_SIZE = { width: 1200, height: 630 };
 
 /** Renders the current moment and its caption as a PNG. */
-async function renderPicture(seen: SessionState): Promise<Blob> {
-  const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = seen;
+async function renderPicture(snapshot: SessionState): Promise<Blob> {
+  const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = snapshot;
   const film = await createClipRenderer({ world, scenario, presetOf: getLoadedPreset, viewMicros }, PICTURE_SIZE);
   try {
     if (why !== undefined) await film.lookAt(viewMicros, { why, at });

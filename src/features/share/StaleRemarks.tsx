@@ -7,12 +7,12 @@ import styles from './ShareDialog.module.css';
  * Warns that some remarks are hidden because the run has changed since they were written, and offers to seek to the
  * first.
  */
-export function StaleRemarks({ session, onGo }: { readonly session: Session; readonly onGo: () => void }) {
+export function StaleRemarks({ session, onNavigate }: { readonly session: Session; readonly onNavigate: () => void }) {
   const { scenario, pause, seek } = session.getState();
   const stale = (scenario.stops ?? []).flatMap(({ when, stale }) => (stale && 'atMs' in when ? [when.atMs] : []));
   if (stale.length === 0) return null;
   const go = () => {
-    onGo();
+    onNavigate();
     pause();
     seek(msToMicros(Math.min(...stale)));
   };

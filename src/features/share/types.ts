@@ -2,12 +2,12 @@ import type { SessionState } from '../../playback/types.ts';
 
 export type ShareOptionProps = {
   /** The session state when the share dialog was opened. */
-  readonly seen: SessionState;
+  readonly snapshot: SessionState;
   /** The absolute URL of the run. */
   readonly address: string;
   /** A picture of the current moment. Undefined until it has been rendered. */
   readonly picture: RenderedPicture | undefined;
-  readonly say: (sentence: string) => void;
+  readonly setStatus: (sentence: string) => void;
 };
 
 export type RenderedPicture = { readonly png: Blob; readonly url: string };

@@ -11,11 +11,11 @@ const open = () => createSession({ world: getWorld('replicated-queue')!, scenari
 const getVotes = (session: Session) => session.getState().scenario.rule!.decisions;
 
 /** Plays until the run stays paused, calling `onPause` at each pause. */
-async function play(session: Session, look: () => unknown): Promise<void> {
+async function play(session: Session, update: () => unknown): Promise<void> {
   session.getState().play();
   for (;;) {
     while (session.getState().playing) session.getState().advance(16);
-    look();
+    update();
     await Promise.resolve();
     if (!session.getState().playing) return;
   }
@@ -23,27 +23,27 @@ async function play(session: Session, look: () => unknown): Promise<void> {
 
 it('votes by Raft’s rules for unassigned servers, and accepts each participant’s vote once', async () => {
   const session = open();
-  const { look, hear } = createVoteCoordinator();
-  const lookOn = () => look(session, ['Ada']);
+  const { update, handleVote } = createVoteCoordinator();
+  const lookOn = () => update(session, ['Ada']);
   await play(session, lookOn);
   // Servers 2 and 5 have voted for server 3, which has refused server 1. Now it is Ada's turn.
   expect(getVotes(session)).toEqual([true, true, false]);
   expect(lookOn()).toMatchObject({ servers: { 'server-1': ['Ada'] }, asked: { voter: 'server-1', number: 3 } });
 
-  hear(session, { do: 'vote', number: 2, isGranted: true });
+  handleVote(session, { do: 'vote', number: 2, isGranted: true });
   expect(getVotes(session)).toHaveLength(3);
-  hear(session, { do: 'vote', number: 3, isGranted: true });
+  handleVote(session, { do: 'vote', number: 3, isGranted: true });
   // A double click.
-  hear(session, { do: 'vote', number: 3, isGranted: false });
+  handleVote(session, { do: 'vote', number: 3, isGranted: false });
   expect(getVotes(session)).toEqual([true, true, false, true]);
 });
 
 it('casts no votes without participants, and clears the assignments when another run opens', async () => {
   const session = open();
-  const { look } = createVoteCoordinator();
-  await play(session, () => look(session, []));
+  const { update } = createVoteCoordinator();
+  await play(session, () => update(session, []));
   expect(getVotes(session)).toEqual([]);
-  expect(look(session, []).asked).toMatchObject({ voter: 'server-2', number: 0 });
+  expect(update(session, []).asked).toMatchObject({ voter: 'server-2', number: 0 });
   session.getState().open(election);
-  expect(look(session, ['Ada'])).toEqual({ servers: {} });
+  expect(update(session, ['Ada'])).toEqual({ servers: {} });
 });

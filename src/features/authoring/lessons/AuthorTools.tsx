@@ -16,16 +16,16 @@ import styles from './CustomLesson.module.css';
 import type { CustomLessonEditor } from './useCustomLessonEditor.ts';
 
 /** Controls for the whole lesson: title, author, sharing and deletion. */
-export function AuthorTools({ work }: { readonly work: CustomLessonEditor }) {
+export function AuthorTools({ editor }: { readonly editor: CustomLessonEditor }) {
   const live = useLiveSession();
   const [isCodeShown, setCodeShown] = useState(false);
-  const { current: here, card, change, setStatus: say } = work;
-  const { lesson } = here!;
+  const { current, card, change, setStatus } = editor;
+  const { lesson } = current!;
   const link = linkToLesson(withoutPresenterNotes(lesson));
   const copy = () =>
     navigator.clipboard.writeText(getPermanentUrl(link!, live)).then(
-      () => say('Link copied.'),
-      () => say('This browser can’t copy. Save the lesson as a file.'),
+      () => setStatus('Link copied.'),
+      () => setStatus('This browser can’t copy. Save the lesson as a file.'),
     );
   return (
     <>
@@ -61,11 +61,11 @@ export function AuthorTools({ work }: { readonly work: CustomLessonEditor }) {
         >
           Save as a file
         </Button>
-        <Button size="small" kind="danger" onClick={work.deleteLesson}>
+        <Button size="small" kind="danger" onClick={editor.deleteLesson}>
           Delete this lesson
         </Button>
       </div>
-      {isCodeShown && <LessonQrDialog lesson={adaptCustomLesson(here!)} onClose={() => setCodeShown(false)} />}
+      {isCodeShown && <LessonQrDialog lesson={adaptCustomLesson(current!)} onClose={() => setCodeShown(false)} />}
     </>
   );
 }

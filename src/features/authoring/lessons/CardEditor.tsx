@@ -11,20 +11,21 @@ import styles from './CustomLesson.module.css';
 import { toCustomCards } from './sections.ts';
 
 /**
- * Editor for the current card. `onWrite` receives the card after a text edit. `onChange` receives the new list of cards
- * and the current card's index in it.
+ * Editor for the current card. `onTextChange` receives the card after a text edit. `onChange` receives the new list
+ * of cards and the current card's index in it.
  */
 export function CardEditor({
   cards,
   at,
-  runHere,
-  onWrite,
+  createCardFromCurrentRun,
+  onTextChange,
   onChange,
 }: {
   readonly cards: CustomLesson['cards'];
+  /** Index of the current card. */
   readonly at: number;
-  readonly runHere: () => CustomCard;
-  readonly onWrite: (card: CustomCard) => void;
+  readonly createCardFromCurrentRun: () => CustomCard;
+  readonly onTextChange: (card: CustomCard) => void;
   readonly onChange: (cards: CustomLesson['cards'], at: number) => void;
 }) {
   const card = cards[at]!;
@@ -42,7 +43,7 @@ export function CardEditor({
   };
   return (
     <>
-      {typeof card === 'object' && <CardTextFields card={card} onChange={onWrite} />}
+      {typeof card === 'object' && <CardTextFields card={card} onChange={onTextChange} />}
       <div className={styles.buttons}>
         <Button size="small" data-move={-1} disabled={at === 0} onClick={() => move(-1)}>
           Up
@@ -56,7 +57,7 @@ export function CardEditor({
           </Button>
         )}
         {typeof card === 'object' && card.run !== undefined && (
-          <Button size="small" onClick={() => onChange(cards.with(at, { ...card, ...runHere() }), at)}>
+          <Button size="small" onClick={() => onChange(cards.with(at, { ...card, ...createCardFromCurrentRun() }), at)}>
             Take the run as it is now
           </Button>
         )}

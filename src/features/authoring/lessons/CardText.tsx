@@ -32,11 +32,11 @@ export function CardText({
 function SectionText({ card }: { readonly card: string }) {
   const found = useLessonSection(card);
   if (found === undefined) return null;
-  const { lesson, piece } = found;
-  const [first, ...more] = piece.cards;
+  const { lesson, section } = found;
+  const [first, ...more] = section.cards;
   // Drop the heading, which is already shown as the card's title.
   const { heading: _, ...rest } = first!;
-  const isOneRun = piece.cards.flatMap(({ runs = [] }) => runs).length === 1;
+  const isOneRun = section.cards.flatMap(({ runs = [] }) => runs).length === 1;
   return (
     <LessonContentLoader lesson={lesson} parts={lessonParts}>
       {() => <Cards cards={[rest, ...more]} isOnStage={isOneRun} />}
@@ -46,13 +46,13 @@ function SectionText({ card }: { readonly card: string }) {
 
 /** Loads the lesson section that a string card refers to. Undefined until it has loaded. */
 export function useLessonSection(card: CustomCard | string | undefined): ResolvedSection | undefined {
-  const [found, setFound] = useState<{ readonly card: string; readonly piece: ResolvedSection | undefined }>();
+  const [found, setFound] = useState<{ readonly card: string; readonly section: ResolvedSection | undefined }>();
   useEffect(() => {
     if (typeof card !== 'string') return;
     return retryWithBackoff(
       () => loadSection(card),
-      (piece) => setFound({ card, piece }),
+      (section) => setFound({ card, section }),
     );
   }, [card]);
-  return found?.card === card ? found?.piece : undefined;
+  return found?.card === card ? found?.section : undefined;
 }

@@ -15,8 +15,8 @@ import { type CustomLessonEditor, useCustomLessonEditor } from './useCustomLesso
 
 /** Sidebar for reading or editing a custom lesson. */
 export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void }) {
-  const work = useCustomLessonEditor();
-  const { lessons: kept, current: here, isOwn, status: said, before, undo, deleted, restoreDeleted: bringBack } = work;
+  const editor = useCustomLessonEditor();
+  const { lessons: saved, current, isOwn, status, before, undo, deleted, restoreDeleted } = editor;
   const undoButtonRef = useRef<HTMLButtonElement>(null);
   // If the clicked button has been removed, move the focus to the undo button.
   useEffect(() => {
@@ -29,20 +29,20 @@ export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void 
         <Button size="small" icon={<ChevronLeftIcon />} onClick={onClose}>
           The workshops
         </Button>
-        {kept.length > (here ? 1 : 0) && (
+        {saved.length > (current ? 1 : 0) && (
           <Select
             label="Your lessons"
             hideLabel
-            value={here?.key ?? ''}
+            value={current?.key ?? ''}
             options={[
-              ...(here ? [] : [{ value: '', label: 'Your lessons …' }]),
-              ...kept.map((one) => ({ value: one.key, label: getLessonLabel(one) })),
+              ...(current ? [] : [{ value: '', label: 'Your lessons …' }]),
+              ...saved.map((one) => ({ value: one.key, label: getLessonLabel(one) })),
             ]}
             onChange={(key) => setLessonPosition({ key })}
           />
         )}
       </div>
-      {here === undefined ? (
+      {current === undefined ? (
         <>
           <h2 className={styles.title}>Make a lesson</h2>
           <p>
@@ -51,24 +51,24 @@ export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void 
           </p>
         </>
       ) : (
-        <CustomLessonHeader lesson={here.lesson} />
+        <CustomLessonHeader lesson={current.lesson} />
       )}
-      <CardListEditor work={work} />
-      {isOwn && here && <AuthorTools work={work} />}
+      <CardListEditor editor={editor} />
+      {isOwn && current && <AuthorTools editor={editor} />}
       {!isOwn && (
-        <Button size="small" onClick={work.copy}>
+        <Button size="small" onClick={editor.copy}>
           Make it yours, and change it
         </Button>
       )}
       <div className={styles.buttons}>
-        <StatusLine>{said}</StatusLine>
+        <StatusLine>{status}</StatusLine>
         {before && (
           <Button ref={undoButtonRef} size="small" icon={<UndoIcon />} onClick={undo}>
             Undo
           </Button>
         )}
         {deleted && (
-          <Button ref={before ? undefined : undoButtonRef} size="small" icon={<UndoIcon />} onClick={bringBack}>
+          <Button ref={before ? undefined : undoButtonRef} size="small" icon={<UndoIcon />} onClick={restoreDeleted}>
             {`Bring back “${deleted.lesson.title}”`}
           </Button>
         )}
@@ -78,21 +78,21 @@ export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void 
 }
 
 /** Labels imported lessons, which may have the same title as the user's original. */
-const getLessonLabel = (kept: SavedLesson): string =>
-  isFromLink(kept) ? `${kept.lesson.title} (from ${kept.lesson.by ?? 'a link'})` : kept.lesson.title;
+const getLessonLabel = (saved: SavedLesson): string =>
+  isFromLink(saved) ? `${saved.lesson.title} (from ${saved.lesson.by ?? 'a link'})` : saved.lesson.title;
 
 /** The card list, with editing controls if the user is the author. */
 function CardListEditor({
-  work: { current: here, card, isOwn, open, change, changeCards },
+  editor: { current, card, isOwn, open, change, changeCards },
 }: {
-  readonly work: CustomLessonEditor;
+  readonly editor: CustomLessonEditor;
 }) {
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const scenario = useSession((state) => state.scenario);
   /** Index of the card being edited. */
   const [editingIndex, setEditingIndex] = useState<number>();
-  const cards = here?.lesson.cards ?? [];
+  const cards = current?.lesson.cards ?? [];
   // On a phone the drawer covers the card's run. Text-only cards have no run.
   const currentCard = card === undefined ? undefined : cards[card];
   const coversRun = isPhone && (typeof currentCard === 'string' || currentCard?.run !== undefined);
@@ -103,16 +103,16 @@ function CardListEditor({
   };
   return (
     <>
-      {here && (
-        <CustomCardList lesson={here.lesson} current={card} onOpen={open}>
+      {current && (
+        <CustomCardList lesson={current.lesson} current={card} onOpen={open}>
           {card !== undefined && (
             <>
               {isOwn && editingIndex === card && (
                 <CardEditor
                   cards={cards}
                   at={card}
-                  runHere={() => createCustomCard(session.getState().scenario)}
-                  onWrite={(next) => change({ cards: cards.with(card, next) }, card)}
+                  createCardFromCurrentRun={() => createCustomCard(session.getState().scenario)}
+                  onTextChange={(next) => change({ cards: cards.with(card, next) }, card)}
                   onChange={(next, at) => {
                     setEditingIndex(at);
                     changeCards(next, at);
@@ -165,9 +165,7 @@ function CardListEditor({
           <Button size="small" onClick={() => insertCard({ say: 'Your words' })}>
             Add words
           </Button>
-          <SectionPicker
-            onTake={(more) => changeCards(cards.toSpliced((card ?? cards.length) + 1, 0, ...more), card)}
-          />
+          <SectionPicker onAdd={(more) => changeCards(cards.toSpliced((card ?? cards.length) + 1, 0, ...more), card)} />
         </div>
       )}
     </>

@@ -6,7 +6,7 @@ const NONE = '';
 const ALL = '*';
 
 /** Adds one section of a built-in workshop, or all its core sections, to the custom lesson. */
-export function SectionPicker({ onTake }: { readonly onTake: (cards: readonly string[]) => void }) {
+export function SectionPicker({ onAdd }: { readonly onAdd: (cards: readonly string[]) => void }) {
   // Arrow keys change a select's value, so only the button adds the selection.
   const [value, setValue] = useState(NONE);
   const add = () => {
@@ -15,7 +15,7 @@ export function SectionPicker({ onTake }: { readonly onTake: (cards: readonly st
     if (workshop === undefined) return;
     const coreSections = workshop.pieces.filter(({ isDeeper }) => !isDeeper);
     setValue(NONE);
-    onTake(sectionId === ALL ? coreSections.map((section) => `${id}/${section.id}`) : [value]);
+    onAdd(sectionId === ALL ? coreSections.map((section) => `${id}/${section.id}`) : [value]);
   };
   return (
     <>

@@ -32,7 +32,7 @@ async function loadCustomContent({ cards, by }: CustomLesson): Promise<CustomLes
       const { title } = await loadCardSummary(card);
       const found = typeof card === 'string' ? await loadSection(card) : undefined;
       const customCard = typeof card === 'string' ? { run: { preset: card.split('/')[1]! } } : card;
-      const [first, ...more] = found?.piece.cards ?? toLessonCards(customCard, by);
+      const [first, ...more] = found?.section.cards ?? toLessonCards(customCard, by);
       // Text-only cards continue under the previous heading.
       const hasHeading = found !== undefined || customCard.run !== undefined;
       const shown = [hasHeading ? { ...first, heading: title } : first!, ...more];

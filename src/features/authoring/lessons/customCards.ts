@@ -19,7 +19,9 @@ async function loadCardRun(card: CustomCard | string, by?: string): Promise<Card
   if (typeof card === 'object') return card.run && toCardRun(card.run, by);
   const found = await loadSection(card);
   // A preset need not belong to any lesson section.
-  return found === undefined ? { preset: card.split('/')[1]! } : found.piece.cards.flatMap(({ runs = [] }) => runs)[0];
+  return found === undefined
+    ? { preset: card.split('/')[1]! }
+    : found.section.cards.flatMap(({ runs = [] }) => runs)[0];
 }
 
 /** A run without an author inherits the lesson's. */

@@ -8,7 +8,11 @@ import { lessons } from '../../../worlds/lessons.ts';
 import { getLessonText } from '../../lessons/lessonText.ts';
 
 /** A section of a built-in lesson, with that lesson and its content. */
-export type ResolvedSection = { readonly lesson: Lesson; readonly words: LessonContent; readonly piece: LessonSection };
+export type ResolvedSection = {
+  readonly lesson: Lesson;
+  readonly words: LessonContent;
+  readonly section: LessonSection;
+};
 
 /**
  * Loads the section that a reference such as `04-consensus/partition-3-2` names. Returns undefined if there is none.
@@ -18,8 +22,8 @@ export async function loadSection(card: string): Promise<ResolvedSection | undef
   const lesson = lessons.find((one) => one.id === id);
   if (lesson === undefined) return undefined;
   const words = await getLessonText(lesson).load();
-  const piece = getLessonSections(lesson, words).find((one) => one.id === name);
-  return piece && { lesson, words, piece };
+  const section = getLessonSections(lesson, words).find((one) => one.id === name);
+  return section && { lesson, words, section };
 }
 
 const LINK_PATTERN = /\[([^[\]]+)\]\([^\s()]+\)/g;
@@ -51,9 +55,9 @@ const toCustomRun = ({ preset, parameters, seed, rule }: CardRun, title: string 
 /**
  * Converts a section to editable custom cards. Returns undefined if it uses features that only built-in lessons have.
  */
-export function toCustomCards({ words, piece }: ResolvedSection): readonly CustomCard[] | undefined {
+export function toCustomCards({ words, section }: ResolvedSection): readonly CustomCard[] | undefined {
   // Skip question cards: the stage asks the run's question itself.
-  const cards = piece.cards.filter(({ asks }) => asks === undefined);
+  const cards = section.cards.filter(({ asks }) => asks === undefined);
   const runs = cards.flatMap((card) => card.runs ?? []);
   const usesBuiltInFeature = ({ part, exercise, attack, guess, guessAgain, more }: Card) =>
     part ?? exercise ?? attack ?? guess ?? guessAgain ?? more;
@@ -74,7 +78,7 @@ export function toCustomCards({ words, piece }: ResolvedSection): readonly Custo
   if (runs.length === 0) return [{ say, ...(notes && { notes }) }];
   return runs.map((run, index) => ({
     // The first run keeps the section's title.
-    run: toCustomRun(run, index === 0 ? piece.title : undefined),
+    run: toCustomRun(run, index === 0 ? section.title : undefined),
     ...(index === 0 && say && { say }),
     ...(index === 0 && notes && { notes }),
     ...(index === runs.length - 1 && after && { after }),

@@ -25,7 +25,7 @@ export type CustomLessonEditor = {
   /** Whether the user is the author. Imported lessons are read-only. */
   readonly isOwn: boolean;
   readonly status: string;
-  readonly setStatus: (said: string) => void;
+  readonly setStatus: (status: string) => void;
   readonly open: (card: number) => Promise<void>;
   readonly change: (next: Partial<Omit<CustomLesson, 'format'>>, card: number | undefined) => void;
   /** Replaces the list of cards, with undo. `done` is the status message. */
@@ -47,56 +47,56 @@ let before: SavedLesson | undefined;
 let deleted: SavedLesson | undefined;
 
 export function useCustomLessonEditor(): CustomLessonEditor {
-  const kept = useStored(readLessons);
-  const [said, say] = useState('');
+  const saved = useStored(readLessons);
+  const [status, setStatus] = useState('');
   const position = useLessonPosition();
   // After a deletion, don't fall back to another lesson.
-  const here = kept.find(({ key }) => key === position?.key) ?? (position ? undefined : kept[0]);
-  const lesson = here?.lesson;
-  const card = here?.key === position?.key ? position?.card : undefined;
+  const current = saved.find(({ key }) => key === position?.key) ?? (position ? undefined : saved[0]);
+  const lesson = current?.lesson;
+  const card = current?.key === position?.key ? position?.card : undefined;
 
   const save = (next: SavedLesson, at: number | undefined) => {
     const checked = checkLesson(next.lesson);
-    if (!checked.ok) return say(asSentence(checked.problem.sentence));
+    if (!checked.ok) return setStatus(asSentence(checked.problem.sentence));
     const isSaved = saveLesson({ key: next.key, lesson: checked.value });
     setLessonPosition({ key: next.key, card: at });
-    say(isSaved ? '' : 'This browser can’t save the lesson. Copy its link.');
+    setStatus(isSaved ? '' : 'This browser can’t save the lesson. Copy its link.');
   };
   const change: CustomLessonEditor['change'] = (next, at) => {
     // Undoing now would discard this edit.
     before = undefined;
     save(
       {
-        key: here?.key ?? createLessonKey(),
+        key: current?.key ?? createLessonKey(),
         lesson: { ...getAttribution(), ...(lesson ?? { title: 'My lesson', cards: [] }), ...next, format: 1 },
       },
       at,
     );
   };
   const forget = () => {
-    deleteLesson(here!.key);
+    deleteLesson(current!.key);
     // Keep the sidebar open, so that the deletion can be undone.
-    setLessonPosition({ key: here!.key });
-    deleted = here;
-    say(`“${lesson!.title}” is deleted.`);
+    setLessonPosition({ key: current!.key });
+    deleted = current;
+    setStatus(`“${lesson!.title}” is deleted.`);
   };
   const changeCards: CustomLessonEditor['changeCards'] = (cards, at, done) => {
     if (cards.length === 0) return forget();
     change({ cards }, at);
-    before = here;
-    if (done) say(done);
+    before = current;
+    if (done) setStatus(done);
   };
   return {
-    lessons: kept,
-    current: here,
+    lessons: saved,
+    current,
     card,
-    isOwn: here === undefined || !isFromLink(here),
-    status: said,
-    setStatus: say,
+    isOwn: current === undefined || !isFromLink(current),
+    status,
+    setStatus,
     open: (at) =>
-      openCard(lesson!, { key: here!.key, card: at }, card).then(
-        (openError) => say(openError ? `This card can’t be opened: ${asSentence(openError)}` : ''),
-        (error: Error) => say(error.message),
+      openCard(lesson!, { key: current!.key, card: at }, card).then(
+        (openError) => setStatus(openError ? `This card can’t be opened: ${asSentence(openError)}` : ''),
+        (error: Error) => setStatus(error.message),
       ),
     change,
     changeCards,
@@ -113,7 +113,7 @@ export function useCustomLessonEditor(): CustomLessonEditor {
   };
 }
 
-function undo(save: (kept: SavedLesson, card: undefined) => void): void {
+function undo(save: (saved: SavedLesson, card: undefined) => void): void {
   const restored = before!;
   before = undefined;
   save(restored, undefined);

@@ -45,7 +45,7 @@ function Markup({
       case 'link':
         return <Link {...node}>{renderNodes(node.pieces)}</Link>;
       case 'number':
-        return <ScenarioValue named={node.of} typed={node.typed} run={run} />;
+        return <ScenarioValue reference={node.of} typed={node.typed} run={run} />;
     }
   };
   return parseMarkup(text).map((block, index) =>
@@ -63,15 +63,15 @@ function Markup({
 
 /** Resolves a placeholder to a scenario's value, or shows it literally if that fails. */
 function ScenarioValue({
-  named,
+  reference,
   typed,
   run,
 }: {
-  readonly named: string;
+  readonly reference: string;
   readonly typed: string;
   readonly run: Scenario | undefined;
 }) {
-  const { preset, of, as } = parseValueReference(named);
+  const { preset, of, as } = parseValueReference(reference);
   const other = usePreset(preset ?? '');
   const scenario = preset === undefined ? run : other;
   return (scenario && formatScenarioValue(scenario, of, as)) ?? typed;

@@ -50,12 +50,12 @@ function routeEdge(a: Placement, b: Placement, layout: SceneLayout): Edge {
 }
 
 /** The nodes that an edge crosses. */
-function getCrossedBodies({ points }: Edge, bodies: readonly Box[]): readonly Box[] {
+function getCrossedBodies({ points }: Edge, nodeBoxes: readonly Box[]): readonly Box[] {
   const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
   const [x, y] = [Math.min(...xs), Math.min(...ys)];
   const around = { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
   // The bounding box test rejects most nodes cheaply.
-  return bodies.filter(
+  return nodeBoxes.filter(
     (body) => overlap(body, around) && points.some((at) => overlap(body, { ...at, width: 0, height: 0 })),
   );
 }

@@ -65,6 +65,7 @@ export type PendingSync = {
   readonly seq: number;
   readonly due: Micros;
   readonly disk: unknown;
+  /** Effects to run when the write is durable. */
   readonly then: readonly Effect[];
   readonly causeId: number;
 };

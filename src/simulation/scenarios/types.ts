@@ -64,6 +64,7 @@ export type ParameterDescription = {
       readonly default: readonly number[];
       readonly min: number;
       readonly max: number;
+      /** The maximum length of the list. */
       readonly most: number;
     }
 );
@@ -90,6 +91,7 @@ export type FieldDescription = {
 
 /** A command. Its verb is the same on the button, in the script, in lessons and in the code. */
 export type CommandDescription = {
+  /** The verb: `crash`. */
   readonly do: string;
   /** For the button: "Crash". */
   readonly label: string;
@@ -159,6 +161,7 @@ export type CastDescription<W extends WorldTypes = WorldTypes> = {
 type WorldModel<W extends WorldTypes> = {
   readonly id: string;
   readonly title: string;
+  /** A summary of what the world teaches. */
   readonly teaches: string;
   readonly parameters: readonly ParameterDescription[];
   readonly commands: readonly CommandDescription[];
@@ -176,6 +179,7 @@ type WorldModel<W extends WorldTypes> = {
   checkStart?(start: Json, parameters: W['params']): string | undefined;
   /** The initial state is an imported log, so the run may last up to a day. */
   readonly startsFromRecords?: true;
+  /** The metrics: folds that compute the values and charts of a run. Named as in the JSON of the CLI. */
   readonly measures: readonly Metric[];
   /**
    * The random faults that the parameters request, drawn from the seed and sorted by time. They are merged into the
@@ -190,6 +194,7 @@ type WorldModel<W extends WorldTypes> = {
 
 /** A world's definition. Sliders, validation, the catalogue, invariant indicators and charts derive from it. */
 export type World<W extends WorldTypes = WorldTypes> = WorldModel<W> & {
+  /** One checker per invariant. */
   readonly watchers: readonly Checker[];
   /** What the model leaves out, one sentence each. `real` says how a real service differs. */
   readonly notModelled: readonly { readonly what: string; readonly real: string }[];
@@ -215,6 +220,7 @@ export type Answer = { readonly text: string; readonly right?: true; readonly be
 export type Expectation =
   | { readonly promise: string; readonly is: 'kept' | 'broken'; readonly byMs?: number; readonly side?: SideName }
   | {
+      /** A metric id. */
       readonly figure: string;
       readonly atMs: number;
       readonly min?: number;
@@ -245,9 +251,11 @@ export type Comparison<W extends WorldTypes = WorldTypes> = { readonly [side in 
  */
 export type RunCondition = {
   readonly after?: string;
+  /** A metric id. `min` and `max` bound its value. */
   readonly figure?: string;
   readonly min?: number;
   readonly max?: number;
+  /** An invariant id. `is` gives the required verdict. */
   readonly promise?: string;
   readonly is?: 'kept' | 'broken';
 };

@@ -61,6 +61,7 @@ export type LogRow = {
   readonly lastApplied: LogIndex | undefined;
   /** Only the cells in the requested columns. */
   readonly cells: readonly LogCell[];
+  /** Recently discarded entries, which are drawn struck through. */
   readonly struck: readonly DiscardedCell[];
   /** Undefined for the leader itself, and when there is no leader. */
   readonly marks: FollowerProgressMarkers | undefined;

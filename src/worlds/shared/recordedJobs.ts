@@ -36,7 +36,9 @@ export type RecordedJob = {
 export type RecordText = {
   readonly arrivals: string;
   readonly attempts: string;
+  /** The duration of each attempt. */
   readonly works: string;
+  /** One symbol per attempt (see `END_BY_SYMBOL`). */
   readonly ends: string;
   readonly waits?: string;
   readonly workers?: string;

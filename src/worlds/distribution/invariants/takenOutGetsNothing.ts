@@ -4,7 +4,9 @@ import { DISPATCHER } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 
 type State = {
+  /** The workers that health checks have ejected. */
   readonly out: readonly Address[];
+  /** The first violation. */
   readonly first?: { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 };
 

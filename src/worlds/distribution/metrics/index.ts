@@ -72,7 +72,7 @@ function getMetricValues(ledger: DistributionLedger, nowMicros: Micros): readonl
     optionalMicrosToMs(waits.run.quantile(0.95)),
     'run',
   );
-  add('workersUp', 'Workers', 'count', ledger.staff.count, 'now');
+  add('workersUp', 'Workers', 'count', ledger.pool.count, 'now');
   add(
     'workerSeconds',
     'Time of all workers, in seconds',
@@ -133,7 +133,7 @@ const CHARTS: readonly Chart<Bucket>[] = [
   {
     title: 'How many workers are there?',
     unit: 'count',
-    lines: [{ id: 'workersUp', label: 'Workers', at: ({ staff }) => staff }],
+    lines: [{ id: 'workersUp', label: 'Workers', at: ({ workerCount }) => workerCount }],
   },
   {
     title: 'What became of the jobs?',

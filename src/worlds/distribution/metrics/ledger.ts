@@ -24,6 +24,7 @@ export type Totals = {
 export type WorkerActivity = {
   readonly totalMicros: Micros;
   readonly sinceMicros: Micros | undefined;
+  /** How many jobs were dispatched to it. */
   readonly given: number;
 };
 
@@ -31,7 +32,7 @@ export type Bucket = {
   readonly totals: Totals;
   readonly longestMicros: Micros;
   readonly open: number;
-  readonly staff: number;
+  readonly workerCount: number;
   readonly lost: number;
 };
 
@@ -40,7 +41,7 @@ export type WorkerPoolStats = { readonly count: number; readonly sinceMicros: Mi
 
 export type DistributionLedger = {
   readonly tracker: WorkTracker;
-  readonly staff: WorkerPoolStats;
+  readonly pool: WorkerPoolStats;
   readonly totals: Totals;
   readonly workers: PersistentMap<Address, WorkerActivity>;
   readonly waits: Durations;
@@ -69,7 +70,7 @@ export const distributionLedger: Fold<DistributionLedger, Distribution> = {
   entryKinds: [...workTracker.entryKinds, 'clientGaveUp', 'started', 'left', 'workerTakenOut'],
   start: {
     tracker: workTracker.start,
-    staff: { count: 0, sinceMicros: 0, totalMicros: 0 },
+    pool: { count: 0, sinceMicros: 0, totalMicros: 0 },
     totals: ZERO_TOTALS,
     workers: emptyMap(),
     waits: emptyDurations(),
@@ -88,7 +89,7 @@ export const distributionLedger: Fold<DistributionLedger, Distribution> = {
 function update(ledger: DistributionLedger, change: Partial<DistributionLedger>): DistributionLedger {
   const next: DistributionLedger = {
     tracker: ledger.tracker,
-    staff: ledger.staff,
+    pool: ledger.pool,
     totals: ledger.totals,
     workers: ledger.workers,
     waits: ledger.waits,
@@ -111,7 +112,7 @@ function closeBuckets(ledger: DistributionLedger, atMicros: Micros): Distributio
       totals: ledger.totals,
       longestMicros: longestWait(ledger, endMicros),
       open,
-      staff: ledger.staff.count,
+      workerCount: ledger.pool.count,
       lost: ledger.tracker.lostCount,
     });
   }
@@ -138,8 +139,8 @@ export function totalWait({ sumMicros, tracker }: DistributionLedger, nowMicros:
   return sum;
 }
 
-export const workerMicros = ({ staff }: DistributionLedger, nowMicros: Micros): Micros =>
-  staff.totalMicros + staff.count * (nowMicros - staff.sinceMicros);
+export const workerMicros = ({ pool }: DistributionLedger, nowMicros: Micros): Micros =>
+  pool.totalMicros + pool.count * (nowMicros - pool.sinceMicros);
 
 function increment(ledger: DistributionLedger, name: keyof Totals): DistributionLedger {
   const { arrivals, calls, completions, failures, refused, gaveUp, inTime, steals, takenOut } = ledger.totals;
@@ -195,8 +196,8 @@ function step(ledger: DistributionLedger, { kind, address, atMicros, data }: Any
     case 'left':
       if (parseAddress(address).kind !== 'worker') return ledger;
       return update(ledger, {
-        staff: {
-          count: ledger.staff.count + (kind === 'started' ? 1 : -1),
+        pool: {
+          count: ledger.pool.count + (kind === 'started' ? 1 : -1),
           sinceMicros: atMicros,
           totalMicros: workerMicros(ledger, atMicros),
         },

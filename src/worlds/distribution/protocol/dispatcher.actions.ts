@@ -27,7 +27,7 @@ const MAX_OUTCOMES = 10;
 
 export function boot(_: DispatcherData, { env }: Event): Result {
   return {
-    data: { ...NEW_DISPATCHER, staff: env.parameters.workers },
+    data: { ...NEW_DISPATCHER, workerCount: env.parameters.workers },
     effects: [...firstHealthCheckTimer(env), ...autoscalerTimer(env)],
   };
 }
@@ -50,17 +50,17 @@ export function applySettings(
 /** Marks new workers as starting if they need a warm-up, and forgets the workers that leave. */
 function resizePool(data: DispatcherData, { parameters }: Env): DispatcherData {
   const workerCount = parameters.workers;
-  if (workerCount === data.staff) return data;
+  if (workerCount === data.workerCount) return data;
   const ordered = needsWarmUp(parameters)
-    ? Array.from({ length: Math.max(0, workerCount - data.staff) }, (_, index) => data.staff + index + 1)
+    ? Array.from({ length: Math.max(0, workerCount - data.workerCount) }, (_, index) => data.workerCount + index + 1)
     : [];
   let { health, breakers } = data;
-  for (let worker = workerCount + 1; worker <= data.staff; worker++) {
+  for (let worker = workerCount + 1; worker <= data.workerCount; worker++) {
     health = health.delete(worker);
     breakers = breakers.delete(worker);
   }
   const starting = [...data.starting.filter((worker) => worker <= workerCount), ...ordered];
-  return { ...data, staff: workerCount, health, breakers, starting };
+  return { ...data, workerCount, health, breakers, starting };
 }
 
 // ————— jobs —————

@@ -66,7 +66,7 @@ export type DispatcherData = {
   /** The number of health checks so far, and the worker that was checked last. */
   readonly checked: { readonly count: number; readonly last: number };
   /** The number of workers, as far as the dispatcher knows. */
-  readonly staff: number;
+  readonly workerCount: number;
   /** Workers that the autoscaler has ordered and that are not ready yet. */
   readonly starting: readonly number[];
   /** The autoscaler's recommendations within its stabilization window. */
@@ -86,7 +86,7 @@ export const NEW_DISPATCHER: DispatcherData = {
   health: emptyMap(),
   checks: emptyMap(),
   checked: { count: 0, last: 0 },
-  staff: 0,
+  workerCount: 0,
   starting: [],
   advice: [],
 };

@@ -9,7 +9,9 @@ import type { Token } from './messages.ts';
 /** The highest token accepted so far, the coordinator that wrote last with it, and those that had it before. */
 export type Fence = {
   readonly token: Token;
+  /** The last writer with this token. */
   readonly by: Address | undefined;
+  /** Earlier writers with the same token, whose writes are now stale. */
   readonly overtaken: readonly Address[];
 };
 

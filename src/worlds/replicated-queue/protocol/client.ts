@@ -29,15 +29,17 @@ export type QueuedOperation = { readonly operation: Operation; readonly pinnedTo
 
 /** A client of the replicated queue and the key-value store. The field names appear in the CLI's JSON: don't rename them. */
 export type Client = {
+  /** The request state: leader hint, session and open requests. */
   readonly asker: Requester;
   /** Operations that a user or the script asked for, waiting for their turn. They come before those of the workload. */
   readonly waiting: PersistentDeque<QueuedOperation>;
-  /** How many operations of the workload are due and wait for their turn. */
+  /** The backlog: how many workload operations are due but have not started. */
   readonly owed: number;
   /** How many operations of the workload it has started. This is on disk, so that the numbers go on after a restart. */
   readonly made: number;
   /** How many jobs a user submitted without naming the job; on disk too. */
   readonly madeByHand: number;
+  /** How many operations succeeded. `refused` and `unknown` count the other outcomes (see `EndedOperation`). */
   readonly returned: number;
   readonly refused: number;
   readonly unknown: number;

@@ -65,13 +65,17 @@ export type EndedOperation = { readonly operation: Operation; readonly number: n
 
 /** `sent` may leave only when `toDisk(asker)` is durable. */
 export type Invocation = {
+  /** The updated request state. */
   readonly asker: Requester;
+  /** Effects that record the invocation in the trace, at once. */
   readonly noted: readonly RequestEffect[];
+  /** Effects to run after the disk write. */
   readonly sent: readonly RequestEffect[];
 };
 
 /** The result of a reply or a timeout. */
 export type RequestUpdate = {
+  /** The updated request state. */
   readonly asker: Requester;
   readonly effects: readonly RequestEffect[];
   readonly ended?: EndedOperation;

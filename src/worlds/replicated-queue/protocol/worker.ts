@@ -30,8 +30,11 @@ export type WorkerPhase = 'registering' | 'asking' | 'working' | 'settling' | 'r
 
 /** A worker that gets its jobs from the cluster. The field names appear in the CLI's JSON: don't rename them. */
 export type RaftWorker = {
+  /** The request state: leader hint, session and open requests. */
   readonly asker: Requester;
+  /** The current phase. */
   readonly turn: WorkerPhase;
+  /** The job that it has leased. */
   readonly held: HeldJob | undefined;
   readonly leaving: boolean;
   readonly succeeded: number;

@@ -87,7 +87,7 @@ function getMetricValues(ledger: WorkQueueLedger, nowMicros: Micros): readonly M
   add('delayed', 'Delayed', 'count', gauge.delayed, 'now');
   add('inFlight', 'In flight', 'count', gauge.inFlight, 'now');
   add('inQueue', 'In the queue', 'count', gauge.ready + gauge.delayed + gauge.inFlight, 'now');
-  add('deadLetters', 'Dead letters', 'count', gauge.letters, 'now');
+  add('deadLetters', 'Dead letters', 'count', gauge.deadLetters, 'now');
   add('ageOfOldestMs', 'Age of the oldest job', 'ms', ageOfOldestMs(ledger, nowMicros), 'now');
   add(
     'open',

@@ -44,7 +44,7 @@ export type Gauge = {
   readonly ready: number;
   readonly delayed: number;
   readonly inFlight: number;
-  readonly letters: number;
+  readonly deadLetters: number;
 };
 
 /** How long a worker was busy, and how long it was part of the run (running or crashed): finished periods and the current one. */
@@ -115,7 +115,7 @@ function copyTotals(totals: Totals): MutableCopy<Totals> {
   };
 }
 
-const ZERO_GAUGE: Gauge = { ready: 0, delayed: 0, inFlight: 0, letters: 0 };
+const ZERO_GAUGE: Gauge = { ready: 0, delayed: 0, inFlight: 0, deadLetters: 0 };
 
 /** Entries that are counted here but not by the tracker. */
 const EXTRA_ENTRY_KINDS = [
@@ -296,16 +296,19 @@ function setBusy(
 
 function updateGauge(ledger: WorkQueueLedger, view: WorldView<WorkQueue>): WorkQueueLedger {
   const queue = getDataOrDisk(getProcess(view, BROKER));
-  const letters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue).length;
+  const deadLetters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue).length;
   // A wiped disk holds nothing.
   const ready = queue?.line.size ?? 0;
   const delayed = queue?.delayed ?? 0;
   const inFlight = queue?.inFlight ?? 0;
   const before = ledger.gauge;
   const isSame =
-    ready === before.ready && delayed === before.delayed && inFlight === before.inFlight && letters === before.letters;
+    ready === before.ready &&
+    delayed === before.delayed &&
+    inFlight === before.inFlight &&
+    deadLetters === before.deadLetters;
   if (isSame) return ledger;
   const next = copyLedger(ledger);
-  next.gauge = { ready, delayed, inFlight, letters };
+  next.gauge = { ready, delayed, inFlight, deadLetters };
   return next;
 }

@@ -46,7 +46,9 @@ export type RunResult = {
   readonly endedAtMs: number;
   readonly events: number;
   readonly hash: string | null;
+  /** Each invariant's verdict. */
   readonly promises: readonly InvariantResult[];
+  /** Each metric's value. */
   readonly measures: MetricResults;
   readonly final: { readonly processes: { readonly [address: string]: FinalProcess } };
 };

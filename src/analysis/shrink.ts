@@ -9,6 +9,7 @@ import { findViolation, type InvariantViolation } from './violations.ts';
 /** A minimised scenario that violates the same invariant. */
 export type ShrinkResult = {
   readonly scenario: Scenario;
+  /** The violation that the shrunk scenario reproduces. */
   readonly broke: InvariantViolation;
   /** The number of actions before shrinking, including random faults. `actions` is the number after. */
   readonly actionsBefore: number;
@@ -38,7 +39,7 @@ export type ShrinkOptions = {
   /** Checked before each run. Once it is true, the best result so far is returned. */
   readonly isOver?: () => boolean;
   /** An extra condition on candidates. For an exercise: that a correct solution survives the run. */
-  readonly isFair?: (scenario: Scenario) => boolean;
+  readonly isValidCandidate?: (scenario: Scenario) => boolean;
   /** The script is randomly generated, so its times may be rounded. */
   readonly isRandom?: boolean;
 };
@@ -60,7 +61,7 @@ export function shrink(
   invariantId: string,
   options: ShrinkOptions = {},
 ): ShrinkResult | undefined {
-  const { maxRuns: runsMost = MAX_RUNS, isOver = () => false, isFair = () => true } = options;
+  const { maxRuns = MAX_RUNS, isOver = () => false, isValidCandidate = () => true } = options;
   let runs = 0;
   let isPartial = false;
   let best = inlineRandomFaults(stripTeachingContent(original), world);
@@ -70,13 +71,13 @@ export function shrink(
 
   /** Accepts the candidate if it still violates the invariant. */
   const tryCandidate = (other: Scenario): boolean => {
-    if (runs >= runsMost || isOver()) {
+    if (runs >= maxRuns || isOver()) {
       isPartial = true;
       return false;
     }
     runs++;
     const found = findViolation(other, world, invariantId);
-    if (found === undefined || !isFair(other)) return false;
+    if (found === undefined || !isValidCandidate(other)) return false;
     const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * END_TIME_FACTOR));
     best = { ...other, untilMs, script: other.script.filter(({ atMs }) => atMs <= found.atMs) };
     broke = found;

@@ -20,13 +20,13 @@ export function drawBackground(
   const islands = layout.islands.map(({ members }) => world.describeSide?.(members, context));
   const watches = world.watches?.(context) ?? [];
   const cacheKey = JSON.stringify([rules.filter(({ kind }) => kind !== 'awaitedMessage'), islands, watches, visited]);
-  if (layout.cache.ground?.key === cacheKey) return layout.cache.ground.marks;
+  if (layout.cache.background?.key === cacheKey) return layout.cache.background.marks;
   const painter = new Painter(layout.unit, layout.minFontPx);
   drawIslands(layout, islands, painter);
   drawEdges(layout, context.view, painter);
   for (const [by, of] of watches) drawWatch(layout, by, of, painter);
   drawTrail(layout, visited, painter);
-  layout.cache.ground = { key: cacheKey, marks: painter.marks };
+  layout.cache.background = { key: cacheKey, marks: painter.marks };
   return painter.marks;
 }
 
@@ -36,12 +36,12 @@ function drawIslands(
   labels: readonly (SideLabel | undefined)[],
   painter: Painter,
 ): void {
-  islands.forEach(({ box, hasWords, shore: divider }, i) => {
+  islands.forEach(({ box, hasLabel, divider }, i) => {
     const { words, isAble } = labels[i] ?? { words: [], isAble: true };
     const tone = isAble ? 'working' : 'failed';
     painter.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
     const at = { x: box.x + 14 * unit, y: box.y + box.height - 18 * unit };
-    if (hasWords) painter.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
+    if (hasLabel) painter.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
     if (divider === undefined) return;
     const [from, to] = divider;
     painter.path(`M${round1(from.x)} ${round1(from.y)}L${round1(to.x)} ${round1(to.y)}`, {

@@ -8,12 +8,12 @@ const EDGE_SEGMENTS = 48;
 
 /** The edge between two nodes, cached. Both directions share one path, with the points reversed. */
 export function getEdge(layout: SceneLayout, from: Address, to: Address): Edge | undefined {
-  const { ways } = layout.cache;
+  const { edges } = layout.cache;
   const key = `${from}>${to}`;
-  if (ways.has(key)) return ways.get(key);
-  const back = ways.get(`${to}>${from}`);
+  if (edges.has(key)) return edges.get(key);
+  const back = edges.get(`${to}>${from}`);
   const edge = back === undefined ? createEdge(layout, from, to) : { ...back, points: back.points.toReversed() };
-  ways.set(key, edge);
+  edges.set(key, edge);
   return edge;
 }
 

@@ -9,14 +9,14 @@ export type FaultBadges = {
   readonly isPaused: boolean;
   readonly isSlow: boolean;
   /** The rotation of the clock badge's hands, in turns. Undefined if the clock is correct. */
-  readonly clockTurn: number | undefined;
+  readonly clockRotation: number | undefined;
 };
 
 export function getFaultBadges({ status, slowFactor, clock }: ProcessView): FaultBadges {
   return {
     isPaused: status === 'paused',
     isSlow: slowFactor !== 1 && status !== 'crashed',
-    clockTurn: status === 'crashed' ? undefined : getClockRotation(clock),
+    clockRotation: status === 'crashed' ? undefined : getClockRotation(clock),
   };
 }
 
@@ -36,7 +36,7 @@ const RADIUS = 10;
 
 /** Draws the badges in a row from the shape's top left corner. */
 export function drawFaultBadges(
-  { isPaused, isSlow, clockTurn }: FaultBadges,
+  { isPaused, isSlow, clockRotation }: FaultBadges,
   body: Box,
   isRound: boolean,
   painter: Painter,
@@ -53,7 +53,7 @@ export function drawFaultBadges(
   };
   if (isPaused) drawBadge('var(--state-suspect)', pauseIcon(at, u));
   if (isSlow) drawBadge('var(--state-delayed)', hourglassIcon(at, u));
-  if (clockTurn !== undefined) drawBadge('var(--state-duplicate)', clockIcon(at, clockTurn, u));
+  if (clockRotation !== undefined) drawBadge('var(--state-duplicate)', clockIcon(at, clockRotation, u));
 }
 
 const pauseIcon = ({ x, y }: Point, u: number): string =>

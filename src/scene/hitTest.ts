@@ -19,18 +19,18 @@ const MESSAGE_HIT_SIZE = { width: 14, height: 14 } as const;
  * The card inside a worker counts as the worker, whose menu names the job.
  */
 export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: number): HitTarget | undefined {
-  const { unit, sprites: travellers, furniture, nodes } = scene;
+  const { unit, sprites, furniture, nodes } = scene;
   let best: HitTarget | undefined;
   let nearest = Number.POSITIVE_INFINITY;
   const consider = (target: HitTarget, box: Box): void => {
-    const away = distanceToBox(point, box);
-    if (away >= nearest || away > reachPx) return;
+    const distance = distanceToBox(point, box);
+    if (distance >= nearest || distance > reachPx) return;
     best = target;
-    nearest = away;
+    nearest = distance;
   };
-  for (const traveller of travellers) {
-    const { jobId, messageId, opacity, kind } = traveller;
-    const at = opacity < 0.1 ? undefined : getSpritePosition(traveller, micros);
+  for (const sprite of sprites) {
+    const { jobId, messageId, opacity, kind } = sprite;
+    const at = opacity < 0.1 ? undefined : getSpritePosition(sprite, micros);
     if (at === undefined) continue;
     const { width, height } = jobId === undefined ? MESSAGE_HIT_SIZE : CARD;
     const box = centredBox(at, width * unit, height * unit);
@@ -47,8 +47,8 @@ export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: num
 
 /** The node nearest to a point, within `reachPx`, ignoring anything drawn on top of it. */
 export function nodeAt(nodes: readonly SceneNode[], point: Point, reachPx: number): Address | undefined {
-  const away = nodes.map(({ address, box }) => ({ address, px: distanceToBox(point, box) }));
-  const nearest = away.reduce((best, candidate) => (candidate.px < best.px ? candidate : best));
+  const distances = nodes.map(({ address, box }) => ({ address, px: distanceToBox(point, box) }));
+  const nearest = distances.reduce((best, candidate) => (candidate.px < best.px ? candidate : best));
   return nearest.px <= reachPx ? nearest.address : undefined;
 }
 

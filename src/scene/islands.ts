@@ -3,7 +3,7 @@ import { type Box, type Point, union } from './parts/box.ts';
 import type { LayoutBand, LayoutGroup, Placement } from './sceneDescription.ts';
 
 /*
- * Partitions look the same in every world: each side is an island, with a divider ("shore") between islands and a label
+ * Partitions look the same in every world: each side is an island, with a divider between islands and a label
  * saying what the side can still do. A ring splits into rings (`ring.ts`) and a pipeline into pipelines. If there is no
  * space for that, or some processes are on no side and reach everyone, each band is split internally instead.
  */
@@ -12,9 +12,9 @@ export type Island = {
   readonly members: readonly Address[];
   readonly box: Box;
   /** The divider between this island and the previous one. */
-  readonly shore?: readonly [Point, Point];
+  readonly divider?: readonly [Point, Point];
   /** There is space for a label below the members. */
-  readonly hasWords?: boolean;
+  readonly hasLabel?: boolean;
 };
 
 export type Sides = readonly (readonly Address[])[];
@@ -73,7 +73,7 @@ export function splitPipeline(
     const box = { ...area, x, width };
     x += width + ISLAND.gap * unit;
     return {
-      island: { members: part.members, box, hasWords: true },
+      island: { members: part.members, box, hasLabel: true },
       bands: part.bands,
       inside: getIslandInterior(box, unit),
     };
@@ -144,7 +144,7 @@ export function withDividers(islands: readonly Island[]): Island[] {
     const { x, y, width, height } = island.box;
     const isBeside = x >= before.x + before.width;
     const [acrossX, acrossY] = [(before.x + before.width + x) / 2, (before.y + before.height + y) / 2];
-    const divider: Island['shore'] = isBeside
+    const divider: Island['divider'] = isBeside
       ? [
           { x: acrossX, y: y + 6 },
           { x: acrossX, y: y + height - 6 },
@@ -153,6 +153,6 @@ export function withDividers(islands: readonly Island[]): Island[] {
           { x: x + 6, y: acrossY },
           { x: x + width - 6, y: acrossY },
         ];
-    return { ...island, shore: divider };
+    return { ...island, divider };
   });
 }

@@ -31,12 +31,12 @@ export type SceneLayout = {
   /** Caches of what was last drawn. They never affect the result. */
   readonly cache: {
     readonly drawn: Map<string, { readonly props: unknown; readonly drawn: SceneObject }>;
-    readonly ways: Map<string, Edge | undefined>;
+    readonly edges: Map<string, Edge | undefined>;
     readonly points: Map<string, readonly Point[]>;
-    readonly travellers: WeakMap<InFlight, Sprite>;
+    readonly sprites: WeakMap<InFlight, Sprite>;
     /** Card marks, keyed by everything they depend on. */
     readonly cards: Map<string, readonly Mark[]>;
-    ground?: { readonly key: string; readonly marks: readonly Mark[] };
+    background?: { readonly key: string; readonly marks: readonly Mark[] };
   };
 };
 
@@ -72,7 +72,7 @@ export function computeLayout(
   const groups: { group: LayoutGroup; placements: readonly Placement[] }[] = [];
   const islands: Island[] = [...arrangement.islands];
   let isCrowded = false;
-  for (const { group, size: shapeSize, box, files } of arrangement.made) {
+  for (const { group, size: shapeSize, box, lineCount } of arrangement.groups) {
     if (group.as === 'ring') {
       const ring = placeRing(group, box, sides, scale);
       groups.push({ group, placements: ring.places });
@@ -81,9 +81,9 @@ export function computeLayout(
       isCrowded ||= ring.isCrowded;
       continue;
     }
-    const places = placeCells(group, shapeSize, box, files, axis, unit);
+    const places = placeCells(group, shapeSize, box, lineCount, axis, unit);
     groups.push({ group, placements: places });
-    islands.push(...getBandIslands(group, places, files, unit));
+    islands.push(...getBandIslands(group, places, lineCount, unit));
   }
   if (ground !== undefined && groundSize !== undefined) {
     const box = { ...whole, y: whole.y + whole.height - groundHeight, height: groundHeight };
@@ -106,7 +106,7 @@ export function computeLayout(
     isCrowded,
     links,
     placements: new Map(places.map((place) => [place.address, place])),
-    cache: { drawn: new Map(), ways: new Map(), points: new Map(), travellers: new WeakMap(), cards: new Map() },
+    cache: { drawn: new Map(), edges: new Map(), points: new Map(), sprites: new WeakMap(), cards: new Map() },
   };
 }
 
@@ -139,7 +139,7 @@ export const fitsHorizontally = (
     viewport.unit,
   ) !== undefined;
 
-type Arrangement = { readonly made: readonly SizedGroup[]; readonly islands: readonly Island[] };
+type Arrangement = { readonly groups: readonly SizedGroup[]; readonly islands: readonly Island[] };
 type Links = readonly (readonly [Address, Address])[];
 
 /** Lays out a single pipeline, in which a partition may split individual bands. */
@@ -154,7 +154,7 @@ function arrangeTogether(
   const bands = given.map((band) => ({ ...band, groups: band.groups.map((group) => splitGroup(group, sides)) }));
   const lines = axis === 'x' ? bands.map((band) => [band]) : joinRows(bands);
   const sizedGroups = fit(lines, links, axis, area, unit) ?? fitSmallest(lines, links, axis, area, unit);
-  return { made: level(sizedGroups, axis, area, unit), islands: [] };
+  return { groups: level(sizedGroups, axis, area, unit), islands: [] };
 }
 
 /** Lays out one pipeline per partition side, side by side. Undefined if they don't fit. */
@@ -175,7 +175,10 @@ function arrangeByPartition(
     return sized && level(sized, 'x', flow.inside, unit);
   });
   if (sizedGroups === undefined || sizedGroups.includes(undefined)) return undefined;
-  return { made: sizedGroups.flatMap((subset) => subset!), islands: withDividers(flows!.map(({ island }) => island)) };
+  return {
+    groups: sizedGroups.flatMap((subset) => subset!),
+    islands: withDividers(flows!.map(({ island }) => island)),
+  };
 }
 
 /** In a vertical layout, a band with `joinsNext` shares a row with the next band. */
@@ -192,14 +195,14 @@ type SizedGroup = {
   readonly group: LayoutGroup;
   readonly size: ShapeSize;
   readonly box: Box;
-  readonly files: number;
+  readonly lineCount: number;
   readonly isAlone: boolean;
 };
 type Line = {
   readonly groups: readonly LayoutGroup[];
   readonly sizes: readonly ShapeSize[];
   /** The number of parallel lines that a large group wraps into. */
-  readonly files: number;
+  readonly lineCount: number;
 };
 
 /** Uses the most detailed sizes that fit. If none do, drops an optional band and retries. */
@@ -276,34 +279,40 @@ function sizesAcross(groups: readonly LayoutGroup[], from: number, axis: 'x' | '
   for (let level = from; ; level++) {
     const sizes = groups.map(({ shape }) => shape.sizes[Math.min(level, shape.sizes.length - 1)]!);
     const isLong = axis === 'y' && groups.length === 1 && groups[0]!.shape.isLong === true;
-    const line = { groups, sizes, files: isLong ? groups[0]!.members.length : 1 };
+    const line = { groups, sizes, lineCount: isLong ? groups[0]!.members.length : 1 };
     if (spanAcross(line, axis)[0] <= across) return line;
     if (groups.some(({ shape }) => level < shape.sizes.length - 1)) continue;
     const max = Math.max(...groups.map(({ members }) => members.length));
-    let files = 2;
-    while (files < max && spanAcross({ ...line, files }, axis)[0] > across) files++;
-    return { ...line, files };
+    let lineCount = 2;
+    while (lineCount < max && spanAcross({ ...line, lineCount }, axis)[0] > across) lineCount++;
+    return { ...line, lineCount };
   }
 }
 
-function getGroupSpan(group: LayoutGroup, size: ShapeSize, direction: 'x' | 'y', axis: 'x' | 'y', files: number): Span {
+function getGroupSpan(
+  group: LayoutGroup,
+  size: ShapeSize,
+  direction: 'x' | 'y',
+  axis: 'x' | 'y',
+  lineCount: number,
+): Span {
   const span = direction === 'x' ? size.width : size.height;
   // A ring chooses its own disc size, from the whole range of sizes.
   if (group.as === 'ring')
     return [group.shape.sizes.at(-1)!.width[0] * RING_SIZE[0], group.shape.sizes[0]!.width[1] * RING_SIZE[1]];
   if (group.as === 'one') return span;
-  const count = direction === axis ? files : Math.ceil(group.members.length / files);
-  const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, files);
+  const count = direction === axis ? lineCount : Math.ceil(group.members.length / lineCount);
+  const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, lineCount);
   return [count * span[0] + sumOfMinimums(gaps), count * span[1] + sumLengths(gaps.map(([, max]) => max))];
 }
 
-function spanAlong({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
-  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis, axis, files));
+function spanAlong({ groups, sizes, lineCount }: Line, axis: 'x' | 'y'): Span {
+  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis, axis, lineCount));
   return [Math.max(...spans.map(([min]) => min)), Math.max(...spans.map(([, max]) => max))];
 }
 
-function spanAcross({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
-  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis === 'x' ? 'y' : 'x', axis, files));
+function spanAcross({ groups, sizes, lineCount }: Line, axis: 'x' | 'y'): Span {
+  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis === 'x' ? 'y' : 'x', axis, lineCount));
   const gaps = (groups.length - 1) * GROUP_GAP[axis][0];
   return [spans.reduce((sum, [min]) => sum + min, gaps), spans.reduce((sum, [, max]) => sum + max, gaps)];
 }
@@ -379,51 +388,51 @@ function positionLines(
   return lines.flatMap((line, l) => {
     const { at, length } = segments[l]!;
     const spans = line.groups.map((group, i) =>
-      getGroupSpan(group, line.sizes[i]!, axis === 'x' ? 'y' : 'x', axis, line.files),
+      getGroupSpan(group, line.sizes[i]!, axis === 'x' ? 'y' : 'x', axis, line.lineCount),
     );
     return distribute(across / unit, spans, repeatGap(spans.length, GROUP_GAP[axis])).map((part, i): SizedGroup => {
       const group = line.groups[i]!;
       const size = line.sizes[i]!;
       // A group that cannot fill the line is centred in it.
-      const own = Math.min(length, getGroupSpan(group, size, axis, axis, line.files)[1]);
+      const own = Math.min(length, getGroupSpan(group, size, axis, axis, line.lineCount)[1]);
       const start = at + (length - own) / 2;
       const box =
         axis === 'x'
           ? { x: area.x + start * unit, y: area.y + part.at * unit, width: own * unit, height: part.length * unit }
           : { x: area.x + part.at * unit, y: area.y + start * unit, width: part.length * unit, height: own * unit };
-      return { group, size, box, files: line.files, isAlone: line.groups.length === 1 && group.as === 'one' };
+      return { group, size, box, lineCount: line.lineCount, isAlone: line.groups.length === 1 && group.as === 'one' };
     });
   });
 }
 
 /** The gaps within one line of cells; wider at a partition divider. */
-const cellGaps = ({ cutFrom }: LayoutGroup, count: number, files: number): Span[] =>
-  repeatGap(count, CELL_GAP).map((gap, i) => (files === 1 && i + 1 === cutFrom ? DIVIDER_GAP : gap));
+const cellGaps = ({ cutFrom }: LayoutGroup, count: number, lineCount: number): Span[] =>
+  repeatGap(count, CELL_GAP).map((gap, i) => (lineCount === 1 && i + 1 === cutFrom ? DIVIDER_GAP : gap));
 
 function placeCells(
   group: LayoutGroup,
   size: ShapeSize,
   box: Box,
-  files: number,
+  lineCount: number,
   axis: 'x' | 'y',
   unit: number,
 ): Placement[] {
   const { members } = group;
   if (group.as === 'one') return [createPlacement(group, members[0]!, size, box, axis, unit)];
-  const ranks = Math.ceil(members.length / files);
-  const [columns, rows] = axis === 'x' ? [files, ranks] : [ranks, files];
+  const cellsPerLine = Math.ceil(members.length / lineCount);
+  const [columns, rows] = axis === 'x' ? [lineCount, cellsPerLine] : [cellsPerLine, lineCount];
   const split = (count: number, length: number, span: Span, gaps: readonly Span[]) =>
     distribute(
       length / unit,
       Array.from({ length: count }, () => span),
       gaps,
     );
-  const [alongGaps, acrossGaps] = [repeatGap(files, CELL_GAP), cellGaps(group, ranks, files)];
+  const [alongGaps, acrossGaps] = [repeatGap(lineCount, CELL_GAP), cellGaps(group, cellsPerLine, lineCount)];
   const xs = split(columns, box.width, size.width, axis === 'x' ? alongGaps : acrossGaps);
   const ys = split(rows, box.height, size.height, axis === 'x' ? acrossGaps : alongGaps);
   return members.map((address, i) => {
-    const x = xs[axis === 'x' ? Math.floor(i / ranks) : i % ranks]!;
-    const y = ys[axis === 'x' ? i % ranks : Math.floor(i / ranks)]!;
+    const x = xs[axis === 'x' ? Math.floor(i / cellsPerLine) : i % cellsPerLine]!;
+    const y = ys[axis === 'x' ? i % cellsPerLine : Math.floor(i / cellsPerLine)]!;
     const cell = { x: box.x + x.at * unit, y: box.y + y.at * unit, width: x.length * unit, height: y.length * unit };
     return createPlacement(group, address, size, cell, axis, unit);
   });

@@ -44,7 +44,7 @@ export class Painter {
   constructor(
     readonly unit: number,
     /** Minimum font size in pixels. */
-    readonly leastPx: number,
+    readonly minFontPx: number,
     readonly followedJob?: number,
     /** Draw jobs as coloured cards instead of photos. */
     readonly isPlain = false,
@@ -81,7 +81,7 @@ export class Painter {
 
   /** The actual font size: scaled down on phones, but never below the minimum. */
   fontSize(px = 0): number {
-    return Math.max(this.leastPx, px * Math.min(1, this.leastPx / (MIN_FONT_PX.x * this.unit)));
+    return Math.max(this.minFontPx, px * Math.min(1, this.minFontPx / (MIN_FONT_PX.x * this.unit)));
   }
 
   measureText(text: string, px: number, isStrong = false): number {
@@ -158,14 +158,14 @@ export class Painter {
     let marks = this.known.get(cacheKey);
     if (marks === undefined) {
       if (this.known.size >= MAX_CACHED_CARDS) this.known.clear();
-      marks = this.#drawnBy(() => this.#face(job, box, u, isGhost));
+      marks = this.#drawnBy(() => this.#drawCardContents(job, box, u, isGhost));
       this.known.set(cacheKey, marks);
     }
     this.#groupOf(`job ${id}`, { className: 'card', transform: `translate(${round1(at.x)} ${round1(at.y)})` }, marks);
   }
 
   /** Draws a card's contents, centred on the origin. */
-  #face(job: JobAppearance, box: Box, u: number, isGhost: boolean): void {
+  #drawCardContents(job: JobAppearance, box: Box, u: number, isGhost: boolean): void {
     const hue = getItemHue(job.id);
     const edge = job.isPoison
       ? 'var(--state-failed)'

@@ -28,13 +28,13 @@ type Scored = { readonly score: number; readonly isCrowded: boolean };
 /** Settings for placing labels around a ring's discs. */
 type LabelSettings = Scale & {
   /** The width of a two-line label, in text units. */
-  readonly wordsWidth: number;
+  readonly labelWidth: number;
   /** The penalty for a label inside the ring, where messages cross it. */
   readonly insideCost: number;
 };
-const CONNECTED_LABELS = { wordsWidth: 112, insideCost: 6 } as const;
+const CONNECTED_LABELS = { labelWidth: 112, insideCost: 6 } as const;
 /** Labels are longer during a partition, and the inside of an island's ring is as good a position as any. */
-const PARTITIONED_LABELS = { wordsWidth: 128, insideCost: 0 } as const;
+const PARTITIONED_LABELS = { labelWidth: 128, insideCost: 0 } as const;
 const LABEL_HEIGHT = 40;
 /** Bonus for placing islands side by side in a wide box, which leaves nothing between a disc and the divider. */
 const SIDE_BY_SIDE_BONUS = 12;
@@ -126,7 +126,7 @@ function placeIslands(
     const length = (area * (members.length + 1)) / whole;
     const sideBox = axis === 'x' ? { ...box, x: at, width: length } : { ...box, y: at, height: length };
     at += length + gap;
-    return { members, box: sideBox, hasWords: true };
+    return { members, box: sideBox, hasLabel: true };
   });
   const inner = islands.map(({ members, box }) => {
     const inside = getIslandInterior(box, wordsUnit);
@@ -202,9 +202,9 @@ function fitRing(
 type Margin = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
 
 /** Candidate margins: labels at the sides need width, and labels below need height. */
-function getMarginCandidates(radius: number, { unit, wordsUnit, wordsWidth }: LabelSettings): readonly Margin[] {
-  const beside = radius + wordsWidth * wordsUnit + 8 * unit;
-  const half = Math.max(radius, (wordsWidth / 2) * wordsUnit);
+function getMarginCandidates(radius: number, { unit, wordsUnit, labelWidth }: LabelSettings): readonly Margin[] {
+  const beside = radius + labelWidth * wordsUnit + 8 * unit;
+  const half = Math.max(radius, (labelWidth / 2) * wordsUnit);
   const below = radius + LABEL_HEIGHT * wordsUnit + 8 * unit;
   const widths = [
     [beside, beside],
@@ -311,9 +311,9 @@ function placeLabels(
 function getLabelCandidates(
   { x, y }: Point,
   radius: number,
-  { unit, wordsUnit, wordsWidth }: LabelSettings,
+  { unit, wordsUnit, labelWidth }: LabelSettings,
 ): LabelPlacement[] {
-  const [width, height] = [wordsWidth * wordsUnit, LABEL_HEIGHT * wordsUnit];
+  const [width, height] = [labelWidth * wordsUnit, LABEL_HEIGHT * wordsUnit];
   const gap = 7 * unit;
   const at = (left: number, top: number, anchor: LabelPlacement['anchor']): LabelPlacement => ({
     box: { x: left, y: top, width, height },

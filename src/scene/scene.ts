@@ -109,6 +109,7 @@ export type Sprite = {
   /** The trace id, if the message is clickable. */
   readonly messageId?: number;
   readonly jobId?: number;
+  /** How the sprite is drawn. */
   readonly face: MessageAppearance;
   readonly points: readonly Point[];
   readonly startMicros: Micros;
@@ -143,7 +144,7 @@ export type Scene = {
   /** The background layer: islands, dividers, edges, cuts and the selected job's trail. */
   readonly ground: readonly Mark[];
   readonly islands: readonly Box[];
-  /** Objects that are not processes, such as the floor or the log grid. */
+  /** The fixtures: drawn objects that are not process nodes, such as the floor of lost jobs or the log grid. */
   readonly furniture: readonly SceneObject[];
   readonly nodes: readonly SceneNode[];
   readonly sprites: readonly Sprite[];

@@ -114,6 +114,7 @@ export type SideStatus = {
   readonly all: number;
   readonly here: number;
   readonly up: number;
+  /** The processes on this side can make progress. */
   readonly isAble: boolean;
 };
 
@@ -126,7 +127,7 @@ export type SceneDescription<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** May depend on the cast, the parameters and the axis, but never on process state, so that the layout is stable. */
   bands(context: SceneContext<W>, axis: 'x' | 'y'): readonly LayoutBand<W>[];
-  /** A group that spans the bottom of the scene, below all bands. */
+  /** The footer: a group below all bands, such as the floor of lost jobs. Unrelated to `Scene.ground`. */
   ground?(context: SceneContext<W>): LayoutGroup<W> | undefined;
   /** The edges that are always drawn. A ring's members are connected implicitly. */
   links(context: SceneContext<W>): readonly (readonly [Address, Address])[];

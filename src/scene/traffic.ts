@@ -43,7 +43,7 @@ export function getTraffic(
     if (appearance === undefined) continue;
     const opacity = getOpacity(flight, appearance.isCourtesy === true, speed);
     // Reuse an unchanged sprite, so that it is not sent to the renderer again.
-    const cached = layout.cache.travellers.get(flight);
+    const cached = layout.cache.sprites.get(flight);
     const isSelected = concernsJob(followedJob, appearance, message);
     if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.face, appearance)) {
       sprites.push(cached);
@@ -62,7 +62,7 @@ export function getTraffic(
         goneMicros: Number.MAX_SAFE_INTEGER,
         opacity,
       };
-      layout.cache.travellers.set(flight, sprite);
+      layout.cache.sprites.set(flight, sprite);
       sprites.push(sprite);
     } else if (appearance.isCourtesy !== true) {
       const key = `${from}>${to}`;
@@ -78,13 +78,13 @@ export function getTraffic(
       edge.lengthPx > MIN_LABELLED_EDGE_LENGTH * layout.unit ? { at: { x, y: y - 10 * layout.unit } } : undefined;
     return { key, d: edge.d, count, latencyMicros: latencyMicros / count, ...at };
   });
-  return { sprites: [...sprites.filter(isMinor), ...sprites.filter((sprite) => !isMinor(sprite))], flows };
+  return { sprites: [...sprites.filter(isMinorSprite), ...sprites.filter((sprite) => !isMinorSprite(sprite))], flows };
 }
 
 /** The shortest edge with space for a rate label, in layout units. */
 const MIN_LABELLED_EDGE_LENGTH = 130;
 
-const isMinor = ({ face: appearance }: Sprite): boolean => appearance.isCourtesy === true;
+const isMinorSprite = ({ face: appearance }: Sprite): boolean => appearance.isCourtesy === true;
 
 const concernsJob = (job: number | undefined, appearance: MessageAppearance, message: Message): boolean =>
   job !== undefined && job === (appearance.job?.id ?? message.itemId ?? message.jobId);
@@ -109,7 +109,7 @@ function getSpriteBase(
   appearance: MessageAppearance,
   message: Message,
   followedJob: number | undefined,
-): Pick<Sprite, 'face' | 'points' | 'asidePx' | 'isSelected' | 'jobId'> {
+) {
   return {
     face: appearance,
     points: getPathPoints(layout, edge, key, appearance),

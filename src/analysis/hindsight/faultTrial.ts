@@ -9,7 +9,9 @@ import { recordSnapshots } from './snapshots.ts';
 
 /** The first invariant violation that a fault causes. */
 export type FaultViolation = {
+  /** The id of the violated invariant. */
   readonly promise: string;
+  /** When the invariant is violated. */
   readonly breaksMicros: Micros;
   /** The scenario with the fault, long enough to show the violation. */
   readonly scenario: Scenario;

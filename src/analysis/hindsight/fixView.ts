@@ -7,8 +7,11 @@ import { createPartialFixFinder, type FixDeadline } from './lateChanges.ts';
 
 /** A fix with its display texts, as plain data for `postMessage`. */
 export type FixView = Fix & {
+  /** A description of the change. */
   readonly words: string;
+  /** A description of the period in which the change works. */
   readonly when: string;
+  /** Descriptions of the change's costs. */
   readonly prices: readonly string[];
   /** The scenario with the fix applied. */
   readonly scenario: Scenario;

@@ -47,7 +47,7 @@ export function createPartialFixFinder(
   return ({ change, untilMicros }) => {
     if (metricId === undefined || change.kind === 'action' || untilMicros === 0) return undefined;
     counter ??= createViolationCounter(scenario, world, metricId);
-    const { lost, readings: parameterReads, breaksWith } = counter;
+    const { lost, parameterReads, countViolationsWith } = counter;
     if (lost.value! < 2) return undefined;
     const endMicros = msToMicros(scenario.untilMs);
     const later = getCandidateTimes(world, parameterReads, change, endMicros).filter(
@@ -55,7 +55,7 @@ export function createPartialFixFinder(
     );
     const tried: LateChange[] = [];
     const lastMicros = findLatestHelpfulTime(later, (atMicros) => {
-      const breaks = breaksWith(change, atMicros);
+      const breaks = countViolationsWith(change, atMicros);
       tried.push({ atMicros, breaks });
       return breaks < lost.value!;
     });
@@ -74,8 +74,8 @@ export function createPartialFixFinder(
 
 type ViolationCounter = {
   readonly lost: MetricValue;
-  readonly readings: ParameterReads;
-  readonly breaksWith: (change: Intervention, atMicros: Micros) => number;
+  readonly parameterReads: ParameterReads;
+  readonly countViolationsWith: (change: Intervention, atMicros: Micros) => number;
 };
 
 /** Runs the scenario once with snapshots, then to the end from the last snapshot before each change. */
@@ -90,8 +90,8 @@ function createViolationCounter(scenario: Scenario, world: World, metricId: stri
   };
   return {
     lost: atEnd(),
-    readings: recordParameterReads(scenario, world, endMicros),
-    breaksWith(change, atMicros) {
+    parameterReads: recordParameterReads(scenario, world, endMicros),
+    countViolationsWith(change, atMicros) {
       rewind(atMicros, toKernelScript(applyInterventionAt(scenario, change, atMicros), world));
       return atEnd().value!;
     },

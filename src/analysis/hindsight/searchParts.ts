@@ -57,7 +57,7 @@ export function createSearchPartRunner(scenario: Scenario, world: World, invaria
     const alternatives = settings[index];
     const isRule = alternatives?.isRule === true;
     // Protocol rules come first, so the context is rarely rebuilt.
-    if (search?.query.isAboutRules !== isRule) search = createFixSearch({ ...query, isAboutRules: isRule }, failing);
+    if (search?.query.isRuleSearch !== isRule) search = createFixSearch({ ...query, isRuleSearch: isRule }, failing);
     if (alternatives === undefined) return { isRule, rows: findRepairFixes(search) };
     const fix = findSettingFix(search, alternatives.lists);
     return { isRule, rows: fix === undefined ? [] : [fix] };

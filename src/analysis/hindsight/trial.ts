@@ -9,14 +9,17 @@ import type { Scenario, World } from '../../simulation/scenarios/types.ts';
 export type FixQuery = {
   readonly world: World;
   readonly hindsight: Hindsight;
+  /** The id of the violated invariant. */
   readonly promise: string;
   /** Protocol rules are mandatory, so enabling one may reduce the useful work. */
-  readonly isAboutRules?: boolean;
+  readonly isRuleSearch?: boolean;
 };
 
 /** A run's verdicts and progress at one time. */
 export type RunStatus = {
+  /** The ids of the invariants that hold. */
   readonly kept: readonly string[];
+  /** The ids of the violated invariants. */
   readonly broken: readonly string[];
   /** How much useful work was done. */
   readonly work: number;
@@ -121,12 +124,12 @@ export function evaluateTrial(query: FixQuery, failing: FailingRun, simulation: 
 
 /** A run is fixed if it keeps the invariant, violates no new one, and completes enough work. */
 function compare(
-  { promise: invariantId, isAboutRules }: FixQuery,
+  { promise: invariantId, isRuleSearch }: FixQuery,
   failing: RunStatus,
   changed: RunStatus,
 ): TrialOutcome {
   if (!changed.kept.includes(invariantId) || !changed.broken.every((id) => failing.broken.includes(id)))
     return 'nothing';
-  if (isAboutRules || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
+  if (isRuleSearch || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
   return changed.work >= 0.5 * failing.work ? 'half' : 'nothing';
 }

@@ -17,6 +17,7 @@ export type TimelineBands = {
   readonly leaders: readonly PlacedBand[];
   /** Problem bands, drawn along the bottom edge, or at full height in a world without leaders. */
   readonly troubles: readonly PlacedBand[];
+  /** Events without a duration. */
   readonly marks: readonly PlacedBand[];
 };
 

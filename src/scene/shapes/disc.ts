@@ -21,6 +21,7 @@ export type DiscProps = {
   readonly votes?: { readonly has: number; readonly needs: number } | undefined;
   /** The status label, or alternatives from longest to shortest. */
   readonly says: string | readonly string[];
+  /** The colour of the status label. */
   readonly saysTone?: Tone | undefined;
   /** "term 2", "token 34". */
   readonly number?: string | undefined;

@@ -2,6 +2,7 @@ import { round1 } from '../painter.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 export type DispatcherProps = {
+  /** The status label: alternatives from longest to shortest. */
   readonly says: readonly string[];
   /** The number of jobs not yet assigned to a worker. */
   readonly waiting: number;

@@ -9,6 +9,7 @@ export type FloorProps = {
   readonly jobs: readonly JobAppearance[];
   /** Ids of jobs that are still falling. Their slots are reserved but left empty. */
   readonly falling: readonly number[];
+  /** The label shown while there are lost jobs. */
   readonly says: string;
   readonly emptyWords: string;
 };

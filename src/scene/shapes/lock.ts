@@ -3,6 +3,7 @@ import type { Shape } from '../sceneDescription.ts';
 
 export type LockProps = {
   readonly title: string;
+  /** The status label: alternatives from longest to shortest. */
   readonly says: readonly string[];
   readonly hue?: number | undefined;
   /** The lease by the lock service's own clock, if the service decides expiry. */

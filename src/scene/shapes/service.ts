@@ -2,9 +2,13 @@ import type { Shape } from '../sceneDescription.ts';
 
 export type ServiceProps = {
   readonly title: string;
+  /** The status label: alternatives from longest to shortest. */
   readonly says: readonly string[];
+  /** The number of calls in progress. */
   readonly busy: number;
+  /** The concurrency limit. */
   readonly most: number;
+  /** The service is unavailable. */
   readonly isOut: boolean;
 };
 

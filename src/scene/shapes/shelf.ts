@@ -4,7 +4,7 @@ import { countPhotoSlots, drawEmptySlots } from './albumSlots.ts';
 
 export type ShelfProps = {
   readonly title: string;
-  /** "8 of 17". */
+  /** The label next to the title: "8 of 17". */
   readonly says?: string;
   readonly jobs: readonly JobAppearance[];
   /** The total, if it exceeds `jobs.length`. */

@@ -6,6 +6,7 @@ import type { Shape } from '../sceneDescription.ts';
 
 export type WorkerProps = {
   readonly name: string;
+  /** The status label. */
   readonly says: string;
   readonly tone: Tone;
   readonly job?: JobAppearance | undefined;

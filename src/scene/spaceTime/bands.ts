@@ -11,10 +11,13 @@ export type LaneBand = {
   /** The trace entry that started it. */
   readonly id: number;
   readonly address: Address;
+  /** The process's status during the band. */
   readonly standing: LaneStatus;
   readonly from: number;
   readonly to: number;
+  /** The band's position across the time axis. */
   readonly across: number;
+  /** The label. Undefined if none fits. */
   readonly words: string | undefined;
 };
 

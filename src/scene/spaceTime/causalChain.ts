@@ -38,7 +38,9 @@ export type CausalChain = {
   /** The position of each step's number. Steps count from 0. */
   readonly numbers: readonly (ChainPoint & { readonly step: number })[];
   readonly notes: readonly ChainEvent[];
+  /** The messages that connect the steps. */
   readonly links: readonly ChainMessage[];
+  /** The intervals to highlight on lanes. */
   readonly stays: readonly ChainInterval[];
   readonly addresses: ReadonlySet<Address>;
 };

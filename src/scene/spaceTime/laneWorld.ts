@@ -21,7 +21,7 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
    * process.
    */
   standing(process: ProcessView<W>): LaneStatus | undefined;
-  /** The legend of message symbols. */
+  /** The legend: each message symbol, with its label in `says`. */
   readonly legend: readonly { readonly face: MessageAppearance; readonly says: string }[];
   /** A glossary of terms used on the bands and above the diagram. */
   readonly words?: readonly { readonly word: string; readonly means: string }[];

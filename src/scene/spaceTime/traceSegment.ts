@@ -38,6 +38,7 @@ export type StatusChange = {
   readonly id: number;
   readonly address: Address;
   readonly atMicros: Micros;
+  /** The status after the change. */
   readonly now: LaneStatus | undefined;
 };
 

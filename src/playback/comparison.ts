@@ -34,7 +34,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
   /** Wall time since the previous frame. Only set while a frame advances. */
   let frameMs: number | undefined;
 
-  function open(): void {
+  function openSecondSession(): void {
     const { world, opened, scenario, viewMicros, speed, selection } = first.getState();
     if (scenario.compare === undefined) return store.setState({ second: undefined });
     const second = createSession({ ...options, world, scenario: opened, viewMicros, side: 'second' });
@@ -45,12 +45,12 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     second.follow(first, ACTION_BUDGET_MS, 0);
     store.setState({ second });
   }
-  open();
+  openSecondSession();
 
   first.subscribe((state, before) => {
     const { second } = store.getState();
     if (state.opened !== before.opened || (state.scenario.compare === undefined) !== (second === undefined))
-      return open();
+      return openSecondSession();
     if (second === undefined) return;
     if (state.speed !== before.speed || state.selection !== before.selection)
       second.setState({ speed: state.speed, selection: state.selection });

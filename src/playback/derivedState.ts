@@ -94,9 +94,9 @@ export class DerivedStateCache {
     const { run, recording } = inputs;
     const isStale = forceRefresh || this.metricsAgeMs >= METRICS_INTERVAL_MS;
     if (isStale) this.metricsAgeMs = 0;
-    const refresh = (frame: RunFrame | undefined, moment: RunView): RunFrame => {
-      const isSame = frame !== undefined && frame.moment === moment && frame.eventCount === moment.eventCount;
-      return isSame && !(isStale && frame.atMicros !== moment.nowMicros) ? frame : createFrame(recording, moment);
+    const refresh = (frame: RunFrame | undefined, runView: RunView): RunFrame => {
+      const isSame = frame !== undefined && frame.moment === runView && frame.eventCount === runView.eventCount;
+      return isSame && !(isStale && frame.atMicros !== runView.nowMicros) ? frame : createFrame(recording, runView);
     };
     const frontier = refresh(this.frontier, recording.history.frontier);
     this.frame = run === recording.history.frontier ? frontier : refresh(this.frame, run);
@@ -120,9 +120,9 @@ export class DerivedStateCache {
   }
 }
 
-function createFrame({ world, history }: Recording, moment: RunView): RunFrame {
+function createFrame({ world, history }: Recording, runView: RunView): RunFrame {
   return new RunFrame(
-    moment,
+    runView,
     world,
     history.folds.map(({ id }) => id),
   );

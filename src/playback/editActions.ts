@@ -46,7 +46,7 @@ const getLogReplayParameters = ({ parameters }: World, values: Parameters): read
 /** Creates the session actions that edit the open scenario. */
 export function createEditActions(core: SessionCore): EditActions {
   const { recording, playhead, undoStack } = core;
-  const isAtFrontierZero = (): boolean => recording.history.frontierMicros === 0;
+  const hasNotStarted = (): boolean => recording.history.frontierMicros === 0;
 
   /**
    * Checks the edited scenario against the schema and shows a notice if it fails. An invalid run could not be shared.
@@ -85,7 +85,7 @@ export function createEditActions(core: SessionCore): EditActions {
   /** Restarts the run, for a change that cannot be expressed as a script entry. */
   function restartWith(scenario: Scenario): void {
     if (!validate(scenario)) return;
-    const isPast = !isAtFrontierZero();
+    const isPast = !hasNotStarted();
     const { runA, playing } = core.state;
     const before = isPast ? recording.captureRun() : runA;
     applyEdit({ ...recording.current, scenario });
@@ -130,7 +130,7 @@ export function createEditActions(core: SessionCore): EditActions {
       const { current, world, side } = recording;
       const { scenario } = current;
       const isFromTheStart =
-        isAtFrontierZero() || world.parameters.find((one) => one.name === name)?.changes === 'restart';
+        hasNotStarted() || world.parameters.find((one) => one.name === name)?.changes === 'restart';
       const { parameters } = isFromTheStart ? getSideScenario(scenario, side) : playhead.moment.view;
       if (JSON.stringify(parameters[name]) === JSON.stringify(value)) return;
       if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value });
@@ -153,10 +153,10 @@ export function createEditActions(core: SessionCore): EditActions {
       core.seek({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_CHANGE_BUDGET_MS);
     },
 
-    write(words) {
+    write(text) {
       const { current, opened, preset } = recording;
-      recordStopOrigins({ scenario: current.scenario, opened, preset }, words.stops ?? []);
-      applyEdit({ ...current, scenario: { ...current.scenario, ...words } });
+      recordStopOrigins({ scenario: current.scenario, opened, preset }, text.stops ?? []);
+      applyEdit({ ...current, scenario: { ...current.scenario, ...text } });
       core.publish({ notice: undefined });
     },
 

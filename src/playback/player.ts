@@ -1,6 +1,7 @@
-import type { SessionActions, SessionState } from './types.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import type { SessionActions } from './types.ts';
 
-type MotionState = Pick<SessionState, 'playing' | 'goingMicros'>;
+type MotionState = { readonly playing: boolean; readonly goingMicros: Micros | undefined };
 
 /** What a player drives: a session, or two on one clock (`comparison.ts`). */
 export type Playable = {

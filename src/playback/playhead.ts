@@ -14,6 +14,7 @@ export type SeekTarget = {
   readonly findEnd?: ((frontier: Frame) => Micros | undefined) | undefined;
   /** After the view has arrived, the run is executed further, up to this time. */
   readonly frontierMicros?: Micros;
+  /** Called once the seek has finished. */
   readonly arrive?: () => void;
 };
 

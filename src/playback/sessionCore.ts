@@ -36,7 +36,7 @@ export class SessionCore {
   readonly stopTracker = new StopTracker();
   readonly store: StoreApi<SessionState & SessionActions>;
 
-  constructor(options: SessionOptions, createActions: (deck: SessionCore) => SessionActions) {
+  constructor(options: SessionOptions, createActions: (core: SessionCore) => SessionActions) {
     this.recording = new Recording(options);
     this.playhead = new Playhead(this.recording);
     this.undoStack = new UndoStack(options.steps);

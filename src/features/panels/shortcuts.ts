@@ -36,6 +36,7 @@ export type Shortcut = {
   /** Requires Ctrl, or Command on a Mac. */
   readonly ctrl?: true;
   readonly keys: readonly string[];
+  /** The description in the list of shortcuts. */
   readonly what: string;
 };
 

@@ -42,11 +42,11 @@ type ChartProps = {
 };
 
 function Chart({ title, series, ghost }: ChartProps) {
-  const jump = usePauseAndSeek();
-  const [box, { width, fontSize: text }] = useElementSize();
+  const pauseAndSeek = usePauseAndSeek();
+  const [box, { width, fontSize }] = useElementSize();
   const untilMicros = useSession((state) => state.untilMicros);
-  const innerWidth = Math.max(40, width - (MARGIN.left + MARGIN.right) * text);
-  const innerHeight = (HEIGHT - MARGIN.top - MARGIN.bottom) * text;
+  const innerWidth = Math.max(40, width - (MARGIN.left + MARGIN.right) * fontSize);
+  const innerHeight = (HEIGHT - MARGIN.top - MARGIN.bottom) * fontSize;
   const chart = useMemo(
     () => layoutChart(series, ghost, { width: innerWidth, height: innerHeight, untilMicros }),
     [series, ghost, innerWidth, innerHeight, untilMicros],
@@ -54,7 +54,7 @@ function Chart({ title, series, ghost }: ChartProps) {
   const unit = series[0]?.unit ?? 'count';
   const onClick = (event: MouseEvent<SVGSVGElement>) => {
     const left = event.currentTarget.getBoundingClientRect().left;
-    jump(chart.microsAt(event.clientX - left - MARGIN.left * text));
+    pauseAndSeek(chart.microsAt(event.clientX - left - MARGIN.left * fontSize));
   };
   return (
     <figure ref={box}>
@@ -67,12 +67,12 @@ function Chart({ title, series, ghost }: ChartProps) {
         <svg
           className={styles.svg}
           width={width}
-          height={HEIGHT * text}
+          height={HEIGHT * fontSize}
           onClick={onClick}
           role="img"
           aria-label={title}
         >
-          <g transform={`translate(${MARGIN.left * text} ${MARGIN.top * text})`}>
+          <g transform={`translate(${MARGIN.left * fontSize} ${MARGIN.top * fontSize})`}>
             {chart.yTicks.map(({ at, value }) => (
               <g key={value} transform={`translate(0 ${at})`}>
                 <line x2={innerWidth} className={styles.grid} />
@@ -82,7 +82,7 @@ function Chart({ title, series, ghost }: ChartProps) {
               </g>
             ))}
             {chart.xTicks.map(({ at, value }) => (
-              <text key={value} x={at} y={innerHeight + text} className={styles.tick} textAnchor="middle">
+              <text key={value} x={at} y={innerHeight + fontSize} className={styles.tick} textAnchor="middle">
                 {formatDuration(value)}
               </text>
             ))}

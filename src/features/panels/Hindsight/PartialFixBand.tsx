@@ -11,6 +11,7 @@ import type { HindsightProps } from './types.ts';
 
 export type PartialFixBandProps = Pick<HindsightProps, 'onOpen'> & {
   readonly row: FixView;
+  /** The period in which the fix comes too late to help fully. */
   readonly late: PartialFixView;
   readonly run: Scenario;
   /** Converts a time to a fraction of the timeline. */

@@ -20,9 +20,12 @@ type BaseQuery = {
 /** "What would have saved it?" */
 export type RepairQuery = BaseQuery & {
   readonly question: 'saved';
+  /** The id of the violated invariant. */
   readonly promise: string;
   readonly title: string;
+  /** The time of the violation. */
   readonly breaksMicros: Micros;
+  /** The fixes found so far. */
   readonly rows: readonly FixView[];
   /** Set if the user tried to save the run. */
   readonly tried?: RescueAttempt;

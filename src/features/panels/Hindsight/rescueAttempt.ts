@@ -45,16 +45,16 @@ export function describeRescueAttempt(
       sentence: `${sentence} Much of the work was not done, or another promise broke.`,
     };
   const getLateness = (matches: typeof isSimilarCommand): number | undefined => {
-    const late = rows.flatMap(({ change, untilMicros }) => {
+    const lateness = rows.flatMap(({ change, untilMicros }) => {
       const action = actions.find((one) => getInterventionCommands(change).some((command) => matches(command, one)));
       return action === undefined ? [] : [getEntryMicros(action) - untilMicros];
     });
-    return late.length === 0 ? undefined : Math.min(...late);
+    return lateness.length === 0 ? undefined : Math.min(...lateness);
   };
   if (end === 'saved') {
-    const late = getLateness(isSameCommand);
-    const isClose = late !== undefined && late < 0;
-    return { title: isClose ? `Saved, ${formatRoughDuration(-late)} before it was too late` : 'Saved', sentence };
+    const lateness = getLateness(isSameCommand);
+    const isClose = lateness !== undefined && lateness < 0;
+    return { title: isClose ? `Saved, ${formatRoughDuration(-lateness)} before it was too late` : 'Saved', sentence };
   }
   if (actions.length === 0) return { title: 'Nobody stopped it', sentence };
   const late = getLateness(isSimilarCommand);

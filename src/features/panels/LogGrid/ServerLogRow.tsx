@@ -22,6 +22,7 @@ type RowProps = {
   readonly world: World;
   readonly plan: LogPlan;
   readonly row: LogRow;
+  /** The index of the row in the grid. */
   readonly at: number;
   readonly columns: LogColumnRange;
   readonly isLeader: boolean;
@@ -34,16 +35,7 @@ type RowProps = {
 /**
  * One server's row: its name, snapshot, entries and commit index, with the leader's `matchIndex` and `nextIndex` below.
  */
-export function ServerLogRow({
-  world,
-  plan,
-  row,
-  at: rowIndex,
-  columns,
-  isLeader,
-  activeEntry: read,
-  tabStop: stop,
-}: RowProps) {
+export function ServerLogRow({ world, plan, row, at: rowIndex, columns, isLeader, activeEntry, tabStop }: RowProps) {
   const name = withDisplayNamesCapitalised(world, row.address);
   const left = (index: number) => `${getColumnOffsetRem(index, plan)}rem`;
   const { snapshot, commitIndex, marks } = row;
@@ -86,9 +78,14 @@ export function ServerLogRow({
               left={left(index)}
               cell={cell}
               struck={struck.get(index)}
-              words={describeLogCell(row, index, name)}
-              isRead={read !== undefined && read.index === index && cell !== undefined && cell.term === read.term}
-              isStop={stop === index}
+              description={describeLogCell(row, index, name)}
+              isActive={
+                activeEntry !== undefined &&
+                activeEntry.index === index &&
+                cell !== undefined &&
+                cell.term === activeEntry.term
+              }
+              isTabStop={tabStop === index}
             />
           );
         })}
@@ -115,26 +112,27 @@ type CellProps = {
   readonly index: number;
   readonly left: string;
   readonly cell: LogCell | undefined;
+  /** A discarded entry at this index, shown crossed out. */
   readonly struck: DiscardedCell | undefined;
-  readonly words: string;
-  readonly isRead: boolean;
-  readonly isStop: boolean;
+  readonly description: string;
+  readonly isActive: boolean;
+  readonly isTabStop: boolean;
 };
 
 const Cell = memo(
-  function Cell({ at: rowIndex, index, left, cell, struck, words, isRead, isStop }: CellProps) {
+  function Cell({ at: rowIndex, index, left, cell, struck, description, isActive, isTabStop }: CellProps) {
     return (
       // biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are out of sight
       <div
         role="gridcell"
         aria-colindex={index + 1}
-        aria-label={words}
-        tabIndex={isStop ? 0 : -1}
+        aria-label={description}
+        tabIndex={isTabStop ? 0 : -1}
         data-row={rowIndex}
         data-index={index}
         data-standing={cell?.standing}
         data-disk={cell?.isOnDisk}
-        data-read={isRead}
+        data-read={isActive}
         className={styles.cell}
         style={{ left, width: `${COLUMN_REM}rem`, ...(cell === undefined ? {} : getHueStyle(cell.term)) }}
       >
@@ -152,7 +150,12 @@ const Cell = memo(
     );
   },
   // The label covers everything that the cell shows, except its position and focus state.
-  (a, b) => a.words === b.words && a.left === b.left && a.isRead === b.isRead && a.isStop === b.isStop && a.at === b.at,
+  (a, b) =>
+    a.description === b.description &&
+    a.left === b.left &&
+    a.isActive === b.isActive &&
+    a.isTabStop === b.isTabStop &&
+    a.at === b.at,
 );
 
 function getHueStyle(term: number): CSSProperties {

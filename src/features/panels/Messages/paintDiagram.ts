@@ -39,11 +39,12 @@ export type DiagramContent = {
 
 /** Draws in coordinates along and across the time axis, which may be horizontal or vertical. */
 export class LanePainter {
+  /** The UI scale: 1 for ordinary text, more for a projector. */
   readonly unit: number;
   private readonly isHorizontal: boolean;
 
   constructor(
-    readonly pen: CanvasRenderingContext2D,
+    readonly ctx: CanvasRenderingContext2D,
     readonly lanes: LaneLayout,
     readonly resolve: StyleResolver,
   ) {
@@ -52,79 +53,79 @@ export class LanePainter {
   }
 
   moveTo(along: number, across: number): void {
-    if (this.isHorizontal) this.pen.moveTo(along, across);
-    else this.pen.moveTo(across, along);
+    if (this.isHorizontal) this.ctx.moveTo(along, across);
+    else this.ctx.moveTo(across, along);
   }
 
   lineTo(along: number, across: number): void {
-    if (this.isHorizontal) this.pen.lineTo(along, across);
-    else this.pen.lineTo(across, along);
+    if (this.isHorizontal) this.ctx.lineTo(along, across);
+    else this.ctx.lineTo(across, along);
   }
 
   line(along1: number, across1: number, along2: number, across2: number): void {
-    this.pen.beginPath();
+    this.ctx.beginPath();
     this.moveTo(along1, across1);
     this.lineTo(along2, across2);
-    this.pen.stroke();
+    this.ctx.stroke();
   }
 
   /** Builds the path of a bar on a lane. */
   bar(from: number, to: number, across: number, thickness: number, corner: number): void {
     const [along, height] = [Math.max(0, to - from), thickness];
-    this.pen.beginPath();
-    if (this.isHorizontal) this.pen.roundRect(from, across - thickness / 2, along, height, Math.min(corner, along / 2));
-    else this.pen.roundRect(across - thickness / 2, from, height, along, Math.min(corner, along / 2));
+    this.ctx.beginPath();
+    if (this.isHorizontal) this.ctx.roundRect(from, across - thickness / 2, along, height, Math.min(corner, along / 2));
+    else this.ctx.roundRect(across - thickness / 2, from, height, along, Math.min(corner, along / 2));
   }
 
   /** Fills a time range across all lanes. */
   area(from: number, to: number): void {
     const { top, bottom } = this.lanes;
-    if (this.isHorizontal) this.pen.fillRect(from, top, to - from, bottom - top);
-    else this.pen.fillRect(top, from, bottom - top, to - from);
+    if (this.isHorizontal) this.ctx.fillRect(from, top, to - from, bottom - top);
+    else this.ctx.fillRect(top, from, bottom - top, to - from);
   }
 
   dot(along: number, across: number, radius: number): void {
     const { x, y } = toDiagramPoint(this.lanes, along, across);
-    this.pen.beginPath();
-    this.pen.arc(x, y, radius, 0, 2 * Math.PI);
+    this.ctx.beginPath();
+    this.ctx.arc(x, y, radius, 0, 2 * Math.PI);
   }
 
   stroke(colour: string, width: number, dash: readonly number[] = []): void {
-    this.pen.strokeStyle = this.resolve(colour);
-    this.pen.lineWidth = width;
-    this.pen.setLineDash([...dash]);
+    this.ctx.strokeStyle = this.resolve(colour);
+    this.ctx.lineWidth = width;
+    this.ctx.setLineDash([...dash]);
   }
 
   fill(colour: string): void {
-    this.pen.fillStyle = this.resolve(colour);
+    this.ctx.fillStyle = this.resolve(colour);
   }
 
   font(px: number, weight = 450, isNumber = false): void {
-    this.pen.font = `${weight} ${px}px ${this.resolve(isNumber ? 'var(--font-numbers)' : 'var(--font-words)')}`;
+    this.ctx.font = `${weight} ${px}px ${this.resolve(isNumber ? 'var(--font-numbers)' : 'var(--font-words)')}`;
   }
 
   /** Draws text at a point, with a halo in the background colour if one is given. */
   text(text: string, x: number, y: number, textColour: string, background?: string): void {
-    this.pen.textBaseline = 'middle';
+    this.ctx.textBaseline = 'middle';
     if (background !== undefined) {
       this.stroke(background, 4 * this.unit);
-      this.pen.lineJoin = 'round';
-      this.pen.strokeText(text, x, y + 1);
+      this.ctx.lineJoin = 'round';
+      this.ctx.strokeText(text, x, y + 1);
     }
     this.fill(textColour);
-    this.pen.fillText(text, x, y + 1);
+    this.ctx.fillText(text, x, y + 1);
   }
 
   /** Runs `draw` clipped to the time axis. */
   clipped(draw: () => void): void {
     const { start, end, top, bottom } = this.lanes;
-    this.pen.save();
-    this.pen.beginPath();
-    if (this.isHorizontal) this.pen.rect(start, top - 40, end - start, bottom - top + 80);
-    else this.pen.rect(top - 40, start, bottom - top + 80, end - start);
-    this.pen.clip();
+    this.ctx.save();
+    this.ctx.beginPath();
+    if (this.isHorizontal) this.ctx.rect(start, top - 40, end - start, bottom - top + 80);
+    else this.ctx.rect(top - 40, start, bottom - top + 80, end - start);
+    this.ctx.clip();
     draw();
-    this.pen.restore();
+    this.ctx.restore();
   }
 }
 
@@ -135,7 +136,7 @@ export function paintDiagram(
   labels: readonly ChainLabel[] | undefined,
 ): void {
   const isDimmed = labels !== undefined;
-  const { pen } = painter;
+  const { ctx } = painter;
   paintGridLines(painter, content.window);
   paintLanes(painter, content);
   painter.clipped(() => {
@@ -146,23 +147,23 @@ export function paintDiagram(
     const densityOpacity = Math.max(MIN_DENSE_OPACITY, Math.min(1, DENSE_LINE_COUNT / content.messageLines.count));
     if (density !== undefined) paintDensity(painter, density, opacity);
     for (const { colour, isDashed, isFaint, lines } of strokes) {
-      pen.globalAlpha = opacity * (isFaint ? FAINT_OPACITY : BOLD_OPACITY) * densityOpacity;
+      ctx.globalAlpha = opacity * (isFaint ? FAINT_OPACITY : BOLD_OPACITY) * densityOpacity;
       // Dashes are invisible among many lines, and ten times slower to draw.
       const dash = isDashed && densityOpacity === 1 ? [4 * painter.unit, 3 * painter.unit] : [];
       painter.stroke(colour, (isFaint ? 1 : 1.6) * painter.unit, dash);
-      pen.beginPath();
+      ctx.beginPath();
       for (let k = 0; k < lines.length; k += 4) {
         painter.moveTo(lines[k]!, lines[k + 1]!);
         painter.lineTo(lines[k + 2]!, lines[k + 3]!);
       }
-      pen.stroke();
+      ctx.stroke();
     }
-    pen.globalAlpha = isDimmed ? 0.6 : 1;
+    ctx.globalAlpha = isDimmed ? 0.6 : 1;
     paintLosses(painter, losses);
-    pen.globalAlpha = 1;
+    ctx.globalAlpha = 1;
     if (!isDimmed) for (const shape of shapes) paintShape(painter, shape);
     painter.font(content.lanes.fontPx - 2, 650);
-    pen.textAlign = 'left';
+    ctx.textAlign = 'left';
     for (const band of content.bands) paintBandLabel(painter, band, labels ?? []);
     if (!isDimmed) paintWhyPrompts(painter, content);
   });
@@ -190,12 +191,12 @@ function paintGridLines(painter: LanePainter, window: TimeWindow): void {
 function paintLanes(painter: LanePainter, { lanes }: DiagramContent): void {
   const { start, end, step } = lanes;
   painter.stroke('var(--line)', Math.max(1, Math.min(2, step / 12)) * painter.unit);
-  painter.pen.beginPath();
+  painter.ctx.beginPath();
   for (const { at } of lanes.lanes) {
     painter.moveTo(start, at);
     painter.lineTo(end, at);
   }
-  painter.pen.stroke();
+  painter.ctx.stroke();
 }
 
 const LEADERLESS_OPACITY = 0.45;
@@ -203,9 +204,9 @@ const LEADERLESS_OPACITY = 0.45;
 function paintLeaderless(painter: LanePainter, { lanes, window, leaderless }: DiagramContent): void {
   const { at } = createTimeScale(lanes, window);
   painter.fill('var(--state-failed-soft)');
-  painter.pen.globalAlpha = LEADERLESS_OPACITY;
+  painter.ctx.globalAlpha = LEADERLESS_OPACITY;
   for (const { fromMicros, toMicros } of leaderless) painter.area(at(fromMicros), at(toMicros));
-  painter.pen.globalAlpha = 1;
+  painter.ctx.globalAlpha = 1;
 }
 
 const WHY_PROMPTS = ['nobody leads · why?', 'why?'];
@@ -233,30 +234,30 @@ const getBandStroke = ({ hue, tone = 'waiting' }: LaneStatus): string =>
   hue === undefined ? `var(--state-${tone})` : getStrokeColour(hue);
 
 function paintBand(painter: LanePainter, { standing, from, to, across }: LaneBand): void {
-  const { pen, lanes, unit } = painter;
+  const { ctx, lanes, unit } = painter;
   const { bandPx } = lanes;
   painter.fill(getBandFill(standing));
   painter.bar(from, to, across, bandPx, 5 * unit);
-  pen.fill();
+  ctx.fill();
   if (standing.isDown && bandPx > 6) {
-    pen.save();
-    pen.clip();
+    ctx.save();
+    ctx.clip();
     painter.stroke('var(--surface)', 5 * unit);
-    pen.beginPath();
+    ctx.beginPath();
     const slant = 12 * unit;
     for (let along = Math.floor(from / slant) * slant - bandPx; along < to + bandPx; along += slant) {
       painter.moveTo(along, across + bandPx / 2 + 2);
       painter.lineTo(along + bandPx, across - bandPx / 2 - 2);
     }
-    pen.stroke();
-    pen.restore();
+    ctx.stroke();
+    ctx.restore();
     painter.bar(from, to, across, bandPx, 5 * unit);
   }
   if (to - from < 3) return;
-  pen.globalAlpha = 0.7;
+  ctx.globalAlpha = 0.7;
   painter.stroke(getBandStroke(standing), Math.min(1.2 * unit, bandPx / 6));
-  pen.stroke();
-  pen.globalAlpha = 1;
+  ctx.stroke();
+  ctx.globalAlpha = 1;
 }
 
 function paintBandLabel(
@@ -265,29 +266,29 @@ function paintBandLabel(
   labels: readonly ChainLabel[],
 ): void {
   if (words === undefined) return;
-  const { pen, lanes, unit } = painter;
+  const { ctx, lanes, unit } = painter;
   const textColour = standing.hue === undefined ? getTextColour(standing.tone ?? 'waiting') : getBandStroke(standing);
   const padding = BAND_LABEL_PADDING * unit;
   let start = from + padding;
-  const width = pen.measureText(words).width;
+  const width = ctx.measureText(words).width;
   // Shift the label past any chain label that it overlaps, and omit it if it no longer fits.
   for (const label of labels)
     if (label.across === across && label.along + label.size / 2 > start && label.along - label.size / 2 < start + width)
       start = label.along + label.size / 2 + padding / 2;
   if (start + width > to) return;
   const { x, y } = toDiagramPoint(lanes, start, across);
-  pen.save();
-  pen.translate(x, y);
-  if (lanes.axis === 'y') pen.rotate(Math.PI / 2);
+  ctx.save();
+  ctx.translate(x, y);
+  if (lanes.axis === 'y') ctx.rotate(Math.PI / 2);
   painter.text(words, 0, 0, textColour, standing.isDown ? 'var(--surface)' : getBandFill(standing));
-  pen.restore();
+  ctx.restore();
 }
 
 function paintNames(painter: LanePainter, { lanes, bands }: DiagramContent): void {
-  const { pen, unit } = painter;
+  const { ctx, unit } = painter;
   const isWide = lanes.axis === 'x';
   painter.font(lanes.fontPx, 650);
-  pen.textAlign = isWide ? 'right' : 'center';
+  ctx.textAlign = isWide ? 'right' : 'center';
   for (const { address, at, name } of lanes.lanes) {
     if (name === undefined) continue;
     const last = bands.findLast((band) => band.address === address && band.to > lanes.end - 1);
@@ -300,8 +301,8 @@ function paintNames(painter: LanePainter, { lanes, bands }: DiagramContent): voi
 function paintLosses(painter: LanePainter, losses: readonly number[]): void {
   const r = 4 * painter.unit;
   painter.stroke('var(--state-failed)', 2 * painter.unit);
-  painter.pen.lineCap = 'round';
-  painter.pen.beginPath();
+  painter.ctx.lineCap = 'round';
+  painter.ctx.beginPath();
   for (let k = 0; k < losses.length; k += 2) {
     const [along, across] = [losses[k]!, losses[k + 1]!];
     painter.moveTo(along - r, across - r);
@@ -309,17 +310,17 @@ function paintLosses(painter: LanePainter, losses: readonly number[]): void {
     painter.moveTo(along + r, across - r);
     painter.lineTo(along - r, across + r);
   }
-  painter.pen.stroke();
-  painter.pen.lineCap = 'butt';
+  painter.ctx.stroke();
+  painter.ctx.lineCap = 'butt';
 }
 
-function paintShape({ pen, unit, resolve }: LanePainter, { face, x, y }: MessageSymbol): void {
-  pen.save();
-  pen.translate(x, y);
-  pen.scale(SYMBOL_SCALE, SYMBOL_SCALE);
-  pen.textBaseline = 'alphabetic';
-  paintMarks(pen, createMessageMarks(face, unit, false), resolve);
-  pen.restore();
+function paintShape({ ctx, unit, resolve }: LanePainter, { face, x, y }: MessageSymbol): void {
+  ctx.save();
+  ctx.translate(x, y);
+  ctx.scale(SYMBOL_SCALE, SYMBOL_SCALE);
+  ctx.textBaseline = 'alphabetic';
+  paintMarks(ctx, createMessageMarks(face, unit, false), resolve);
+  ctx.restore();
 }
 
 const MAX_DENSITY_OPACITY = 0.55;
@@ -329,7 +330,7 @@ const MAX_DENSITY_OPACITY = 0.55;
  * because thousands of rectangles would be ten times slower.
  */
 function paintDensity(painter: LanePainter, { steps, gaps, counts, maxCount: peak }: Density, opacity: number): void {
-  const { pen, lanes } = painter;
+  const { ctx, lanes } = painter;
   const heatMap = document.createElement('canvas');
   [heatMap.width, heatMap.height] = [steps, gaps];
   const context = heatMap.getContext('2d')!;
@@ -340,39 +341,39 @@ function paintDensity(painter: LanePainter, { steps, gaps, counts, maxCount: pea
   context.globalCompositeOperation = 'source-in';
   context.fillStyle = painter.resolve('var(--state-waiting)');
   context.fillRect(0, 0, steps, gaps);
-  pen.save();
-  pen.globalAlpha = opacity;
-  pen.imageSmoothingEnabled = false;
+  ctx.save();
+  ctx.globalAlpha = opacity;
+  ctx.imageSmoothingEnabled = false;
   // With a vertical time axis, transpose the image.
-  if (lanes.axis === 'y') pen.transform(0, 1, 1, 0, 0, 0);
+  if (lanes.axis === 'y') ctx.transform(0, 1, 1, 0, 0, 0);
   for (let gap = 0; gap < gaps && gap + 1 < lanes.lanes.length; gap++) {
     const [{ at: top }, { at: bottom }] = [lanes.lanes[gap]!, lanes.lanes[gap + 1]!];
-    pen.drawImage(heatMap, 0, gap, steps, 1, lanes.start, top, lanes.end - lanes.start, bottom - top);
+    ctx.drawImage(heatMap, 0, gap, steps, 1, lanes.start, top, lanes.end - lanes.start, bottom - top);
   }
-  pen.restore();
+  ctx.restore();
 }
 
 /** Paints the causal chain of a "Why?" answer in bold. */
 export function paintChain(painter: LanePainter, chain: CausalChain, window: TimeWindow): void {
-  const { pen, lanes, unit } = painter;
+  const { ctx, lanes, unit } = painter;
   const { at } = createTimeScale(lanes, window);
   const getLanePosition = (address: string) => lanes.positions.get(address) ?? lanes.top;
   painter.clipped(() => {
-    pen.lineCap = 'round';
+    ctx.lineCap = 'round';
     for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
       const across = getLanePosition(address);
       painter.stroke(isSilence ? 'var(--state-suspect)' : 'var(--ink)', (isSilence ? 7 : 4) * unit);
       painter.line(at(fromMicros), across, at(toMicros), across);
     }
     for (const link of chain.links) paintLink(painter, link, at);
-    pen.lineCap = 'butt';
+    ctx.lineCap = 'butt';
     for (const { address, atMicros } of chain.notes) {
       if (address === undefined) continue;
       painter.dot(at(atMicros), getLanePosition(address), 5.5 * unit);
       painter.fill('var(--ink)');
-      pen.fill();
+      ctx.fill();
       painter.stroke('var(--surface)', 2 * unit);
-      pen.stroke();
+      ctx.stroke();
     }
   });
 }
@@ -382,7 +383,7 @@ function paintLink(
   { from, to, sentMicros, endMicros, isLost, segment, row }: ChainMessage,
   at: (micros: Micros) => number,
 ) {
-  const { lanes, unit, pen } = painter;
+  const { lanes, unit, ctx } = painter;
   const [one, other] = [lanes.positions.get(from), lanes.positions.get(to)];
   if (one === undefined || other === undefined) return;
   const colour = isLost ? 'var(--state-failed)' : getMessageColour(segment.faces[row], 'var(--ink-soft)');
@@ -393,21 +394,21 @@ function paintLink(
   painter.line(start, one, end, other);
   painter.dot(end, other, 5 * unit);
   painter.fill(colour);
-  pen.fill();
+  ctx.fill();
 }
 
 /** Paints the chain's step numbers and silence durations, on top of everything else. */
 export function paintChainLabels(painter: LanePainter, labels: readonly ChainLabel[]): void {
-  const { pen, unit, lanes } = painter;
+  const { ctx, unit, lanes } = painter;
   for (const label of labels) {
     const { x, y } = toDiagramPoint(lanes, label.along, label.across);
-    pen.textAlign = 'center';
+    ctx.textAlign = 'center';
     if (label.kind === 'number') {
       painter.dot(label.along, label.across, label.size / 2);
       painter.fill('var(--ink)');
-      pen.fill();
+      ctx.fill();
       painter.stroke('var(--surface)', 2.5 * unit);
-      pen.stroke();
+      ctx.stroke();
       painter.font(14 * unit, 700);
       painter.text(label.words, x, y, 'var(--surface)');
     } else paintPill(painter, { x, y }, label.size, label.words, 'suspect');
@@ -427,14 +428,14 @@ function paintPill(
   words: string,
   tone: 'failed' | 'suspect',
 ): void {
-  const { pen, unit } = painter;
-  pen.beginPath();
-  pen.roundRect(x - width / 2, y - (PILL_HEIGHT / 2) * unit, width, PILL_HEIGHT * unit, (PILL_HEIGHT / 2) * unit);
+  const { ctx, unit } = painter;
+  ctx.beginPath();
+  ctx.roundRect(x - width / 2, y - (PILL_HEIGHT / 2) * unit, width, PILL_HEIGHT * unit, (PILL_HEIGHT / 2) * unit);
   painter.fill('var(--surface)');
-  pen.fill();
+  ctx.fill();
   painter.stroke(`var(--state-${tone})`, 1.5 * unit);
-  pen.stroke();
+  ctx.stroke();
   painter.font(PILL_FONT_SIZE * unit, 650);
-  pen.textAlign = 'center';
+  ctx.textAlign = 'center';
   painter.text(words, x, y, `var(--state-${tone}-text)`);
 }

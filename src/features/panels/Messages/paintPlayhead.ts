@@ -22,7 +22,7 @@ const FUTURE_OVERLAY_OPACITY = 0.62;
 
 /** Paints the playhead, the hovered message and the keyboard cursor. */
 export function paintPlayhead(painter: LanePainter, state: PlayheadState): void {
-  const { pen: ctx, lanes, unit } = painter;
+  const { ctx, lanes, unit } = painter;
   const { at } = createTimeScale(lanes, state.window);
   const playhead = at(state.viewMicros);
   const frontier = at(state.frontierMicros);
@@ -67,7 +67,7 @@ export function paintPlayhead(painter: LanePainter, state: PlayheadState): void 
 
 /** Paints the playhead's time label. Returns its extent along the time axis. */
 function paintClock(painter: LanePainter, playhead: number, viewMicros: Micros): Span {
-  const { pen: ctx, lanes, unit } = painter;
+  const { ctx, lanes, unit } = painter;
   const isHorizontal = lanes.axis === 'x';
   const seconds = (Math.floor(viewMicros / 1_000) / 1_000).toFixed(3);
   const label = viewMicros < 60_000_000 ? `${seconds} s` : formatTime(viewMicros);
@@ -94,7 +94,7 @@ type Span = { readonly from: number; readonly to: number };
 
 /** Paints the tick labels, except those that would overlap the playhead's label. */
 function paintTickLabels(painter: LanePainter, window: TimeWindow, clock: Span | undefined): void {
-  const { pen: ctx, lanes, unit } = painter;
+  const { ctx, lanes, unit } = painter;
   const isHorizontal = lanes.axis === 'x';
   const px = Math.max(isHorizontal ? 14 : 12, 13 * unit);
   painter.font(px, 450, true);

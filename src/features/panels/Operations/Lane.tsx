@@ -35,11 +35,11 @@ export function Lane({
   viewMicros,
   notes,
   window,
-  selected: chosen,
-  tabStop: stop,
+  selected,
+  tabStop,
   remPx,
-  onSelect: onChoose,
-  onHover: onPoint,
+  onSelect,
+  onHover,
 }: LaneProps) {
   const clientName = withDisplayNamesCapitalised(world, lane.client);
   return (
@@ -63,12 +63,12 @@ export function Lane({
               key={serial}
               bar={bar}
               remPx={remPx}
-              words={describeClientOperation(bar.operation, bar.look, clientName, viewMicros)}
+              description={describeClientOperation(bar.operation, bar.look, clientName, viewMicros)}
               isInWindow={window.has(entryId)}
-              isChosen={chosen === serial}
-              isStop={stop === serial}
-              onChoose={onChoose}
-              onPoint={onPoint}
+              isSelected={selected === serial}
+              isTabStop={tabStop === serial}
+              onSelect={onSelect}
+              onHover={onHover}
             />
           );
         })}
@@ -78,27 +78,29 @@ export function Lane({
 }
 
 function GapMark({ gap: { x, width, micros, isOpen } }: { readonly gap: UnavailabilityGap }) {
-  const words = `no answer for ${formatDuration(micros)}${isOpen ? ' so far' : ''}`;
+  const description = `no answer for ${formatDuration(micros)}${isOpen ? ' so far' : ''}`;
   return (
-    <span className={styles.gap} style={{ left: x, width }} title={words}>
-      <span className={cx(estimateTextWidth(words, LABEL_FONT_PX) > width - 8 && styles.hidden)}>{words}</span>
+    <span className={styles.gap} style={{ left: x, width }} title={description}>
+      <span className={cx(estimateTextWidth(description, LABEL_FONT_PX) > width - 8 && styles.hidden)}>
+        {description}
+      </span>
     </span>
   );
 }
 
 type BarProps = {
   readonly bar: OperationBar;
-  readonly words: string;
+  readonly description: string;
   readonly remPx: number;
   readonly isInWindow: boolean;
-  readonly isChosen: boolean;
-  readonly isStop: boolean;
-  readonly onChoose: (serial: number) => void;
-  readonly onPoint: (serial: number | undefined) => void;
+  readonly isSelected: boolean;
+  readonly isTabStop: boolean;
+  readonly onSelect: (serial: number) => void;
+  readonly onHover: (serial: number | undefined) => void;
 };
 
 const Bar = memo(
-  function Bar({ bar, words, remPx, isInWindow, isChosen, isStop, onChoose, onPoint }: BarProps) {
+  function Bar({ bar, description, remPx, isInWindow, isSelected, isTabStop, onSelect, onHover }: BarProps) {
     const { operation, look, x, width, line, ticks, markX } = bar;
     const { serial } = operation;
     const shortLabel = formatOperationLabel(operation, look);
@@ -112,13 +114,13 @@ const Bar = memo(
           data-look={look}
           data-window={isInWindow}
           style={{ left: x, width, top: `${line * LINE_REM}rem` }}
-          tabIndex={isStop ? 0 : -1}
-          aria-pressed={isChosen}
-          aria-label={isInWindow ? `${words} It contradicts another operation.` : words}
-          onClick={() => onChoose(serial)}
-          onFocus={() => onChoose(serial)}
-          onPointerEnter={() => onPoint(serial)}
-          onPointerLeave={() => onPoint(undefined)}
+          tabIndex={isTabStop ? 0 : -1}
+          aria-pressed={isSelected}
+          aria-label={isInWindow ? `${description} It contradicts another operation.` : description}
+          onClick={() => onSelect(serial)}
+          onFocus={() => onSelect(serial)}
+          onPointerEnter={() => onHover(serial)}
+          onPointerLeave={() => onHover(undefined)}
         >
           {labelFits && <span aria-hidden="true">{shortLabel}</span>}
         </button>
@@ -144,14 +146,14 @@ const Bar = memo(
     );
   },
   (a, b) =>
-    a.words === b.words &&
+    a.description === b.description &&
     a.isInWindow === b.isInWindow &&
-    a.isChosen === b.isChosen &&
-    a.isStop === b.isStop &&
+    a.isSelected === b.isSelected &&
+    a.isTabStop === b.isTabStop &&
     a.remPx === b.remPx &&
     a.bar.x === b.bar.x &&
     a.bar.width === b.bar.width &&
     a.bar.line === b.bar.line &&
     a.bar.markX === b.bar.markX &&
-    a.onChoose === b.onChoose,
+    a.onSelect === b.onSelect,
 );

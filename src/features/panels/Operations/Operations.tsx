@@ -147,7 +147,7 @@ function Verdict({
   readonly frame: Frame;
   readonly linearizability: ReturnType<typeof getLinearizabilityStatus>;
 }) {
-  const jump = usePauseAndSeek();
+  const pauseAndSeek = usePauseAndSeek();
   const finalVerdict = useSession((state) => state.frontier.promises.find(({ id }) => id === status?.id)?.verdict);
   if (status === undefined) return null;
   const { verdict } = status;
@@ -164,12 +164,12 @@ function Verdict({
         }
       />
       {verdict.kind === 'broken' && verdict.atMicros < frame.atMicros && (
-        <Button size="small" onClick={() => jump(verdict.atMicros)}>
+        <Button size="small" onClick={() => pauseAndSeek(verdict.atMicros)}>
           {`Go to ${formatTime(verdict.atMicros)}, where it broke`}
         </Button>
       )}
       {breaksLater && (
-        <Button size="small" onClick={() => jump(breaksLater.atMicros)}>
+        <Button size="small" onClick={() => pauseAndSeek(breaksLater.atMicros)}>
           {`It breaks later, at ${formatTime(breaksLater.atMicros)}`}
         </Button>
       )}

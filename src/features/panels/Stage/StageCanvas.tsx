@@ -118,9 +118,9 @@ function useCanvas(
     });
     controller.leaveFigures(handoff.isOnCanvas);
     const draw = () => {
-      const { viewMicros, playing, speed, opened: now } = session.getState();
-      if (now !== opened) {
-        opened = now;
+      const { viewMicros, playing, speed, opened: currentOpened } = session.getState();
+      if (currentOpened !== opened) {
+        opened = currentOpened;
         sentScene = undefined;
         handoff.abandon();
         client.clear();

@@ -39,20 +39,14 @@ export function StageMenu({ target, ...rest }: StageMenuProps) {
   }
 }
 
-function NodeActionsMenu({
-  target: { address },
-  controller,
-  getAnchor: anchorOf,
-  onOpen: onAsk,
-  onClose,
-}: MenuPropsFor<'node'>) {
+function NodeActionsMenu({ target: { address }, controller, getAnchor, onOpen, onClose }: MenuPropsFor<'node'>) {
   const session = useSessionStore();
   const { select, setStageView, world } = session.getState();
   const canSwitchView = useContext(CanSwitchViewContext);
   const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
   const node = controller.store.getState().nodes.find((one) => one.address === address);
-  const anchor = anchorOf(address);
+  const anchor = getAnchor(address);
   if (anchor === undefined || node === undefined) return null;
   const machine = getMachineProcess(view.process(address))?.machine;
   const canShowStates = canSwitchView && machine !== undefined && hasStatechart(machine);
@@ -69,7 +63,7 @@ function NodeActionsMenu({
       jobId={node.jobId}
       anchor={anchor}
       onAction={perform}
-      onLinks={controller.peersOf(address).length > 0 ? () => onAsk({ kind: 'links', address }) : undefined}
+      onLinks={controller.peersOf(address).length > 0 ? () => onOpen({ kind: 'links', address }) : undefined}
       onWhy={() => askWhy(session, { kind: 'address', id: address })}
       onInspect={() => {
         select({ kind: 'address', id: address });
@@ -83,13 +77,7 @@ function NodeActionsMenu({
 }
 
 /** Lists the node's peers, to cut a link or to restore one that is cut. */
-function PeersMenu({
-  target: { address },
-  controller,
-  getAnchor: anchorOf,
-  onOpen: onAsk,
-  onClose,
-}: MenuPropsFor<'links'>) {
+function PeersMenu({ target: { address }, controller, getAnchor, onOpen, onClose }: MenuPropsFor<'links'>) {
   const session = useSessionStore();
   const { world } = session.getState();
   const perform = (command: Command) => performAtPlayhead(session, command);
@@ -103,16 +91,16 @@ function PeersMenu({
         id: to,
         label: `To ${name} …`,
         icon: <CrossIcon />,
-        onSelect: () => onAsk({ kind: 'link', address, to }),
+        onSelect: () => onOpen({ kind: 'link', address, to }),
       };
     const mend = { do: 'mend', from: cut.from, to: cut.to, ...(!cut.bothWays && { bothWays: false }) };
     return { id: to, label: `Restore the link to ${name}`, icon: <LinkIcon />, onSelect: () => perform(mend) };
   });
   const label = `Cut a link of ${withDisplayNames(world, address)}`;
-  return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
+  return <Menu label={label} showLabel items={items} anchor={getAnchor(address)!} onClose={onClose} />;
 }
 
-function CutLinkMenu({ target: { address, to }, getAnchor: anchorOf, onClose }: MenuPropsFor<'link'>) {
+function CutLinkMenu({ target: { address, to }, getAnchor, onClose }: MenuPropsFor<'link'>) {
   const session = useSessionStore();
   const { world } = session.getState();
   const perform = (command: Command) => performAtPlayhead(session, command);
@@ -133,7 +121,7 @@ function CutLinkMenu({ target: { address, to }, getAnchor: anchorOf, onClose }: 
   };
   const items = [both, oneWay(address, to), oneWay(to, address)];
   const label = `Cut the link from ${fromName} to ${toName}`;
-  return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
+  return <Menu label={label} showLabel items={items} anchor={getAnchor(address)!} onClose={onClose} />;
 }
 
 /** The delays on offer, in wall-clock seconds at the scenario's initial speed. */

@@ -7,6 +7,7 @@ import { SvgMarks } from './SvgMarks.tsx';
 
 export type StageNodeProps = {
   readonly node: SceneNode;
+  /** The UI scale: 1 for ordinary text, more for a projector. */
   readonly unit: number;
   /** Whether this node is the stage's tab stop. */
   readonly isTabStop: boolean;
@@ -26,27 +27,17 @@ export type StageNodeProps = {
  * order.
  */
 export const StageNode = memo(function StageNode(props: StageNodeProps) {
-  const {
-    node,
-    unit,
-    isTabStop: isStop,
-    isSelected,
-    isCutOff: isApart,
-    isHighlighted: isMeant,
-    onPress,
-    onKey,
-    onFocus,
-  } = props;
+  const { node, unit, isTabStop, isSelected, isCutOff, isHighlighted, onPress, onKey, onFocus } = props;
   const { address, box, body, isRound, name, state } = node;
   const outset = 4 * unit;
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG has no button element
     <g
       role="button"
-      tabIndex={isStop ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       aria-haspopup="menu"
       data-address={address}
-      className={cx(styles.node, isMeant && styles.meant)}
+      className={cx(styles.node, isHighlighted && styles.meant)}
       onKeyDown={(event) => onKey(event, address)}
       onFocus={({ currentTarget }) => {
         // If the focus came from a mouse click, Space still toggles playback.
@@ -68,7 +59,7 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
         height={box.height + 2 * outset}
         rx={10 * unit}
       />
-      {isApart && (
+      {isCutOff && (
         <rect
           className={styles.apart}
           x={body.x - outset}
@@ -78,7 +69,7 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
           rx={isRound ? body.width : 12 * unit}
         />
       )}
-      {isMeant && (
+      {isHighlighted && (
         <rect
           className={styles.ring}
           data-meant=""

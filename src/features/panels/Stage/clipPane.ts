@@ -9,8 +9,8 @@ import { createSceneController } from './sceneController.ts';
 
 /** The stage of one run in a clip. A comparison has two. */
 export type ClipPane = {
-  /** `light`: the opacity of everything that the remark does not refer to. */
-  draw(ctx: CanvasRenderingContext2D, light: number): void;
+  /** `dimmedOpacity`: the opacity of everything that the remark does not refer to. */
+  draw(ctx: CanvasRenderingContext2D, dimmedOpacity: number): void;
 };
 
 /** The height of the header that names each run of a comparison. */
@@ -57,7 +57,7 @@ export function createClipPane(
   }
 
   return {
-    draw(ctx, light) {
+    draw(ctx, dimmedOpacity) {
       const { viewMicros, playing, meant } = session.getState();
       controller.renew();
       const scene = controller.picture();
@@ -67,7 +67,7 @@ export function createClipPane(
       if (label !== undefined) drawHeader(ctx);
       ctx.translate(0, top);
       const highlighted = scene.nodes.filter(({ address }) => meant.includes(address));
-      const otherOpacity = highlighted.length === 0 ? 1 : light;
+      const otherOpacity = highlighted.length === 0 ? 1 : dimmedOpacity;
       const drawSprites = () => ctx.drawImage(spriteCanvas, 0, 0, stageSize.width, stageSize.height);
       ctx.globalAlpha = otherOpacity;
       paintMarks(ctx, scene.ground, resolve);

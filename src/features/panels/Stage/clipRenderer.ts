@@ -22,12 +22,12 @@ export type ClipRenderer = {
   readonly canvas: HTMLCanvasElement;
   /** A separate session, which only this renderer advances. */
   readonly session: Session;
-  /** Seeks to a time. The caption is `said` if given, otherwise the run's own. */
-  lookAt(micros: number, said?: Pick<Stop, 'why' | 'at'>): Promise<void>;
+  /** Seeks to a time. The caption is `remark` if given, otherwise the run's own. */
+  lookAt(micros: number, remark?: Pick<Stop, 'why' | 'at'>): Promise<void>;
   /** Advances playback by this much wall-clock time, however long that takes to compute. */
   advance(wallMs: number): void;
-  /** `light`: the opacity (0 to 1) of everything that the remark does not refer to. */
-  draw(light?: number): void;
+  /** `dimmedOpacity`: the opacity (0 to 1) of everything that the remark does not refer to. */
+  draw(dimmedOpacity?: number): void;
   end(): void;
 };
 
@@ -93,17 +93,17 @@ export async function createClipRenderer(
   return {
     canvas,
     session,
-    async lookAt(micros, said) {
+    async lookAt(micros, remark) {
       const { seek, lookAt } = session.getState();
-      if (said === undefined) seek(micros);
-      else lookAt(micros, said.why, said.at);
+      if (remark === undefined) seek(micros);
+      else lookAt(micros, remark.why, remark.at);
       await finishSeek();
     },
     advance(passedMs) {
       wallMs += passedMs;
       comparison.playable.getState().advance(passedMs);
     },
-    draw(light = DIMMED_OPACITY) {
+    draw(dimmedOpacity = DIMMED_OPACITY) {
       const caption = getCurrentCaption();
       const footerHeight = CLIP_FOOTER_PX + getReservedCaptionHeight(caption);
       if (footerHeight !== reservedHeight) {
@@ -119,7 +119,7 @@ export async function createClipRenderer(
       for (const [index, pane] of panes.entries()) {
         ctx.save();
         ctx.translate((index * width) / panes.length, 0);
-        pane.draw(ctx, light);
+        pane.draw(ctx, dimmedOpacity);
         ctx.restore();
       }
       drawClipFooter(ctx, { width, height }, session.getState(), caption, resolve);

@@ -33,10 +33,13 @@ export type EncodedSprite = Pick<
 /** The part of the drawing that stays the same until the next event. */
 export type CanvasScene = {
   readonly size: Size;
+  /** The UI scale: 1 for ordinary text, more for a projector. */
   readonly unit: number;
   /** Device pixels per CSS pixel. */
   readonly ratio: number;
+  /** The sprites, such as messages in flight. */
   readonly moving: readonly EncodedSprite[];
+  /** The gauges, drawn along their outlines. */
   readonly rings: readonly Gauge[];
   readonly flows: readonly EdgeFlow[];
 };
@@ -44,6 +47,7 @@ export type CanvasScene = {
 /** The part of the drawing that changes in every frame. */
 export type FrameState = {
   readonly viewMicros: Micros;
+  /** Reduced motion: sprites and gauges advance in discrete steps. */
   readonly inSteps: boolean;
   /** Moving sprites get subpixel positions. Paused ones snap to device pixels, to be sharp. */
   readonly isMoving: boolean;
@@ -94,13 +98,16 @@ export type RendererEvent =
 type RendererOptions = {
   /** Wall-clock time in milliseconds, for transitions and flows. */
   readonly clock?: () => number;
-  readonly say?: (message: RendererEvent) => void;
+  /** Receives the renderer's events. */
+  readonly emit?: (message: RendererEvent) => void;
 };
 
 type ShapeState = {
+  /** A generation number that identifies one handoff of the shapes from the SVG to the canvas. */
   readonly turn: number;
-  readonly glides: ReturnType<typeof createShapeAnimator>;
+  readonly animator: ReturnType<typeof createShapeAnimator>;
   groups: readonly Mark[];
+  /** Whether the `painted` event has been emitted for this turn. */
   isConfirmed: boolean;
 };
 
@@ -114,7 +121,7 @@ const TAIL_STEPS = 12;
 
 export function createCanvasRenderer(
   canvas: HTMLCanvasElement | OffscreenCanvas,
-  { clock = () => performance.now(), say: emit = () => {} }: RendererOptions = {},
+  { clock = () => performance.now(), emit = () => {} }: RendererOptions = {},
 ): (message: RendererCommand) => void {
   const ctx = canvas.getContext('2d') as Context2D | null;
   if (ctx === null) return () => {};
@@ -141,7 +148,7 @@ export function createCanvasRenderer(
     const activeFlows = flows.look(rest.flows, clock());
     for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, rest.unit, resolve);
     // Pulses, gauges and messages are hidden until all nodes have reached their new positions.
-    if (now.areNodesMoving || shapes?.glides.areMoving(clock())) return;
+    if (now.areNodesMoving || shapes?.animator.areMoving(clock())) return;
     const nowMs = clock();
     pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
     for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
@@ -152,7 +159,13 @@ export function createCanvasRenderer(
 
   function drawShapes(ctx: Context2D, state: ShapeState, ratio: number): void {
     const { width, height } = canvas;
-    ctx.drawImage(layer.with(state.glides.at(clock()), { width, height }, ratio), 0, 0, width / ratio, height / ratio);
+    ctx.drawImage(
+      layer.with(state.animator.at(clock()), { width, height }, ratio),
+      0,
+      0,
+      width / ratio,
+      height / ratio,
+    );
     if (!state.isConfirmed) emit({ is: 'painted', turn: state.turn });
     state.isConfirmed = true;
   }
@@ -205,11 +218,11 @@ export function createCanvasRenderer(
       }
       case 'figures':
         if (shapes?.turn !== message.turn) {
-          shapes = { turn: message.turn, glides: createShapeAnimator(), groups: [], isConfirmed: false };
+          shapes = { turn: message.turn, animator: createShapeAnimator(), groups: [], isConfirmed: false };
           layer.forget();
         }
         shapes.groups = applyMarkDeltas(shapes.groups, message.changes);
-        shapes.glides.set(shapes.groups, message.motion, clock());
+        shapes.animator.set(shapes.groups, message.motion, clock());
         return;
       case 'noFigures':
         shapes = undefined;

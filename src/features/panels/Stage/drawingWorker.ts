@@ -35,7 +35,7 @@ async function loadFonts(): Promise<void> {
 
 self.addEventListener('message', ({ data }: MessageEvent<OffscreenCanvas | readonly RendererCommand[]>) => {
   if (!(data instanceof OffscreenCanvas)) return data.forEach(enqueue);
-  render = createCanvasRenderer(data, { say: (message) => self.postMessage(message) });
+  render = createCanvasRenderer(data, { emit: (message) => self.postMessage(message) });
   loadFonts().then(
     () => render({ is: 'newFonts' }),
     () => {},

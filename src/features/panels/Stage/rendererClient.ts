@@ -31,8 +31,8 @@ const PALETTE = [
 ].map((name) => `var(--${name})`);
 
 /** The index of each sprite and gauge in the scene last sent, and each sprite's stamp id. */
-type SentScene = { readonly places: ReadonlyMap<Sprite | Gauge, number>; readonly looks: readonly ResourceId[] };
-const NOTHING_SENT: SentScene = { places: new Map(), looks: [] };
+type SentScene = { readonly indexes: ReadonlyMap<Sprite | Gauge, number>; readonly stampIds: readonly ResourceId[] };
+const NOTHING_SENT: SentScene = { indexes: new Map(), stampIds: [] };
 
 /** Global, so that a turn number is never reused: the renderer may still be answering a previous client. */
 let lastTurn = 0;
@@ -143,19 +143,19 @@ export function createRendererClient(
     ratio = getPixelRatio();
     if (styles.size === 0) for (const css of PALETTE) sendStyle(css);
     const gauges = nodes.flatMap((node) => node.gauges);
-    const moving = sprites.map((item) => lastSent.places.get(item) ?? encodeSprite(item, unit));
-    const rings = gauges.map((item) => lastSent.places.get(item) ?? item);
+    const moving = sprites.map((item) => lastSent.indexes.get(item) ?? encodeSprite(item, unit));
+    const rings = gauges.map((item) => lastSent.indexes.get(item) ?? item);
     for (const ring of rings) if (typeof ring === 'object') sendStyle(ring.colour);
     send({ is: 'scene', scene: { size, unit, ratio, moving, rings, flows } });
     const indexes = new Map<Sprite | Gauge, number>();
     for (const list of [sprites, gauges])
       for (let index = 0; index < list.length; index++) indexes.set(list[index]!, index);
     lastSent = {
-      places: indexes,
-      looks: moving.map((item) => (typeof item === 'number' ? lastSent.looks[item]! : item.look)),
+      indexes,
+      stampIds: moving.map((item) => (typeof item === 'number' ? lastSent.stampIds[item]! : item.look)),
     };
     if (stampIds.size <= MAX_UNUSED_STAMPS + sprites.length) return;
-    const shown = new Set(lastSent.looks);
+    const shown = new Set(lastSent.stampIds);
     evictStamps(new Set([...stampIds.values()].filter((id) => !shown.has(id))));
   }
 

@@ -16,7 +16,7 @@ type Transition = {
 type AnimatedShape = {
   readonly group: Mark;
   /** Keyed by the mark's key. */
-  readonly glides: Map<string, readonly Transition[]>;
+  readonly transitions: Map<string, readonly Transition[]>;
   /** Removed cards that are still fading out. */
   readonly gone: readonly { readonly mark: Mark; readonly fading: Transition }[];
   readonly move?: Transition | undefined;
@@ -94,7 +94,7 @@ function updateShape(
   nowMs: number,
 ): AnimatedShape {
   if (before?.group === group) return before;
-  const base: AnimatedShape = { group, glides: new Map(), gone: [] };
+  const base: AnimatedShape = { group, transitions: new Map(), gone: [] };
   if (before === undefined || motion === 'none') return base;
   const start = getInverseTransform(getBody(before.group), getBody(group));
   if (start !== undefined) {
@@ -111,18 +111,18 @@ function updateShape(
     const isCrown = className === 'crown';
     const old = previous.get(mark.key);
     previous.delete(mark.key);
-    const running = (before.glides.get(mark.key) ?? []).filter((transition) => isRunning(transition, nowMs));
+    const running = (before.transitions.get(mark.key) ?? []).filter((transition) => isRunning(transition, nowMs));
     // A torn card needs no fade-in: its sprite has just fallen to that spot.
     if (old === undefined && className === 'torn') continue;
-    if (old === undefined) base.glides.set(mark.key, [fadeIn(nowMs), ...(isCrown ? [dropIn(nowMs)] : [])]);
-    else if (getTransform(old) === getTransform(mark)) base.glides.set(mark.key, running);
+    if (old === undefined) base.transitions.set(mark.key, [fadeIn(nowMs), ...(isCrown ? [dropIn(nowMs)] : [])]);
+    else if (getTransform(old) === getTransform(mark)) base.transitions.set(mark.key, running);
     else {
       // An interrupted slide continues from the card's current position.
       const from = getTransform(isCrown ? old : applyTransitions(old, running, nowMs));
       const glide = isCrown
         ? slideFrom(from, nowMs, CROWN.fallsMs, easeBounceOut)
         : slideFrom(from, nowMs, CARD_MS, easeQuadOut);
-      base.glides.set(mark.key, [glide]);
+      base.transitions.set(mark.key, [glide]);
     }
   }
   const removed = [...previous.values()].filter(({ attributes }) => attributes.className === 'card');
@@ -140,10 +140,7 @@ const getBody = ({ attributes: { x = 0, y = 0, width = 0, height = 0 } }: Mark) 
   height: Number(height),
 });
 
-function getMarksAt(
-  { group: { marks = [] }, glides: transitions, gone, move }: AnimatedShape,
-  nowMs: number,
-): readonly Mark[] {
+function getMarksAt({ group: { marks = [] }, transitions, gone, move }: AnimatedShape, nowMs: number): readonly Mark[] {
   const current = [
     ...marks.map((mark) => applyTransitions(mark, transitions.get(mark.key ?? '') ?? [], nowMs)),
     ...gone.flatMap(({ mark, fading }) => (isRunning(fading, nowMs) ? applyTransitions(mark, [fading], nowMs) : [])),

@@ -3,6 +3,7 @@ import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
 import type { RendererCommand, RendererEvent } from './drawing.ts';
 
 export type RendererHandle = {
+  /** Sends a command to the renderer. */
   readonly tell: (message: RendererCommand) => void;
   /** Whether the renderer has its fonts, and so can paint shapes. */
   readonly isReady: () => boolean;
@@ -60,7 +61,7 @@ export function startRenderer(
       return fallback.load();
     },
     ({ createCanvasRenderer }) => {
-      const draw = createCanvasRenderer(canvas, { say: emit });
+      const draw = createCanvasRenderer(canvas, { emit });
       // The main thread already has the page's fonts.
       draw({ is: 'newFonts' });
       deliver = (messages) => messages.forEach(draw);

@@ -22,7 +22,7 @@ export type StatesProps = MessagesProps & {
 export default function States({ insets, onShow, canSeek = true }: StatesProps) {
   const section = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
-  const room = useViewport(section, ruler, insets);
+  const viewport = useViewport(section, ruler, insets);
   const { kinds, shown } = useChartKinds();
   // The chart leaves no free place for the question's card.
   useEffect(() => onShow?.({ quietPlace: () => undefined }), [onShow]);
@@ -35,7 +35,7 @@ export default function States({ insets, onShow, canSeek = true }: StatesProps) 
     >
       <i ref={ruler} className={styles.ruler} />
       {shown === undefined && <p className={styles.empty}>No process in this run changes its state.</p>}
-      {room && shown && <KindView shown={shown} kinds={kinds} room={room} canSeek={canSeek} />}
+      {viewport && shown && <KindView shown={shown} kinds={kinds} viewport={viewport} canSeek={canSeek} />}
     </section>
   );
 }
@@ -43,22 +43,22 @@ export default function States({ insets, onShow, canSeek = true }: StatesProps) 
 type KindViewProps = {
   readonly shown: ChartKind;
   readonly kinds: readonly ChartKind[];
-  readonly room: Viewport;
+  readonly viewport: Viewport;
   readonly canSeek: boolean;
 };
 
-function KindView({ shown, kinds, room, canSeek }: KindViewProps) {
+function KindView({ shown, kinds, viewport, canSeek }: KindViewProps) {
   const model = useChartModel(shown);
   const { chart, log } = model;
   const processCount = model.processes.length;
   const { layout, scale, details } = useMemo(() => {
-    const { size, insets, unit } = room;
+    const { size, insets, unit } = viewport;
     return fitChart(
       chart,
       { width: size.width / unit, height: (size.height - insets.top - insets.bottom) / unit },
       processCount,
     );
-  }, [chart, room, processCount]);
+  }, [chart, viewport, processCount]);
 
   const [selection, setSelection] = useState<{
     readonly kind: string;
@@ -67,11 +67,11 @@ function KindView({ shown, kinds, room, canSeek }: KindViewProps) {
   }>();
   const arrow = chart.arrows.find(({ id }) => selection?.kind === shown.kind && id === selection.arrowId);
   const arrowButton = useRef<HTMLButtonElement>(null);
-  const jump = usePauseAndSeek();
+  const pauseAndSeek = usePauseAndSeek();
   const selectArrow = (arrowId: string, step: Step | undefined) => {
     setSelection({ kind: shown.kind, arrowId, step });
     if (!canSeek || step === undefined) return;
-    jump(step.entry.atMicros);
+    pauseAndSeek(step.entry.atMicros);
     model.select(step.entry.address);
   };
   const closeArrow = () => {
@@ -90,7 +90,7 @@ function KindView({ shown, kinds, room, canSeek }: KindViewProps) {
           key={shown.kind}
           model={model}
           layout={layout}
-          scale={scale * room.unit}
+          scale={scale * viewport.unit}
           selectedArrowId={arrow?.id}
           selectedArrowRef={arrowButton}
           onArrowClick={toggleArrow}

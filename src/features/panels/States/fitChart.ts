@@ -20,10 +20,15 @@ const FULL_WIDTH = 1_280;
 
 /** A row where it fits, if need be a little smaller. Otherwise a column, which scrolls if it is too long. */
 export function fitChart(chart: Statechart, { width, height }: Size, processCount: number): FittedChart {
-  const room = { width: width - 2 * ROW_MARGIN, height: height - DETAILS.belowHeight };
-  for (const scale of [Math.min(MAX_SCALE, Math.max(1, room.width / FULL_WIDTH)), 1, (1 + MIN_SCALE) / 2, MIN_SCALE]) {
-    const layout = layOutRow(chart, room.width / scale, processCount);
-    const fits = Math.floor(layout.width * scale) <= room.width && layout.height * scale <= room.height;
+  const available = { width: width - 2 * ROW_MARGIN, height: height - DETAILS.belowHeight };
+  for (const scale of [
+    Math.min(MAX_SCALE, Math.max(1, available.width / FULL_WIDTH)),
+    1,
+    (1 + MIN_SCALE) / 2,
+    MIN_SCALE,
+  ]) {
+    const layout = layOutRow(chart, available.width / scale, processCount);
+    const fits = Math.floor(layout.width * scale) <= available.width && layout.height * scale <= available.height;
     if (fits) return { layout, scale, details: 'below' };
   }
   const isBeside = width >= MIN_WIDTH_FOR_BESIDE && width > height;

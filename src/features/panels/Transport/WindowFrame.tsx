@@ -11,11 +11,12 @@ const EDGE_GRAB_PX = 10;
 const DRAG_THRESHOLD_PX = 4;
 
 type Drag = {
+  /** What is dragged: the whole window, the playhead, or the start or end edge. */
   readonly what: 'all' | 'head' | 'from' | 'to';
   readonly x: number;
   readonly fromMicros: number;
   readonly toMicros: number;
-  isMoved: boolean;
+  hasMoved: boolean;
 };
 
 /**
@@ -54,13 +55,13 @@ export function WindowFrame() {
     const headPx = Math.min(PLAYHEAD_GRAB_PX, (right - left) / 5);
     const isAtHead = Math.abs(microsAt(x) - session.getState().viewMicros) < headPx * microsPerPx();
     const what = x - left < edgePx ? 'from' : right - x < edgePx ? 'to' : isAtHead ? 'head' : 'all';
-    drag.current = { what, x, ...visibleRange.window, isMoved: false };
+    drag.current = { what, x, ...visibleRange.window, hasMoved: false };
   };
 
   const onMove = ({ clientX: x }: PointerEvent) => {
     const { current } = drag;
-    if (current === undefined || (!current.isMoved && Math.abs(x - current.x) < DRAG_THRESHOLD_PX)) return;
-    current.isMoved = true;
+    if (current === undefined || (!current.hasMoved && Math.abs(x - current.x) < DRAG_THRESHOLD_PX)) return;
+    current.hasMoved = true;
     const { what, fromMicros, toMicros } = current;
     const deltaMicros = (x - current.x) * microsPerPx();
     const show = getVisibleRange()!.show;
@@ -74,7 +75,7 @@ export function WindowFrame() {
   };
 
   const onUp = ({ clientX, clientY, pointerType }: PointerEvent) => {
-    const isClick = drag.current?.isMoved === false;
+    const isClick = drag.current?.hasMoved === false;
     drag.current = undefined;
     if (!isClick) return;
     pauseAndSeek(microsAt(clientX));

@@ -25,7 +25,7 @@ export function toEventListItem({ entry, sentence }: EventLogRow): EventListItem
  */
 export function EventList({ moments }: { readonly moments: readonly EventListItem[] }) {
   const session = useSessionStore();
-  const jump = usePauseAndSeek();
+  const pauseAndSeek = usePauseAndSeek();
   const viewMicros = useSession((state) => state.frame.atMicros);
   return (
     <ol className={styles.moments}>
@@ -37,7 +37,7 @@ export function EventList({ moments }: { readonly moments: readonly EventListIte
             className={styles.way}
             data-level={level}
             onClick={() => {
-              jump(atMicros);
+              pauseAndSeek(atMicros);
               if (itemId !== undefined) session.getState().select({ kind: 'item', id: itemId });
             }}
           >

@@ -6,7 +6,7 @@ export type ElementSize = { readonly width: number; readonly fontSize: number };
 /** Returns a callback ref, and the measurements of its element, which update on resize. */
 export function useElementSize(): readonly [
   ref: (element: HTMLElement | null) => (() => void) | undefined,
-  room: ElementSize,
+  size: ElementSize,
 ] {
   const [size, setSize] = useState<ElementSize>({ width: 0, fontSize: 16 });
   const ref = useCallback((element: HTMLElement | null) => {

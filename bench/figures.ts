@@ -23,9 +23,9 @@ function measureCpuMs(work: () => void): number {
   return (user + system) / 1_000;
 }
 
-const LONG_SECONDS = 600;
+const RECORDING_SECONDS = 600;
 const KILL_EVERY_MS = 2_000;
-const WRITES = { ...getDefaultParameters(replicatedQueue), operationIntervalMs: 200 };
+const FREQUENT_WRITE_PARAMETERS = { ...getDefaultParameters(replicatedQueue), operationIntervalMs: 200 };
 
 /** Kills the leader every 2 s and restarts it a second later. */
 function createLeaderKills(seconds: number): readonly ScriptEntry[] {
@@ -46,13 +46,13 @@ let history: History | undefined;
 function measureRecording(): number {
   history = new History({
     world: replicatedQueue.kernel,
-    parameters: WRITES,
+    parameters: FREQUENT_WRITE_PARAMETERS,
     seed: 7,
-    script: createLeaderKills(LONG_SECONDS),
+    script: createLeaderKills(RECORDING_SECONDS),
     folds: replicatedQueue.watchers.filter(({ id }) => id !== 'linearizable'),
     now: () => performance.now(),
   });
-  const spentMs = measureCpuMs(() => history!.advanceTo(secondsToMicros(LONG_SECONDS)));
+  const spentMs = measureCpuMs(() => history!.advanceTo(secondsToMicros(RECORDING_SECONDS)));
   return (spentMs * 1_000) / history.frontier.eventCount;
 }
 
@@ -121,7 +121,8 @@ function measureWorkerScaling(): number {
 /** Cost of an event with 101 servers relative to 5. */
 function measureServerScaling(): number {
   const folds = [...replicatedQueue.watchers, ...replicatedQueue.measures];
-  const cost = (count: number) => measureEventMs(replicatedQueue, { ...WRITES, servers: count }, folds);
+  const cost = (count: number) =>
+    measureEventMs(replicatedQueue, { ...FREQUENT_WRITE_PARAMETERS, servers: count }, folds);
   return cost(101) / cost(5);
 }
 

@@ -17,48 +17,48 @@ const TURNS = 5;
 const PAGE_TURNS = 7;
 
 /**
- * The benchmarks that run in Node. `goal` is the maximum ratio to version 1.0.0, and `most` an absolute limit. Those
+ * The benchmarks that run in Node. `goal` is the maximum ratio to version 1.0.0, and `limit` an absolute limit. Those
  * with `turns` use the mean instead of the median, so that garbage collection pauses count.
  */
 const NODE_BENCHMARKS = /** @type {const} */ ([
-  { id: 'recorded', words: 'Raft, 600 s recorded: µs an event', goal: 0.65, turns: 20 },
-  { id: 'seeds', words: 'kill-the-leader, 30 s: ms a seed', goal: 0.53, turns: 50 },
-  { id: 'looks', words: 'any moment of a long run, p95: ms', goal: 0.7 },
-  { id: 'workers', words: 'an event with 100 workers, not 4: times', most: 2 },
-  { id: 'servers', words: 'an event with 101 servers, not 5: times', most: 2 },
+  { id: 'recorded', label: 'Raft, 600 s recorded: µs an event', goal: 0.65, turns: 20 },
+  { id: 'seeds', label: 'kill-the-leader, 30 s: ms a seed', goal: 0.53, turns: 50 },
+  { id: 'looks', label: 'any moment of a long run, p95: ms', goal: 0.7 },
+  { id: 'workers', label: 'an event with 100 workers, not 4: times', limit: 2 },
+  { id: 'servers', label: 'an event with 101 servers, not 5: times', limit: 2 },
 ]);
 
-const FIRST_RENDER = { words: "work until a link's stage stands: ms", link: '#/play?s=naive', goal: 0.38 };
+const FIRST_RENDER = { label: "work until a link's stage stands: ms", link: '#/play?s=naive', goal: 0.38 };
 
 /** Scenarios for the p95 frame time under 4× CPU throttling. */
 const FRAME_BENCHMARKS = [
-  { words: 'naive', link: '#/play?s=naive&until=60000', goal: 0.7 },
-  { words: 'a Raft cluster', link: '#/play?s=kill-the-leader&until=10000', goal: 0.67 },
+  { label: 'naive', link: '#/play?s=naive&until=60000', goal: 0.7 },
+  { label: 'a Raft cluster', link: '#/play?s=kill-the-leader&until=10000', goal: 0.67 },
   {
-    words: '50 workers',
+    label: '50 workers',
     link: '#/play?s=one-is-not-enough&set=arrivalRatePerSecond:25,workers:50&until=60000',
     goal: 0.38,
   },
   {
-    words: '300 messages',
+    label: '300 messages',
     link: '#/play?s=one-is-not-enough&set=linkMs:3000,arrivalRatePerSecond:25,workers:8&until=60000&t=14000',
     goal: 0.4,
   },
 ];
 
 /**
- * @param {string} words
+ * @param {string} label
  * @param {number} before
  * @param {number} now
- * @param {{ readonly goal?: number, readonly most?: number }} aim
+ * @param {{ readonly goal?: number, readonly limit?: number }} aim
  */
-function line(words, before, now, { goal, most }) {
+function printRow(label, before, now, { goal, limit }) {
   const number = (/** @type {number} */ value) => value.toPrecision(3).padStart(8);
-  const aim = most === undefined ? `× ${goal?.toFixed(2)}` : `${most}`;
-  const isMet = most === undefined ? now / before <= (goal ?? 1) : now <= most;
+  const aim = limit === undefined ? `× ${goal?.toFixed(2)}` : `${limit}`;
+  const isMet = limit === undefined ? now / before <= (goal ?? 1) : now <= limit;
   const ratio = `× ${(now / before).toFixed(2)}`;
   console.log(
-    `${words.padEnd(42)}${number(before)}${number(now)}   ${ratio}   ${`≤ ${aim}`.padEnd(8)} ${isMet ? '✓' : ''}`,
+    `${label.padEnd(42)}${number(before)}${number(now)}   ${ratio}   ${`≤ ${aim}`.padEnd(8)} ${isMet ? '✓' : ''}`,
   );
 }
 
@@ -95,15 +95,15 @@ export async function benchGoals() {
   console.log(`${''.padEnd(42)}${'1.0.0'.padStart(8)}${'now'.padStart(8)}   ratio    goal`);
   await withCommit(BASELINE_COMMIT, async (tree, folder) => {
     addBaselineProgram(tree);
-    for (const { id, words, ...aim } of NODE_BENCHMARKS) {
+    for (const { id, label, ...aim } of NODE_BENCHMARKS) {
       // Fresh processes, so that no benchmark inherits another's JIT state.
       const old = await startSide(tree, 'bench/baseline.ts', join(folder, 'before.mjs'));
       const now = await startSide(ROOT, 'bench/figures.ts', join(folder, 'now.mjs'));
       // Warm-up.
       await old.ask(id);
       await now.ask(id);
-      line(
-        words,
+      printRow(
+        label,
         ...(await measureAlternately(
           'turns' in aim ? aim.turns : TURNS,
           () => old.ask(id),
@@ -123,16 +123,16 @@ export async function benchGoals() {
     const { executablePath, args } = await findBrowser();
     const browser = await chromium.launch({ executablePath, args });
     try {
-      const { words, link, ...aim } = FIRST_RENDER;
+      const { label, link, ...aim } = FIRST_RENDER;
       const until = (/** @type {string} */ url) => () => measureFirstRenderMs(browser, url + link);
-      line(words, ...(await measureAlternately(TURNS, until(oldPage.url), until(newPage.url))), aim);
+      printRow(label, ...(await measureAlternately(TURNS, until(oldPage.url), until(newPage.url))), aim);
       const emptyPageMs = p95((await measureFrames(browser, EMPTY_PAGE)).work);
       console.log(
         `\nwork of a frame, processor 4 × slower, p95: ms (an empty page that writes a number: ${emptyPageMs.toFixed(1)})`,
       );
-      for (const { words, link, goal } of FRAME_BENCHMARKS) {
+      for (const { label, link, goal } of FRAME_BENCHMARKS) {
         const frames = (/** @type {string} */ url) => async () => p95((await measureFrames(browser, url + link)).work);
-        line(`  ${words}`, ...(await measureAlternately(PAGE_TURNS, frames(oldPage.url), frames(newPage.url))), {
+        printRow(`  ${label}`, ...(await measureAlternately(PAGE_TURNS, frames(oldPage.url), frames(newPage.url))), {
           goal,
         });
       }

@@ -73,10 +73,10 @@ function benchRun(workload: MeasuredRun, folds: readonly Fold[]): void {
   const bare = measureMachines(workload);
   const best = (observers: Observers) =>
     Math.min(...Array.from({ length: 5 }, () => run(workload, folds, observers).seconds));
-  const printRow = (words: string, seconds: number, goal: string) => {
+  const printRow = (label: string, seconds: number, goal: string) => {
     const perSecond = Math.round(events / seconds).toLocaleString('en');
     const ratio = (bare.xstate / seconds).toFixed(2);
-    console.log(`  ${words.padEnd(33)} ${perSecond} events/s · ratio ${ratio}${goal}`);
+    console.log(`  ${label.padEnd(33)} ${perSecond} events/s · ratio ${ratio}${goal}`);
   };
   console.log(
     `kernel · ${workload.label}, ${workload.seconds} simulated seconds, ${events.toLocaleString('en')} events`,

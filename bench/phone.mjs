@@ -25,14 +25,14 @@ const GOAL = { pressMs: 100, emptyPageMs: 4.4 };
 
 /** Tapped in order, each for the first time on its page. Whatever `opens` is closed with Escape. */
 const TAPS = [
-  { words: 'a bet', selector: '[data-answers] button' },
-  { words: 'Kill', name: 'Kill' },
-  { words: 'Pause', name: 'Pause' },
-  { words: 'Play', name: 'Play' },
-  { words: 'a node', selector: '[data-address]:nth-child(3)', opens: true },
-  { words: 'Share', name: 'Share', opens: true },
-  { words: 'More', name: 'More' },
-  { words: 'Story', name: 'Story' },
+  { label: 'a bet', selector: '[data-answers] button' },
+  { label: 'Kill', name: 'Kill' },
+  { label: 'Pause', name: 'Pause' },
+  { label: 'Play', name: 'Play' },
+  { label: 'a node', selector: '[data-address]:nth-child(3)', opens: true },
+  { label: 'Share', name: 'Share', opens: true },
+  { label: 'More', name: 'More' },
+  { label: 'Story', name: 'Story' },
 ];
 
 /**
@@ -103,7 +103,7 @@ export async function benchPhone() {
     console.log(
       `\nwork until a press is answered: ms (goal ${GOAL.pressMs}; scaled by the empty page ${scaled.toFixed(0)})`,
     );
-    console.log(''.padEnd(24) + TAPS.map(({ words }) => words.padStart(8)).join(''));
+    console.log(''.padEnd(24) + TAPS.map(({ label }) => label.padStart(8)).join(''));
     for (const preset of ['naive', 'kill-the-leader']) {
       /** @type {number[][]} */
       const turns = [];

@@ -22,14 +22,14 @@ import { catalogue } from '../src/worlds/released.ts';
 const FOLDER = 'gallery';
 const STAGE: Size = { width: 1000, height: 520 };
 
-type ShapeSample = { readonly looks: unknown; readonly atMicros: number };
+type ShapeSample = { readonly props: unknown; readonly atMicros: number };
 
 /** The distinct states in which the worlds draw each shape. */
 const samplesByShape = new Map<Shape<unknown>, Map<string, ShapeSample>>();
 
 /** A key that groups similar props: it ignores names, and only distinguishes whether a number is positive. */
-const getStateKey = (looks: unknown): string =>
-  JSON.stringify(looks, (name, value) => {
+const getStateKey = (props: unknown): string =>
+  JSON.stringify(props, (name, value) => {
     if (Array.isArray(value)) return value.slice(0, 1);
     if (typeof value === 'number') return value > 0;
     return typeof value === 'string' && !/tone$/i.test(name) ? '' : value;
@@ -41,19 +41,19 @@ function collectShapeSamples({ groups }: SceneLayout, frame: Frame): void {
     const states = samplesByShape.get(group.shape) ?? new Map<string, ShapeSample>();
     samplesByShape.set(group.shape, states);
     for (const { address } of placements) {
-      const looks = group.getProps(address, context);
-      const state = getStateKey(looks);
-      if (!states.has(state)) states.set(state, { looks: structuredClone(looks), atMicros: frame.atMicros });
+      const props = group.getProps(address, context);
+      const state = getStateKey(props);
+      if (!states.has(state)) states.set(state, { props: structuredClone(props), atMicros: frame.atMicros });
     }
   }
 }
 
-function drawShape(shape: Shape<unknown>, size: ShapeSize, { looks, atMicros }: ShapeSample) {
+function drawShape(shape: Shape<unknown>, size: ShapeSize, { props, atMicros }: ShapeSample) {
   const [width, height] = [Math.min(size.width[1], STAGE.width), Math.min(size.height[1], STAGE.height)];
   const box = { x: 0, y: 0, width, height };
   const body = shape.getBody?.(box, size.name, 1, 'x') ?? box;
   const painter = new Painter(1, MIN_FONT_PX.x);
-  shape.draw(looks, { address: '', box, body, isRound: shape.isRound === true, size: size.name }, painter);
+  shape.draw(props, { address: '', box, body, isRound: shape.isRound === true, size: size.name }, painter);
   return { size: box, marks: [...painter.marks, ...painter.gauges.map((gauge) => gaugeToMark(gauge, atMicros))] };
 }
 
@@ -122,8 +122,8 @@ function renderShapes() {
       return shape.sizes.map((size) => (
         <section key={`${name} ${size.name}`}>
           <h2>{`${name}, ${size.name}`}</h2>
-          {[...states].map(([state, looks]) => (
-            <Picture key={state} {...drawShape(shape, size, looks)} />
+          {[...states].map(([state, sample]) => (
+            <Picture key={state} {...drawShape(shape, size, sample)} />
           ))}
         </section>
       ));

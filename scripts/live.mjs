@@ -9,6 +9,6 @@ await bundleAndRun('src/cli/live/main.ts', {
     console.log('Building the page …');
     buildPage();
   },
-  call: 'npm run live --',
+  commandPrefix: 'npm run live --',
   homepage: JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')).homepage,
 });

@@ -19,16 +19,16 @@ const page = fileURLToPath(resolveUrl('../dist'));
 function dispatch(args) {
   const [name] = args;
   if (name === undefined || name.startsWith('--')) return openPage(args, { page, homepage });
-  if (name === 'live') return lead(args.slice(1), { page, homepage, call: 'lockstep live' });
-  if (name === 'watch') return watch(args.slice(1), { page, homepage, call: 'lockstep watch' });
+  if (name === 'live') return lead(args.slice(1), { page, homepage, commandPrefix: 'lockstep live' });
+  if (name === 'watch') return watch(args.slice(1), { page, homepage, commandPrefix: 'lockstep watch' });
   return run(args, {
-    call: 'lockstep',
-    others: [
-      { name: 'live', usage: 'live [--port N] …', sentence: 'leads a workshop; live --help says more' },
+    commandPrefix: 'lockstep',
+    externalCommands: [
+      { name: 'live', usage: 'live [--port N] …', description: 'leads a workshop; live --help says more' },
       {
         name: 'watch',
         usage: 'watch FOLDER [--keep-names]',
-        sentence: 'plays each log of a folder as soon as it is written',
+        description: 'plays each log of a folder as soon as it is written',
       },
     ],
     workerUrl: resolveUrl('nodeWorker.mjs'),

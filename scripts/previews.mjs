@@ -12,9 +12,9 @@ import { findBrowser } from './browser.mjs';
 const ROOT = resolve(fileURLToPath(import.meta.url), '../..');
 const SITE = join(ROOT, 'dist');
 
-/** @param {string} sentence */
-function fail(sentence) {
-  console.error(sentence);
+/** @param {string} message */
+function fail(message) {
+  console.error(message);
   process.exit(2);
 }
 

@@ -55,11 +55,11 @@ function findAnswerMs(scenario: Scenario, world: World): number {
   return untilMs;
 }
 
-const FORWARD = readFileSync(new URL('./forward.js', import.meta.url), 'utf8');
-const FORWARD_HASH = createHash('sha256').update(FORWARD).digest('base64');
+const REDIRECT_SCRIPT = readFileSync(new URL('./forward.js', import.meta.url), 'utf8');
+const REDIRECT_SCRIPT_HASH = createHash('sha256').update(REDIRECT_SCRIPT).digest('base64');
 
 /** The page may only redirect and show its image. */
-const POLICY = `default-src 'none'; script-src 'sha256-${FORWARD_HASH}'; style-src 'unsafe-inline'; img-src 'self'`;
+const CONTENT_SECURITY_POLICY = `default-src 'none'; script-src 'sha256-${REDIRECT_SCRIPT_HASH}'; style-src 'unsafe-inline'; img-src 'self'`;
 
 const STYLE = `
   :root { color-scheme: light dark; font: 1.125rem/1.5 system-ui, sans-serif; }
@@ -74,8 +74,8 @@ export function renderPreviewPage({ id, title, question, story, atMs }: Preview,
 <html lang="en">
   <head>
     <meta charset="utf-8" />
-    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    <script>${FORWARD}</script>
+    <meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}" />
+    <script>${REDIRECT_SCRIPT}</script>
     <meta name="viewport" content="width=device-width, initial-scale=1" />
     <title>${escapeHtml(title)} · Lockstep</title>
     <meta name="description" content="${escapeHtml(question)}" />

@@ -10,7 +10,7 @@ await bundleAndRun('src/cli/live/watch.ts', {
     console.log('Building the page …');
     buildPage();
   },
-  call: 'npm run watch --',
+  commandPrefix: 'npm run watch --',
   // npm changes to the project's folder, and passes the original working directory in INIT_CWD.
   folder: process.env.INIT_CWD,
   homepage: JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')).homepage,

@@ -11,7 +11,7 @@ import { write } from './output.ts';
 export const compareCommand: CliCommand = {
   name: 'compare',
   usage: 'compare SCENARIO [SCENARIO] [--seed N] [--until-ms N] [--set name=value …]',
-  sentence: 'two runs of one world side by side: figures and promises; one SCENARIO where that has two sides',
+  description: 'two runs of one world side by side: figures and promises; one SCENARIO where that has two sides',
   options: SCENARIO_OPTIONS,
   async run(context) {
     const loaded = await loadColumns(context);
@@ -49,8 +49,8 @@ async function loadColumns(context: CommandContext): Promise<Checked<{ world: Wo
     return refuse('SCENARIO', `there are ${operands.length} scenarios: expected two, or one that has two sides`);
   const loaded = [];
   for (const operand of operands.length === 0 ? [undefined] : operands) {
-    const words = { ...context.args, operands: operand === undefined ? [] : [operand] };
-    const one = await loadScenarioOperand({ ...context, args: words });
+    const args = { ...context.args, operands: operand === undefined ? [] : [operand] };
+    const one = await loadScenarioOperand({ ...context, args });
     if (!one.ok) return one;
     loaded.push(one.value);
   }

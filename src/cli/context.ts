@@ -19,7 +19,7 @@ import type { Sink } from './output.ts';
 import type { ProgramOptions } from './program.ts';
 
 /** The environment for running learners' rules. */
-export type RuleHost = Omit<ProgramOptions, 'onLog' | 'needs'> & {
+export type RuleHost = Omit<ProgramOptions, 'onLog' | 'earlyExitMessage'> & {
   /** `quickjs.wasm` */
   readonly engineUrl: URL;
   /** `docs/csharp/` */
@@ -43,7 +43,8 @@ export type CommandContext = {
 export type CliCommand = {
   readonly name: string;
   readonly usage: string;
-  readonly sentence: string;
+  /** One line for the help text. */
+  readonly description: string;
   readonly options: readonly string[];
   readonly run: (context: CommandContext) => Promise<Checked<number>>;
 };
@@ -69,15 +70,15 @@ export async function loadScenarioOperand(
   context: CommandContext,
   operandName = 'SCENARIO',
 ): Promise<Checked<LoadedScenario>> {
-  const [operand, ...more] = context.args.operands;
+  const [operand, ...extraOperands] = context.args.operands;
   if (operand === undefined) {
     const expected = 'a scenario of the library, a JSON file, - for standard input, or a link';
     return refuse(operandName, `${operandName} is missing: expected ${expected}`);
   }
-  if (more.length > 0)
+  if (extraOperands.length > 0)
     return refuse(
       operandName,
-      `there is more than one ${operandName} (${formatAlternatives([operand, ...more])}): expected one`,
+      `there is more than one ${operandName} (${formatAlternatives([operand, ...extraOperands])}): expected one`,
     );
   const link = await readScenario(operand, context.catalogue, context.stdin);
   if (!link.ok) return link;
@@ -88,23 +89,23 @@ export async function loadScenarioOperand(
   return world.ok ? accept({ scenario: scenario.value, world: world.value, link: link.value }) : world;
 }
 
-function applyOverrides(scenario: Scenario, { args: words, catalogue }: CommandContext): Checked<Scenario> {
+function applyOverrides(scenario: Scenario, { args, catalogue }: CommandContext): Checked<Scenario> {
   const world = findWorld(catalogue, scenario.world);
   if (!world.ok) return world;
   let next = scenario;
-  const seedText = words.values.get('--seed');
+  const seedText = args.values.get('--seed');
   if (seedText !== undefined) {
     const seed = parseIntegerOption('--seed', seedText, 0, MAX_SEED);
     if (!seed.ok) return seed;
     next = withSeed(next, seed.value);
   }
-  const untilText = words.values.get('--until-ms');
+  const untilText = args.values.get('--until-ms');
   if (untilText !== undefined) {
     const untilMs = parseIntegerOption('--until-ms', untilText, 1, getMaxRunMs(scenario.untilMs));
     if (!untilMs.ok) return untilMs;
     next = endingAt(next, untilMs.value);
   }
-  for (const [name, text] of words.pairs.get('--set') ?? []) {
+  for (const [name, text] of args.pairs.get('--set') ?? []) {
     const value = parseParameterOption(world.value, name, text, '--set');
     if (!value.ok) return value;
     next = withParameter(next, name, value.value);
@@ -120,8 +121,8 @@ export function parseParameterOption(world: World, name: string, text: string, o
 }
 
 /** The invariant id given with `--promise`, or undefined without that option. */
-export function parseInvariantOption({ args: words }: CommandContext, world: World): Checked<string | undefined> {
-  const wanted = words.values.get('--promise');
+export function parseInvariantOption({ args }: CommandContext, world: World): Checked<string | undefined> {
+  const wanted = args.values.get('--promise');
   const ids = world.watchers.map(({ id }) => id);
   if (wanted === undefined || ids.includes(wanted)) return accept(wanted);
   return refuse('--promise', `--promise is ${describeValue(wanted)}: expected ${formatAlternatives(ids)}`);

@@ -28,18 +28,18 @@ const MAX_LOG_LINES = 100;
 const DEV_SERVER_URL = 'http://localhost:5173/';
 /** Runs a single C# file without a project. Native AOT is off: it would download a compiler and break JSON parsing. */
 const DOTNET = ['dotnet', 'run', '-p:PublishAot=false', '--file'] as const;
-const NEEDS_DOTNET =
+const DOTNET_EARLY_EXIT_MESSAGE =
   'it has ended before its first answer. If dotnet names no mistake above: it needs the .NET SDK, version 10 or newer.';
 
 /** Tests a learner's rule, given as a file or as a program in any language. */
 export const exerciseCommand: CliCommand = {
   name: 'exercise',
   usage: 'exercise list | exercise ID FILE.ts|FILE.cs [--watch] | exercise ID --exec COMMAND [--runs N] [--base URL]',
-  sentence: 'tries your own rule, in a file or in a program of any language; 1 where a check does not hold',
+  description: 'tries your own rule, in a file or in a program of any language; 1 where a check does not hold',
   options: ['--exec', '--watch', '--runs', '--base'],
   async run(context) {
     const { operands, values, flags } = context.args;
-    const [id, file, ...more] = operands;
+    const [id, file, ...extraOperands] = operands;
     if (id === 'list' && operands.length === 1) {
       await write(context.stdout, formatExerciseList());
       return accept(0);
@@ -51,7 +51,7 @@ export const exerciseCommand: CliCommand = {
       return refuse('exercise', `there is no exercise ${describeValue(id ?? '')}${guess}`);
     }
     const command = values.get('--exec');
-    if ((file === undefined) === (command === undefined) || more.length > 0)
+    if ((file === undefined) === (command === undefined) || extraOperands.length > 0)
       return refuse('FILE', 'expected one file, such as my-rule.ts, or what starts your program: --exec "dotnet run"');
     if (file === undefined && flags.has('--watch'))
       return refuse('--watch', '--watch needs a file, such as my-rule.ts');
@@ -76,6 +76,7 @@ function formatExerciseList(): string {
 type Attempt = {
   readonly exercise: Exercise;
   readonly runs: number;
+  /** Base URL of the links to failing runs. */
   readonly base: string;
   readonly context: CommandContext;
   readonly host: RuleHost;
@@ -106,9 +107,9 @@ function createRuleLogger({ context }: Attempt) {
   return { onLog, onRun };
 }
 
-function startProgramRule(attempt: Attempt, start: ProgramCommand, needs?: string): LearnerRule {
+function startProgramRule(attempt: Attempt, start: ProgramCommand, earlyExitMessage?: string): LearnerRule {
   const { onLog, onRun } = createRuleLogger(attempt);
-  const { decide, close } = startProgram(attempt.exercise, start, { ...attempt.host, needs, onLog });
+  const { decide, close } = startProgram(attempt.exercise, start, { ...attempt.host, earlyExitMessage, onLog });
   return { decide, decideAgain: decide, onRun, close };
 }
 
@@ -120,7 +121,7 @@ async function loadFileRule(attempt: Attempt, file: string): Promise<LearnerRule
     ? readFileSync(new URL(`${exercise.id}/Program.cs`, host.csharpUrl), 'utf8')
     : createStarterFile(exercise);
   if (writeFileIfMissing(path, text)) context.stderr.write(`${file} is new. It has the rule to begin with.\n`);
-  if (isCSharp) return startProgramRule(attempt, [...DOTNET, path], NEEDS_DOTNET);
+  if (isCSharp) return startProgramRule(attempt, [...DOTNET, path], DOTNET_EARLY_EXIT_MESSAGE);
   const { onLog, onRun } = createRuleLogger(attempt);
   return { ...(await loadLearnerFile(exercise, path, host.engineUrl, onLog)), onRun };
 }

@@ -9,7 +9,7 @@ import { write } from './output.ts';
 export const linkCommand: CliCommand = {
   name: 'link',
   usage: 'link SCENARIO [--seed N] [--until-ms N] [--set name=value …] [--base URL]',
-  sentence: 'the link to it, from #/ or as a whole address',
+  description: 'the link to it, from #/ or as a whole address',
   options: [...SCENARIO_OPTIONS, '--base'],
   async run(context) {
     const base = parseBaseUrl(context.args.values.get('--base'));
@@ -44,7 +44,7 @@ export function parseBaseUrl(text: string | undefined): Checked<string> {
 export const openCommand: CliCommand = {
   name: 'open',
   usage: 'open LINK',
-  sentence: 'the scenario that a link opens, as JSON',
+  description: 'the scenario that a link opens, as JSON',
   options: SCENARIO_OPTIONS,
   async run(context) {
     const loaded = await loadScenarioOperand(context, 'LINK');

@@ -7,10 +7,10 @@ import { write } from './output.ts';
 export const logsCommand: CliCommand = {
   name: 'logs',
   usage: 'logs [SYSTEM]',
-  sentence: 'how you get the log of your own queue, which all commands take in place of a SCENARIO: ready queries',
+  description: 'how you get the log of your own queue, which all commands take in place of a SCENARIO: ready queries',
   options: [],
-  async run({ args: words, stdout }) {
-    const search = words.operands.join(' ').toLowerCase();
+  async run({ args, stdout }) {
+    const search = args.operands.join(' ').toLowerCase();
     const found = logSources.filter(({ system }) => system.toLowerCase().includes(search));
     if (found.length === 0) {
       const systems = logSources.map(({ system }) => system);

@@ -31,9 +31,9 @@ export type CliEnvironment = {
   readonly createWorker?: () => AnalysisWorker;
   readonly ruleHost?: RuleHost;
   /** The command as users type it, for the help text. */
-  readonly call?: string;
+  readonly commandPrefix?: string;
   /** Commands that the same executable handles elsewhere, listed in the help and in suggestions. */
-  readonly others?: readonly Pick<CliCommand, 'name' | 'usage' | 'sentence'>[];
+  readonly externalCommands?: readonly Pick<CliCommand, 'name' | 'usage' | 'description'>[];
   readonly catalogue?: Catalogue;
   readonly stdin?: Readable;
   readonly stdout?: Sink;
@@ -82,15 +82,15 @@ async function dispatch(
   stdout: Sink,
   stderr: Sink,
 ): Promise<Checked<number>> {
-  const { call = 'npm run --silent sim --', others = [] } = environment;
+  const { commandPrefix = 'npm run --silent sim --', externalCommands = [] } = environment;
   const [name = 'help', ...rest] = argv;
   if (['help', '--help', '-h'].includes(name) || rest.includes('--help')) {
-    await write(stdout, formatHelp(call, [...COMMANDS, ...others]));
+    await write(stdout, formatHelp(commandPrefix, [...COMMANDS, ...externalCommands]));
     return { ok: true, value: 0 };
   }
   const command = COMMANDS.find((candidate) => candidate.name === name);
   if (command === undefined) {
-    const names = [...[...COMMANDS, ...others].map((candidate) => candidate.name), 'help'];
+    const names = [...[...COMMANDS, ...externalCommands].map((candidate) => candidate.name), 'help'];
     const guess = didYouMean(name, names) || `: expected ${formatAlternatives(names)}`;
     return refuse('command', `there is no command ${describeValue(name)}${guess}`);
   }
@@ -118,9 +118,9 @@ function requireWorkerUrl({ workerUrl }: CliEnvironment): URL {
   return workerUrl;
 }
 
-function formatHelp(call: string, commands: readonly Pick<CliCommand, 'usage' | 'sentence'>[]): string {
-  const lines = commands.map(({ usage, sentence }) => `  ${usage}\n      ${sentence}\n`);
-  return `Lockstep in a terminal. Use: ${call} COMMAND …
+function formatHelp(commandPrefix: string, commands: readonly Pick<CliCommand, 'usage' | 'description'>[]): string {
+  const lines = commands.map(({ usage, description }) => `  ${usage}\n      ${description}\n`);
+  return `Lockstep in a terminal. Use: ${commandPrefix} COMMAND …
 
 ${lines.join('')}
 SCENARIO is the id of a library scenario, a JSON file, - for standard input, or a link.

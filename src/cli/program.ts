@@ -14,16 +14,16 @@ const NO_ANSWER_WARNING_MS = 1_000;
 export type LearnerProgram = { decide(question: Json): Json; close(): Promise<void> };
 
 /** A shell command line, or an executable with its arguments. */
-export type ProgramCommand = string | readonly [name: string, ...words: string[]];
+export type ProgramCommand = string | readonly [name: string, ...args: string[]];
 
 export type ProgramOptions = {
   /** `scripts/programThread.mjs` */
   readonly threadUrl: URL;
   /** The working directory. */
   readonly folder: string;
-  readonly patience?: ProgramTimeouts;
+  readonly timeouts?: ProgramTimeouts;
   /** The error message if the program exits before its first answer. */
-  readonly needs?: string;
+  readonly earlyExitMessage?: string;
   /** Receives output lines that are not answers. */
   readonly onLog: (line: string) => void;
 };
@@ -37,7 +37,7 @@ type ThreadMessage = { readonly line: string } | { readonly ended: string };
 export function startProgram(
   { rule, refuse, words, starter }: Pick<Exercise, 'rule' | 'refuse' | 'words' | 'starter'>,
   command: ProgramCommand,
-  { threadUrl, folder, patience: timeouts = DEFAULT_TIMEOUTS, needs, onLog }: ProgramOptions,
+  { threadUrl, folder, timeouts = DEFAULT_TIMEOUTS, earlyExitMessage, onLog }: ProgramOptions,
 ): LearnerProgram {
   const { port1: port, port2 } = new MessageChannel();
   const bell = new Int32Array(new SharedArrayBuffer(4));
@@ -81,7 +81,8 @@ export function startProgram(
           throw new RuleCodeError(
             `Your program has not answered ${request} within ${timeoutMs / 1_000} s. Does it write one line for each line it reads, and flush?`,
           );
-        if ('ended' in received && needs !== undefined && !hasAnswered) throw new RuleCodeError(needs);
+        if ('ended' in received && earlyExitMessage !== undefined && !hasAnswered)
+          throw new RuleCodeError(earlyExitMessage);
         if ('ended' in received)
           throw new RuleCodeError(`Your program has ended (${received.ended}) instead of answering ${request}`);
         const line = received.line.replace(/^\uFEFF/, '');

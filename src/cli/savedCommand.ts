@@ -24,7 +24,7 @@ import { write } from './output.ts';
 export const savedCommand: CliCommand = {
   name: 'saved',
   usage: 'saved SCENARIO [--promise ID] [--seed N] [--set name=value …]',
-  sentence:
+  description:
     'each single change that would have kept a broken promise, until when it helps, and its price; 1 where no promise breaks',
   options: [...SCENARIO_OPTIONS, '--promise'],
   async run(context) {

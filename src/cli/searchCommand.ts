@@ -28,7 +28,7 @@ export const searchCommand: CliCommand = {
   name: 'search',
   usage:
     'search SCENARIO [--promise ID] [--seeds 1..1000] [--faults crash,pause,…] [--every-ms N] [--longest-ms N] [--set …]',
-  sentence:
+  description:
     'looks for random faults that break a promise, and prints a short run that does as JSON; 1 where it found one',
   options: [...SCENARIO_OPTIONS, '--promise', '--seeds', '--faults', '--every-ms', '--longest-ms'],
   async run(context) {

@@ -14,7 +14,8 @@ const MAX_RUNS = 100_000;
 export const shrinkCommand: CliCommand = {
   name: 'shrink',
   usage: 'shrink SCENARIO [--promise ID] [--runs N] [--seed N] [--set name=value …]',
-  sentence: 'leaves out whatever a promise breaks without, and prints the short run as JSON; 1 where no promise breaks',
+  description:
+    'leaves out whatever a promise breaks without, and prints the short run as JSON; 1 where no promise breaks',
   options: [...SCENARIO_OPTIONS, '--promise', '--runs'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);

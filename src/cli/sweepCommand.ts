@@ -20,7 +20,7 @@ export const sweepCommand: CliCommand = {
   name: 'sweep',
   usage:
     'sweep SCENARIO --seeds 1..1000 [--set …] [--vary name=a,b,c …] [--shard 1/4] [--hash] [--verdicts] [--fail-on-broken]',
-  sentence: 'many runs: one JSON line each, in order of the seeds',
+  description: 'many runs: one JSON line each, in order of the seeds',
   options: [...SCENARIO_OPTIONS, '--seeds', '--vary', '--shard', '--hash', '--verdicts', '--fail-on-broken'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);

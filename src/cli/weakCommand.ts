@@ -29,7 +29,7 @@ const MAX_LISTED_INTERVALS = 5;
 export const weakCommand: CliCommand = {
   name: 'weak',
   usage: 'weak SCENARIO [--fault crash|pause|cut] [--seed N] [--set name=value …]',
-  sentence:
+  description:
     'for each process, the moments at which one fault breaks a promise that the run keeps; 1 where none breaks any',
   options: [...SCENARIO_OPTIONS, '--fault'],
   async run(context) {
@@ -54,8 +54,8 @@ export const weakCommand: CliCommand = {
   },
 };
 
-function parseFaultOption({ args: words }: CommandContext): Checked<readonly SingleFault[]> {
-  const requested = words.values.get('--fault');
+function parseFaultOption({ args }: CommandContext): Checked<readonly SingleFault[]> {
+  const requested = args.values.get('--fault');
   if (requested === undefined) return accept(SINGLE_FAULTS);
   const fault = SINGLE_FAULTS.find((one) => one === requested);
   return fault === undefined

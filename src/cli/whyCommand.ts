@@ -10,7 +10,7 @@ import { write } from './output.ts';
 export const whyCommand: CliCommand = {
   name: 'why',
   usage: 'why SCENARIO [--at MS] [--about ADDRESS|JOB|PROMISE] [--seed N] [--set name=value …]',
-  sentence:
+  description:
     'why something is as it is at a moment: server-2, job 3 (as 3), noJobLost; without --about, why nobody leads or what broke first',
   options: [...SCENARIO_OPTIONS, '--at', '--about'],
   async run(context) {

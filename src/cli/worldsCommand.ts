@@ -9,10 +9,10 @@ import { write } from './output.ts';
 export const worldsCommand: CliCommand = {
   name: 'worlds',
   usage: 'worlds',
-  sentence: 'the catalogue as JSON: worlds, parameters, commands, scenarios, promises, measures',
+  description: 'the catalogue as JSON: worlds, parameters, commands, scenarios, promises, measures',
   options: [],
-  async run({ args: words, catalogue, stdout }) {
-    if (words.operands.length > 0)
+  async run({ args, catalogue, stdout }) {
+    if (args.operands.length > 0)
       return refuse('worlds', 'the command worlds takes no arguments: expected worlds alone');
     const described = {
       format: 1,

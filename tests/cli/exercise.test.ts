@@ -26,7 +26,7 @@ const ruleHost: RuleHost = {
   engineUrl: new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url),
   csharpUrl: new URL('../../docs/csharp/', import.meta.url),
   folder,
-  patience: { firstMs: HOUR_MS, nextMs: HOUR_MS },
+  timeouts: { firstMs: HOUR_MS, nextMs: HOUR_MS },
 };
 
 /**
@@ -48,7 +48,7 @@ function program(handler: string): string {
   return `"${process.execPath}" program.mjs`;
 }
 
-async function exercise(line: readonly string[], patience = ruleHost.patience) {
+async function exercise(line: readonly string[], timeouts = ruleHost.timeouts) {
   const output = { stdout: '', stderr: '' };
   const sink = (name: keyof typeof output) => ({
     write(text: string) {
@@ -61,7 +61,7 @@ async function exercise(line: readonly string[], patience = ruleHost.patience) {
     stdin: Readable.from([]),
     stdout: sink('stdout'),
     stderr: sink('stderr'),
-    ruleHost: { ...ruleHost, patience },
+    ruleHost: { ...ruleHost, timeouts },
   });
   return { status, ...output };
 }
@@ -273,7 +273,7 @@ it.each([
     /^Same question, other answer \(50 of 50\)\. Take time and chance from the question, and keep nothing between two questions\.\n$/,
   ],
 ])('prints a one-line error for a program that %s', async (_, handler, message) => {
-  const patience = handler.includes('count === 1') ? { firstMs: HOUR_MS, nextMs: 1 } : undefined;
+  const timeouts = handler.includes('count === 1') ? { firstMs: HOUR_MS, nextMs: 1 } : undefined;
   const line = [afterFailure.id, '--runs', '3', '--exec', program(handler)];
-  expect(await exercise(line, patience)).toEqual({ status: 2, stdout: '', stderr: expect.stringMatching(message) });
+  expect(await exercise(line, timeouts)).toEqual({ status: 2, stdout: '', stderr: expect.stringMatching(message) });
 });

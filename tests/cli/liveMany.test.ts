@@ -110,7 +110,7 @@ test.each([
   [['--many', '--url', 'workshop.example'], '--url is "workshop.example"'],
 ])('live %j is rejected: %s', async (args, message) => {
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  expect(await main(args, { page: '', call: 'live' })).toBe(2);
+  expect(await main(args, { page: '', commandPrefix: 'live' })).toBe(2);
   expect(written.mock.lastCall?.[0]).toContain(message);
   written.mockRestore();
 });

@@ -156,7 +156,7 @@ export function countGrantsInLockDelay(seed: number): { readonly grants: number;
 }
 
 /** Every strategy, plus the lease whose expiry the service decides. */
-export const ELECTION_VARIANTS: { readonly [words: string]: Parameters } = {
+export const ELECTION_VARIANTS: { readonly [label: string]: Parameters } = {
   ...Object.fromEntries(strategies.map(({ id }) => [id, { strategy: id }])),
   'lease, judged by the service': { strategy: 'lease', expiryJudgedBy: 'service' },
 };

@@ -11,7 +11,7 @@ const JOBS = 12_000;
 const runs = LOAD_BALANCING_CASES.map((row) => ({ ...row, times: dropWarmUp(timesInSystem(row, JOBS, 1)) }));
 
 describe('mean time in the system', () => {
-  it.each(runs)('$words, $workers workers, ρ = $rho: $expected', ({ times, expected }) => {
+  it.each(runs)('$label, $workers workers, ρ = $rho: $expected', ({ times, expected }) => {
     const { mean: found, standardError } = batchMeans(times);
     expect(standardError).toBeLessThan(0.08 * expected);
     expect(Math.abs(found - expected), `${found} against ${expected}`).toBeLessThan(4 * standardError);

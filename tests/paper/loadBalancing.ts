@@ -6,7 +6,7 @@ import { SERVICE_MS } from './queueModels.ts';
 /** A published mean time in the system, in service times. */
 export type LoadBalancingCase = {
   readonly policy: string;
-  readonly words: string;
+  readonly label: string;
   readonly workers: number;
   readonly rho: number;
   readonly expected: number;
@@ -14,7 +14,7 @@ export type LoadBalancingCase = {
 };
 
 const FOUR_WORKERS = { workers: 4, rho: 0.8, tolerance: 0.05 } as const;
-const HUNDRED_WORKERS = { policy: 'twoChoices', words: 'two choices', workers: 100, tolerance: 0.03 } as const;
+const HUNDRED_WORKERS = { policy: 'twoChoices', label: 'two choices', workers: 100, tolerance: 0.03 } as const;
 
 /**
  * Poisson arrivals and exponential work, shared among equal workers without link delay.
@@ -26,11 +26,11 @@ const HUNDRED_WORKERS = { policy: 'twoChoices', words: 'two choices', workers: 1
  *   Randomized Load Balancing", 2001).
  */
 export const LOAD_BALANCING_CASES: readonly LoadBalancingCase[] = [
-  { ...FOUR_WORKERS, policy: 'random', words: 'random', expected: 5 },
-  { ...FOUR_WORKERS, policy: 'roundRobin', words: 'round robin', expected: 3.26738 },
-  { ...FOUR_WORKERS, policy: 'twoChoices', words: 'two choices', expected: 2.34, tolerance: 0.03 },
-  { ...FOUR_WORKERS, policy: 'leastBusy', words: 'the shortest queue', expected: 1.95 },
-  { ...FOUR_WORKERS, policy: 'sharedQueue', words: 'one shared queue', expected: 1.74554 },
+  { ...FOUR_WORKERS, policy: 'random', label: 'random', expected: 5 },
+  { ...FOUR_WORKERS, policy: 'roundRobin', label: 'round robin', expected: 3.26738 },
+  { ...FOUR_WORKERS, policy: 'twoChoices', label: 'two choices', expected: 2.34, tolerance: 0.03 },
+  { ...FOUR_WORKERS, policy: 'leastBusy', label: 'the shortest queue', expected: 1.95 },
+  { ...FOUR_WORKERS, policy: 'sharedQueue', label: 'one shared queue', expected: 1.74554 },
   { ...HUNDRED_WORKERS, rho: 0.7, expected: 1.627 },
   { ...HUNDRED_WORKERS, rho: 0.9, expected: 2.655 },
 ];

@@ -8,7 +8,7 @@ import type { CheckedRun, RunProbe } from './checkedRun.ts';
 const SAMPLE_COUNT = 40;
 
 /**
- * Finds when a run of `scenario` first reveals the answer to the question of `asked`. Pass `looks` to the run to sample
+ * Finds when a run of `scenario` first reveals the answer to the question of `asked`. Pass `probes` to the run to sample
  * it.
  */
 export class AnswerRevealProbe {
@@ -27,7 +27,7 @@ export class AnswerRevealProbe {
     const promise = asked.shownWhen?.promise;
     this.looks = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): RunProbe => {
       const atMs = opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT;
-      const look = () => {
+      const probe = () => {
         if (this.atMs !== undefined) return;
         const atMicros = run.simulation.nowMicros;
         const promises = promise === undefined ? [] : [{ id: promise, verdict: run.verdict(promise) }];
@@ -35,7 +35,7 @@ export class AnswerRevealProbe {
         const state = { frame, marks, viewMicros: atMicros, untilMicros: msToMicros(untilMs) };
         if (isAnswerRevealed(asked, state)) this.atMs = atMs;
       };
-      return [atMs, look];
+      return [atMs, probe];
     });
   }
 }

@@ -18,7 +18,7 @@ export type ProxyFaults = {
   /** Buffers each response until it has ended, as some tunnels and virus scanners do. */
   readonly holdsBack?: boolean;
   /** Requests for matching paths fail until `mend` is called. */
-  readonly loses?: RegExp;
+  readonly failingPaths?: RegExp;
 };
 
 /** Forwards response chunks with a delay, in order. */
@@ -33,13 +33,13 @@ function createForwarder(response: ServerResponse, delayMs: number, holdsBack: b
 
 export async function startFaultyProxy(
   port: number,
-  { delayMs = 0, holdsBack = false, loses }: ProxyFaults = {},
+  { delayMs = 0, holdsBack = false, failingPaths }: ProxyFaults = {},
 ): Promise<FaultyProxy> {
   let isCut = false;
   let isMended = false;
   const proxy = createServer((incoming, response) => {
     const { method, url: path = '', headers } = incoming;
-    if (isCut || (!isMended && loses?.test(path))) return void incoming.destroy();
+    if (isCut || (!isMended && failingPaths?.test(path))) return void incoming.destroy();
     const upstream = request({ host: '127.0.0.1', port, agent: false, method, path, headers }, (upstreamResponse) => {
       const { part, end } = createForwarder(response, delayMs, holdsBack);
       const { 'transfer-encoding': _, ...passed } = upstreamResponse.headers;

@@ -33,6 +33,7 @@ export type Reaction = (event: ProcessEvent, env: Env, state: StubProcessState) 
 export type StubProcessOptions = {
   readonly onBoot?: (disk: unknown, env: Env) => readonly Effect[];
   readonly on?: Reaction;
+  /** Whether the process receives an event when a disk write has been synced. */
   readonly hearsDiskSynced?: boolean;
   /** Defaults to `present`. */
   readonly stateName?: (state: StubProcessState) => string;
@@ -88,6 +89,7 @@ export type KernelHarnessOptions = {
   /** The initial disk contents, by address. */
   readonly start?: { readonly [address: string]: Json };
   readonly roles?: { readonly [role: string]: KernelWorld['resolveRole'] };
+  /** The addresses that are notified when a parameter changes. */
   readonly hearers?: { readonly [parameter: string]: readonly string[] };
   /** Whether a process exists under these parameters. By default all of `cast` do. */
   readonly present?: (address: Address, parameters: Parameters) => boolean;

@@ -84,7 +84,7 @@ export class ManualRaftNetwork {
     return this;
   }
 
-  /** Removes and returns the matching pending messages, for later delivery with `hand`. */
+  /** Removes and returns the matching pending messages, for later delivery with `deliverMessage`. */
   hold(filter: RaftMessageFilter): readonly PendingRaftMessage[] {
     const held = this.lying.filter((one) => matches(one, filter));
     this.lying = this.lying.filter((one) => !held.includes(one));

@@ -33,7 +33,7 @@ export class RaftCheckerHarness {
     return this.hears(kind, address(n), fields);
   }
 
-  /** Like `sees`, where the event is a follower's AppendEntries reply. */
+  /** Like `reportState`, where the event is a follower's AppendEntries reply. */
   seesAnswerOf(follower: number, n: number, state: ServerState): this {
     const message = { kind: 'appendEntriesReply' };
     return this.sees(n, state, 'messageDelivered', { from: address(follower), message });

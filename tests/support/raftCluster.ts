@@ -14,7 +14,7 @@ export type RaftClusterOptions = {
   readonly script?: readonly ScenarioEntry[];
   readonly seed?: number;
   /** Record the trace, which `facts` and `sent` need. */
-  readonly remembers?: boolean;
+  readonly recordTrace?: boolean;
 };
 
 /**
@@ -33,7 +33,7 @@ export class RaftCluster {
   readonly simulation: Simulation;
   readonly entries: TraceEntry[] = [];
 
-  constructor({ parameters, start, script = [], seed = 1, remembers = true }: RaftClusterOptions) {
+  constructor({ parameters, start, script = [], seed = 1, recordTrace = true }: RaftClusterOptions) {
     const allParameters = {
       ...getDefaultParameters(replicatedQueue),
       workload: 'nothing',
@@ -55,7 +55,7 @@ export class RaftCluster {
       script: toKernelScript(scenario as unknown as Scenario, replicatedQueue),
       start,
       folds: replicatedQueue.watchers,
-      ...(remembers && { onEntry: (entry: TraceEntry) => this.entries.push(entry) }),
+      ...(recordTrace && { onEntry: (entry: TraceEntry) => this.entries.push(entry) }),
     });
   }
 

@@ -18,6 +18,7 @@ const fractions = fc.noBias(fc.integer({ min: 0, max: 9_999 })).map((share) => s
 /** A scenario, the user's actions on it, and the time at which the user asks "Why?". */
 export type UserStory = {
   readonly scenario: Scenario;
+  /** The user actions. */
   readonly deeds: readonly RandomAction[];
   /** The fraction of the run that has played when the question is asked. */
   readonly asked: number;

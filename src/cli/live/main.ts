@@ -10,7 +10,7 @@ import { createLiveServer, type LiveServerOptions } from './server.ts';
 import { toSiteBaseUrl } from './site.ts';
 
 const formatHelp = (
-  call: string,
+  commandPrefix: string,
 ) => `Leads a workshop from this computer. Your browser opens the wall, which is the page that you project.
 Everyone else scans the QR code, and their phones follow the wall. Ctrl+C ends the workshop.
 
@@ -20,7 +20,7 @@ Everyone else scans the QR code, and their phones follow the wall. Ctrl+C ends t
   --site ADDRESS   where the page is published, so that the links that people keep still work tomorrow
   --many           a host for many: each trainer begins a workshop at /lead (with --url)
 
-For example: ${call} --port 8080
+For example: ${commandPrefix} --port 8080
 `;
 
 const EXIT_BAD_INPUT = 2;
@@ -31,14 +31,14 @@ export type LiveCommandEnvironment = {
   /** Builds the page if it is missing. */
   readonly build?: () => void;
   /** The command as users type it, for the help text. */
-  readonly call: string;
+  readonly commandPrefix: string;
   /** URL of the published site, unless `--site` overrides it. */
   readonly homepage?: string;
 };
 
 /** Starts the live server, which runs until terminated. Returns an exit status if it did not start. */
 export async function main(argv: readonly string[], environment: LiveCommandEnvironment): Promise<number | undefined> {
-  const { page, build, call, homepage } = environment;
+  const { page, build, commandPrefix, homepage } = environment;
   const fail = (message: string) => {
     process.stderr.write(`${message}\n`);
     return EXIT_BAD_INPUT;
@@ -47,7 +47,7 @@ export async function main(argv: readonly string[], environment: LiveCommandEnvi
   if (!args.ok) return fail(args.problem.sentence);
   const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
-    process.stdout.write(formatHelp(call));
+    process.stdout.write(formatHelp(commandPrefix));
     return 0;
   }
   if (operands.length > 0) return fail(`live got ${JSON.stringify(operands[0])}: expected only options`);

@@ -9,14 +9,14 @@ import { toSiteBaseUrl } from './site.ts';
 import { createWatchServer } from './watchServer.ts';
 
 const formatHelp = (
-  call: string,
+  commandPrefix: string,
 ) => `Shows your own runs: your browser opens a page that plays each log as soon as it is written into FOLDER, or below it.
 Nobody but this computer can open the page. Ctrl+C ends it.
 
   --port 4322    the port
   --keep-names   shows the names of your jobs, and not only their numbers. They then also stand in links that you copy.
 
-For example: ${call} my-tests --keep-names
+For example: ${commandPrefix} my-tests --keep-names
 `;
 
 const EXIT_BAD_INPUT = 2;
@@ -30,14 +30,16 @@ export type WatchCommandEnvironment = {
   /** Builds the page if it is missing. */
   readonly build?: () => void;
   /** The command as users type it, for the help text. */
-  readonly call: string;
+  readonly commandPrefix: string;
+  /** The working directory, against which the watched folder is resolved. */
   readonly folder?: string;
+  /** URL of the published site. */
   readonly homepage?: string;
 };
 
 /** Watches a folder and plays each new log, until terminated. Returns an exit status if it did not start. */
 export async function main(argv: readonly string[], environment: WatchCommandEnvironment): Promise<number | undefined> {
-  const { page, build, call, homepage, folder: cwd = process.cwd() } = environment;
+  const { page, build, commandPrefix, homepage, folder: cwd = process.cwd() } = environment;
   const fail = (sentence: string) => {
     process.stderr.write(`${sentence}\n`);
     return EXIT_BAD_INPUT;
@@ -46,11 +48,12 @@ export async function main(argv: readonly string[], environment: WatchCommandEnv
   if (!args.ok) return fail(args.problem.sentence);
   const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
-    process.stdout.write(formatHelp(call));
+    process.stdout.write(formatHelp(commandPrefix));
     return 0;
   }
-  const [name, ...more] = operands;
-  if (name === undefined || more.length > 0) return fail('watch expects one folder, such as the one of your tests');
+  const [name, ...extraOperands] = operands;
+  if (name === undefined || extraOperands.length > 0)
+    return fail('watch expects one folder, such as the one of your tests');
   const port = parseIntegerOption('--port', values.get('--port') ?? '4322', 0, 65_535);
   if (!port.ok) return fail(port.problem.sentence);
   const path = resolve(cwd, name);

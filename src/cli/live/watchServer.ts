@@ -8,6 +8,7 @@ const LONG_POLL_TIMEOUT_MS = 25_000;
 export type WatchOptions = {
   /** Folder of the built page. */
   readonly page: string;
+  /** URL of the published site, or an empty string if there is none. */
   readonly site: string;
   /** Whether the page may put job names in its URL. */
   readonly keepsNames: boolean;

@@ -72,7 +72,7 @@ test('presenter and participants show the same run despite network faults', asyn
 });
 
 test('a participant recovers automatically from a failed chunk load', async ({ room, connect }) => {
-  const network = await connect({ loses: /replicated-queue/ });
+  const network = await connect({ failingPaths: /replicated-queue/ });
   const presenter = await room.openWall();
   const phone = await room.open(network.address);
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
@@ -89,7 +89,7 @@ test('a participant recovers automatically from a failed chunk load', async ({ r
 });
 
 test('a presenter whose first join failed still takes control, and hides its secret', async ({ room, connect }) => {
-  const network = await connect({ loses: /assets\/live-[\w-]{8}\.js/ });
+  const network = await connect({ failingPaths: /assets\/live-[\w-]{8}\.js/ });
   const presenter = await room.open(`${network.address}/#lead=${SECRET}`, LAPTOP);
   await presenter.waitForEvent('load');
   expect(presenter.url()).not.toContain(SECRET);

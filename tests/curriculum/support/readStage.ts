@@ -5,15 +5,19 @@ import { lessons } from '../../../src/worlds/lessons.ts';
 
 /** The text and references of one lesson stage. */
 export type StageSummary = {
+  /** The runs that the cards open. */
   readonly opens: readonly CardRun[];
   /** The content that is not collapsed. */
   readonly core: {
     /** Unique preset ids, in order. */
     readonly presets: readonly string[];
     readonly questions: readonly number[];
+    /** Word count. */
     readonly words: number;
   };
+  /** The analyses that the cards offer. */
   readonly asks: readonly CardAnalysis[];
+  /** Links to concepts, each with the plain text that precedes it. */
   readonly concepts: readonly { readonly id: string; readonly before: string }[];
   readonly values: readonly (ValueReference & { readonly preset: string })[];
   readonly questions: readonly { readonly n: number; readonly misconception: string }[];

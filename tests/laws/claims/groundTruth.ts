@@ -54,7 +54,7 @@ export class GroundTruth {
   isUp = (address: Address): boolean => this.view.process(address)?.status === 'up';
 
   /** A process's in-memory state, or its disk while it is down. */
-  // biome-ignore lint/suspicious/noExplicitAny: each reading knows whom it asks.
+  // biome-ignore lint/suspicious/noExplicitAny: each caller knows the type of the process.
   kept(address: Address): any {
     const process = this.view.process(address);
     return process?.data ?? process?.disk;
@@ -73,6 +73,7 @@ export class GroundTruth {
     });
   }
 
+  /** Whether messages can currently travel in both directions. */
   talk = (one: Address, other: Address): boolean => this.passes(one, other) && this.passes(other, one);
 }
 

@@ -6,7 +6,7 @@ import type { GroundTruth } from './groundTruth.ts';
  */
 export type ExpectedNumbers = (truth: GroundTruth, periods: RunPeriods) => readonly (number | undefined)[];
 
-/** Measures the periods in which a condition holds. Call `look` after each event. */
+/** Measures the periods in which a condition holds. Call `update` after each event. */
 export class PeriodTracker {
   sinceMs: number | undefined;
   totalMs = 0;

@@ -345,7 +345,7 @@ describe('persistence (MIT 3C)', () => {
     [4, 0.1],
   ])('leaders repeatedly crash soon after appending a command (MIT: Figure8; seed %i, loss %f)', (seed, loss) => {
     const parameters = { servers: 5, messageLossProbability: loss, linkJitterMs: 40, clients: 1 };
-    const cluster = raftCluster({ parameters, seed, remembers: false });
+    const cluster = raftCluster({ parameters, seed, recordTrace: false });
     const chance = (purpose: string, k: number) => draw(seed, purpose, k);
     for (let k = 0; k < 150; k++) {
       const [leader] = cluster.leaders();

@@ -20,13 +20,13 @@ export class RaftRun {
   constructor(
     parameters: Parameters,
     script: readonly (readonly [number, Command])[] = [],
-    more: { readonly start?: Json; readonly seed?: number } = {},
+    options: { readonly start?: Json; readonly seed?: number } = {},
   ) {
     this.simulation = createSimulation({
       world: replicatedQueue.kernel,
       parameters: { ...getDefaultParameters(replicatedQueue), ...parameters },
-      seed: more.seed ?? 7,
-      start: more.start,
+      seed: options.seed ?? 7,
+      start: options.start,
       script: script.map(([at, command]) => ({ atMicros: msToMicros(at), command })),
       folds: replicatedQueue.measures,
       onEntry: (entry) => this.entries.push(entry),
@@ -57,9 +57,9 @@ export class RaftRun {
   }
 
   figure(id: string): number | undefined {
-    const ledger = replicatedQueue.measures[0]!;
-    const state = this.simulation.foldState(ledger.id);
-    return ledger.figures(state, this.micros).find((one) => one.id === id)?.value;
+    const collector = replicatedQueue.measures[0]!;
+    const state = this.simulation.foldState(collector.id);
+    return collector.figures(state, this.micros).find((one) => one.id === id)?.value;
   }
 
   get operations(): readonly ClientOperation[] {

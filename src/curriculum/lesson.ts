@@ -39,7 +39,7 @@ export type CardRun = {
 /** An analysis of a run: what would have kept an invariant, or where a fault does harm. */
 export type CardAnalysis = CardRun & { readonly promise?: string; readonly fault?: 'crash' | 'pause' | 'cut' };
 
-/** A free-text input. The answer is saved in the browser under `id`, so ids must not change. */
+/** A free-text input with the prompt `ask`. The answer is saved in the browser under `id`, so ids must not change. */
 export type TextField = { readonly id: string; readonly ask: string };
 
 /** A collapsed group of cards. */
@@ -63,6 +63,7 @@ export type Card = {
   readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'hundred';
   /** The number of a discussion question. */
   readonly question?: number;
+  /** Asks for the learner's own answer, in free text. */
   readonly guess?: TextField;
   /** Shows the answer given in an earlier field, and asks for a second thought. */
   readonly guessAgain?: TextField;
@@ -71,7 +72,9 @@ export type Card = {
   /** Id of the exercise whose rule is stress-tested in a hundred runs with faults. */
   readonly attack?: string;
   readonly runs?: readonly CardRun[];
+  /** Analyses of runs that the card offers. */
   readonly asks?: readonly CardAnalysis[];
+  /** Collapsed groups of further cards. */
   readonly more?: readonly CollapsedCards[];
   /** Facilitator notes for the whole section. */
   readonly notes?: string;

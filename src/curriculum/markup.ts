@@ -1,4 +1,4 @@
-/** Inline content: plain or marked-up text. */
+/** Inline content: plain or marked-up text. `is` is the node's kind, `pieces` its children, `typed` its source text. */
 export type InlineNode =
   | string
   | { readonly is: 'strong' | 'em'; readonly pieces: readonly InlineNode[] }

@@ -4,10 +4,11 @@ import type { CodeEvent, CodeRequest } from './messages.ts';
 
 /* Web Worker that runs a learner's code off the main thread. */
 
-export type ToCodeWorker = { readonly id: number; readonly wish?: CodeRequest };
+/** Each message cancels the running request; one without `request` does only that. */
+export type ToCodeWorker = { readonly id: number; readonly request?: CodeRequest };
 
-/** A message without `news` is a heartbeat. */
-export type FromCodeWorker = { readonly id: number; readonly news?: CodeEvent };
+/** A message without `event` is a heartbeat. */
+export type FromCodeWorker = { readonly id: number; readonly event?: CodeEvent };
 
 const HEARTBEAT_INTERVAL_MS = 100;
 
@@ -25,13 +26,13 @@ async function run(id: number, request: CodeRequest): Promise<void> {
   if (latestRequestId === id) post({ id });
   for await (const event of handleCodeRequest(request, engine, heartbeat)) {
     if (latestRequestId !== id) return;
-    post({ id, news: event });
+    post({ id, event });
     // Yield to the event loop: a newer request may be waiting.
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
-self.addEventListener('message', ({ data: { id, wish: request } }: MessageEvent<ToCodeWorker>) => {
+self.addEventListener('message', ({ data: { id, request } }: MessageEvent<ToCodeWorker>) => {
   latestRequestId = id;
   // Report it as an uncaught error: a rejected promise would not reach the page's `error` listener.
   if (request !== undefined) run(id, request).catch((error) => setTimeout(() => reportError(error)));

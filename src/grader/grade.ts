@@ -24,6 +24,7 @@ import { RuleCodeError } from './ruleCodeError.ts';
 export type SituationResult = {
   readonly situation: ExerciseSituation;
   readonly scenario: Scenario;
+  /** `fault` says when and why a check failed; undefined if it passed. */
   readonly checks: readonly { readonly check: ExerciseCheck; readonly fault: CheckFailure | undefined }[];
   /** Set if the rule threw. The run then ends just before the error, and every check fails. */
   readonly mistake?: CodeError;
@@ -35,7 +36,7 @@ export type Decide = (question: Json) => Json;
 /** Calls `use` with a fresh instance of the rule, which has no state from earlier calls. */
 export type WithRule = <Result>(use: (decide: Decide) => Result) => Promise<Result>;
 
-/** The world and presets for a situation. Without a seed the default run is used; with one, rough conditions. */
+/** The world and presets (`library`) for a situation. A `seed` selects rough conditions instead of the default run. */
 export type GradingContext = { readonly world: World; readonly library: readonly Scenario[]; readonly seed?: number };
 
 /** Runs one situation with a rule. */
@@ -55,19 +56,19 @@ export function gradeSituation(
 export function gradeScenario(
   exercise: Exercise,
   situation: ExerciseSituation,
-  plain: Scenario,
+  variant: Scenario,
   decide: Decide,
   world: World,
 ): SituationResult {
   const recording = createDecisionRecorder(exercise, decide);
   const checks = getAllChecks(exercise).filter(({ situations }) => situations.includes(situation.id));
   try {
-    const run = recordRun(plain, world, recording.decider);
-    const scenario = { ...plain, rule: recording.recorded() };
+    const run = recordRun(variant, world, recording.decider);
+    const scenario = { ...variant, rule: recording.recorded() };
     return { situation, scenario, checks: checks.map((check) => ({ check, fault: check.judge(run) })) };
   } catch (error) {
     if (!(error instanceof RuleCodeError)) throw error;
-    const { scenario, fault } = truncateAtRuleError({ ...plain, rule: recording.recorded() }, world);
+    const { scenario, fault } = truncateAtRuleError({ ...variant, rule: recording.recorded() }, world);
     return { situation, scenario, checks: checks.map((check) => ({ check, fault })), mistake: error.mistake };
   }
 }
@@ -99,6 +100,7 @@ function truncateAtRuleError(
   };
 }
 
+/** Adapts a built-in version of a rule to `Decide`. */
 export const decideWith =
   (version: RuleVersion) =>
   (question: Json): Json =>

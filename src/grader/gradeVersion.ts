@@ -8,9 +8,11 @@ import { decideWith, gradeSituation, type SituationResult } from './grade.ts';
 
 /** A situation's result as serialisable data: the run with its decisions, and the outcome of each check. */
 export type GradedSituation = {
+  /** The situation's id. */
   readonly situation: string;
   readonly label: string;
   readonly scenario: Scenario;
+  /** `fault` says when and why a check failed; undefined if it passed. */
   readonly checks: readonly { readonly id: string; readonly title: string; readonly fault: CheckFailure | undefined }[];
 };
 

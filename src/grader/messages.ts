@@ -25,6 +25,7 @@ export type StressTestProgress = {
 export type StressTestCheck = {
   readonly id: string;
   readonly title: string;
+  /** The number of rounds in which this check passed. */
   readonly held: number;
   readonly first?: BrokenRun;
 };

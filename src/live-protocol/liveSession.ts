@@ -21,6 +21,7 @@ type Participant = {
   name: string;
   bet: ParticipantUpdate['bet'];
   sentences: NonNullable<ParticipantUpdate['sentences']>;
+  /** Their latest exercise result. */
   tried: ScoreboardEntry | undefined;
   /** Number of open connections. */
   connections: number;
@@ -43,6 +44,7 @@ export type Listener = {
   send(line: string): boolean;
 };
 
+/** The fields of an update, except its resume cursor. */
 type Topic = Exclude<keyof SessionUpdate, 'heard'>;
 
 /** Topics restricted to certain roles. */
@@ -63,19 +65,19 @@ const TOPIC_ROLES: { readonly [topic in Topic]?: readonly Role[] } = {
 export class LiveSession {
   private version = 0;
   private readonly topics = new Map<Topic, { readonly version: number; readonly value: unknown }>();
-  private readonly people = new Map<string, Participant>();
+  private readonly participants = new Map<string, Participant>();
   private readonly listeners = new Set<Listener>();
-  private leadSinceMs = 0;
-  private ask = '';
+  private presenterSinceMs = 0;
+  private betQuestion = '';
   private isOpen = false;
   private votes: PresenterVotes = { servers: {} };
   private areAggregatesCurrent = true;
   private actionCount = 0;
   private pendingActions: readonly (QueuedAction & { readonly atMs: number })[] = [];
 
-  /** `boot` differs on every server start, because version numbers restart then. */
+  /** `bootId` differs on every server start, because version numbers restart then. */
   constructor(
-    private readonly boot: string,
+    private readonly bootId: string,
     private usedAtMs: number,
   ) {}
 
@@ -93,10 +95,10 @@ export class LiveSession {
     notes,
     done,
   }: PresenterUpdate): boolean {
-    if (sinceMs < this.leadSinceMs) return false;
-    this.leadSinceMs = sinceMs;
-    if (ask !== undefined && ask !== this.ask) {
-      this.ask = ask;
+    if (sinceMs < this.presenterSinceMs) return false;
+    this.presenterSinceMs = sinceMs;
+    if (ask !== undefined && ask !== this.betQuestion) {
+      this.betQuestion = ask;
       this.areAggregatesCurrent = false;
     }
     if (run !== undefined) this.set('run', run);
@@ -206,19 +208,21 @@ export class LiveSession {
       this.setPendingActions(this.pendingActions.filter(({ atMs }) => nowMs - atMs <= LIVE_LIMITS.pressMs));
     if (this.areAggregatesCurrent) return;
     this.areAggregatesCurrent = true;
-    const here = [...this.people.values()].filter((person) => person.connections > 0);
-    const places = here.flatMap(({ bet }) => (bet?.ask === this.ask && this.ask !== '' ? [bet.place] : []));
-    const bets = Array.from(
-      { length: Math.max(-1, ...places) + 1 },
-      (_, at) => places.filter((choice) => choice === at).length,
+    const connected = [...this.participants.values()].filter((person) => person.connections > 0);
+    const choices = connected.flatMap(({ bet }) =>
+      bet?.ask === this.betQuestion && this.betQuestion !== '' ? [bet.place] : [],
     );
-    this.setIfChanged('counts', { here: here.length, ask: this.ask, bets } satisfies BetCounts);
+    const bets = Array.from(
+      { length: Math.max(-1, ...choices) + 1 },
+      (_, at) => choices.filter((choice) => choice === at).length,
+    );
+    this.setIfChanged('counts', { here: connected.length, ask: this.betQuestion, bets } satisfies BetCounts);
     this.setIfChanged(
       'people',
-      here.map(({ name }) => name).filter((name) => name !== ''),
+      connected.map(({ name }) => name).filter((name) => name !== ''),
     );
     // Answers are kept after their authors leave.
-    const all = [...this.people.values()];
+    const all = [...this.participants.values()];
     const fields = new Set(all.flatMap(({ sentences }) => Object.keys(sentences)));
     const sentences = [...fields].map((field) => [
       field,
@@ -234,7 +238,7 @@ export class LiveSession {
 
   /** The number of connected participants, excluding the presenter. */
   get participantCount(): number {
-    return [...this.people.values()].filter((person) => person.connections > 0).length;
+    return [...this.participants.values()].filter((person) => person.connections > 0).length;
   }
 
   /** Whether the session has been empty long enough to be deleted. */
@@ -243,9 +247,9 @@ export class LiveSession {
   }
 
   /** Converts a client's resume cursor to a version; 0 if it predates this server start. */
-  parseCursor(heard: string): number {
-    const [boot, version] = heard.split('.');
-    return boot === this.boot ? Math.min(this.version, Number(version) || 0) : 0;
+  parseCursor(cursor: string): number {
+    const [bootId, version] = cursor.split('.');
+    return bootId === this.bootId ? Math.min(this.version, Number(version) || 0) : 0;
   }
 
   /** Returns the participant if their token bucket allows another message. */
@@ -264,10 +268,10 @@ export class LiveSession {
     return Math.max(LIVE_LIMITS.againMs, this.participantCount * LIVE_LIMITS.againMsForEach);
   }
 
-  private enqueueAction(pressed: Pick<QueuedAction, 'press' | 'by'>, atMs: number): void {
+  private enqueueAction(action: Pick<QueuedAction, 'press' | 'by'>, atMs: number): void {
     this.actionCount += 1;
     this.setPendingActions(
-      [...this.pendingActions, { ...pressed, number: this.actionCount, atMs }].slice(-LIVE_LIMITS.presses),
+      [...this.pendingActions, { ...action, number: this.actionCount, atMs }].slice(-LIVE_LIMITS.presses),
     );
     this.broadcast();
   }
@@ -277,7 +281,7 @@ export class LiveSession {
     this.pendingActions = actions;
     this.set(
       'presses',
-      actions.map(({ atMs: _, ...pressed }) => pressed),
+      actions.map(({ atMs: _, ...action }) => action),
     );
   }
 
@@ -287,14 +291,14 @@ export class LiveSession {
   }
 
   private pickName(person: Participant, preferred: string): string {
-    const others = [...this.people.values()].filter((other) => other !== person);
+    const others = [...this.participants.values()].filter((other) => other !== person);
     return pickUniqueName(preferred, new Set(others.map(({ name }) => name)));
   }
 
   private getOrAddParticipant(id: string, nowMs: number): Participant | undefined {
-    const known = this.people.get(id);
+    const known = this.participants.get(id);
     if (known !== undefined) return known;
-    if (this.people.size >= LIVE_LIMITS.people && !this.evictParticipant()) return undefined;
+    if (this.participants.size >= LIVE_LIMITS.people && !this.evictParticipant()) return undefined;
     const person: Participant = {
       name: '',
       bet: undefined,
@@ -305,13 +309,13 @@ export class LiveSession {
       refilledAtMs: nowMs,
       cooldownEndsAtMs: 0,
     };
-    this.people.set(id, person);
+    this.participants.set(id, person);
     return person;
   }
 
   /** Evicts the earliest-joined participant who is disconnected. */
   private evictParticipant(): boolean {
-    for (const [id, { connections: here }] of this.people) if (here === 0) return this.people.delete(id);
+    for (const [id, { connections }] of this.participants) if (connections === 0) return this.participants.delete(id);
     return false;
   }
 
@@ -337,19 +341,19 @@ export class LiveSession {
     }
   }
 
-  private serializeUpdate({ role, lastVersion: heard }: Listener): string | undefined {
+  private serializeUpdate({ role, lastVersion }: Listener): string | undefined {
     const changed = [...this.topics].filter(
-      ([topic, { version }]) => version > heard && TOPIC_ROLES[topic]?.includes(role) !== false,
+      ([topic, { version }]) => version > lastVersion && TOPIC_ROLES[topic]?.includes(role) !== false,
     );
     if (changed.length === 0) return undefined;
     const values = Object.fromEntries(changed.map(([topic, { value }]) => [topic, value]));
-    return JSON.stringify({ heard: `${this.boot}.${this.version}`, ...values });
+    return JSON.stringify({ heard: `${this.bootId}.${this.version}`, ...values });
   }
 }
 
-const toReply = ({ name, cooldownEndsAtMs: actsAtMs }: Participant, nowMs: number): ParticipantReply => ({
+const toReply = ({ name, cooldownEndsAtMs }: Participant, nowMs: number): ParticipantReply => ({
   name,
-  waitMs: Math.max(0, actsAtMs - nowMs),
+  waitMs: Math.max(0, cooldownEndsAtMs - nowMs),
 });
 
 /** Default names: short, distinct when read aloud, and not personal names. */

@@ -4,7 +4,7 @@ import { LIVE_LIMITS } from './limits.ts';
 
 /*
  * The messages between presenter, participants and server. All network input is validated here, and an invalid message
- * is rejected whole.
+ * is rejected whole. Field names are part of the released wire format and must not change.
  */
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -75,7 +75,7 @@ const presenterUpdate = v.strictObject({
   ask: v.optional(betQuestion),
   /** Whether participants may act on the run now. */
   isOpen: v.optional(v.boolean()),
-  /** A description of the last participant action. */
+  /** A sentence for display that describes the last participant action. */
   deed: v.optional(sanitizedText(200)),
   votes: v.optional(votes),
   /** Content for the notes on the presenter's phone; opaque to the server. */
@@ -90,11 +90,13 @@ const textAnswers = v.pipe(
   v.check((fields) => Object.keys(fields).length <= LIVE_LIMITS.sentences),
 );
 
-/** A participant's exercise result: checks passed, stress test runs passed, and a run to replay. */
+/** A participant's exercise result, with a link to a run to replay. */
 const exerciseResult = v.strictObject({
   exercise: v.pipe(v.string(), v.regex(/^[\w-]{1,40}$/)),
+  /** How many of the `checks` passed. */
   kept: nonNegativeInteger,
   checks: nonNegativeInteger,
+  /** How many of the stress test's `runs` passed. */
   held: v.optional(nonNegativeInteger),
   runs: v.optional(nonNegativeInteger),
   link,
@@ -106,6 +108,7 @@ const participantUpdate = v.strictObject({
   /** The question, and the index of the chosen answer. */
   bet: v.optional(v.strictObject({ ask: betQuestion, place: v.pipe(nonNegativeInteger, v.maxValue(9)) })),
   sentences: v.optional(textAnswers),
+  /** Their latest exercise result. */
   tried: v.optional(exerciseResult),
 });
 
@@ -128,10 +131,10 @@ export type RemoteAction = v.InferOutput<typeof remoteAction>;
 /** The reply to a participant: their assigned name and remaining cooldown. */
 export type ParticipantReply = { readonly name: string; readonly waitMs: number };
 
-/** A queued action. `by` is the participant's name, absent for the presenter's phone. */
+/** A queued action (`press`). `by` is the participant's name, absent for the presenter's phone. */
 export type QueuedAction = { readonly number: number; readonly press: RemoteAction; readonly by?: string };
 
-/** Presenter only: the number of participants, and of bets on each answer to the current question. */
+/** Presenter only: the number of participants (`here`), and of bets on each answer to the question `ask`. */
 export type BetCounts = { readonly here: number; readonly ask: string; readonly bets: readonly number[] };
 
 /** Presenter only: anonymous text answers by field id. */
@@ -142,21 +145,26 @@ export type ScoreboardEntry = ExerciseScore & { readonly name: string; readonly 
 
 /** One line of the update stream: the latest value of each topic that the listener has not received. */
 export type SessionUpdate = {
-  /** The resume cursor for reconnecting. Its prefix changes when the server restarts. */
+  /** The resume cursor, `<boot id>.<version>`. A client sends it back as `?heard=` to get only later changes. */
   readonly heard: string;
   readonly run?: PresenterRun;
+  /** The presenter's lesson and stage. */
   readonly place?: PresenterLocation;
   readonly view?: PresenterView;
   readonly clock?: PresenterClock;
+  /** Whether participants may act on the run now. */
   readonly isOpen?: boolean;
+  /** A sentence for display that describes the last participant action. */
   readonly deed?: string;
   readonly votes?: PresenterVotes;
   /** Presenter's page only: the names of the connected participants. */
   readonly people?: readonly string[];
   readonly counts?: BetCounts;
+  /** Presenter only: the participants' text answers. */
   readonly sentences?: TextAnswers;
+  /** Presenter only: the scoreboard. */
   readonly board?: readonly ScoreboardEntry[];
-  /** Presenter's page only: the join addresses (best first), and the key for the presenter's phone. */
+  /** Presenter's page only: the addresses at which to join (best first), and the key for the presenter's phone. */
   readonly ways?: { readonly addresses: readonly string[]; readonly notesKey: string };
   /** Presenter's page only: unacknowledged actions. */
   readonly presses?: readonly QueuedAction[];

@@ -43,7 +43,7 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
   const text = (role: ColumnRole, { cells }: Row) => cells[columns[role] ?? -1] ?? '';
   const name = (role: ColumnRole) => describeValue(getHeader(role));
   const refusal = ({ line }: Row, sentence: string, question?: ImportQuestion) =>
-    new LogParseError(`${table.counts.toLowerCase()} ${line}`, `${table.counts} ${line}: ${sentence}`, question);
+    new LogParseError(`${table.rowLabel.toLowerCase()} ${line}`, `${table.rowLabel} ${line}: ${sentence}`, question);
   const customWords = new Map(Object.entries(choices.words ?? {}));
   const toEventType = (value: string) => customWords.get(value) ?? parseEventType(value);
 

@@ -14,18 +14,18 @@ type DedupeOptions<Item> = {
  */
 export function removeDuplicates<Item>(
   items: readonly Item[],
-  { getKey: factsOf, getTime: momentOf, isUnique: isOnce = () => false }: DedupeOptions<Item>,
+  { getKey, getTime, isUnique = () => false }: DedupeOptions<Item>,
   warnings: string[],
 ): readonly Item[] {
   const seen = new Map<string, number>();
   let [sinceMs, since]: [number | undefined, number] = [undefined, 0];
   const unique = items.filter((item, index) => {
-    const ms = momentOf(item);
+    const ms = getTime(item);
     if (ms !== sinceMs) [sinceMs, since] = [ms, index];
-    const key = factsOf(item).join('\0');
+    const key = getKey(item).join('\0');
     const before = seen.get(key);
     seen.set(key, index);
-    return before === undefined || (before >= since && !isOnce(item));
+    return before === undefined || (before >= since && !isUnique(item));
   });
   const duplicateCount = items.length - unique.length;
   if (duplicateCount > 0)

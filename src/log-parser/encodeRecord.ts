@@ -7,11 +7,16 @@ import type { AttemptOutcome, QueueLog } from './log.ts';
  */
 export type EncodedRecord = {
   readonly arrivals: string;
+  /** The number of attempts of each job. */
   readonly attempts: string;
   readonly waits: string;
+  /** The duration of each attempt. */
   readonly works: string;
+  /** The outcome of each attempt: one of `OUTCOME_SYMBOLS`, without separators. */
   readonly ends: string;
+  /** The worker number of each attempt. */
   readonly workers: string;
+  /** The file's job ids, one per line. */
   readonly names?: string;
 };
 

@@ -6,7 +6,8 @@ import type { Table } from './table.ts';
 type Entry = { readonly line: number; readonly value: unknown };
 export type Entries = {
   readonly entries: readonly Entry[];
-  readonly counts: Table['counts'];
+  readonly rowLabel: Table['rowLabel'];
+  /** Warnings for the user. */
   readonly odd?: readonly string[];
 };
 
@@ -44,7 +45,7 @@ function parseJsonLines(text: string): Entries {
   });
   const others = lines.length - objects.length;
   const odd = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
-  return { counts: 'Line', entries, odd };
+  return { rowLabel: 'Line', entries, odd };
 }
 
 /** Whether the text starts with a JSON object or an array of objects, or has a line that is an object. */
@@ -54,8 +55,8 @@ export const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*[{\]])/.test(te
 export function parseJsonEntries(text: string): Entries {
   const whole = tryParseJson(text);
   const list = findObjectArray(whole);
-  if (list) return { counts: 'Entry', entries: list.map((value, index) => ({ line: index + 1, value })) };
-  return isObject(whole) ? { counts: 'Line', entries: [{ line: 1, value: whole }] } : parseJsonLines(text);
+  if (list) return { rowLabel: 'Entry', entries: list.map((value, index) => ({ line: index + 1, value })) };
+  return isObject(whole) ? { rowLabel: 'Line', entries: [{ line: 1, value: whole }] } : parseJsonLines(text);
 }
 
 const toCellText = (value: unknown): string => (value === null || value === undefined ? '' : String(value));
@@ -72,7 +73,7 @@ function* flattenFields(entry: unknown): Generator<readonly [name: string, value
 }
 
 /** Converts JSON entries to a table with one column per field. */
-export function entriesToTable({ entries, counts, odd }: Entries): Table {
+export function entriesToTable({ entries, rowLabel, odd }: Entries): Table {
   const columns = new Map<string, number>();
   const filled = entries.map(({ line, value }) => {
     const cells: string[] = [];
@@ -85,7 +86,7 @@ export function entriesToTable({ entries, counts, odd }: Entries): Table {
   });
   const head = [...columns.keys()];
   const rows = filled.map(({ line, cells }) => ({ line, cells: head.map((_, column) => cells[column] ?? '') }));
-  return { head, counts, odd, rows };
+  return { head, rowLabel, odd, rows };
 }
 
 /** Adds a column for each field of cells that hold JSON, such as `Data` in Hangfire's tables. */
@@ -98,7 +99,7 @@ export function expandJsonColumns(table: Table): Table {
     line,
     value: Object.assign({}, ...jsonColumns.map((column) => tryParseJson(cells[column]!)).filter(isObject)),
   }));
-  const inner = entriesToTable({ entries, counts: table.counts });
+  const inner = entriesToTable({ entries, rowLabel: table.rowLabel });
   const rows = table.rows.map((row, index) => ({ ...row, cells: [...row.cells, ...inner.rows[index]!.cells] }));
   return { ...table, head: [...table.head, ...inner.head], innerFrom: table.head.length, rows };
 }

@@ -20,6 +20,7 @@ export type RecordedJob = {
   readonly unseen?: number;
 };
 
+/** An inferred crash at `atMs`. `backMs` is when the worker starts its next attempt, if it ever does. */
 export type LostWorker = { readonly worker: number; readonly atMs: number; readonly backMs: number | undefined };
 
 /** A queue's history, with jobs in order of arrival. Times are whole milliseconds since the first arrival. */

@@ -23,18 +23,18 @@ export function findLostWorkers(
       const next = attempts[index + 1];
       const backMs = workers.getNextAttempt(attempt)?.startMs;
       if (attempt.endMs !== undefined || (backMs === undefined && next === undefined)) return [];
-      const goneMs = Math.min(attempt.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
-      return [{ attempt, next, goneMs, backMs }];
+      const crashMs = Math.min(attempt.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
+      return [{ attempt, next, crashMs, backMs }];
     }),
   );
   if (lost.length <= MAX_INFERRED_CRASHES)
-    return lost.map(({ attempt, goneMs, backMs }) => ({
+    return lost.map(({ attempt, crashMs, backMs }) => ({
       worker: workers.getWorkerNumber(attempt),
-      atMs: goneMs,
+      atMs: crashMs,
       backMs,
     }));
-  for (const { attempt, next, goneMs } of lost) {
-    attempt.endMs = Math.min(goneMs, next?.startMs ?? goneMs);
+  for (const { attempt, next, crashMs } of lost) {
+    attempt.endMs = Math.min(crashMs, next?.startMs ?? crashMs);
     attempt.end = next === undefined ? 'done' : 'failed';
   }
   warnings.push(`${formatCounted(lost.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);

@@ -10,7 +10,7 @@ export type Table = {
   readonly head: readonly string[];
   readonly rows: readonly Row[];
   /** What error messages call a row. In multi-line JSON only the entry's index is known. */
-  readonly counts: 'Line' | 'Entry';
+  readonly rowLabel: 'Line' | 'Entry';
   /** Index of the first column that was expanded from JSON cells. */
   readonly innerFrom?: number;
   /** Warnings for the user. */
@@ -95,5 +95,5 @@ export function parseTable(text: string): Table {
     );
   // Appended exports repeat the header.
   const dataRows = data.filter(({ cells }) => !looksLikeHeader(cells) || cells.some(isTimestamp));
-  return { head, rows: dataRows.map((row) => fitRow(row, head)), counts: 'Line' };
+  return { head, rows: dataRows.map((row) => fitRow(row, head)), rowLabel: 'Line' };
 }

@@ -65,5 +65,5 @@ export function tableOfWorker(text: string): Table | undefined {
     return [{ line: index + 1, cells: [at!, job!, event!, event === 'received' ? '' : worker, lasted] }];
   });
   const odd = program.odd === undefined ? [] : [program.odd];
-  return { head: ['time', 'job', 'event', 'worker', 'duration (s)'], rows, counts: 'Line', odd };
+  return { head: ['time', 'job', 'event', 'worker', 'duration (s)'], rows, rowLabel: 'Line', odd };
 }

@@ -1,7 +1,7 @@
 import { LogParseError } from './logParseError.ts';
 import { delayStart, getToleranceMs, type StartedAttempt } from './startedAttempt.ts';
 
-type Worker = { readonly name: string; freeMs: number; last?: StartedAttempt };
+type Worker = { readonly name: string; freeAtMs: number; last?: StartedAttempt };
 
 /** The most that the stage can show. */
 const MAX_WORKERS = 100;
@@ -22,21 +22,21 @@ export class WorkerAssignment {
   /** Assigns an attempt to a worker. Call it in order of start time. */
   assign(attempt: StartedAttempt): void {
     const worker = this.findFreeWorker(attempt) ?? this.addWorker(attempt.worker ?? '');
-    if (worker.last?.endMs !== undefined) delayStart(attempt, worker.freeMs, this.precisionMs);
+    if (worker.last?.endMs !== undefined) delayStart(attempt, worker.freeAtMs, this.precisionMs);
     if (worker.last !== undefined) this.nextByAttempt.set(worker.last, attempt);
     worker.last = attempt;
     // An attempt occupies at least 1 ms, so that zero-length attempts stay ordered.
-    worker.freeMs = Math.max(attempt.endMs ?? Number.POSITIVE_INFINITY, attempt.startMs + 1);
+    worker.freeAtMs = Math.max(attempt.endMs ?? Number.POSITIVE_INFINITY, attempt.startMs + 1);
     this.workerByAttempt.set(attempt, worker);
   }
 
   private findFreeWorker({ worker, startMs }: StartedAttempt): Worker | undefined {
     const same = this.byName.get(worker ?? '') ?? [];
-    const free = same.find(({ freeMs }) => freeMs <= startMs);
+    const free = same.find(({ freeAtMs }) => freeAtMs <= startMs);
     if (free !== undefined) return free;
     // Millisecond durations with whole-second timestamps make consecutive jobs seem to overlap.
     const latestMs = startMs + (worker === undefined ? this.precisionMs : getToleranceMs(this.precisionMs));
-    const soon = same.find(({ freeMs }) => freeMs <= latestMs && same.every((other) => freeMs <= other.freeMs));
+    const soon = same.find(({ freeAtMs }) => freeAtMs <= latestMs && same.every((other) => freeAtMs <= other.freeAtMs));
     // A worker that starts a new attempt without ending its last one has lost that one.
     return soon ?? (worker === undefined ? undefined : same.find(({ last }) => last?.endMs === undefined));
   }
@@ -47,7 +47,7 @@ export class WorkerAssignment {
         'columns',
         `More than ${MAX_WORKERS} workers are at work in this file: expected at most ${MAX_WORKERS}.`,
       );
-    const worker: Worker = { name, freeMs: 0 };
+    const worker: Worker = { name, freeAtMs: 0 };
     this.all.push(worker);
     this.ordered = undefined;
     this.byName.set(name, [...(this.byName.get(name) ?? []), worker]);

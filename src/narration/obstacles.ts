@@ -6,6 +6,7 @@ import type { Remedy } from './why.ts';
 
 /** A fault that still blocks a process at the end of a run, with the command that removes it. */
 export type Obstacle = ExplanationSentence & {
+  /** The command that removes it. */
   readonly act: Extract<KernelCommand, { do: 'restart' | 'resume' | 'heal' | 'mend' }>;
   readonly label: string;
 };

@@ -23,6 +23,7 @@ export type RecordedRun<W extends WorldTypes = WorldTypes> = {
   readonly scenario: ScenarioOf<W>;
   readonly world: World;
   readonly entries: readonly TraceEntry<W>[];
+  /** The invariant violations. */
   readonly broken: readonly RecordedViolation[];
   /** The timeline's bands, including who was leader when. */
   readonly bands: readonly Band[];
@@ -36,12 +37,14 @@ export type RecordedRun<W extends WorldTypes = WorldTypes> = {
  */
 export type ExplanationSentence = {
   readonly text: string;
+  /** The supporting entries. */
   readonly on: readonly TraceEntry[];
   /** The period in which a process waited in vain for a message. */
   readonly silence?: Silence;
 };
 export type Silence = { readonly address: Address; readonly sinceMicros: Micros; readonly untilMicros: Micros };
 
+/** Creates an explanation sentence from its text and the entries that support it. */
 export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]): ExplanationSentence => ({
   text,
   on: on.filter((candidate) => candidate !== undefined),

@@ -44,6 +44,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     this.scripted = new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)));
   }
 
+  /** Adds the next trace entry. */
   hear(entry: TraceEntry<W>): void {
     this.nowMs = getEntryMs(entry);
     if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros))
@@ -86,6 +87,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     return this.triggerOf.get(id);
   }
 
+  /** A process's current status. */
   body(of: Address): 'up' | 'paused' | 'crashed' {
     const last = this.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === of);
     return last?.kind === 'crashed' || last?.kind === 'paused' ? last.kind : 'up';

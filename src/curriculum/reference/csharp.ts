@@ -6,6 +6,7 @@ export type CSharpInterface = {
   readonly name: string;
   /** Its members in the series (`Core/<name>.cs`); empty if the series has no such interface. */
   readonly series: readonly string[];
+  /** A one-sentence definition. */
   readonly is: string;
   /** How ours differs from what a C# developer would expect. */
   readonly here: string;

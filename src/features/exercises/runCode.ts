@@ -41,8 +41,8 @@ function createRunner(): Runner {
       silentTicks = 0;
       // Start the watchdog at the first message, so that loading time doesn't count.
       watchdog ??= setInterval(onWatchdogTick, WATCHDOG_INTERVAL_MS);
-      if (data.news === undefined) return;
-      const { news: event } = data;
+      if (data.event === undefined) return;
+      const { event } = data;
       const listener = activeListener;
       if (event.kind === 'over') reset();
       listener?.(event);
@@ -76,7 +76,7 @@ function createRunner(): Runner {
       const requestId = ++id;
       activeListener = onEvent;
       worker ??= start();
-      worker.postMessage({ id, wish: request } satisfies ToCodeWorker);
+      worker.postMessage({ id, request } satisfies ToCodeWorker);
       return () => {
         if (requestId !== id) return;
         reset();

@@ -23,7 +23,7 @@ const CONTROL_CHARACTERS = /[^\P{Cc}\n\t]/gu;
 /** A learner's rule, isolated from the host. `decide` throws a `RuleCodeError` if the code fails. */
 export type Sandbox = { decide(question: Json): Json; close(): void };
 
-/** The parts of an exercise that the sandbox needs. */
+/** What the sandbox needs of an exercise: the function's name, the API it may call, and the decision validator. */
 export type RuleSpec = Pick<Exercise, 'rule' | 'words' | 'refuse'>;
 
 /** QuickJS, compiled from the bytes of `quickjs-wasi/quickjs.wasm`, which the caller loads. */
@@ -79,8 +79,8 @@ async function openSandbox(
     onPrint(line!.toString().replace(CONTROL_CHARACTERS, '?'));
     return vm.undefined;
   });
-  const chance = vm.newString(randomErrorMessage(exercise));
-  const guest = vm.callFunction(vm.evalCode(SANDBOX_PRELUDE, 'guest.js'), vm.undefined, chance, print);
+  const randomError = vm.newString(randomErrorMessage(exercise));
+  const guest = vm.callFunction(vm.evalCode(SANDBOX_PRELUDE, 'guest.js'), vm.undefined, randomError, print);
 
   const callRule = guarded(() => {
     const exported = vm.newObject();
@@ -145,10 +145,10 @@ const deterministicWasi = (memory: WebAssembly.Memory) => ({
 });
 
 function randomErrorMessage({ words }: RuleSpec): string {
-  const chance = words.find(({ word }) => word.endsWith('.random'));
-  return chance === undefined
+  const randomApi = words.find(({ word }) => word.endsWith('.random'));
+  return randomApi === undefined
     ? 'There is no chance here: the same question always gets the same answer.'
-    : `Take chance from the question, ${chance.word}: then the run can be played again.`;
+    : `Take chance from the question, ${randomApi.word}: then the run can be played again.`;
 }
 
 /** Clearer wording for QuickJS's terse error messages. */

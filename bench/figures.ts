@@ -49,7 +49,7 @@ function measureRecording(): number {
     parameters: FREQUENT_WRITE_PARAMETERS,
     seed: 7,
     script: createLeaderKills(RECORDING_SECONDS),
-    folds: replicatedQueue.watchers.filter(({ id }) => id !== 'linearizable'),
+    folds: replicatedQueue.checkers.filter(({ id }) => id !== 'linearizable'),
     now: () => performance.now(),
   });
   const spentMs = measureCpuMs(() => history!.advanceTo(secondsToMicros(RECORDING_SECONDS)));
@@ -105,7 +105,7 @@ const LOAD = 0.8;
 
 /** Cost of an event with 100 workers relative to 4, for the dispatch policy that scales worst. */
 function measureWorkerScaling(): number {
-  const folds = [...distribution.watchers, ...distribution.measures];
+  const folds = [...distribution.checkers, ...distribution.measures];
   const cost = (dispatchPolicy: string, count: number) => {
     const load = { workers: count, arrivalRatePerSecond: LOAD * count, arrivals: 'poisson', itemSize: 'exponential' };
     return measureEventMs(
@@ -120,7 +120,7 @@ function measureWorkerScaling(): number {
 
 /** Cost of an event with 101 servers relative to 5. */
 function measureServerScaling(): number {
-  const folds = [...replicatedQueue.watchers, ...replicatedQueue.measures];
+  const folds = [...replicatedQueue.checkers, ...replicatedQueue.measures];
   const cost = (count: number) =>
     measureEventMs(replicatedQueue, { ...FREQUENT_WRITE_PARAMETERS, servers: count }, folds);
   return cost(101) / cost(5);

@@ -39,7 +39,7 @@ const server: Process<State, never> = {
     return { state: { beats: state.beats + 1, answers: state.answers }, effects };
   },
   stateName: () => 'up',
-  dataOf: (state) => state,
+  getData: (state) => state,
   inspect: (state) => state,
 };
 

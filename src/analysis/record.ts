@@ -20,12 +20,12 @@ export function recordRun(scenario: Scenario, world: World, decider?: Decider): 
   const simulation = startRun(scenario, world, { decider, onEntry: (entry) => trace.push(entry) });
   simulation.runUntil(msToMicros(scenario.untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  const broken = world.watchers.flatMap(({ id, title, verdict }) => {
+  const broken = world.checkers.flatMap(({ id, title, verdict }) => {
     const result = verdict(simulation.foldState(id), ending);
     return result.kind === 'broken' ? [{ id, title, ...result }] : [];
   });
   // No process emits a fact when a job is lost, so synthesise entries from the `noJobLost` checker.
-  const lossState = world.watchers.some(({ id }) => id === 'noJobLost')
+  const lossState = world.checkers.some(({ id }) => id === 'noJobLost')
     ? (simulation.foldState('noJobLost') as { readonly losses?: readonly Loss[] })
     : undefined;
   const losses = (lossState?.losses ?? []).map(

@@ -62,7 +62,7 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
     script: toKernelScript(scenario, world),
     start: scenario.start,
     decider: options.decider ?? getRecordedDecider(scenario),
-    folds: [...world.watchers, ...world.measures],
+    folds: [...world.checkers, ...world.measures],
     ...(options.onEntry && { onEntry: options.onEntry }),
     hash: options.hash === true,
   });
@@ -110,7 +110,7 @@ export function isBroken(result: { readonly promises: readonly InvariantResult[]
 
 function getInvariantResults(simulation: Simulation, world: World): readonly InvariantResult[] {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  return world.watchers.map((checker) => {
+  return world.checkers.map((checker) => {
     return toInvariantResult(checker.id, checker.verdict(simulation.foldState(checker.id), ending));
   });
 }

@@ -21,7 +21,7 @@ export function findViolation(
   world: World,
   ...invariantIds: readonly string[]
 ): InvariantViolation | undefined {
-  const checkers = world.watchers.filter(({ id }) => invariantIds.includes(id));
+  const checkers = world.checkers.filter(({ id }) => invariantIds.includes(id));
   if (checkers.length === 0) return undefined;
   const simulation = createSimulation({
     world: world.kernel,

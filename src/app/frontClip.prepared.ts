@@ -61,7 +61,7 @@ function renderClip(width: number, height: number): Clip {
         gauges.set(key, { ...gauge, fromMicros, untilMicros: atMicros + STEP_MICROS });
       }
     for (const traveller of picture.sprites)
-      if (traveller.face.isCourtesy !== true) travellers.set(traveller.key, traveller);
+      if (traveller.appearance.isMinor !== true) travellers.set(traveller.key, traveller);
   }
   const photos = [...travellers.values()];
   const isIdle = (atMicros: number) =>
@@ -75,13 +75,13 @@ function renderClip(width: number, height: number): Clip {
     ground: ground.map(internMark),
     shots,
     gauges: [...gauges.values()],
-    travellers: photos.map(({ face, points, startMicros, endMicros }) => ({
+    travellers: photos.map(({ appearance, points, startMicros, endMicros }) => ({
       startMicros,
       endMicros,
       points: points
         .filter((_, index) => index % 12 === 0 || index === points.length - 1)
         .map(({ x, y }) => [Math.round(x), Math.round(y)] as const),
-      marks: createMessageMarks(face, 1, false).map(internMark),
+      marks: createMessageMarks(appearance, 1, false).map(internMark),
     })),
   };
 }

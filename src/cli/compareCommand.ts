@@ -31,7 +31,7 @@ export const compareCommand: CliCommand = {
         `${one.label}${one.window === 'sliding' ? ', lately' : ''}`,
         ...runs.map((run) => formatMetric(run.figures.find(isSameMetric(one)))),
       ]),
-      ...world.watchers.map(({ id, title }) => [
+      ...world.checkers.map(({ id, title }) => [
         title,
         ...runs.map(({ promises }) => formatVerdict(promises.find((one) => one.id === id)!)),
       ]),

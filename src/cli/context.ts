@@ -123,7 +123,7 @@ export function parseParameterOption(world: World, name: string, text: string, o
 /** The invariant id given with `--promise`, or undefined without that option. */
 export function parseInvariantOption({ args }: CommandContext, world: World): Checked<string | undefined> {
   const wanted = args.values.get('--promise');
-  const ids = world.watchers.map(({ id }) => id);
+  const ids = world.checkers.map(({ id }) => id);
   if (wanted === undefined || ids.includes(wanted)) return accept(wanted);
   return refuse('--promise', `--promise is ${describeValue(wanted)}: expected ${formatAlternatives(ids)}`);
 }

@@ -45,7 +45,7 @@ export const savedCommand: CliCommand = {
       return accept(1);
     }
     for (const { id, brokenAtMs } of broken) {
-      const { title } = world.watchers.find((checker) => checker.id === id)!;
+      const { title } = world.checkers.find((checker) => checker.id === id)!;
       await write(context.stdout, `${title}: broken at ${formatDuration(brokenAtMs! * 1_000)}\n`);
       const describeCosts = createCostDescriber(scenario, world);
       const findPartialFix = createPartialFixFinder(scenario, world, id);

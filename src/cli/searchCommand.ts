@@ -43,14 +43,14 @@ export const searchCommand: CliCommand = {
     if (!seeds.ok) return seeds;
     const mix = parseFaultMix(context, scenario, world);
     if (!mix.ok) return mix;
-    const promises = invariantOption.value === undefined ? world.watchers.map(({ id }) => id) : [invariantOption.value];
+    const promises = invariantOption.value === undefined ? world.checkers.map(({ id }) => id) : [invariantOption.value];
     const { first, last } = seeds.value;
     const total = last - first + 1;
     for (let seed = first; seed <= last; seed++) {
       const found = fuzzWithSeed(scenario, world, { promises, mix: mix.value }, seed);
       showProgress(context.stderr, found === undefined ? seed - first + 1 : total, total);
       if (found === undefined) continue;
-      const { title } = world.watchers.find(({ id }) => id === found.broke.promise)!;
+      const { title } = world.checkers.find(({ id }) => id === found.broke.promise)!;
       context.stderr.write(`Seed ${seed} breaks “${title}”. ${found.broke.because}\n`);
       context.stderr.write(`${describeShrinkResult(found, world).join(' ')}\n`);
       context.stderr.write(`${writeLink(found.scenario, {}, context.catalogue)}\n`);

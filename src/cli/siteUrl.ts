@@ -20,5 +20,5 @@ export function resolveSiteUrl(url: string): Checked<string> {
   const problem = validateLessonQuery(query);
   return problem
     ? refuse(problem.where, problem.sentence)
-    : accept(queryToLink(query, parseLessonQuery(query)?.startsWith));
+    : accept(queryToLink(query, parseLessonQuery(query)?.defaultPreset));
 }

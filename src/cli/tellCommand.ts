@@ -35,7 +35,7 @@ export const tellCommand: CliCommand = {
     let lines = '';
     const simulation = startRun(scenario, world, {
       onEntry(entry) {
-        const sentence = world.tell(entry);
+        const sentence = world.describeEntry(entry);
         if (sentence !== undefined) lines += `${formatTimeColumn(entry.atMicros)}  ${sentence.text}\n`;
       },
     });
@@ -79,7 +79,7 @@ function formatCounts(metrics: readonly MetricValue[]): string {
 
 function formatVerdicts(promises: readonly InvariantResult[], world: World): string {
   const lines = promises.map((result) => {
-    const title = world.watchers.find((checker) => checker.id === result.id)?.title ?? result.id;
+    const title = world.checkers.find((checker) => checker.id === result.id)?.title ?? result.id;
     const because = result.because === undefined ? '' : `: ${withDisplayNames(world, result.because)}`;
     const moment = result.brokenAtMs === undefined ? '' : ` at ${(result.brokenAtMs / 1000).toFixed(3)} s`;
     const verdict = result.kept === null ? 'open' : result.kept ? 'kept' : 'broken';

@@ -91,6 +91,6 @@ function formatStrip({ address, stretches }: VulnerabilityStrip, { untilMs }: Sc
   const when = isAlways
     ? 'at any moment'
     : `${formatShare(weakMicros / (1_000 * untilMs))} of the time: ${times.join(', ')}${more}`;
-  const titles = world.watchers.filter(({ id }) => broken.has(id)).map(({ title }) => title);
+  const titles = world.checkers.filter(({ id }) => broken.has(id)).map(({ title }) => title);
   return `${who} · ${when} · ${titles.join(', ')}`;
 }

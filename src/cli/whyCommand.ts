@@ -27,7 +27,7 @@ export const whyCommand: CliCommand = {
     const aboutOption = context.args.values.get('--about');
     const atMicros = msToMicros(at.value);
     const question = { atMicros, knownMicros: atMicros };
-    for (const about of getCandidateSubjects(aboutOption, world.watchers)) {
+    for (const about of getCandidateSubjects(aboutOption, world.checkers)) {
       const answers = [...explain(scenario, world, { about, ...question })];
       if (answers.length === 0) continue;
       const [asked, ...because] = answerInWords(answers.at(-1)!);

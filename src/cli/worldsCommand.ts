@@ -34,7 +34,7 @@ function describeWorld(world: World) {
     commands: getCommands(world),
     roles: world.roles,
     cast: world.cast.map(({ kind, label, countParameter }) => ({ kind, label, countParameter })),
-    promises: world.watchers.map(({ id, title, sentence }) => ({ id, title, sentence })),
+    promises: world.checkers.map(({ id, title, sentence }) => ({ id, title, sentence })),
     measures: world.measures.flatMap((measure) =>
       measure.figures(measure.start, 0).map(({ id, label, unit, window }) => ({ id, label, unit, window })),
     ),

@@ -1,7 +1,7 @@
 /** Resource limits of one server, so that no client can exhaust its memory or CPU. */
 export const LIVE_LIMITS = {
   /** Maximum number of live sessions. */
-  gatherings: 500,
+  maxSessions: 500,
   /** Maximum number of participants in a session. */
   people: 500,
   /** Maximum length of the presenter's message, in characters. It may hold a run as a link. */
@@ -20,12 +20,12 @@ export const LIVE_LIMITS = {
   /** Maximum number of actions queued for the presenter. */
   presses: 20,
   /** Maximum age of a queued action. An older one would surprise whoever sent it. */
-  pressMs: 10_000,
+  maxActionAgeMs: 10_000,
   /**
    * Cooldown between one participant's faults. It grows with the number of participants, to keep the picture readable.
    */
-  againMs: 3_000,
-  againMsForEach: 500,
+  minCooldownMs: 3_000,
+  cooldownPerParticipantMs: 500,
   /** How long an empty session is kept. */
-  emptyMs: 30 * 60_000,
+  emptySessionTtlMs: 30 * 60_000,
 } as const;

@@ -204,8 +204,8 @@ export class LiveSession {
    * simultaneous bets.
    */
   tick(nowMs: number): void {
-    if (this.pendingActions.some(({ atMs }) => nowMs - atMs > LIVE_LIMITS.pressMs))
-      this.setPendingActions(this.pendingActions.filter(({ atMs }) => nowMs - atMs <= LIVE_LIMITS.pressMs));
+    if (this.pendingActions.some(({ atMs }) => nowMs - atMs > LIVE_LIMITS.maxActionAgeMs))
+      this.setPendingActions(this.pendingActions.filter(({ atMs }) => nowMs - atMs <= LIVE_LIMITS.maxActionAgeMs));
     if (this.areAggregatesCurrent) return;
     this.areAggregatesCurrent = true;
     const connected = [...this.participants.values()].filter((person) => person.connections > 0);
@@ -243,7 +243,7 @@ export class LiveSession {
 
   /** Whether the session has been empty long enough to be deleted. */
   isExpired(nowMs: number): boolean {
-    return this.listeners.size === 0 && nowMs - this.usedAtMs > LIVE_LIMITS.emptyMs;
+    return this.listeners.size === 0 && nowMs - this.usedAtMs > LIVE_LIMITS.emptySessionTtlMs;
   }
 
   /** Converts a client's resume cursor to a version; 0 if it predates this server start. */
@@ -265,7 +265,7 @@ export class LiveSession {
   }
 
   private cooldownMs(): number {
-    return Math.max(LIVE_LIMITS.againMs, this.participantCount * LIVE_LIMITS.againMsForEach);
+    return Math.max(LIVE_LIMITS.minCooldownMs, this.participantCount * LIVE_LIMITS.cooldownPerParticipantMs);
   }
 
   private enqueueAction(action: Pick<QueuedAction, 'press' | 'by'>, atMs: number): void {

@@ -15,14 +15,14 @@ export class LiveSessionRegistry {
   /** Returns undefined if the server is full and every session has participants. */
   create(name: string, boot: string, nowMs: number): LiveSession | undefined {
     if (!this.hasCapacity()) return undefined;
-    if (this.byName.size >= LIVE_LIMITS.gatherings) this.byName.delete(this.findEmptySession()!);
+    if (this.byName.size >= LIVE_LIMITS.maxSessions) this.byName.delete(this.findEmptySession()!);
     const session = new LiveSession(boot, nowMs);
     this.byName.set(name, session);
     return session;
   }
 
   hasCapacity(): boolean {
-    return this.byName.size < LIVE_LIMITS.gatherings || this.findEmptySession() !== undefined;
+    return this.byName.size < LIVE_LIMITS.maxSessions || this.findEmptySession() !== undefined;
   }
 
   /** Called a few times a second: updates each session and deletes expired ones. */

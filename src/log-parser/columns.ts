@@ -16,7 +16,7 @@ export type Column = {
   /** The first three distinct values. */
   readonly values: readonly string[];
   /** The roles that fit its values. */
-  readonly mayMean: readonly ColumnRole[];
+  readonly allowedRoles: readonly ColumnRole[];
 };
 
 const SAMPLE_SIZE = 200;
@@ -61,11 +61,11 @@ const NESTED_FIELD_PENALTY = 100;
 /** Detects each column's role from its name, provided that its values fit. */
 export function detectColumns(table: Table): ColumnMapping {
   const values = table.head.map((_, column) => sampleValues(table, column));
-  const { innerFrom = table.head.length } = table;
+  const { firstNestedColumn = table.head.length } = table;
   const candidates = table.head.flatMap((name, column) =>
     getRoleCandidates(name).map(({ role, rank }) => ({
       role,
-      rank: column < innerFrom ? rank : rank + NESTED_FIELD_PENALTY,
+      rank: column < firstNestedColumn ? rank : rank + NESTED_FIELD_PENALTY,
       column,
     })),
   );
@@ -76,7 +76,9 @@ export function detectColumns(table: Table): ColumnMapping {
   // If no timestamp parses, ignore the values: an error about the bad timestamp helps more than one about a missing
   // column.
   const found = TIMESTAMP_ROLES.some((role) => agreed[role] !== undefined) ? agreed : assignRoles(candidates);
-  return asEventColumns(found, findEventColumn(candidates, found, values), innerFrom) ?? asAttemptColumns(found);
+  return (
+    asEventColumns(found, findEventColumn(candidates, found, values), firstNestedColumn) ?? asAttemptColumns(found)
+  );
 }
 
 /** Finds the event type column. Others with a similar name may hold an error message or a job type. */
@@ -113,10 +115,15 @@ function dropConstantWorkerColumns(
 export const isErrorColumn = (name: string): boolean => /reason|error|exception|fehler/i.test(name);
 
 /** Interprets the table as one row per event, with a time and an event type. Rows may repeat the job's arrival time. */
-function asEventColumns(found: ColumnMapping, event: number | undefined, innerFrom: number): ColumnMapping | undefined {
-  const { job, worker, lasted, arrived, started = innerFrom, ended = innerFrom } = found;
+function asEventColumns(
+  found: ColumnMapping,
+  event: number | undefined,
+  firstNestedColumn: number,
+): ColumnMapping | undefined {
+  const { job, worker, lasted, arrived, started = firstNestedColumn, ended = firstNestedColumn } = found;
   const at = found.at ?? arrived;
-  if (event === undefined || at === undefined || started < innerFrom || ended < innerFrom) return undefined;
+  if (event === undefined || at === undefined || started < firstNestedColumn || ended < firstNestedColumn)
+    return undefined;
   return { job, worker, lasted, event, at, ...(arrived !== at && { arrived }) };
 }
 
@@ -137,7 +144,7 @@ export function describeColumns(table: Table, columns: ColumnMapping): readonly 
       name,
       meaning: (Object.keys(columns) as ColumnRole[]).find((role) => columns[role] === column),
       values: [...new Set(values)].slice(0, 3),
-      mayMean: possibleRoles(values),
+      allowedRoles: possibleRoles(values),
     };
   });
 }

@@ -101,5 +101,5 @@ export function expandJsonColumns(table: Table): Table {
   }));
   const inner = entriesToTable({ entries, rowLabel: table.rowLabel });
   const rows = table.rows.map((row, index) => ({ ...row, cells: [...row.cells, ...inner.rows[index]!.cells] }));
-  return { ...table, head: [...table.head, ...inner.head], innerFrom: table.head.length, rows };
+  return { ...table, head: [...table.head, ...inner.head], firstNestedColumn: table.head.length, rows };
 }

@@ -12,7 +12,7 @@ export type Table = {
   /** What error messages call a row. In multi-line JSON only the entry's index is known. */
   readonly rowLabel: 'Line' | 'Entry';
   /** Index of the first column that was expanded from JSON cells. */
-  readonly innerFrom?: number;
+  readonly firstNestedColumn?: number;
   /** Warnings for the user. */
   readonly odd?: readonly string[];
 };

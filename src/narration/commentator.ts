@@ -145,14 +145,15 @@ export class Commentator {
 
   hear(entry: TraceEntry, wallMs: number): void {
     const { story } = this;
-    story.hear(entry);
+    story.addEntry(entry);
     const weighed = (this.hearers.get(entry.kind) ?? [])
       .map((line) => ({ line, bare: line.weight(entry, story) }))
       .filter(({ bare }) => bare > 0);
     // What breaks a promise must be heard, by the line that has most to say about it.
     const most = this.breaks(entry) ? Math.max(...weighed.map(({ bare }) => bare)) : Number.POSITIVE_INFINITY;
     for (const { line, bare } of weighed) {
-      const isSubject = line.figures?.includes(story.scenario.headline ?? '') === true || story.isAskedAbout(entry);
+      const isSubject =
+        line.figures?.includes(story.scenario.headline ?? '') === true || story.isNamedInQuestion(entry);
       const weight = Math.min(5, bare + (isSubject ? SUBJECT_BONUS : 0)) + (bare >= most ? 1 : 0);
       const key = `${line.id}/${line.key?.(entry) ?? ''}`;
       const bag = this.bags.get(key);

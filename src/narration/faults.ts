@@ -34,7 +34,7 @@ const withPriority = (options: FaultCaptionOptions): readonly Line[] =>
     isDeed: true,
     weight(entry, story) {
       const counts =
-        !story.isOneOfMany(entry) ||
+        !story.isExcessRandomFault(entry) ||
         (['crashed', 'paused'].includes(entry.kind) && options.wasLeader?.(entry.address, story) === true);
       return counts ? rule.weight(entry, story) : 0;
     },
@@ -48,10 +48,10 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
   line({
     id: 'crashed',
     hears: ['crashed'],
-    lasts: ({ address }, story) => story.body(address) === 'crashed',
+    lasts: ({ address }, story) => story.getStatus(address) === 'crashed',
     weight: (entry, story) => (isCleanStop(entry, story) ? 0 : 5),
     claim(entries, story) {
-      const who = uniqueAddresses(entries).filter((address) => story.body(address) === 'crashed');
+      const who = uniqueAddresses(entries).filter((address) => story.getStatus(address) === 'crashed');
       const [first] = who;
       if (first === undefined) return undefined;
       if (who.length > 1) return { who, isLeader: false, stops: undefined };
@@ -68,7 +68,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     hears: ['restarted'],
     weight: () => 4,
     claim(entries, story, timesShown) {
-      const who = uniqueAddresses(entries).filter((address) => story.body(address) === 'up');
+      const who = uniqueAddresses(entries).filter((address) => story.getStatus(address) === 'up');
       if (who.length === 0) return undefined;
       return { who, isFromDisk: timesShown === 0 && who.length === 1 && hasDisk?.(who[0]!) === true };
     },
@@ -81,10 +81,10 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     id: 'paused',
     hears: ['paused'],
     weight: () => 5,
-    lasts: ({ address }, story) => story.body(address) === 'paused',
+    lasts: ({ address }, story) => story.getStatus(address) === 'paused',
     claim([entry], story) {
       const who = entry!.address;
-      return story.body(who) === 'paused' ? { who, isLeader: wasLeader(who, story) } : undefined;
+      return story.getStatus(who) === 'paused' ? { who, isLeader: wasLeader(who, story) } : undefined;
     },
     say: ({ who, isLeader }, name) => `${formatSubject(who, isLeader, name)} is paused. It doesn’t know.`,
   }),
@@ -92,10 +92,10 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     id: 'partitioned',
     hears: ['partitioned'],
     weight: () => 5,
-    lasts: (entry, story) => story.isInForce(entry),
+    lasts: (entry, story) => story.isNetworkRuleActive(entry),
     claim(entries, story) {
       const entry = entries.at(-1)!;
-      if (!story.isInForce(entry)) return undefined;
+      if (!story.isNetworkRuleActive(entry)) return undefined;
       const sides = entry.data.sides.filter((side) => side.length > 0);
       // A single non-empty side is no partition.
       if (sides.length < 2) return undefined;
@@ -118,11 +118,11 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     id: 'linkCut',
     hears: ['linkCut'],
     weight: () => 5,
-    lasts: (entry, story) => story.isInForce(entry),
+    lasts: (entry, story) => story.isNetworkRuleActive(entry),
     claim(all, story) {
       // Links cut at the same time count as one action.
       const entries = all.filter(({ atMicros }) => atMicros === all.at(-1)!.atMicros);
-      if (!entries.every((entry) => story.isInForce(entry))) return undefined;
+      if (!entries.every((entry) => story.isNetworkRuleActive(entry))) return undefined;
       const links = entries.map(({ data }) => ({ from: data.from, to: data.to }));
       const bothWays = entries.every(({ data }) => data.bothWays);
       return { bothWays, cuts: groupLinks(links, bothWays) };
@@ -199,7 +199,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     key: ({ data }) => data.name,
     claim(entries, story) {
       const entry = entries.at(-1)!;
-      const text = story.world.tell(entry)?.text;
+      const text = story.world.describeEntry(entry)?.text;
       return text === undefined ? undefined : { name: entry.data.name, value: entry.data.value, text };
     },
     say: ({ text }) => text,

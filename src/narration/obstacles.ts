@@ -17,7 +17,7 @@ export function createObstacle(
   run: RunHistory,
 ): Obstacle {
   const { address } = fault;
-  const reason = run.fault(fault);
+  const reason = run.explainFault(fault);
   switch (fault.kind) {
     case 'crashed':
       return { ...reason, act: { do: 'restart', target: address }, label: `Restart ${run.name(address)}` };

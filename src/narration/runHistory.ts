@@ -74,7 +74,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     this.story = new Story<W>(run.scenario, run.world);
     for (const entry of run.entries) {
       if (entry.atMicros > untilMicros) break;
-      this.story.hear(entry);
+      this.story.addEntry(entry);
       this.byId.set(entry.id, entry);
       this.add(entry);
       const siblings = this.effects.get(entry.causeId);
@@ -85,7 +85,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
 
   readonly name = (address: unknown): string => this.story.name(address);
   /** The capitalised display name: "Server 1". */
-  readonly nameFirst = (address: unknown): string => capitalise(this.name(address));
+  readonly capitalisedName = (address: unknown): string => capitalise(this.name(address));
 
   get(id: number): TraceEntry<W> | undefined {
     return this.byId.get(id);
@@ -99,7 +99,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   }
 
   /** The causal chain from an entry back to its root. */
-  chain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
+  getCausalChain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
     const chain: TraceEntry<W>[] = [];
     for (
       let current: TraceEntry<W> | undefined = entry;
@@ -111,12 +111,12 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   }
 
   /** The entries directly caused by this one, except for message sends. */
-  notes({ id }: TraceEntry): readonly TraceEntry<W>[] {
+  getDirectEffects({ id }: TraceEntry): readonly TraceEntry<W>[] {
     return (this.effects.get(id) ?? []).filter(({ kind }) => kind !== 'messageSent');
   }
 
   /** Whether a user action caused this entry. */
-  isOwn(entry: TraceEntry): boolean {
+  isCausedByUser(entry: TraceEntry): boolean {
     const root = this.rootCause(entry);
     return root.kind === 'commandGiven' && this.ownMicros.includes(root.atMicros);
   }
@@ -131,14 +131,14 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
    * Explains why no message arrived during a period, which no trace entry records directly. In order: a process was
    * down or paused, the message was dropped, it was still in flight, or nothing was sent.
    */
-  missing(from: Address, to: Address, sinceMicros: Micros, untilMicros: Micros): MissingMessageReason {
+  explainMissingMessage(from: Address, to: Address, sinceMicros: Micros, untilMicros: Micros): MissingMessageReason {
     const isDuring = ({ atMicros }: TraceEntry) => atMicros >= sinceMicros && atMicros <= untilMicros;
     const lifecycle = this.last(
       ['crashed', 'restarted', 'paused', 'resumed'],
       ({ address, atMicros }) => address === from && atMicros <= untilMicros,
     );
     if (lifecycle?.kind === 'crashed' || lifecycle?.kind === 'paused')
-      return { how: lifecycle.kind === 'crashed' ? 'down' : 'paused', ...this.fault(lifecycle) };
+      return { how: lifecycle.kind === 'crashed' ? 'down' : 'paused', ...this.explainFault(lifecycle) };
     const dropped = this.last(
       'messageDropped',
       (candidate) => candidate.address === to && candidate.data.from === from && isDuring(candidate),
@@ -146,13 +146,13 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     if (dropped !== undefined) {
       const wasDown = dropped.data.reason === 'recipientDown';
       const crash = this.last('crashed', ({ address, id }) => wasDown && address === to && id < dropped.id);
-      if (crash !== undefined) return { how: 'down', ...this.fault(crash) };
+      if (crash !== undefined) return { how: 'down', ...this.explainFault(crash) };
       // Rule ids are reused after a link is restored, so take the last rule before the drop.
       const rule = this.last(
         ['partitioned', 'linkCut'],
         ({ id, data }) => data.id === dropped.data.rule && id < dropped.id,
       );
-      if (rule !== undefined) return { how: 'apart', ...this.fault(rule) };
+      if (rule !== undefined) return { how: 'apart', ...this.explainFault(rule) };
       const text = `A message from ${this.name(from)} to ${this.name(to)} got lost ${timeLink(dropped)}.`;
       return { how: 'lost', ...because(text, dropped) };
     }
@@ -162,23 +162,23 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     );
     if (sent !== undefined)
       return { how: 'late', ...because(`The next message from ${this.name(from)} was still on its way.`, sent) };
-    return { how: 'unsent', ...because(`${this.nameFirst(from)} had sent nothing in the meantime.`) };
+    return { how: 'unsent', ...because(`${this.capitalisedName(from)} had sent nothing in the meantime.`) };
   }
 
   /**
    * Describes a fault and its time in a sentence, with "you" if the user caused it. `role` is the process's role at the
    * time.
    */
-  fault(entry: TraceEntry, role?: string): ExplanationSentence {
-    return because(this.faultInWords(entry, role), entry);
+  explainFault(entry: TraceEntry, role?: string): ExplanationSentence {
+    return because(this.formatFault(entry, role), entry);
   }
 
-  private faultInWords(entry: TraceEntry, role?: string): string {
+  private formatFault(entry: TraceEntry, role?: string): string {
     const when = timeLink(entry);
     const { address } = entry;
-    const isOwn = this.isOwn(entry);
+    const isOwn = this.isCausedByUser(entry);
     const name = role === undefined ? this.name(address) : `${this.name(address)}, ${role},`;
-    if (!isKernelEntry(entry)) return this.run.world.tell(entry)?.text ?? '';
+    if (!isKernelEntry(entry)) return this.run.world.describeEntry(entry)?.text ?? '';
     switch (entry.kind) {
       case 'crashed': {
         const root = this.rootCause(entry);
@@ -205,7 +205,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
         return isOwn ? `You broke the link ${linkText} ${when}.` : `The link ${linkText} broke ${when}.`;
       }
       default:
-        return this.run.world.tell(entry)?.text ?? '';
+        return this.run.world.describeEntry(entry)?.text ?? '';
     }
   }
 }

@@ -45,7 +45,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   }
 
   /** Adds the next trace entry. */
-  hear(entry: TraceEntry<W>): void {
+  addEntry(entry: TraceEntry<W>): void {
     this.nowMs = getEntryMs(entry);
     if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros))
       this.randomFaultOrdinals.set(entry.id, ++this.randomFaultCount);
@@ -66,13 +66,13 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   }
 
   /** Whether the scenario's question names this entry's job or process: "job 4", "server 5". */
-  isAskedAbout({ address, data }: TraceEntry): boolean {
+  isNamedInQuestion({ address, data }: TraceEntry): boolean {
     const job = data.itemId ?? data.jobId;
     return this.subjects.includes(address) || (job !== undefined && this.subjects.includes(`job-${job}`));
   }
 
   /** Whether this is a random fault beyond the first few. Scripted faults never are. */
-  isOneOfMany({ id }: TraceEntry): boolean {
+  isExcessRandomFault({ id }: TraceEntry): boolean {
     return (this.randomFaultOrdinals.get(id) ?? 0) > MAX_CAPTIONED_RANDOM_FAULTS;
   }
 
@@ -88,7 +88,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   }
 
   /** A process's current status. */
-  body(of: Address): 'up' | 'paused' | 'crashed' {
+  getStatus(of: Address): 'up' | 'paused' | 'crashed' {
     const last = this.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === of);
     return last?.kind === 'crashed' || last?.kind === 'paused' ? last.kind : 'up';
   }
@@ -104,7 +104,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   }
 
   /** Whether the network rule that an entry created is still active. */
-  isInForce({ data }: TraceEntry): boolean {
+  isNetworkRuleActive({ data }: TraceEntry): boolean {
     return this.rules.some(({ id }) => id === data.id);
   }
 

@@ -157,8 +157,8 @@ export function whyEntry(entry: TraceEntry, run: RunHistory, reasons: Reasons): 
 
 /** A promise breaks where a message arrives; what its process noted then says more. Else the next cause that has a reason. */
 function ofEntry(entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason | undefined {
-  for (const link of run.chain(entry)) {
-    const here = [link, ...run.notes(link)];
+  for (const link of run.getCausalChain(entry)) {
+    const here = [link, ...run.getDirectEffects(link)];
     for (const [kind, reasonFor] of Object.entries(reasons.entry))
       for (const one of here) {
         const reason = one.kind === kind ? reasonFor?.(one, run) : undefined;
@@ -184,14 +184,14 @@ function ofBody(address: Address, run: RunHistory, atMicros: Micros): Reason | u
   if (last?.kind !== 'crashed' && last?.kind !== 'paused') return undefined;
   const state = last.kind === 'crashed' ? 'down' : 'paused';
   const is = /^the .*s$/.test(run.name(address)) ? 'are' : 'is';
-  return { question: `Why ${is} ${run.name(address)} ${state}?`, because: [run.fault(last)] };
+  return { question: `Why ${is} ${run.name(address)} ${state}?`, because: [run.explainFault(last)] };
 }
 
 /** Where the world has no reason of its own: what led there, in the sentences of the log, the nearest first. */
 function told(entry: TraceEntry, run: RunHistory): Reason | undefined {
   const { world } = run.run;
-  const links = run.chain(entry).flatMap((link) => {
-    const text = world.tell(link)?.text;
+  const links = run.getCausalChain(entry).flatMap((link) => {
+    const text = world.describeEntry(link)?.text;
     return text === undefined ? [] : [{ text, link }];
   });
   const [what, ...causes] = links;

@@ -3,15 +3,15 @@ import type { Micros } from '../simulation/kernel/types.ts';
 
 /** Calls `callback` once the pending seek has finished, or immediately if there is none. Returns a cancel function. */
 export function afterSeek(
-  session: Pick<StoreApi<{ readonly goingMicros: Micros | undefined }>, 'getState' | 'subscribe'>,
+  session: Pick<StoreApi<{ readonly pendingSeekMicros: Micros | undefined }>, 'getState' | 'subscribe'>,
   callback: () => void,
 ): () => void {
-  if (session.getState().goingMicros === undefined) {
+  if (session.getState().pendingSeekMicros === undefined) {
     callback();
     return () => {};
   }
-  const unsubscribe = session.subscribe(({ goingMicros }) => {
-    if (goingMicros !== undefined) return;
+  const unsubscribe = session.subscribe(({ pendingSeekMicros }) => {
+    if (pendingSeekMicros !== undefined) return;
     unsubscribe();
     callback();
   });

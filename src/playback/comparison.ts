@@ -66,17 +66,17 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     const { second } = store.getState();
     if (second === undefined) return first.getState().advance(wallMs);
     // The first side waits for the second.
-    if (second.getState().goingMicros !== undefined) second.getState().advance(wallMs);
-    if (second.getState().goingMicros !== undefined) return;
+    if (second.getState().pendingSeekMicros !== undefined) second.getState().advance(wallMs);
+    if (second.getState().pendingSeekMicros !== undefined) return;
     frameMs = wallMs;
     first.getState().advance(wallMs, FRAME_BUDGET_MS / 2);
     frameMs = undefined;
   }
 
   const state = (): ReturnType<Playable['getState']> => {
-    const { playing, goingMicros, pause } = first.getState();
+    const { playing, pendingSeekMicros, pause } = first.getState();
     const { second } = store.getState();
-    return { playing, goingMicros: goingMicros ?? second?.getState().goingMicros, pause, advance };
+    return { playing, pendingSeekMicros: pendingSeekMicros ?? second?.getState().pendingSeekMicros, pause, advance };
   };
 
   const playable: Playable = {

@@ -66,7 +66,7 @@ export function createEditActions(core: SessionCore): EditActions {
   /** The run's end time after an action at `atMicros`, extended if needed so that the action's effects are visible. */
   function getEndMsAfterAction(atMicros: Micros): number {
     const { opened, current } = recording;
-    const endMs = microsToMs(atMicros) + getRunExtensionMs(playhead.moment.view, opened.untilMs);
+    const endMs = microsToMs(atMicros) + getRunExtensionMs(playhead.runView.view, opened.untilMs);
     const { untilMs } = current.scenario;
     return endMs <= untilMs ? untilMs : Math.min(getMaxRunMs(untilMs), roundUpRunMs(endMs, opened.untilMs));
   }
@@ -99,7 +99,7 @@ export function createEditActions(core: SessionCore): EditActions {
   const actions: EditActions = {
     perform(command, stepMicros = 1) {
       const { current, history, world, side } = recording;
-      const earliestMicros = Math.max(playhead.moment.lastEventMicros, playhead.micros) + 1;
+      const earliestMicros = Math.max(playhead.runView.lastEventMicros, playhead.micros) + 1;
       const atMicros = Math.ceil(earliestMicros / stepMicros) * stepMicros;
       // A game round has a fixed length, so player actions don't extend it.
       const untilMs = stepMicros > 1 ? current.scenario.untilMs : getEndMsAfterAction(atMicros);
@@ -108,7 +108,7 @@ export function createEditActions(core: SessionCore): EditActions {
         return;
       }
       const opened: EditableScenario = { ...current, scenario: { ...current.scenario, untilMs } };
-      const withoutLogReplay = getLogReplayParameters(world, playhead.moment.view.parameters)
+      const withoutLogReplay = getLogReplayParameters(world, playhead.runView.view.parameters)
         .filter((name) => name !== command.parameter)
         .reduce((state, name) => withAction(state, atMicros, { do: 'set', parameter: name, value: false }), opened);
       const next = withAction(withoutLogReplay, atMicros, command);
@@ -131,7 +131,7 @@ export function createEditActions(core: SessionCore): EditActions {
       const { scenario } = current;
       const isFromTheStart =
         hasNotStarted() || world.parameters.find((one) => one.name === name)?.changes === 'restart';
-      const { parameters } = isFromTheStart ? getSideScenario(scenario, side) : playhead.moment.view;
+      const { parameters } = isFromTheStart ? getSideScenario(scenario, side) : playhead.runView.view;
       if (JSON.stringify(parameters[name]) === JSON.stringify(value)) return;
       if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value });
       const withoutLogReplay = getLogReplayParameters(world, parameters)

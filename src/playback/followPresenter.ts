@@ -82,13 +82,13 @@ export function followPresenter(session: Session, comparison: Comparison, nowMs:
       const { viewMicros, untilMicros } = session.getState();
       return { viewMicros: Math.min(clock.at(nowMs()) ?? viewMicros, untilMicros), playing: clock.isMoving };
     },
-    standsAtEvent: () => clock.event,
+    getTargetEventCount: () => clock.event,
   };
   const move = (wallMs: number, withinMs: number) => session.follow(leader, withinMs, wallMs);
   const advance = (wallMs: number) => {
     const second = comparison.getState().second?.getState();
     // The second side may still be seeking after the first has arrived.
-    if (second?.goingMicros !== undefined) second.advance(wallMs);
+    if (second?.pendingSeekMicros !== undefined) second.advance(wallMs);
     move(wallMs, FRAME_BUDGET_MS);
   };
 

@@ -44,7 +44,7 @@ export class RunFrame implements Frame {
 
   get promises(): readonly InvariantStatus[] {
     const ending = { atMicros: this.atMicros, view: this.view };
-    this.cachedInvariants ??= this.world.watchers.map((checker) => ({
+    this.cachedInvariants ??= this.world.checkers.map((checker) => ({
       id: checker.id,
       title: checker.title,
       sentence: checker.sentence,

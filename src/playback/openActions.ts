@@ -64,7 +64,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
       replaceScenario(
         scenario,
         toEditableScenario(scenario),
-        at?.isByAddress ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
+        at?.isUrlNavigation ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
       );
       otherTwin = undefined;
       const speed = clampSpeed(scenario.speed);

@@ -1,7 +1,7 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { SessionActions } from './types.ts';
 
-type MotionState = { readonly playing: boolean; readonly goingMicros: Micros | undefined };
+type MotionState = { readonly playing: boolean; readonly pendingSeekMicros: Micros | undefined };
 
 /** What a player drives: a session, or two on one clock (`comparison.ts`). */
 export type Playable = {
@@ -28,9 +28,9 @@ const AUTO_PAUSE_AFTER_MS = 10_000;
 
 export const PAUSED_WHILE_AWAY = 'Paused while you were away.';
 
-const STOPPED: MotionState = { playing: false, goingMicros: undefined };
+const STOPPED: MotionState = { playing: false, pendingSeekMicros: undefined };
 
-const isMoving = ({ playing, goingMicros }: MotionState): boolean => playing || goingMicros !== undefined;
+const isMoving = ({ playing, pendingSeekMicros }: MotionState): boolean => playing || pendingSeekMicros !== undefined;
 
 /**
  * Advances a session on every animation frame while it plays or seeks. Idle otherwise, and while the page is hidden.
@@ -60,8 +60,8 @@ export function createPlayer(session: Playable, host: PlayerHost = createBrowser
 
   function advanceFrame(gapMs: number, awayMs: number): void {
     // A seek resumes even after a long gap.
-    const { playing, goingMicros } = session.getState();
-    if (goingMicros !== undefined || !playing) session.getState().advance(Math.min(gapMs, MAX_FRAME_GAP_MS));
+    const { playing, pendingSeekMicros } = session.getState();
+    if (pendingSeekMicros !== undefined || !playing) session.getState().advance(Math.min(gapMs, MAX_FRAME_GAP_MS));
     else if (awayMs >= AUTO_PAUSE_AFTER_MS) {
       session.getState().pause();
       session.setState({ notice: PAUSED_WHILE_AWAY });

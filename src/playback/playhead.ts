@@ -38,7 +38,7 @@ export class Playhead {
   constructor(private readonly recording: Recording) {}
 
   /** The run at the playhead. */
-  get moment(): RunView {
+  get runView(): RunView {
     const { history } = this.recording;
     return this.event === undefined ? history.at(this.micros) : history.atEvent(this.event);
   }
@@ -50,7 +50,7 @@ export class Playhead {
 
   /** See `DerivedStateCache.compute` for `forceRefresh`. */
   deriveState(forceRefresh: boolean): DerivedState {
-    const { recording, micros, moment } = this;
+    const { recording, micros, runView: moment } = this;
     return this.derivedState.compute({ recording, viewMicros: micros, run: moment }, forceRefresh);
   }
 

@@ -34,7 +34,7 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
   return {
     ...local,
     open(scenario, at) {
-      if (!at?.isByAddress) getRemote()?.onOpen();
+      if (!at?.isUrlNavigation) getRemote()?.onOpen();
       local.open(scenario, at);
     },
     perform: guard(local.perform, (remote, [command]) => remote.onPerform(command)),

@@ -66,7 +66,7 @@ export class SessionCore {
 
   /** Shows why the run stopped and highlights the processes concerned. Roles that no process holds are skipped. */
   showStop({ why, at = [] }: Pick<Stop, 'why' | 'at'>): void {
-    const { view } = this.playhead.moment;
+    const { view } = this.playhead.runView;
     const { kernel } = this.recording.world;
     const meant = at.flatMap((name) => (view.process(name) ? name : (kernel.resolveRole(name, view, () => 0) ?? [])));
     this.store.setState({ stoppedBecause: why, meant });
@@ -116,7 +116,7 @@ export class SessionCore {
       ...playhead.deriveState(forceRefresh),
       canUndo: undone.length > 0,
       canRedo: redone.length > 0,
-      goingMicros: playhead.pendingSeek?.toMicros,
+      pendingSeekMicros: playhead.pendingSeek?.toMicros,
     };
   }
 }

@@ -51,7 +51,7 @@ export function createTransportActions(core: SessionCore): TransportActions {
     stepEvent(direction) {
       const { frontier } = recording.history;
       const { untilMicros } = recording;
-      const count = playhead.moment.eventCount + direction;
+      const count = playhead.runView.eventCount + direction;
       const next = frontier.nextAtMicros();
       const paused = { playing: false, ...NO_STOP };
       if (count < 0) core.seek({ toMicros: 0 }, paused);

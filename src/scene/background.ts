@@ -37,8 +37,8 @@ function drawIslands(
   painter: Painter,
 ): void {
   islands.forEach(({ box, hasLabel, divider }, i) => {
-    const { words, isAble } = labels[i] ?? { words: [], isAble: true };
-    const tone = isAble ? 'working' : 'failed';
+    const { words, canProgress } = labels[i] ?? { words: [], canProgress: true };
+    const tone = canProgress ? 'working' : 'failed';
     painter.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
     const at = { x: box.x + 14 * unit, y: box.y + box.height - 18 * unit };
     if (hasLabel) painter.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });

@@ -138,9 +138,9 @@ export function buildScene(
   };
 }
 
-const withPlainCard = ({ face: appearance, ...sprite }: Sprite): Sprite => ({
+const withPlainCard = ({ appearance, ...sprite }: Sprite): Sprite => ({
   ...sprite,
-  face: appearance.job === undefined ? appearance : { ...appearance, job: { ...appearance.job, isPlain: true } },
+  appearance: appearance.job === undefined ? appearance : { ...appearance, job: { ...appearance.job, isPlain: true } },
 });
 
 /** Redraws an object only if its props differ from the cached ones. */
@@ -157,7 +157,7 @@ function drawCached<Extra extends Pick<SceneObject, 'box' | 'isRecord'>>(
   const painter = createPainter();
   draw(painter);
   const marks = reuseMarks(cached?.drawn.marks, painter.marks);
-  const drawn = { ...extra, key, marks, gauges: painter.gauges, cards: painter.cardPlaces };
+  const drawn = { ...extra, key, marks, gauges: painter.gauges, cards: painter.cardBounds };
   cache.drawn.set(key, { props, drawn });
   return drawn;
 }

@@ -65,7 +65,7 @@ export function computeLayout(
   const { size, unit } = viewport;
   const axis = getMainAxis(viewport);
   const { whole, groundSize, groundHeight, room: area } = getAreas(viewport, ground);
-  const scale = { unit, wordsUnit: minFontPx / MIN_FONT_PX.x };
+  const scale = { unit, labelUnit: minFontPx / MIN_FONT_PX.x };
   const arrangement =
     (axis === 'x' && arrangeByPartition(given, sides, links, area, unit)) ||
     arrangeTogether(given, sides, links, axis, area, unit);

@@ -39,7 +39,7 @@ export const getStrokeColour = (hue: number): string => themedColour('0.52 0.13'
 export class Painter {
   #marks: Mark[] = [];
   readonly gauges: Gauge[] = [];
-  readonly cardPlaces: CardBounds[] = [];
+  readonly cardBounds: CardBounds[] = [];
 
   constructor(
     readonly unit: number,
@@ -148,13 +148,13 @@ export class Painter {
   card(job: JobAppearance, at: Point, { isGhost = job.isComing === true, scale = 1 } = {}): void {
     const u = this.unit * scale;
     const box = centredBox({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * u, CARD.height * u);
-    this.cardPlaces.push({ jobId: job.id, box: centredBox(at, box.width, box.height) });
+    this.cardBounds.push({ jobId: job.id, box: centredBox(at, box.width, box.height) });
     if (job.hidden !== undefined) {
       const edge = centredBox(at, box.width + 3 * this.unit, box.height + 3 * this.unit);
       this.gauge(edge, 6 * u, job.hidden, { widthPx: 3 * this.unit, colour: 'var(--state-delayed)', shows: 'left' });
     }
-    const { id, isPoison, isForNobody, deliveries, width } = job;
-    const cacheKey = `${id} ${isPoison} ${isForNobody} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
+    const { id, isPoison, isResultUnwanted, deliveries, width } = job;
+    const cacheKey = `${id} ${isPoison} ${isResultUnwanted} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
     let marks = this.known.get(cacheKey);
     if (marks === undefined) {
       if (this.known.size >= MAX_CACHED_CARDS) this.known.clear();
@@ -169,11 +169,11 @@ export class Painter {
     const hue = getItemHue(job.id);
     const edge = job.isPoison
       ? 'var(--state-failed)'
-      : isGhost || job.isForNobody
+      : isGhost || job.isResultUnwanted
         ? 'var(--line-strong)'
         : themedColour('0.5 0.07', '0.66 0.08', hue);
     const style = {
-      fill: isGhost ? 'var(--surface)' : job.isForNobody ? 'var(--state-waiting-fill)' : getFillColour(hue),
+      fill: isGhost ? 'var(--surface)' : job.isResultUnwanted ? 'var(--state-waiting-fill)' : getFillColour(hue),
       stroke: edge,
       strokeWidth: round1((job.isPoison ? 2.5 : 1.5) * this.unit),
       ...(isGhost && { strokeDasharray: '4 3' }),
@@ -183,7 +183,7 @@ export class Painter {
       this.box(centredBox({ x: 0, y: 0 }, box.width + 8 * u, box.height + 8 * u), halo, 8);
     }
     const isRedelivered = (job.deliveries ?? 1) > 1;
-    if (isGhost || job.isForNobody) {
+    if (isGhost || job.isResultUnwanted) {
       if (isRedelivered) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
       this.box(box, style, 5);
       this.text({ x: 0, y: 0 }, String(job.id), { px: 19 * u, anchor: 'middle', isNumber: true, tone: 'soft' });

@@ -13,7 +13,7 @@ import type { LabelPlacement, LayoutGroup, Placement, ShapeSize } from './sceneD
 type Scale = {
   readonly unit: number;
   /** The scale of text, which on a phone is smaller than `unit`. */
-  readonly wordsUnit: number;
+  readonly labelUnit: number;
 };
 type Ring = {
   readonly places: readonly Placement[];
@@ -89,11 +89,11 @@ function placeGuests(
   guests: LayoutGroup | undefined,
   members: readonly Address[],
   box: Box,
-  { unit, wordsUnit }: Scale,
+  { unit, labelUnit }: Scale,
 ): { readonly guests: readonly Placement[]; readonly rest: Box } {
   if (guests === undefined || members.length === 0) return { guests: [], rest: box };
   const { shape } = guests;
-  const size = shape.sizes[wordsUnit === unit ? 0 : shape.sizes.length - 1]!;
+  const size = shape.sizes[labelUnit === unit ? 0 : shape.sizes.length - 1]!;
   const [width, height] = [size.width[0] * unit, size.height[0] * unit];
   const pitch = Math.min(height + 40 * unit, box.height / members.length);
   const top = box.y + (box.height - pitch * members.length) / 2;
@@ -102,7 +102,7 @@ function placeGuests(
     const body = shape.getBody?.(own, size.name, unit, 'x') ?? own;
     return { address, box: own, body, isRound: false, size: size.name };
   });
-  const taken = width + (wordsUnit === unit ? 14 : 4) * unit;
+  const taken = width + (labelUnit === unit ? 14 : 4) * unit;
   return { guests: places, rest: { ...box, x: box.x + taken, width: box.width - taken } };
 }
 
@@ -115,9 +115,9 @@ function placeIslands(
   axis: 'x' | 'y',
   scale: Scale,
 ): Ring & Scored {
-  const { wordsUnit } = scale;
+  const { labelUnit } = scale;
   const settings = { ...scale, ...PARTITIONED_LABELS };
-  const gap = ISLAND.gap * wordsUnit;
+  const gap = ISLAND.gap * labelUnit;
   const area = (axis === 'x' ? box.width : box.height) - gap * (membersBySide.length - 1);
   // Count one extra member per side, so that a small side has space for its label.
   const whole = membersBySide.reduce((sum, side) => sum + side.length + 1, 0);
@@ -129,7 +129,7 @@ function placeIslands(
     return { members, box: sideBox, hasLabel: true };
   });
   const inner = islands.map(({ members, box }) => {
-    const inside = getIslandInterior(box, wordsUnit);
+    const inside = getIslandInterior(box, labelUnit);
     const side = sides.find((candidate) => candidate.includes(members[0]!)) ?? [];
     const own = guests?.members.filter((member) => side.includes(member)) ?? [];
     const received = placeGuests(guests, own, inside, scale);
@@ -202,10 +202,10 @@ function fitRing(
 type Margin = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
 
 /** Candidate margins: labels at the sides need width, and labels below need height. */
-function getMarginCandidates(radius: number, { unit, wordsUnit, labelWidth }: LabelSettings): readonly Margin[] {
-  const beside = radius + labelWidth * wordsUnit + 8 * unit;
-  const half = Math.max(radius, (labelWidth / 2) * wordsUnit);
-  const below = radius + LABEL_HEIGHT * wordsUnit + 8 * unit;
+function getMarginCandidates(radius: number, { unit, labelUnit, labelWidth }: LabelSettings): readonly Margin[] {
+  const beside = radius + labelWidth * labelUnit + 8 * unit;
+  const half = Math.max(radius, (labelWidth / 2) * labelUnit);
+  const below = radius + LABEL_HEIGHT * labelUnit + 8 * unit;
   const widths = [
     [beside, beside],
     [half, half],
@@ -311,9 +311,9 @@ function placeLabels(
 function getLabelCandidates(
   { x, y }: Point,
   radius: number,
-  { unit, wordsUnit, labelWidth }: LabelSettings,
+  { unit, labelUnit, labelWidth }: LabelSettings,
 ): LabelPlacement[] {
-  const [width, height] = [labelWidth * wordsUnit, LABEL_HEIGHT * wordsUnit];
+  const [width, height] = [labelWidth * labelUnit, LABEL_HEIGHT * labelUnit];
   const gap = 7 * unit;
   const at = (left: number, top: number, anchor: LabelPlacement['anchor']): LabelPlacement => ({
     box: { x: left, y: top, width, height },

@@ -81,7 +81,7 @@ export type JobAppearance = {
   /** The job has not arrived yet. */
   readonly isComing?: boolean;
   /** No one is waiting for the result any more. */
-  readonly isForNobody?: boolean;
+  readonly isResultUnwanted?: boolean;
   /** The job has no known subject: draw a coloured card instead of a photo. */
   readonly isPlain?: boolean;
   /** The visibility timeout. After it expires, another worker may receive the job too. */
@@ -99,7 +99,7 @@ export type MessageAppearance = {
   readonly isHollow?: boolean;
   readonly isRefused?: boolean;
   /** A minor message: drawn small, and the first to fade at high speed. */
-  readonly isCourtesy?: boolean;
+  readonly isMinor?: boolean;
 };
 
 /** An in-flight or lost object. Its position is interpolated by elapsed time along evenly spaced `points`. */
@@ -110,7 +110,7 @@ export type Sprite = {
   readonly messageId?: number;
   readonly jobId?: number;
   /** How the sprite is drawn. */
-  readonly face: MessageAppearance;
+  readonly appearance: MessageAppearance;
   readonly points: readonly Point[];
   readonly startMicros: Micros;
   readonly endMicros: Micros;

@@ -115,7 +115,7 @@ export type SideStatus = {
   readonly here: number;
   readonly up: number;
   /** The processes on this side can make progress. */
-  readonly isAble: boolean;
+  readonly canProgress: boolean;
 };
 
 export type SideLabel = SideStatus & {

@@ -41,11 +41,11 @@ export function getTraffic(
     const { from, to, message, sentMicros, dueMicros, id, copy } = flight;
     const appearance = world.getMessageAppearance(message, from, view);
     if (appearance === undefined) continue;
-    const opacity = getOpacity(flight, appearance.isCourtesy === true, speed);
+    const opacity = getOpacity(flight, appearance.isMinor === true, speed);
     // Reuse an unchanged sprite, so that it is not sent to the renderer again.
     const cached = layout.cache.sprites.get(flight);
     const isSelected = concernsJob(followedJob, appearance, message);
-    if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.face, appearance)) {
+    if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.appearance, appearance)) {
       sprites.push(cached);
       continue;
     }
@@ -64,7 +64,7 @@ export function getTraffic(
       };
       layout.cache.sprites.set(flight, sprite);
       sprites.push(sprite);
-    } else if (appearance.isCourtesy !== true) {
+    } else if (appearance.isMinor !== true) {
       const key = `${from}>${to}`;
       const flow = counts.get(key) ?? { edge, count: 0, latencyMicros: 0 };
       flow.count++;
@@ -84,7 +84,7 @@ export function getTraffic(
 /** The shortest edge with space for a rate label, in layout units. */
 const MIN_LABELLED_EDGE_LENGTH = 130;
 
-const isMinorSprite = ({ face: appearance }: Sprite): boolean => appearance.isCourtesy === true;
+const isMinorSprite = ({ appearance }: Sprite): boolean => appearance.isMinor === true;
 
 const concernsJob = (job: number | undefined, appearance: MessageAppearance, message: Message): boolean =>
   job !== undefined && job === (appearance.job?.id ?? message.itemId ?? message.jobId);
@@ -111,7 +111,7 @@ function getSpriteBase(
   followedJob: number | undefined,
 ) {
   return {
-    face: appearance,
+    appearance,
     points: getPathPoints(layout, edge, key, appearance),
     asidePx: appearance.form === 'card' ? 0 : SIDE_OFFSET * layout.unit,
     isSelected: concernsJob(followedJob, appearance, message),
@@ -226,7 +226,7 @@ export function getFallingSprites(
         key: `f${jobId}`,
         kind: 'lost',
         jobId,
-        face: { form: 'card', job: { id: jobId } },
+        appearance: { form: 'card', job: { id: jobId } },
         points: [getCentre(start.body), getCentre(end.box)],
         startMicros: atMicros,
         endMicros: atMicros + FALL_MICROS,

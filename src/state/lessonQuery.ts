@@ -7,9 +7,9 @@ export type OpenLesson = {
   readonly id: string;
   readonly stage: StageId;
   /** The preset to open if the URL names no scenario. */
-  readonly startsWith: string;
+  readonly defaultPreset: string;
   /** Whether the URL names a scenario. */
-  readonly namesRun: boolean;
+  readonly hasScenarioInUrl: boolean;
 };
 
 /** Parses the lesson and stage from a query. Undefined if it names no available lesson. */
@@ -17,7 +17,12 @@ export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined
   const lesson = lessonDefaults.find(({ id }) => id === query.get('lesson'));
   if (lesson === undefined) return undefined;
   const stage = stageIds.find((id) => id === query.get('stage')) ?? stageIds[0];
-  return { id: lesson.id, stage, startsWith: lesson.opens[stage], namesRun: query.has('s') || query.has('d') };
+  return {
+    id: lesson.id,
+    stage,
+    defaultPreset: lesson.opens[stage],
+    hasScenarioInUrl: query.has('s') || query.has('d'),
+  };
 }
 
 /** Returns the problem with the query's lesson or stage, if any. */

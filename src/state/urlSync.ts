@@ -117,8 +117,8 @@ const isViewChanged = (state: SessionState, before: SessionState): boolean =>
   state.stageView !== before.stageView || (state.stageView !== 'picture' && state.selection !== before.selection);
 
 /** The playback time, or the target of a seek in progress. */
-function getTargetMs({ viewMicros, goingMicros }: SessionState): number {
-  return microsToMs(goingMicros ?? viewMicros);
+function getTargetMs({ viewMicros, pendingSeekMicros }: SessionState): number {
+  return microsToMs(pendingSeekMicros ?? viewMicros);
 }
 
 /** The link's `viewMs`, omitted if the scenario opens at that time anyway. */

@@ -5,19 +5,19 @@ export type CheckboxProps = {
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
   /** Hides the label where the context already shows it. */
-  readonly isLabelHidden?: boolean;
+  readonly hideLabel?: boolean;
 };
 
-export function Checkbox({ label, checked, onChange, isLabelHidden }: CheckboxProps) {
+export function Checkbox({ label, checked, onChange, hideLabel }: CheckboxProps) {
   return (
-    <label className={styles.tick} title={isLabelHidden ? label : undefined}>
+    <label className={styles.tick} title={hideLabel ? label : undefined}>
       <input
         type="checkbox"
-        aria-label={isLabelHidden ? label : undefined}
+        aria-label={hideLabel ? label : undefined}
         checked={checked}
         onChange={(event) => onChange(event.target.checked)}
       />
-      {!isLabelHidden && label}
+      {!hideLabel && label}
     </label>
   );
 }

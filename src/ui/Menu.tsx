@@ -15,7 +15,7 @@ export type MenuItem = {
   readonly sentence?: string;
   readonly danger?: boolean;
   /** Why the item is disabled. It stays in the list, so that users can discover it. */
-  readonly disabledBecause?: string;
+  readonly disabledReason?: string;
   /** Makes it a radio item, with a mark when checked. */
   readonly checked?: boolean;
   readonly onSelect: () => void;
@@ -84,7 +84,7 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   };
 
   const choose = (item: MenuItem) => {
-    if (item.disabledBecause !== undefined) return;
+    if (item.disabledReason !== undefined) return;
     onClose();
     restoreFocus();
     item.onSelect();
@@ -116,8 +116,8 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
             role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
             aria-checked={item.checked}
             aria-labelledby={`${id}-${item.id}`}
-            aria-describedby={(item.disabledBecause ?? item.sentence) ? `${id}-${item.id}-about` : undefined}
-            aria-disabled={item.disabledBecause !== undefined || undefined}
+            aria-describedby={(item.disabledReason ?? item.sentence) ? `${id}-${item.id}-about` : undefined}
+            aria-disabled={item.disabledReason !== undefined || undefined}
             tabIndex={-1}
             className={cx(styles.item, item.danger && styles.danger)}
             onClick={() => choose(item)}
@@ -125,9 +125,9 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
             <span className={styles.icon}>{item.icon}</span>
             <span className={styles.words}>
               <span id={`${id}-${item.id}`}>{item.label}</span>
-              {(item.disabledBecause ?? item.sentence) && (
+              {(item.disabledReason ?? item.sentence) && (
                 <span id={`${id}-${item.id}-about`} className={styles.sentence}>
-                  {item.disabledBecause ?? item.sentence}
+                  {item.disabledReason ?? item.sentence}
                 </span>
               )}
             </span>

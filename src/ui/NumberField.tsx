@@ -11,7 +11,7 @@ export type NumberFieldProps = {
   readonly step?: number;
   readonly unit?: string;
   /** Display multiplier: 100 shows 0.2 as 20. */
-  readonly shownTimes?: number;
+  readonly displayMultiplier?: number;
   /** Called on Enter, on blur and on each arrow key, only with a value in range. */
   readonly onCommit: (value: number) => void;
   readonly disabled?: boolean;
@@ -28,7 +28,7 @@ export function NumberField({
   max,
   step = 1,
   unit,
-  shownTimes = 1,
+  displayMultiplier = 1,
   onCommit,
   disabled,
   hideLabel,
@@ -36,9 +36,9 @@ export function NumberField({
 }: NumberFieldProps) {
   const id = useId();
   const [draft, setDraft] = useState<string>();
-  const format = (raw: number) => String(Number((raw * shownTimes).toFixed(9)));
+  const format = (raw: number) => String(Number((raw * displayMultiplier).toFixed(9)));
   const parsed = draft === undefined ? value : parseNumber(draft);
-  const typed = parsed === undefined || draft === undefined ? parsed : parsed / shownTimes;
+  const typed = parsed === undefined || draft === undefined ? parsed : parsed / displayMultiplier;
   const isInvalid = typed === undefined || typed < min || typed > max;
 
   const commit = () => {

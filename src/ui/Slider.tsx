@@ -17,7 +17,7 @@ export type SliderProps = {
   readonly description?: string;
   readonly scale?: 'linear' | 'log';
   /** Display multiplier: 100 with the unit "%" shows 0.2 as 20 %. */
-  readonly shownTimes?: number;
+  readonly displayMultiplier?: number;
   /** Labels for special values: `{ 0: 'off' }`. */
   readonly words?: { readonly [value: number]: string };
   /** Formats the value for display and for screen readers. Defaults to the number with its unit. */
@@ -54,7 +54,7 @@ export function Slider({
   unit,
   description,
   scale = 'linear',
-  shownTimes = 1,
+  displayMultiplier = 1,
   words,
   say,
   onChange,
@@ -120,7 +120,7 @@ export function Slider({
   };
 
   const formatValue = (raw: number): string => {
-    const number = String(Number((raw * shownTimes).toFixed(9)));
+    const number = String(Number((raw * displayMultiplier).toFixed(9)));
     return words?.[raw] ?? say?.(raw) ?? (unit ? `${number} ${unit}` : number);
   };
   const valueText = formatValue(shown);
@@ -196,7 +196,7 @@ export function Slider({
             max={max}
             step={step}
             unit={unit}
-            shownTimes={shownTimes}
+            displayMultiplier={displayMultiplier}
             disabled={disabled}
             onCommit={(next) => {
               onChange?.(next);

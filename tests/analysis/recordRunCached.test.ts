@@ -13,7 +13,7 @@ test('caches a recording, but not across seeds, lengths or worlds', () => {
   for (const [scenario, where] of [
     [{ ...naive, seed: naive.seed + 1 }, world],
     [{ ...naive, untilMs: naive.untilMs / 2 }, world],
-    [naive, { ...world, watchers: [] }],
+    [naive, { ...world, checkers: [] }],
   ] as const) {
     const other = recordRunCached(scenario, where);
     const { entries, broken } = recordRun(scenario, where);

@@ -43,7 +43,9 @@ function openInPage(url: string) {
   if (route.page !== 'lesson') return route.page;
   const query = new URLSearchParams(route.query);
   query.set('lesson', route.lesson);
-  return validateLessonQuery(query)?.sentence ?? parseScenario(queryToLink(query, parseLessonQuery(query)?.startsWith));
+  return (
+    validateLessonQuery(query)?.sentence ?? parseScenario(queryToLink(query, parseLessonQuery(query)?.defaultPreset))
+  );
 }
 
 /** Text that is appended to a link, or changed within it, in transit. */

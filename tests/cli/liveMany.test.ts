@@ -92,7 +92,7 @@ test('the secret and the notes key still work after a server restart', async ({ 
 });
 
 test('rejects new sessions when the server is full', async ({ host }) => {
-  const sessions = await Promise.all(Array.from({ length: LIVE_LIMITS.gatherings }, host.begin));
+  const sessions = await Promise.all(Array.from({ length: LIVE_LIMITS.maxSessions }, host.begin));
   const late = await host.begin();
   const participants = await Promise.all(
     sessions.map(async ({ name, secret }) => {

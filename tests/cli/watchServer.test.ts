@@ -7,7 +7,7 @@ import { createHttpClient, createStubPage, killLiveServer } from '../support/liv
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('watch', async ({}, { onCleanup }) => {
   const { page, remove } = createStubPage();
-  const { server, show } = createWatchServer({ page, site: '', keepsNames: false });
+  const { server, show } = createWatchServer({ page, site: '', keepJobNames: false });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   onCleanup(async () => {

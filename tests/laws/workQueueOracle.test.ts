@@ -124,7 +124,7 @@ describe('under random faults', () => {
     if (run.facts('skewed').every(({ address }) => address !== 'broker'))
       expect(run.verdict('deadLetterKeepsReason').kind).toBe('kept');
     // Each job is counted once, and the tracker drops jobs that no longer exist anywhere.
-    expect(run.figure('arrivals')).toBe(oracle.acknowledged.size);
+    expect(run.metric('arrivals')).toBe(oracle.acknowledged.size);
     expect(Object.values(tracker.counts).reduce((a, b) => a + b, 0)).toBe(oracle.acknowledged.size);
     const found = findExistingJobs(run.simulation.view);
     for (const [itemId, { status }] of tracker.open.entries())
@@ -191,7 +191,7 @@ describe('at-most-once delivery', () => {
     const run = new WorkQueueRun(...toRunArguments(createChaosScenario(200 + seed, { fixed }))).runUntil(END_MS);
     expect(run.results.effects).toBeGreaterThan(0);
     expect(run.verdict('eachJobTakesEffectOnce')).toEqual({ kind: 'kept' });
-    expect(run.figure('duplicates')).toBe(0);
+    expect(run.metric('duplicates')).toBe(0);
   });
 });
 

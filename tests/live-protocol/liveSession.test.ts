@@ -207,7 +207,7 @@ describe('LiveSession', () => {
     const again = createListener('wall');
     session.subscribe(again, '', 0);
     expect(again.news[0]!.presses).toEqual([second]);
-    session.tick(LIVE_LIMITS.pressMs + 1);
+    session.tick(LIVE_LIMITS.maxActionAgeMs + 1);
     expect(again.news.at(-1)!.presses).toEqual([]);
     session.updateFromPresenter({ sinceMs: 1, isOpen: false });
     expect(session.act('b', press, 0)).toBeUndefined();
@@ -218,10 +218,10 @@ describe('LiveSession', () => {
     session.updateFromPresenter({ sinceMs: 1, isOpen: true });
     const press = { do: 'heal' };
     const isTakenAt = (nowMs: number) => session.act('a', press, nowMs)!.isTaken;
-    expect([0, LIVE_LIMITS.againMs - 1, LIVE_LIMITS.againMs].map(isTakenAt)).toEqual([true, false, true]);
+    expect([0, LIVE_LIMITS.minCooldownMs - 1, LIVE_LIMITS.minCooldownMs].map(isTakenAt)).toEqual([true, false, true]);
     for (let id = 0; id < 20; id++) session.subscribe(createListener(), `${id}`, 0);
     const { waitMs } = session.act('b', press, 0)!;
-    expect(waitMs).toBe(20 * LIVE_LIMITS.againMsForEach);
+    expect(waitMs).toBe(20 * LIVE_LIMITS.cooldownPerParticipantMs);
     expect(session.act('c', press, 0)!.isTaken).toBe(true);
   });
 
@@ -240,10 +240,10 @@ describe('LiveSession', () => {
   test('expires half an hour after the last client leaves', () => {
     const session = createSession();
     const leave = session.subscribe(createListener(), 'a', 0)!;
-    expect(session.isExpired(LIVE_LIMITS.emptyMs * 3)).toBe(false);
-    leave(LIVE_LIMITS.emptyMs * 3);
-    expect(session.isExpired(LIVE_LIMITS.emptyMs * 4)).toBe(false);
-    expect(session.isExpired(LIVE_LIMITS.emptyMs * 4 + 1)).toBe(true);
+    expect(session.isExpired(LIVE_LIMITS.emptySessionTtlMs * 3)).toBe(false);
+    leave(LIVE_LIMITS.emptySessionTtlMs * 3);
+    expect(session.isExpired(LIVE_LIMITS.emptySessionTtlMs * 4)).toBe(false);
+    expect(session.isExpired(LIVE_LIMITS.emptySessionTtlMs * 4 + 1)).toBe(true);
   });
 });
 

@@ -10,9 +10,9 @@ test('deletes only sessions that have been empty for half an hour', () => {
   const leave = registry.create('left', 'first', 0)!.subscribe(createListener(), 'a', 0)!;
   registry.create('used', 'first', 0)!.subscribe(createListener(), 'a', 0);
   leave(0);
-  registry.tick(LIVE_LIMITS.emptyMs);
+  registry.tick(LIVE_LIMITS.emptySessionTtlMs);
   expect(registry.find('left')).toBeDefined();
-  registry.tick(LIVE_LIMITS.emptyMs + 1);
+  registry.tick(LIVE_LIMITS.emptySessionTtlMs + 1);
   expect(registry.find('left')).toBeUndefined();
   expect(registry.find('used')).toBeDefined();
 });
@@ -21,7 +21,7 @@ test('evicts empty sessions to make space, and keeps those with participants', (
   const registry = new LiveSessionRegistry();
   registry.create('with people', 'first', 0)!.subscribe(createListener(), 'a', 0);
   // Flood the server with sessions.
-  for (let one = 0; one < LIVE_LIMITS.gatherings * 2; one++) registry.create(`${one}`, 'first', 0);
+  for (let one = 0; one < LIVE_LIMITS.maxSessions * 2; one++) registry.create(`${one}`, 'first', 0);
   expect(registry.find('with people')).toBeDefined();
   expect(registry.find('0')).toBeUndefined();
   expect(registry.create('another', 'first', 0)).toBe(registry.find('another'));
@@ -29,7 +29,7 @@ test('evicts empty sessions to make space, and keeps those with participants', (
 
 test('has capacity until every session has participants', () => {
   const registry = new LiveSessionRegistry();
-  const leave = Array.from({ length: LIVE_LIMITS.gatherings }, (_, one) => {
+  const leave = Array.from({ length: LIVE_LIMITS.maxSessions }, (_, one) => {
     expect(registry.hasCapacity()).toBe(true);
     return registry.create(`${one}`, 'first', 0)!.subscribe(createListener(), 'a', 0)!;
   });

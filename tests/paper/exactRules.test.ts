@@ -118,8 +118,8 @@ describe('a retry storm ends by itself below the hidden capacity, but not above 
       { dispatchPolicy: 'leastBusy', clientTimeoutMs: 3_000, maxAttempts: 1 + retries, arrivalRatePerSecond },
       [set(20_000, 'processingMs', 60_000), set(30_000, 'processingMs', 1_000)],
     );
-    const before = run.runUntil(1_200_000).figure('inTime')!;
-    return { done: run.runUntil(1_260_000).figure('inTime')! - before, arriving: 60 * arrivalRatePerSecond };
+    const before = run.runUntil(1_200_000).metric('inTime')!;
+    return { done: run.runUntil(1_260_000).metric('inTime')! - before, arriving: 60 * arrivalRatePerSecond };
   }
 
   // Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021. Each job may be submitted 1 + R times.

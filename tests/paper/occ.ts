@@ -39,7 +39,7 @@ const row: Process<{ readonly version: number; readonly writes: number }> = {
     };
   },
   stateName: () => 'open',
-  dataOf: (state) => state,
+  getData: (state) => state,
   inspect: (state) => state,
 };
 
@@ -76,7 +76,7 @@ const client: Process<Client> = {
     }
   },
   stateName: (state) => (state.isDone ? 'done' : 'trying'),
-  dataOf: (state) => state,
+  getData: (state) => state,
   inspect: (state) => state,
 };
 

@@ -79,7 +79,7 @@ describe('a session that follows the presenter', () => {
     const follower = followPresenter(phone, createComparison(phone, { now: () => 0 }), () => nowMs);
     const sendUpdate = () => {
       const { viewMicros, playing, speed } = wall.getState();
-      const event = wall.eventInView();
+      const event = wall.getViewEventCount();
       follower.update(wall.present(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
     };
     /** Advances both sessions. The participant gets only one in `every` anchors. */

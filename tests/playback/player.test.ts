@@ -158,7 +158,7 @@ describe('the player', () => {
     expect(viewMicros).toBeGreaterThan(0);
     host.frame(60_000);
     expect(session.getState().viewMicros).toBeGreaterThan(viewMicros);
-    while (session.getState().goingMicros !== undefined) host.frame(16);
+    while (session.getState().pendingSeekMicros !== undefined) host.frame(16);
     expect(session.getState()).toMatchObject({ viewMicros: 500_000, notice: undefined });
     expect(host.isAsked).toBe(false);
   });

@@ -54,7 +54,7 @@ describe('a remote-controlled session', () => {
 
   test('opens other scenarios, and reports those that the URL did not open', () => {
     const { session, actions, remote } = setUp();
-    actions.open(tokenScenario({ seed: 1 }), { isByAddress: true });
+    actions.open(tokenScenario({ seed: 1 }), { isUrlNavigation: true });
     expect(remote.onOpen).not.toHaveBeenCalled();
     actions.open(tokenScenario({ seed: 2 }));
     expect(remote.onOpen).toHaveBeenCalledOnce();

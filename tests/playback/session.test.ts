@@ -48,7 +48,7 @@ function expectExportMatches(session: Session): void {
 /** Advances like the player until a seek completes. Returns the number of frames. */
 function finishSeek(session: Session): number {
   let frames = 0;
-  for (; state(session).goingMicros !== undefined && frames < 100_000; frames++) state(session).advance(16);
+  for (; state(session).pendingSeekMicros !== undefined && frames < 100_000; frames++) state(session).advance(16);
   return frames;
 }
 
@@ -576,7 +576,7 @@ describe('the event log', () => {
   function allRows(scenario: Scenario, micros: number): EventLogRow[] {
     const rows: EventLogRow[] = [];
     freshRun(tokenWorld, scenario, micros, (entry) => {
-      const sentence = tokenWorld.tell(entry);
+      const sentence = tokenWorld.describeEntry(entry);
       if (sentence !== undefined) rows.push({ entry, sentence });
     });
     return rows;
@@ -720,7 +720,8 @@ describe('seeking', () => {
       // A user action may use the budget of several frames.
       expectWithinBudget(act, 4 * MAX_EVENTS_PER_FRAME);
       let count = 0;
-      for (; state(session).goingMicros !== undefined; count++) expectWithinBudget(() => state(session).advance(16));
+      for (; state(session).pendingSeekMicros !== undefined; count++)
+        expectWithinBudget(() => state(session).advance(16));
       const { viewMicros, scenario, frame } = state(session);
       expect(frame.view.nowMicros).toBe(viewMicros);
       expect(frame.eventCount).toBe(freshRun(tokenWorld, scenario, viewMicros).eventCount);
@@ -736,7 +737,7 @@ describe('seeking', () => {
       frames,
     } = countingSession({ opensAtMs: 1_000, script: [{ atMs: 300, ...CRASH }] });
     const at = () => state(session).viewMicros;
-    expect(state(session).goingMicros).toBe(1_000_000);
+    expect(state(session).pendingSeekMicros).toBe(1_000_000);
     expect(frames(() => {})).toBeGreaterThan(10);
     expect(at()).toBe(1_000_000);
     expect(frames(() => state(session).seek(3_000_000))).toBeGreaterThan(10);
@@ -770,22 +771,22 @@ describe('seeking', () => {
     let reached = 0;
     for (let frame = 0; frame < 5; frame++) {
       state(session).advance(16);
-      const { goingMicros, viewMicros, frontierMicros } = state(session);
-      expect(goingMicros).toBe(3_000_000);
+      const { pendingSeekMicros, viewMicros, frontierMicros } = state(session);
+      expect(pendingSeekMicros).toBe(3_000_000);
       expect(viewMicros).toBe(frontierMicros);
       expect(viewMicros).toBeGreaterThan(reached);
       reached = viewMicros;
     }
     state(session).perform(CRASH);
-    expect(state(session).goingMicros).toBeUndefined();
+    expect(state(session).pendingSeekMicros).toBeUndefined();
     expect(state(session).scenario.script).toEqual([{ atMs: (reached + 1) / 1000, ...CRASH }]);
     state(session).seek(3_000_000);
     state(session).pause();
-    expect(state(session).goingMicros).toBeUndefined();
+    expect(state(session).pendingSeekMicros).toBeUndefined();
     expect(state(session).viewMicros).toBeLessThan(3_000_000);
     state(session).seek(3_000_000);
     state(session).seek(2_000_000);
-    expect(state(session).goingMicros).toBe(2_000_000);
+    expect(state(session).pendingSeekMicros).toBe(2_000_000);
   });
 
   it('resumes playback on arrival', () => {
@@ -819,10 +820,10 @@ describe('a run in which the simulation throws', () => {
   /** Throws at every event from 50 ms on, while node 1 is up. */
   const world = {
     ...tokenWorld,
-    watchers: [
-      ...tokenWorld.watchers,
+    checkers: [
+      ...tokenWorld.checkers,
       {
-        ...tokenWorld.watchers[0]!,
+        ...tokenWorld.checkers[0]!,
         id: 'fussy',
         entryKinds: ['timerFired', 'messageDelivered', 'tokenSaved'],
         step(state: unknown, { atMicros }: TraceEntry, view: WorldView) {
@@ -850,7 +851,7 @@ describe('a run in which the simulation throws', () => {
       expect(state(session)).toMatchObject({
         notice: 'Time stands still at 50 ms.',
         playing: false,
-        goingMicros: undefined,
+        pendingSeekMicros: undefined,
         frontierMicros: 49_999,
       });
       expect(state(session).frame.eventCount).toBe(before);

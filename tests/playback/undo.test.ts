@@ -109,12 +109,12 @@ describe('a run that was replaced by another', () => {
     const after = JSON.parse(JSON.stringify(state(session).scenario));
     state(session).open(tokenScenario({ title: 'Another' }));
     expect(state(session).canUndo).toBe(false);
-    state(session).open(after, { isByAddress: true });
+    state(session).open(after, { isUrlNavigation: true });
     expect(state(session).canUndo).toBe(true);
     state(session).undo();
     expect(state(session).scenario).toEqual(before);
     state(session).open(createComparisonScenario(session));
-    state(session).open(after, { isByAddress: true });
+    state(session).open(after, { isUrlNavigation: true });
     state(session).undo();
     expect(state(session).scenario).toEqual(before);
   });

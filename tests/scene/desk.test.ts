@@ -10,5 +10,5 @@ test.each([
   const pen = new Painter(1, 14);
   const box = { x: 0, y: 0, width: 300, height: size === 'small' ? 60 : 260 };
   desk.draw({ job: { id: 1 }, then: [{ id: 2 }], isLast: false }, { box, size } as never, pen);
-  expect(pen.cardPlaces.map(({ jobId }) => jobId).toSorted()).toEqual(jobs);
+  expect(pen.cardBounds.map(({ jobId }) => jobId).toSorted()).toEqual(jobs);
 });

@@ -94,7 +94,7 @@ function getFaultSymbolBoxes({ ground, sprites: travellers, unit }: Scene, micro
       return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
     });
   const crosses = travellers
-    .filter(({ kind, face }) => kind === 'lost' && face.job === undefined)
+    .filter(({ kind, appearance }) => kind === 'lost' && appearance.job === undefined)
     .map((one) => centredBox(getSpritePosition(one, micros)!, 10 * unit, 10 * unit));
   return [...bars, ...crosses];
 }

@@ -56,7 +56,7 @@ describe('the work queue’s scene', () => {
   });
 
   it('positions a message by the elapsed fraction of its latency', () => {
-    const card = scene.sprites.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
+    const card = scene.sprites.find(({ kind, appearance }) => kind === 'message' && appearance.form === 'card')!;
     const { startMicros, endMicros, points } = card;
     const middle = getSpritePosition(card, (startMicros + endMicros) / 2)!;
     expect(distance(middle, points[(points.length - 1) / 2]!)).toBeLessThan(0.5);
@@ -141,7 +141,7 @@ it('lays out the largest allowed ring without testing every edge against every l
   };
   try {
     const box = { x: 20, y: 60, width: 760, height: 560 };
-    placeRing({ shape: disc, members, as: 'ring' } as never, box, [], { unit: 1, wordsUnit: 1 });
+    placeRing({ shape: disc, members, as: 'ring' } as never, box, [], { unit: 1, labelUnit: 1 });
   } finally {
     Math.min = min;
   }

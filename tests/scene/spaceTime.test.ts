@@ -255,8 +255,8 @@ describe.each([
           expect(from).toBeGreaterThanOrEqual(lanes.start);
           expect(to).toBeLessThanOrEqual(lanes.end);
         }
-        const boxes = crossing.symbols.map(({ face, x, y }) => {
-          const { width, height } = SYMBOL_SIZES[face.form];
+        const boxes = crossing.symbols.map(({ appearance, x, y }) => {
+          const { width, height } = SYMBOL_SIZES[appearance.form];
           return { x: x - width / 2, y: y - height / 2, width, height };
         });
         const taken = [...boxes, ...options.labelBoxes];

@@ -14,7 +14,7 @@ const SAMPLE_COUNT = 40;
 export class AnswerRevealProbe {
   /** Undefined until the answer is revealed. */
   atMs: number | undefined;
-  readonly looks: readonly RunProbe[];
+  readonly probes: readonly RunProbe[];
 
   constructor(run: CheckedRun, scenario: Scenario, asked = scenario) {
     const { script, opensAtMs = 0, untilMs } = scenario;
@@ -25,13 +25,13 @@ export class AnswerRevealProbe {
       }),
     );
     const promise = asked.shownWhen?.promise;
-    this.looks = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): RunProbe => {
+    this.probes = Array.from({ length: SAMPLE_COUNT + 1 }, (_, sample): RunProbe => {
       const atMs = opensAtMs + (sample * (untilMs - opensAtMs)) / SAMPLE_COUNT;
       const probe = () => {
         if (this.atMs !== undefined) return;
         const atMicros = run.simulation.nowMicros;
         const promises = promise === undefined ? [] : [{ id: promise, verdict: run.verdict(promise) }];
-        const frame = { atMicros, figures: run.figures(), promises } as unknown as SessionState['frame'];
+        const frame = { atMicros, figures: run.metrics(), promises } as unknown as SessionState['frame'];
         const state = { frame, marks, viewMicros: atMicros, untilMicros: msToMicros(untilMs) };
         if (isAnswerRevealed(asked, state)) this.atMs = atMs;
       };

@@ -31,7 +31,7 @@ export class CheckedRun {
       seed,
       script: this.script,
       start: scenario.start,
-      folds: [...this.world.watchers, ...this.world.measures],
+      folds: [...this.world.checkers, ...this.world.measures],
       onEntry: (entry) => this.trace.push(entry),
     });
   }
@@ -63,18 +63,18 @@ export class CheckedRun {
   }
 
   /** The current metric values, by id. */
-  figures(): ReadonlyMap<string, MetricValue> {
+  metrics(): ReadonlyMap<string, MetricValue> {
     const metric = this.world.measures[0]!;
     const state = this.simulation.foldState(metric.id);
     return new Map(metric.figures(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
   }
 
-  figure(id: string): number | undefined {
-    return this.figures().get(id)?.value;
+  metric(id: string): number | undefined {
+    return this.metrics().get(id)?.value;
   }
 
   verdict(id: string) {
-    const checker = this.world.watchers.find((one) => one.id === id);
+    const checker = this.world.checkers.find((one) => one.id === id);
     if (checker === undefined) throw new Error(`the world ${this.world.id} makes no promise ${id}`);
     const { nowMicros, view } = this.simulation;
     return checker.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
@@ -109,7 +109,7 @@ export function findUnmetExpectations(
       ...expects.flatMap((one) =>
         'figure' in one && !('firstOverSecond' in one) ? [createMetricProbe(one, run, failures)] : [],
       ),
-      ...ratios.map((one): RunProbe => [one.atMs, () => values.set(one.figure, run.figure(one.figure))]),
+      ...ratios.map((one): RunProbe => [one.atMs, () => values.set(one.figure, run.metric(one.figure))]),
       ...(index === 0 ? getProbes(run) : []),
     ];
     for (const [atMs, inspect] of probes.sort(([a], [b]) => a - b)) {
@@ -139,7 +139,7 @@ function createMetricProbe(
   failures: string[],
 ): RunProbe {
   const inspect = () => {
-    const value = run.figure(figure);
+    const value = run.metric(figure);
     const holds = value !== undefined && value >= (min ?? value) && value <= (max ?? value);
     if (!holds) failures.push(`${figure} is ${value} at ${atMs} ms, not from ${min ?? '…'} to ${max ?? '…'}`);
   };

@@ -55,7 +55,7 @@ export function compareWithXState(
     if (name !== referenceName) throwMismatch('states', name, referenceName);
     if (!isDeepStrictEqual(actual.effects, expected.effects))
       throwMismatch('effects', actual.effects, expected.effects);
-    const context = process.dataOf(actual.state);
+    const context = process.getData(actual.state);
     // Only the XState adapter collects effects in `outbox`, so the flat machine's data may lack it.
     const expectedContext = expected.state.context;
     const actualContext = { ...(context as object), outbox: expectedContext.outbox };
@@ -83,7 +83,7 @@ export function compareWithXState(
         (again) => reference.handle(pair(state).reference, event, again),
       ),
     stateName: (state) => process.stateName(pair(state).own),
-    dataOf: (state) => process.dataOf(pair(state).own),
+    getData: (state) => process.getData(pair(state).own),
     inspect: (state) => process.inspect(pair(state).own),
     hearsDiskSynced: process.hearsDiskSynced === true,
   };

@@ -14,7 +14,7 @@ export function measureFailoverTimes(scenario: Scenario, fromMs: number, withinM
     const atMs = fromMs + k * stepMs;
     return run.branch(atMs, { do: 'crash', target: 'leader' }, () => {
       run.runUntil(atMs + withinMs);
-      return run.figure('leadersNow') === 1 ? run.figure('leaderlessLastMs')! : Number.POSITIVE_INFINITY;
+      return run.metric('leadersNow') === 1 ? run.metric('leaderlessLastMs')! : Number.POSITIVE_INFINITY;
     });
   });
 }

@@ -85,7 +85,7 @@ export class FakeClusterRun {
         };
       },
       stateName: () => 'up',
-      dataOf: (requestCount) => requestCount,
+      getData: (requestCount) => requestCount,
       inspect: (requestCount) => requestCount,
     });
     const world: KernelWorld = {

@@ -34,7 +34,7 @@ const bell: Process<BellState, never> = {
     };
   },
   stateName: (state) => (state.cracked ? 'cracked' : 'ringing'),
-  dataOf: (state) => state,
+  getData: (state) => state,
   inspect: (state) => state,
 };
 
@@ -42,7 +42,7 @@ const tower: Process<number, number> = {
   boot: (disk) => ({ state: disk ?? 0, effects: [] }),
   handle: (state, event: ProcessEvent) => ({ state: event.type === 'message' ? state + 1 : state, effects: [] }),
   stateName: () => 'listening',
-  dataOf: (state) => state,
+  getData: (state) => state,
   inspect: (state) => ({ heard: state }),
 };
 
@@ -210,11 +210,11 @@ export const belfry: World = {
     resolveRole: (role, view) => (role === 'loudest' ? view.addresses()[0] : undefined),
     perform: () => ({ missed: 'nobody is there to strike it' }),
   },
-  watchers: [noBellCracks as Checker, everyoneRings as Checker],
+  checkers: [noBellCracks as Checker, everyoneRings as Checker],
   measures: [counts as Metric],
   notModelled: [{ what: 'Sound.', real: 'A real belfry is loud.' }],
   panels: ['promises', 'log'],
-  tell(entry) {
+  describeEntry(entry) {
     if (entry.kind === 'crashed') return { text: `${entry.address} crashed`, level: 'trouble' };
     if (entry.kind === 'bellCracked') return { text: `${entry.address} cracked`, level: 'trouble' };
     if (entry.kind === 'messageDelivered') return { text: `the tower hears ${entry.data.from}`, level: 'detail' };

@@ -16,24 +16,24 @@ export type ProxyFaults = {
   /** Delay of each response chunk. */
   readonly delayMs?: number;
   /** Buffers each response until it has ended, as some tunnels and virus scanners do. */
-  readonly holdsBack?: boolean;
+  readonly bufferResponses?: boolean;
   /** Requests for matching paths fail until `mend` is called. */
   readonly failingPaths?: RegExp;
 };
 
 /** Forwards response chunks with a delay, in order. */
-function createForwarder(response: ServerResponse, delayMs: number, holdsBack: boolean) {
+function createForwarder(response: ServerResponse, delayMs: number, bufferResponses: boolean) {
   const buffered: Buffer[] = [];
   const later = (pass: () => void) => setTimeout(() => !response.destroyed && pass(), delayMs);
   return {
-    part: (part: Buffer) => void (holdsBack ? buffered.push(part) : later(() => response.write(part))),
+    part: (part: Buffer) => void (bufferResponses ? buffered.push(part) : later(() => response.write(part))),
     end: () => later(() => response.end(Buffer.concat(buffered))),
   };
 }
 
 export async function startFaultyProxy(
   port: number,
-  { delayMs = 0, holdsBack = false, failingPaths }: ProxyFaults = {},
+  { delayMs = 0, bufferResponses = false, failingPaths }: ProxyFaults = {},
 ): Promise<FaultyProxy> {
   let isCut = false;
   let isMended = false;
@@ -41,10 +41,10 @@ export async function startFaultyProxy(
     const { method, url: path = '', headers } = incoming;
     if (isCut || (!isMended && failingPaths?.test(path))) return void incoming.destroy();
     const upstream = request({ host: '127.0.0.1', port, agent: false, method, path, headers }, (upstreamResponse) => {
-      const { part, end } = createForwarder(response, delayMs, holdsBack);
+      const { part, end } = createForwarder(response, delayMs, bufferResponses);
       const { 'transfer-encoding': _, ...passed } = upstreamResponse.headers;
       const begin = () => response.writeHead(upstreamResponse.statusCode!, passed);
-      if (holdsBack) upstreamResponse.on('end', begin);
+      if (bufferResponses) upstreamResponse.on('end', begin);
       else begin().flushHeaders();
       upstreamResponse.on('data', part);
       upstreamResponse.on('end', end);

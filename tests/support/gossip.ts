@@ -104,7 +104,7 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
     }),
     handle,
     stateName: (state) => (state.working ? 'working' : 'idle'),
-    dataOf: (state) => state,
+    getData: (state) => state,
     inspect: (state) => ({ known: state.known }),
     hearsDiskSynced: true,
   };

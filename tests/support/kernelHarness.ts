@@ -66,7 +66,7 @@ export function stubProcess(options: StubProcessOptions = {}): Process {
       return { state: next, effects: [...(commanded ?? []), ...(options.on?.(event, env, next) ?? [])] };
     },
     stateName: (state) => options.stateName?.(state) ?? 'present',
-    dataOf: (state) => state,
+    getData: (state) => state,
     inspect: (state) => ({ heard: state.heard }),
     hearsDiskSynced: options.hearsDiskSynced,
   };
@@ -238,7 +238,7 @@ export class KernelHarness {
 
   // Queries
 
-  see(address: Address): ProcessView {
+  getProcess(address: Address): ProcessView {
     const process = this.settled().simulation.view.process(address);
     if (process === undefined) throw new Error(`nobody is at ${address}`);
     return process;
@@ -247,11 +247,11 @@ export class KernelHarness {
     return this.settled().simulation.view.addresses();
   }
   /** The events that a stub process has received since it booted. */
-  heard(address: Address): readonly string[] {
-    return (this.see(address).data as StubProcessState).heard;
+  receivedEvents(address: Address): readonly string[] {
+    return (this.getProcess(address).data as StubProcessState).heard;
   }
   disk(address: Address): unknown {
-    return this.see(address).disk;
+    return this.getProcess(address).disk;
   }
   inFlight(): readonly InFlight[] {
     return this.settled().simulation.view.inFlight();
@@ -274,7 +274,7 @@ export class KernelHarness {
       }));
   }
   /** The times, in milliseconds, of the entries of one kind, optionally at one address. */
-  moments(kind: string, address?: Address): readonly number[] {
+  entryTimesMs(kind: string, address?: Address): readonly number[] {
     return this.trace(kind)
       .filter((entry) => address === undefined || entry.address === address)
       .map((entry) => entry.atMs);

@@ -8,8 +8,8 @@ import { killLiveServer, SECRET, startTestLiveServer } from './liveServer.ts';
 
 /** A live session on the built page. The presenter and each participant get their own browser context. */
 export type LiveSessionFixture = {
-  readonly openWall: (options?: BrowserContextOptions) => Promise<Page>;
-  readonly openPhone: (options?: BrowserContextOptions) => Promise<Page>;
+  readonly openPresenter: (options?: BrowserContextOptions) => Promise<Page>;
+  readonly openParticipant: (options?: BrowserContextOptions) => Promise<Page>;
   /** Opens the presenter's notes, as on their own phone. */
   readonly openNotes: (options?: BrowserContextOptions) => Promise<Page>;
   /** Opens a URL in a new browser context. A path is relative to the server. */
@@ -64,8 +64,8 @@ export const liveTest = test
     return {
       open,
       port,
-      openWall: (contextOptions = LAPTOP) => open(`#lead=${SECRET}`, contextOptions),
-      openPhone: (contextOptions) => open('', contextOptions),
+      openPresenter: (contextOptions = LAPTOP) => open(`#lead=${SECRET}`, contextOptions),
+      openParticipant: (contextOptions) => open('', contextOptions),
       openNotes: (contextOptions) => open(`#notes=${deriveNotesKey(SECRET)}`, contextOptions),
       async killServer() {
         wasKilled = true;

@@ -33,7 +33,7 @@ export function createManualRaftNetwork(options: ManualRaftNetworkOptions): Manu
 }
 
 export class ManualRaftNetwork {
-  lying: PendingRaftMessage[] = [];
+  pending: PendingRaftMessage[] = [];
   private readonly servers = new Map<number, RaftServer>();
   private readonly cutOff = new Set<string>();
 
@@ -53,15 +53,15 @@ export class ManualRaftNetwork {
           ...(vote !== undefined && { votedFor: toServerAddress(vote) }),
           parameters: { ...MANUAL_ELECTIONS, servers, ...parameters },
           diskIsSlow: slowDisks.includes(n),
-          onSend: ({ to, message }) => this.lay({ from: self, to, message }),
+          onSend: ({ to, message }) => this.enqueue({ from: self, to, message }),
         }),
       );
     }
   }
 
-  private lay(one: PendingRaftMessage): void {
+  private enqueue(one: PendingRaftMessage): void {
     if (!one.to.startsWith('server-') || this.cutOff.has(toLinkKey(one.from, one.to))) return;
-    this.lying.push(one);
+    this.pending.push(one);
   }
 
   server(n: number): RaftServer {
@@ -72,26 +72,26 @@ export class ManualRaftNetwork {
 
   /** Delivers the matching pending messages, in order. Replies stay pending. */
   deliver(filter: RaftMessageFilter = {}): this {
-    const due = this.lying.filter((one) => matches(one, filter));
-    this.lying = this.lying.filter((one) => !due.includes(one));
-    for (const one of due) this.hand(one);
+    const due = this.pending.filter((one) => matches(one, filter));
+    this.pending = this.pending.filter((one) => !due.includes(one));
+    for (const one of due) this.deliverMessage(one);
     return this;
   }
 
   /** Drops the matching pending messages. */
   drop(filter: RaftMessageFilter = {}): this {
-    this.lying = this.lying.filter((one) => !matches(one, filter));
+    this.pending = this.pending.filter((one) => !matches(one, filter));
     return this;
   }
 
   /** Removes and returns the matching pending messages, for later delivery with `deliverMessage`. */
   hold(filter: RaftMessageFilter): readonly PendingRaftMessage[] {
-    const held = this.lying.filter((one) => matches(one, filter));
-    this.lying = this.lying.filter((one) => !held.includes(one));
+    const held = this.pending.filter((one) => matches(one, filter));
+    this.pending = this.pending.filter((one) => !held.includes(one));
     return held;
   }
 
-  hand({ from, to, message }: PendingRaftMessage): this {
+  deliverMessage({ from, to, message }: PendingRaftMessage): this {
     this.server(toServerNumber(to)).hear(from, message as never);
     return this;
   }
@@ -100,11 +100,11 @@ export class ManualRaftNetwork {
   settle(...among: readonly number[]): this {
     const isIn = (address: Address) => among.length === 0 || among.includes(toServerNumber(address));
     for (let rounds = 0; ; rounds++) {
-      const due = this.lying.filter(({ from, to }) => isIn(from) && isIn(to));
+      const due = this.pending.filter(({ from, to }) => isIn(from) && isIn(to));
       if (due.length === 0) return this;
       if (rounds === 200) throw new Error('they talk without end');
-      this.lying = this.lying.filter((one) => !due.includes(one));
-      for (const one of due) this.hand(one);
+      this.pending = this.pending.filter((one) => !due.includes(one));
+      for (const one of due) this.deliverMessage(one);
     }
   }
 
@@ -122,7 +122,7 @@ export class ManualRaftNetwork {
     return this;
   }
 
-  mend(): this {
+  heal(): this {
     this.cutOff.clear();
     return this;
   }
@@ -136,13 +136,13 @@ export class ManualRaftNetwork {
   }
 
   /** Fires a leader's heartbeat timer and delivers all resulting messages. */
-  beat(n: number): this {
+  heartbeat(n: number): this {
     this.server(n).timer('heartbeat');
     return this.settle();
   }
 
-  passMs(ms: number): this {
-    for (const one of this.servers.values()) one.passMs(ms);
+  advanceMs(ms: number): this {
+    for (const one of this.servers.values()) one.advanceMs(ms);
     return this;
   }
 
@@ -180,7 +180,7 @@ export class ManualRaftNetwork {
     kind: K,
     filter: Omit<RaftMessageFilter, 'kind'> = {},
   ): readonly RaftMessageOf<K>[] {
-    return this.lying
+    return this.pending
       .filter((one) => matches(one, { ...filter, kind }))
       .map(({ from, message }) => ({ ...message, from }) as never);
   }

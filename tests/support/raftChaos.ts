@@ -29,7 +29,7 @@ export function findChaosViolations(
   simulation.runUntil(msToMicros(untilMs ?? chaosRaft.untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const broken = new Map<string, string>();
-  for (const { id, verdict } of WORLD.watchers) {
+  for (const { id, verdict } of WORLD.checkers) {
     const result = verdict(simulation.foldState(id), ending);
     if (result.kind === 'broken') broken.set(id, `${result.atMicros / 1_000} ms: ${result.because}`);
   }

@@ -22,29 +22,29 @@ export class RaftCheckerHarness {
   constructor(private readonly parameters: Readonly<Record<string, unknown>> = {}) {}
 
   /** Reports that a server has started with this log. */
-  starts(n: number, log = '', term?: number): this {
+  reportStart(n: number, log = '', term?: number): this {
     const server = raftServer({ self: address(n), log, ...(term !== undefined && { term }) });
-    return this.sees(n, server, 'started');
+    return this.reportState(n, server, 'started');
   }
 
   /** Reports a server's state after an event. `disk` is the durable state, which may lag behind `data`. */
-  sees(n: number, { data, disk }: ServerState, kind = 'timerFired', fields: TraceEntry['data'] = {}): this {
+  reportState(n: number, { data, disk }: ServerState, kind = 'timerFired', fields: TraceEntry['data'] = {}): this {
     this.shown.set(address(n), { kind: 'server', data, disk, status: 'up' });
-    return this.hears(kind, address(n), fields);
+    return this.reportEntry(kind, address(n), fields);
   }
 
   /** Like `reportState`, where the event is a follower's AppendEntries reply. */
-  seesAnswerOf(follower: number, n: number, state: ServerState): this {
+  reportReply(follower: number, n: number, state: ServerState): this {
     const message = { kind: 'appendEntriesReply' };
-    return this.sees(n, state, 'messageDelivered', { from: address(follower), message });
+    return this.reportState(n, state, 'messageDelivered', { from: address(follower), message });
   }
 
   /** Reports a sent message. */
-  says(n: number, to: number, message: Partial<RaftMessage>): this {
-    return this.hears('messageSent', address(n), { to: address(to), message: message as never });
+  reportSent(n: number, to: number, message: Partial<RaftMessage>): this {
+    return this.reportEntry('messageSent', address(n), { to: address(to), message: message as never });
   }
 
-  hears(kind: string, source: string, fields: TraceEntry['data'] = {}): this {
+  reportEntry(kind: string, source: string, fields: TraceEntry['data'] = {}): this {
     const entry: TraceEntry = { id: ++this.id, atMicros: this.id, kind, address: source, causeId: 0, data: fields };
     this.history = checkRaftEvent(this.history, entry as RaftTraceEntry, this.view());
     return this;

@@ -54,7 +54,7 @@ export class RaftCluster {
       seed,
       script: toKernelScript(scenario as unknown as Scenario, replicatedQueue),
       start,
-      folds: replicatedQueue.watchers,
+      folds: replicatedQueue.checkers,
       ...(recordTrace && { onEntry: (entry: TraceEntry) => this.entries.push(entry) }),
     });
   }
@@ -120,7 +120,7 @@ export class RaftCluster {
     return this;
   }
   /** Steps event by event until `condition` holds. Throws after `timeoutMs`. */
-  runUntilItIs(condition: () => boolean, timeoutMs = 10_000): this {
+  runUntilTrue(condition: () => boolean, timeoutMs = 10_000): this {
     const endMicros = this.simulation.nowMicros + msToMicros(timeoutMs);
     while (!condition()) {
       const next = this.simulation.nextAtMicros();
@@ -184,13 +184,13 @@ export class RaftCluster {
   }
 
   verdict(id: string): Verdict {
-    const checker = replicatedQueue.watchers.find((one) => one.id === id)!;
+    const checker = replicatedQueue.checkers.find((one) => one.id === id)!;
     const { nowMicros, view } = this.simulation;
     return checker.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
   }
   /** The violated invariants, each with its reason. */
   broken(): readonly string[] {
-    return replicatedQueue.watchers.flatMap(({ id }) => {
+    return replicatedQueue.checkers.flatMap(({ id }) => {
       const verdict = this.verdict(id);
       return verdict.kind === 'broken' ? [`${id}: ${verdict.because}`] : [];
     });

@@ -86,9 +86,9 @@ export const plainServer = (options: RaftServerOptions = {}): RaftServer =>
 
 /** A leader of term 2 with two log entries, both replicated to all followers and committed. */
 export function settledLeader(parameters: Record<string, unknown> = {}): RaftServer {
-  const leader = plainServer({ log: '1', term: 1, parameters }).lead();
+  const leader = plainServer({ log: '1', term: 1, parameters }).becomeLeader();
   for (let n = 2; n <= (leader.parameters.servers as number); n++) leader.acknowledge(`server-${n}`, 2);
-  return leader.quietly();
+  return leader.clearRecorded();
 }
 
 type Write = Extract<Effect, { kind: 'persist' }>;
@@ -128,7 +128,7 @@ export class RaftServer {
   boot(): this {
     this.writes = [];
     this.timers.clear();
-    this.take(serverProcess.boot(this.disk, this.env()));
+    this.applyOutcome(serverProcess.boot(this.disk, this.env()));
     // Booting may write the initial state to disk.
     return this.syncAll();
   }
@@ -151,7 +151,7 @@ export class RaftServer {
     return this.handle({ type: 'commanded', command: { do: verb, ...fields } });
   }
 
-  passMs(ms: number): this {
+  advanceMs(ms: number): this {
     this.nowMs += ms;
     return this;
   }
@@ -216,7 +216,7 @@ export class RaftServer {
   }
 
   /** Wins an election, skipping pre-vote. The messages sent along the way stay in `sent`. */
-  lead(): this {
+  becomeLeader(): this {
     const { preVote } = this.parameters;
     this.parameters.preVote = false;
     this.command('elect');
@@ -230,7 +230,7 @@ export class RaftServer {
   }
 
   /** Clears the recorded messages and facts. */
-  quietly(): this {
+  clearRecorded(): this {
     this.sent = [];
     this.facts = [];
     return this;
@@ -242,7 +242,7 @@ export class RaftServer {
     return serverProcess.stateName(this.outcome.state);
   }
   get data(): Server {
-    return serverProcess.dataOf(this.outcome.state) as Server;
+    return serverProcess.getData(this.outcome.state) as Server;
   }
   get term(): number {
     return this.data.disk.currentTerm;
@@ -262,12 +262,12 @@ export class RaftServer {
   get nowMicros(): number {
     return msToMicros(this.nowMs);
   }
-  get writesUnderWay(): number {
+  get pendingWriteCount(): number {
     return this.writes.length;
   }
 
   /** The recorded messages of one kind, each with its recipient in `to`. */
-  said<K extends RaftMessage['kind']>(
+  sentOfKind<K extends RaftMessage['kind']>(
     kind: K,
     to?: Address,
   ): readonly (Omit<RaftMessageOf<K>, 'from'> & { readonly to: Address })[] {
@@ -278,23 +278,23 @@ export class RaftServer {
 
   /** The last recorded message of one kind. */
   last<K extends RaftMessage['kind']>(kind: K, to?: Address) {
-    const message = this.said(kind, to).at(-1);
+    const message = this.sentOfKind(kind, to).at(-1);
     if (message === undefined) throw new Error(`${this.self} said no ${kind}`);
     return message;
   }
 
-  noted(kind: string): readonly Fact[] {
+  factsOfKind(kind: string): readonly Fact[] {
     return this.facts.filter((fact) => fact.kind === kind);
   }
 
   // Internals
 
   private handle(event: ProcessEvent): this {
-    this.take(serverProcess.handle(this.outcome.state, event, this.env()));
+    this.applyOutcome(serverProcess.handle(this.outcome.state, event, this.env()));
     return this;
   }
 
-  private take(outcome: ServerOutcome): void {
+  private applyOutcome(outcome: ServerOutcome): void {
     this.outcome = outcome;
     this.perform(outcome.effects);
     if (this.options.diskIsSlow !== true) this.syncAll();

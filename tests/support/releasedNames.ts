@@ -35,7 +35,7 @@ export const getCurrentNames = async (): Promise<PublicNames> => ({
 
 /** The ids by which custom lessons include parts of a workshop, and under which browsers store guesses. */
 async function getLessonNames(lesson: Lesson): Promise<PublicNames> {
-  const { words } = await lesson.loadWords();
+  const { words } = await lesson.loadContent();
   const cards = Object.values(words.stages).flatMap(({ cards, deeper = [] }) => [
     ...cards,
     ...deeper.flatMap((section) => section.cards),
@@ -54,7 +54,7 @@ function getWorldNames(world: World): PublicNames {
     commands: getCommands(world).flatMap((one) => [one.do, ...one.fields.map(({ name }) => `${one.do} ${name}`)]),
     addresses: world.cast.map(({ kind }) => kind),
     roles: world.roles.map(({ name }) => name),
-    promises: world.watchers.map(({ id }) => id),
+    promises: world.checkers.map(({ id }) => id),
     figures: world.measures.flatMap((metric) => metric.figures(metric.start, 0).map(({ id }) => id)),
     panels: getWorldPanels(world).map(({ id }) => id),
     actions: world.actions.map(({ id }) => id),

@@ -57,7 +57,7 @@ const node: Process<TokenState, TokenDisk> = {
     }
   },
   stateName: (state) => state.mood,
-  dataOf: (state) => state,
+  getData: (state) => state,
   inspect: (state) => state,
 };
 
@@ -206,11 +206,11 @@ export const tokenWorld: World = {
   roles: [{ name: 'any-node', sentence: 'One of them.' }],
   cast: [{ kind: 'node', label: 'node', countParameter: 'nodes', process: node }],
   kernel,
-  watchers: [nobodyCrashes as Checker],
+  checkers: [nobodyCrashes as Checker],
   measures: [deliveries as Metric],
   notModelled: [],
   panels: ['promises', 'log'],
-  tell(entry) {
+  describeEntry(entry) {
     switch (entry.kind) {
       case 'started':
         return { text: `${entry.address} starts.`, level: 'detail' };

@@ -26,7 +26,7 @@ export class WorldRun {
       parameters: { ...getDefaultParameters(world), ...parameters } as never,
       seed,
       script: script.map(({ atMs, ...command }) => ({ atMicros: msToMicros(atMs), command: command as never })),
-      folds: [...world.watchers, ...world.measures],
+      folds: [...world.checkers, ...world.measures],
       onEntry: (entry) => this.entries.push(entry),
     });
   }
@@ -53,14 +53,14 @@ export class WorldRun {
     return this.facts(kind, where).map((fact) => fact.atMs);
   }
 
-  figure(id: string): number | undefined {
+  metric(id: string): number | undefined {
     const metric = this.world.measures[0]!;
     const state = this.simulation.foldState(metric.id);
     return metric.figures(state, this.simulation.nowMicros).find((figure) => figure.id === id)?.value;
   }
 
   verdict(id: string) {
-    const checker = this.world.watchers.find((one) => one.id === id)!;
+    const checker = this.world.checkers.find((one) => one.id === id)!;
     const { nowMicros, view } = this.simulation;
     return checker.verdict(this.simulation.foldState(id), { atMicros: nowMicros, view });
   }

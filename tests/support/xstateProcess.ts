@@ -34,7 +34,7 @@ export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnaps
     boot: (disk, env) => feed(initial as AnyMachineSnapshot, { type: 'boot', env, disk }),
     handle: (state, event, env) => feed(state, toMachineEvent(event, env)),
     stateName: (state) => getStateName(state.value),
-    dataOf: (state) => state.context,
+    getData: (state) => state.context,
     inspect: (state) => state.context,
     hearsDiskSynced: machine.events.includes('diskSynced'),
   };

@@ -22,11 +22,11 @@ function story(id: string): string {
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
   simulation.runUntil(msToMicros(scenario.untilMs));
   const lines = entries.flatMap((entry) => {
-    const sentence = world.tell(entry);
+    const sentence = world.describeEntry(entry);
     return sentence === undefined ? [] : [`${(entry.atMicros / 1_000_000).toFixed(3).padStart(7)} s  ${sentence.text}`];
   });
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  const promises = world.watchers.map(
+  const promises = world.checkers.map(
     ({ id: promise, verdict }) => `${promise}: ${verdict(simulation.foldState(promise), ending).kind}`,
   );
   return `${scenario.title}\n\n${lines.join('\n')}\n\n${promises.join('\n')}\n`;

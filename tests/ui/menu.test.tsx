@@ -7,7 +7,7 @@ function items(onSelect = vi.fn()) {
   return [
     { id: 'crash', label: 'Crash', onSelect: () => onSelect('crash') },
     { id: 'pause', label: 'Pause', onSelect: () => onSelect('pause') },
-    { id: 'restart', label: 'Restart', disabledBecause: 'It is up.', onSelect: () => onSelect('restart') },
+    { id: 'restart', label: 'Restart', disabledReason: 'It is up.', onSelect: () => onSelect('restart') },
   ];
 }
 

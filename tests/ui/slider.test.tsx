@@ -105,7 +105,7 @@ describe('Slider', () => {
 
   it('shows a fraction as a percentage, and commits the fraction', async () => {
     const onCommit = vi.fn();
-    render(<ControlledSlider min={0} max={1} step={0.01} value={0.2} shownTimes={100} onCommit={onCommit} />);
+    render(<ControlledSlider min={0} max={1} step={0.01} value={0.2} displayMultiplier={100} onCommit={onCommit} />);
     expect(field().value).toBe('20');
     await userEvent.clear(field());
     await userEvent.type(field(), '7{Enter}');

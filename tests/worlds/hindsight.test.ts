@@ -27,7 +27,15 @@ const GIVEN: { readonly [what: string]: readonly string[] } = {
 };
 
 describe.each(worlds)('the hindsight configuration of $id', (world) => {
-  const { choices, rules = [], prices, replaceable, repairs = [], exposed, breakCounts } = hindsightByWorld[world.id]!;
+  const {
+    choices,
+    rules = [],
+    prices,
+    replaceable,
+    repairs = [],
+    exposed,
+    violationMetricIds,
+  } = hindsightByWorld[world.id]!;
   const chosen = choices.flatMap(({ setting, together = [] }) => [setting, ...together]);
   const names = world.parameters.map(({ name }) => name);
 
@@ -41,9 +49,9 @@ describe.each(worlds)('the hindsight configuration of $id', (world) => {
       world,
     );
     expect(getMetricValues(simulation, world).map(({ id }) => id)).toEqual(
-      expect.arrayContaining([...prices, ...Object.values(breakCounts)]),
+      expect.arrayContaining([...prices, ...Object.values(violationMetricIds)]),
     );
-    expect(world.watchers.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(breakCounts)));
+    expect(world.checkers.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(violationMetricIds)));
   });
 
   test('defines a fault duration for any timeout settings', () => {

@@ -43,13 +43,13 @@ describe('the numbers quoted in captions', () => {
   it('the naive scenario loses exactly six of twenty on its seed', () => {
     const naive = library.find((scenario) => scenario.preset === 'naive')!;
     const run = new WorkQueueRun(naive.parameters, naive.script, naive.seed).runUntil(14_000);
-    expect([run.figure('completions'), run.figure('lost'), run.figure('arrivals')]).toEqual([14, 6, 20]);
+    expect([run.metric('completions'), run.metric('lost'), run.metric('arrivals')]).toEqual([14, 6, 20]);
   });
 
   it('the race is lost on one seed and won on another', () => {
     const race = library.find((scenario) => scenario.preset === 'race')!;
     const doneAgain = (seed: number) =>
-      new WorkQueueRun(race.parameters, race.script, seed).runUntil(race.untilMs).figure('duplicates');
+      new WorkQueueRun(race.parameters, race.script, seed).runUntil(race.untilMs).metric('duplicates');
     expect(doneAgain(race.seed)).toBe(0);
     expect(doneAgain(5)).toBe(1);
   });

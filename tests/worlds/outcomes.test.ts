@@ -35,7 +35,7 @@ describe('leaderless time, over all crash times', () => {
     const seconds = Array.from({ length: 24 }, (_, index) => {
       const script = [{ ...crash!, atMs: 5_000 + 870 * index }];
       return (
-        new CheckedRun({ ...scenario, parameters, script }, index + 1).runUntil(95_000).figure('leaderlessLastMs')! /
+        new CheckedRun({ ...scenario, parameters, script }, index + 1).runUntil(95_000).metric('leaderlessLastMs')! /
         1_000
       );
     });
@@ -56,13 +56,13 @@ describe('the lesson’s claims about retries and autoscaling', () => {
   /** Photos served in time during the last of three minutes. */
   const inTimeLater = (deeds: readonly ScenarioEntry[]) => {
     const run = runOf('slow-spell', 'second', deeds);
-    const before = run.runUntil(120_000).figure('inTime')!;
-    return run.runUntil(180_000).figure('inTime')! - before;
+    const before = run.runUntil(120_000).metric('inTime')!;
+    return run.runUntil(180_000).metric('inTime')! - before;
   };
 
   test('the questions on overload and on a slow worker match the counts after 20 seconds', () => {
     const figure = (preset: string, side: SideName, id: string, deeds: readonly ScenarioEntry[] = []) =>
-      runOf(preset, side, deeds).runUntil(20_000).figure(id)!;
+      runOf(preset, side, deeds).runUntil(20_000).metric(id)!;
     const rush = 'more-than-they-can-do';
     expect([figure(rush, 'second', 'refused'), figure(rush, 'first', 'gaveUp')]).toEqual([16, 29]);
     const inTimeWith = (limit: number) => figure(rush, 'second', 'inTime', [set(0, 'openJobsLimit', limit)]);
@@ -87,7 +87,7 @@ describe('the lesson’s claims about retries and autoscaling', () => {
 
   test('with one rush an hour, the autoscaler pays for about half of the worker hours', () => {
     const [scaled, always] = (['first', 'second'] as const).map(
-      (side) => runOf('short-rush', side).runUntil(3_600_000).figure('workerSeconds')!,
+      (side) => runOf('short-rush', side).runUntil(3_600_000).metric('workerSeconds')!,
     );
     expect(scaled! / always!).toBeCloseTo(0.5, 1);
   });

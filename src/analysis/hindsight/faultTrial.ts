@@ -27,7 +27,7 @@ export function createFaultTrial(scenario: Scenario, world: World, forMs: number
   const rewind = recordSnapshots(simulation, msToMicros(scenario.untilMs));
   simulation.runUntil(msToMicros(endMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  const kept = world.watchers.filter(({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept');
+  const kept = world.checkers.filter(({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept');
   if (kept.length === 0) return undefined;
   return (fault) => {
     rewind(fault.atMicros, toKernelScript(withFault(scenario, fault, endMs), world));

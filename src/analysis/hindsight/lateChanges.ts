@@ -42,7 +42,7 @@ export function createPartialFixFinder(
   world: World,
   invariantId: string,
 ): (row: FixDeadline) => PartialFix | undefined {
-  const metricId = hindsightByWorld[world.id]?.breakCounts[invariantId];
+  const metricId = hindsightByWorld[world.id]?.violationMetricIds[invariantId];
   let counter: ViolationCounter | undefined;
   return ({ change, untilMicros }) => {
     if (metricId === undefined || change.kind === 'action' || untilMicros === 0) return undefined;
@@ -82,7 +82,7 @@ type ViolationCounter = {
 function createViolationCounter(scenario: Scenario, world: World, metricId: string): ViolationCounter {
   const metric = world.measures.find((metric) => metric.figures(metric.start, 0).some(({ id }) => id === metricId))!;
   const endMicros = msToMicros(scenario.untilMs);
-  const simulation = startRun(scenario, { ...world, watchers: [], measures: [metric] });
+  const simulation = startRun(scenario, { ...world, checkers: [], measures: [metric] });
   const rewind = recordSnapshots(simulation, endMicros);
   const atEnd = (): MetricValue => {
     simulation.runUntil(endMicros);

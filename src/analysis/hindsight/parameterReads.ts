@@ -17,7 +17,7 @@ export function recordParameterReads(scenario: Scenario, world: World, untilMicr
   const { kernel } = world;
   const simulation = startRun(scenario, {
     ...world,
-    watchers: [],
+    checkers: [],
     measures: [],
     kernel: {
       ...kernel,
@@ -53,7 +53,7 @@ const withReadTracking = (process: Process, trackReads: (env: Env) => Env): Proc
   boot: (disk, env) => process.boot(disk, trackReads(env)),
   handle: (state, event, env) => process.handle(state, event, trackReads(env)),
   stateName: (state) => process.stateName(state),
-  dataOf: (state) => process.dataOf(state),
+  getData: (state) => process.getData(state),
   inspect: (state) => process.inspect(state),
   ...(process.hearsDiskSynced !== undefined && { hearsDiskSynced: process.hearsDiskSynced }),
 });

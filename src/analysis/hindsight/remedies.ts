@@ -31,7 +31,7 @@ export function getAvailableRemedies(view: WorldView, world: World, hindsight: H
       .filter(
         (process) =>
           process.status !== 'crashed' &&
-          (!isHealthy(process) || (cutOff.has(process.address) && !hindsight.isOfUse?.(process.address, view))) &&
+          (!isHealthy(process) || (cutOff.has(process.address) && !hindsight.isStillUseful?.(process.address, view))) &&
           isReplaceable(process),
       )
       .map(({ address: target }) => createRemedy('Shut down', { do: 'crash', target }, world)),

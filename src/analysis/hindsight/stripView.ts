@@ -18,7 +18,7 @@ export type VulnerablePeriodView = {
 export type VulnerabilityStripView = { readonly name: string; readonly stretches: readonly VulnerablePeriodView[] };
 
 export function toStripViews(strips: readonly VulnerabilityStrip[], world: World): readonly VulnerabilityStripView[] {
-  const titles = new Map(world.watchers.map(({ id, title }) => [id, title]));
+  const titles = new Map(world.checkers.map(({ id, title }) => [id, title]));
   return strips.map(({ address, stretches }) => ({
     name: withDisplayNamesCapitalised(world, address),
     stretches: stretches.map(({ fromMicros, toMicros, promise: invariantId, triedMicros, scenario }) => ({

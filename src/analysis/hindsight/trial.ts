@@ -58,13 +58,13 @@ export function startTrial({ world, hindsight }: FixQuery, scenario: Scenario): 
     seed: scenario.seed,
     script: toKernelScript(scenario, world),
     start: scenario.start,
-    folds: [...world.watchers, createUsefulWorkCounter(hindsight)],
+    folds: [...world.checkers, createUsefulWorkCounter(hindsight)],
   });
 }
 
 /** The time of the violation, if there has been one so far. */
 function getViolationMicros({ world, promise: invariantId }: FixQuery, simulation: Simulation): Micros | undefined {
-  const checker = world.watchers.find(({ id }) => id === invariantId)!;
+  const checker = world.checkers.find(({ id }) => id === invariantId)!;
   const verdict = checker.verdict(simulation.foldState(invariantId), {
     atMicros: simulation.nowMicros,
     view: simulation.view,
@@ -74,7 +74,7 @@ function getViolationMicros({ world, promise: invariantId }: FixQuery, simulatio
 
 function getRunStatus({ world }: FixQuery, simulation: Simulation): RunStatus {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  const verdicts = world.watchers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
+  const verdicts = world.checkers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
   const idsWithVerdict = (kind: string) => verdicts.filter((result) => result.kind === kind).map(({ id }) => id);
   return {
     kept: idsWithVerdict('kept'),

@@ -26,7 +26,7 @@ export type LessonColumnProps = {
   /** Opens a scenario on the stage. */
   readonly onOpen: LessonHost['onOpen'];
   /** Called when the projected card refers to a different scenario. */
-  readonly onCard: (scenario: Scenario, stageView?: StageView) => void;
+  readonly onOpenCardRun: (scenario: Scenario, stageView?: StageView) => void;
   /** Called when the lesson stage changes, to update the URL. */
   readonly onStage: (lesson: string, stage: StageId) => void;
 };
@@ -44,7 +44,7 @@ function useIsProjected(): boolean {
 }
 
 /** The lesson next to the run: its six stages with their durations, and the current stage's content. */
-export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonColumnProps) {
+export default function LessonColumn({ open, onOpen, onOpenCardRun, onStage }: LessonColumnProps) {
   const isProjected = useIsProjected();
   const participant = useParticipant();
   const world = useSession((state) => state.world.id);
@@ -113,8 +113,8 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
         <ProjectedLesson
           lesson={lesson}
           stage={stage}
-          onCard={onCard}
-          onOwn={() => setCustomOpenedAt(stageKey)}
+          onOpenCardRun={onOpenCardRun}
+          onShowCustomLessons={() => setCustomOpenedAt(stageKey)}
           onStage={(id) => goToStage(lesson.stages.find((candidate) => candidate.id === id))}
         />
       </LessonHostContext>

@@ -75,7 +75,7 @@ function PlaygroundContent({
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new query signals a navigation, after which `history.state` must be read again.
   const entry = useMemo(getHistoryEntryId, [query]);
   const lesson = useMemo(() => parseLessonQuery(query), [query]);
-  const text = queryToLink(query, lesson?.startsWith);
+  const text = queryToLink(query, lesson?.defaultPreset);
   const [visit, setVisit] = useState<Visit>();
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   // Within one history entry, URL changes come from the playground itself and need no reopening.
@@ -119,7 +119,7 @@ function PlaygroundContent({
     // A link to the current scenario may still point to a different time.
     if (!isSameScenario(state.scenario, scenario)) {
       try {
-        state.open(scenario, { viewMicros, isByAddress: true });
+        state.open(scenario, { viewMicros, isUrlNavigation: true });
       } catch (error) {
         // Restore the previous run as the user left it.
         const { world, scenario: before } = state;
@@ -134,7 +134,7 @@ function PlaygroundContent({
         });
         throw error;
       }
-    } else if (viewMicros !== undefined && viewMicros !== (state.goingMicros ?? state.viewMicros))
+    } else if (viewMicros !== undefined && viewMicros !== (state.pendingSeekMicros ?? state.viewMicros))
       state.seek(viewMicros);
     const { theme, ui } = view;
     urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui } };
@@ -173,7 +173,7 @@ function PlaygroundContent({
         text={visit.text}
         problem={opened.problem}
         had={before?.scenario}
-        hadView={before && getViewKeys(before)}
+        previousView={before && getViewKeys(before)}
       />
     );
   }

@@ -176,7 +176,12 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
                     onOpen={setOpenDrawer}
                     chipSlotRef={setQuestionSlot}
                     lesson={
-                      <LessonColumn open={lesson} onOpen={openFromDrawer} onCard={openPaused} onStage={goToStage} />
+                      <LessonColumn
+                        open={lesson}
+                        onOpen={openFromDrawer}
+                        onOpenCardRun={openPaused}
+                        onStage={goToStage}
+                      />
                     }
                   />
                 </OpenScenarioContext>
@@ -220,5 +225,5 @@ function isOutcomeKnown(state: SessionState): boolean {
 
 /** These stages of a lesson start with the learner's own rule or with a table, and come to their run later. */
 function introducesRunLater(lesson: OpenLesson | undefined): boolean {
-  return (lesson?.stage === 'test' || lesson?.stage === 'reflect') && !lesson.namesRun;
+  return (lesson?.stage === 'test' || lesson?.stage === 'reflect') && !lesson.hasScenarioInUrl;
 }

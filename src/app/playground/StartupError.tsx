@@ -25,7 +25,7 @@ export function StartupError({
   useEffect(() => {
     if (query !== failedQuery.current) onLeft();
   }, [query, onLeft]);
-  const requested = openLink(queryToLink(query, parseLessonQuery(query)?.startsWith));
+  const requested = openLink(queryToLink(query, parseLessonQuery(query)?.defaultPreset));
   const isDifferentScenario = had && !(requested.ok && isSameScenario(requested.value.scenario, had));
   const backHref = isDifferentScenario && createLink(had);
   const repository = getRepositoryLinks();

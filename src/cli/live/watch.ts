@@ -65,7 +65,7 @@ export async function main(argv: readonly string[], environment: WatchCommandEnv
   const { server, show } = createWatchServer({
     page,
     site: toSiteBaseUrl(homepage) ?? '',
-    keepsNames: flags.has('--keep-names'),
+    keepJobNames: flags.has('--keep-names'),
   });
   const listening = await listen(server, port.value, '127.0.0.1');
   if (!listening.ok) return fail(listening.problem.sentence);

@@ -11,7 +11,7 @@ export type WatchOptions = {
   /** URL of the published site, or an empty string if there is none. */
   readonly site: string;
   /** Whether the page may put job names in its URL. */
-  readonly keepsNames: boolean;
+  readonly keepJobNames: boolean;
 };
 
 export type WatchServer = {
@@ -21,7 +21,7 @@ export type WatchServer = {
 };
 
 /** Serves the page, and the latest log to same-origin requests only. */
-export function createWatchServer({ page, site, keepsNames }: WatchOptions): WatchServer {
+export function createWatchServer({ page, site, keepJobNames }: WatchOptions): WatchServer {
   const { answerIndex, answerOther } = createPageHandlers(page, site);
   const waiting = new Set<() => void>();
   // Start from the clock, so that versions don't repeat for a page that stays open across a restart.
@@ -56,7 +56,7 @@ export function createWatchServer({ page, site, keepsNames }: WatchOptions): Wat
     if (!isAllowedHost(headers.host, undefined))
       return sendError(response, 421, 'This server is not known by that name.');
     const [path = '', query] = url.split('?');
-    if (isIndexPath(path)) return answerIndex(response, keepsNames ? 'folder-with-names' : 'folder');
+    if (isIndexPath(path)) return answerIndex(response, keepJobNames ? 'folder-with-names' : 'folder');
     if (path !== '/watch/log') return answerOther(path, request, response);
     if (getRequestKey(headers, undefined) === undefined)
       return sendError(response, 403, 'Only the page of this server may ask.');

@@ -18,7 +18,7 @@ export type CodeEditorProps = {
   /** Words to offer in autocompletion. */
   readonly words?: readonly string[];
   /** The 1-based line to mark as an error. */
-  readonly badLine?: number | undefined;
+  readonly errorLine?: number | undefined;
 };
 
 const highlighting = syntaxHighlighting(
@@ -57,7 +57,7 @@ const languages: { readonly [language in CodeEditorProps['language']]: Extension
 };
 
 /** A small CodeMirror editor. Tab moves the focus instead of indenting. */
-export default function CodeEditor({ label, value, language, onChange, words = [], badLine }: CodeEditorProps) {
+export default function CodeEditor({ label, value, language, onChange, words = [], errorLine }: CodeEditorProps) {
   const containerRef = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
   const labelCompartment = useRef(new Compartment());
@@ -123,8 +123,8 @@ export default function CodeEditor({ label, value, language, onChange, words = [
   }, [value]);
 
   useEffect(() => {
-    if (!isReadOnly) view.current?.dispatch({ effects: setErrorLine.of(badLine) });
-  }, [badLine, isReadOnly]);
+    if (!isReadOnly) view.current?.dispatch({ effects: setErrorLine.of(errorLine) });
+  }, [errorLine, isReadOnly]);
 
   return <div ref={containerRef} className={styles.editor} />;
 }

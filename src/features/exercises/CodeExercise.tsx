@@ -177,10 +177,10 @@ function RuleEditor({
           language="typescript"
           onChange={write}
           words={exercise.words.map(({ word }) => word)}
-          badLine={tried.mistake?.line}
+          errorLine={tried.mistake?.line}
         />
       )}
-      <UnsavedWarning storedAs={getRuleStorageKey(exercise)}>Your rule</UnsavedWarning>
+      <UnsavedWarning storageKey={getRuleStorageKey(exercise)}>Your rule</UnsavedWarning>
       {tried.mistake && (
         <p className={styles.mistake} role="status">
           {tried.mistake.line !== undefined && <strong>{`Line ${tried.mistake.line}: `}</strong>}

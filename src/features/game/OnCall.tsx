@@ -85,7 +85,7 @@ export function OnCall({ onClose }: OnCallProps) {
 function StartScreen({ onClose }: OnCallProps) {
   const session = useSessionStore();
   const title = useSession(
-    ({ world, opened }) => world.watchers?.find(({ id }) => id === getInvariantId(opened))?.title,
+    ({ world, opened }) => world.checkers?.find(({ id }) => id === getInvariantId(opened))?.title,
   );
   return (
     <div className={styles.veil}>
@@ -142,7 +142,7 @@ function showRescueAnalysis(session: Session): void {
   const { opened, world, frontier } = session.getState();
   const promise = getInvariantId(opened);
   const original = getOriginalScenario(opened);
-  const { title } = world.watchers.find(({ id }) => id === promise)!;
+  const { title } = world.checkers.find(({ id }) => id === promise)!;
   const resolveTarget = (entry: ScenarioEntry) => ({
     ...entry,
     ...(entry.target !== undefined && { target: getResolvedAddress(entry, frontier) ?? entry.target }),

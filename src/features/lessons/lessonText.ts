@@ -5,7 +5,7 @@ import { lessons } from '../../worlds/lessons.ts';
 
 /** A workshop's text quotes the scenarios of its world, so both load together. */
 async function loadWorkshop(lesson: Lesson): Promise<LessonContent> {
-  const [{ words }] = await Promise.all([lesson.loadWords(), loadCatalogue(lesson.world)]);
+  const [{ words }] = await Promise.all([lesson.loadContent(), loadCatalogue(lesson.world)]);
   return words;
 }
 
@@ -15,7 +15,7 @@ const modules = new WeakMap<Lesson, LazyModule<LessonContent>>(
 
 /** The text of a workshop, or of a user's own lesson. */
 export function getLessonText(lesson: Lesson): LazyModule<LessonContent> {
-  const module = modules.get(lesson) ?? lazyModule(async () => (await lesson.loadWords()).words, { preload: false });
+  const module = modules.get(lesson) ?? lazyModule(async () => (await lesson.loadContent()).words, { preload: false });
   modules.set(lesson, module);
   return module;
 }

@@ -152,7 +152,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   function openInSession(session: Session, original: Scenario): void {
     const inSession = session.getState().opened;
     if (known?.[0] === inSession && known[1] === original) return;
-    if (!isSameScenario(inSession, original)) session.getState().open(original, { isByAddress: true });
+    if (!isSameScenario(inSession, original)) session.getState().open(original, { isUrlNavigation: true });
     known = [session.getState().opened, original];
     // Send a bet that the participant placed on this question earlier.
     const place = readBet(original);

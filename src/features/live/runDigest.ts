@@ -7,8 +7,8 @@ import type { Session } from '../../playback/session.ts';
 export function exposeRunDigest(session: Session): () => void {
   const { dataset } = document.documentElement;
   const write = () => {
-    const { playing, goingMicros, frame } = session.getState();
-    if (playing || goingMicros !== undefined) delete dataset.run;
+    const { playing, pendingSeekMicros, frame } = session.getState();
+    if (playing || pendingSeekMicros !== undefined) delete dataset.run;
     else dataset.run = `${frame.eventCount} ${session.history().atEvent(frame.eventCount).hash()}`;
   };
   write();
@@ -16,7 +16,7 @@ export function exposeRunDigest(session: Session): () => void {
     if (
       state.frame !== previous.frame ||
       state.playing !== previous.playing ||
-      state.goingMicros !== previous.goingMicros
+      state.pendingSeekMicros !== previous.pendingSeekMicros
     )
       write();
   });

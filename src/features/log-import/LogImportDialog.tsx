@@ -242,7 +242,7 @@ function ColumnTable({
         </tr>
       </thead>
       <tbody>
-        {columns.map(({ name, meaning, values, mayMean }, index) => (
+        {columns.map(({ name, meaning, values, allowedRoles }, index) => (
           <tr key={index}>
             <th scope="row">{name}</th>
             <td>
@@ -252,12 +252,12 @@ function ColumnTable({
                 value={meaning ?? NO_ROLE}
                 options={[
                   { value: NO_ROLE, label: 'Not needed' },
-                  ...mayMean.map((item) => ({ value: item, label: columnRoleLabels[item] })),
+                  ...allowedRoles.map((item) => ({ value: item, label: columnRoleLabels[item] })),
                 ]}
                 onChange={(next) =>
                   onRoleChange(
                     index,
-                    mayMean.find((item) => item === next),
+                    allowedRoles.find((item) => item === next),
                   )
                 }
               />

@@ -12,10 +12,10 @@ let pendingScenario: Scenario | undefined;
 /** Seeks to the end of the run, then starts the analysis of what would have saved its jobs. */
 function analyzeAtEnd(session: Session, scenario: Scenario): void {
   const check = () => {
-    const { opened, frontierMicros, untilMicros, goingMicros, seek } = session.getState();
+    const { opened, frontierMicros, untilMicros, pendingSeekMicros, seek } = session.getState();
     if (!isSameScenario(opened, scenario)) return;
     if (frontierMicros < untilMicros) {
-      if (goingMicros === undefined) seek(untilMicros);
+      if (pendingSeekMicros === undefined) seek(untilMicros);
       return;
     }
     unsubscribe();

@@ -20,7 +20,8 @@ const UNTHROTTLED_KEYS = [
 ] as const satisfies readonly (keyof SessionState)[];
 
 /** Whether the playhead is moving: the run is playing or seeking. */
-export const isMoving = ({ playing, goingMicros }: SessionState): boolean => playing || goingMicros !== undefined;
+export const isMoving = ({ playing, pendingSeekMicros }: SessionState): boolean =>
+  playing || pendingSeekMicros !== undefined;
 
 let isDeferring = false;
 

@@ -35,7 +35,7 @@ function useDebouncedLesson(kept: SavedLesson): SavedLesson {
 
 function CustomDeck({
   kept,
-  words: { stages, placeOf },
+  words: { stages, sourceCardIndexes },
 }: {
   readonly kept: SavedLesson;
   readonly words: CustomLessonContent;
@@ -47,18 +47,18 @@ function CustomDeck({
   useEffect(() => {
     const { lesson: id, cards: cardIndexes } = getCardPosition();
     const index = id === lesson.id ? cardIndexes.context : undefined;
-    if (index !== undefined && placeOf.get(cards[index]!) === card) return;
-    const first = cards.findIndex((one) => placeOf.get(one) === card);
+    if (index !== undefined && sourceCardIndexes.get(cards[index]!) === card) return;
+    const first = cards.findIndex((one) => sourceCardIndexes.get(one) === card);
     setCardPosition(moveToCard({ ...getCardPosition(), lesson: lesson.id, stage: 'context' }, Math.max(0, first)));
-  }, [lesson, card, cards, placeOf]);
+  }, [lesson, card, cards, sourceCardIndexes]);
   return (
     <ProjectedLesson
       lesson={lesson}
       stage={lesson.stages[0]!}
-      onCard={(scenario, stageView, next) =>
-        openLessonRun(scenario, { key: kept.key, card: placeOf.get(next) }, stageView)
+      onOpenCardRun={(scenario, stageView, next) =>
+        openLessonRun(scenario, { key: kept.key, card: sourceCardIndexes.get(next) }, stageView)
       }
-      onTurn={(next: Card) => setLessonPosition({ key: kept.key, card: placeOf.get(next)! })}
+      onCardChange={(next: Card) => setLessonPosition({ key: kept.key, card: sourceCardIndexes.get(next)! })}
       onStage={() => {}}
     />
   );

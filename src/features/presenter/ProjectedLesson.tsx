@@ -34,15 +34,15 @@ export type ProjectedLessonProps = {
   readonly lesson: Lesson;
   readonly stage: Stage;
   /** Opens a card's run, paused. */
-  readonly onCard: (scenario: Scenario, stageView: StageView | undefined, card: Card) => void;
+  readonly onOpenCardRun: (scenario: Scenario, stageView: StageView | undefined, card: Card) => void;
   readonly onStage: (stage: StageId) => void;
   /**
    * Called when *Next* or *Back* changes the card but not the run. If set, opening a run by other means doesn't change
    * the card.
    */
-  readonly onTurn?: (card: Card) => void;
+  readonly onCardChange?: (card: Card) => void;
   /** Shows the user's custom lessons. */
-  readonly onOwn?: () => void;
+  readonly onShowCustomLessons?: () => void;
 };
 
 /** The lesson in projector mode: one card at a time, next to its run. */
@@ -67,10 +67,10 @@ export function ProjectedLesson(props: ProjectedLessonProps) {
 function Deck({
   lesson,
   stage,
-  onCard,
+  onOpenCardRun,
   onStage,
-  onTurn,
-  onOwn,
+  onCardChange,
+  onShowCustomLessons,
   cards,
   hadFocus,
 }: ProjectedLessonProps & {
@@ -92,14 +92,19 @@ function Deck({
     hadFocus.current = false;
   }, [hadFocus]);
 
-  const showRun = useOpenCardRun(onCard, onTurn);
+  const showRun = useOpenCardRun(onOpenCardRun, onCardChange);
   const [isCodeShown, setCodeShown] = useState(false);
 
   // When a link (such as in the run sheet) opens a run, go to that run's card.
   const preset = useSession((state) => state.opened.preset);
   const presetCardIndex = findFirstCardIndex(cards, preset);
   const turnToCardOfRun = useEffectEvent((opened: string | undefined, index: number) => {
-    if (onTurn === undefined && index >= 0 && opened !== stage.opens && findSingleRun(cards, at)?.preset !== opened)
+    if (
+      onCardChange === undefined &&
+      index >= 0 &&
+      opened !== stage.opens &&
+      findSingleRun(cards, at)?.preset !== opened
+    )
       setCardPosition(moveToCard(getCardPosition(), index));
   });
   useEffect(() => turnToCardOfRun(preset, presetCardIndex), [preset, presetCardIndex]);
@@ -118,7 +123,7 @@ function Deck({
       const run = findSingleRun(cards, at + by);
       const shown = cards[at + by]!;
       if (run !== undefined && run !== findSingleRun(cards, at)) showRun({ run, card: shown });
-      else onTurn?.(shown);
+      else onCardChange?.(shown);
     }
     if (isInside || !next) return;
     hadFocus.current = deck.current?.contains(document.activeElement) === true;
@@ -191,7 +196,7 @@ function Deck({
             id: 'qr',
             label: 'QR code for the room',
             sentence: 'Everyone opens this lesson.',
-            disabledBecause:
+            disabledReason:
               lesson.own && lesson.own.link === undefined ? 'This lesson is too long for a link.' : undefined,
             onSelect: () => setCodeShown(true),
           },
@@ -201,7 +206,7 @@ function Deck({
             sentence: 'In a second window, with a remote for this one.',
             onSelect: openNotes,
           },
-          ...(onOwn ? [{ id: 'own', label: 'Your lessons', onSelect: onOwn }] : []),
+          ...(onShowCustomLessons ? [{ id: 'own', label: 'Your lessons', onSelect: onShowCustomLessons }] : []),
           {
             id: 'clock',
             label: 'Start the clock again',
@@ -253,8 +258,8 @@ const isShort = ({ say = '', part, exercise, attack, question }: Card): boolean 
  * view.
  */
 function useOpenCardRun(
-  onCard: ProjectedLessonProps['onCard'],
-  onTurn: ProjectedLessonProps['onTurn'],
+  onOpenCardRun: ProjectedLessonProps['onOpenCardRun'],
+  onCardChange: ProjectedLessonProps['onCardChange'],
 ): (shown: { readonly run: CardRun; readonly card: Card }) => void {
   const session = useSessionStore();
   const [shown, showRun] = useState<{ readonly run: CardRun; readonly card: Card }>();
@@ -267,12 +272,12 @@ function useOpenCardRun(
     const { opened, setStageView } = session.getState();
     const { view } = shown.run;
     if (checked.ok && (view !== undefined || !isSameScenario(opened, checked.value)))
-      onCard(checked.value, view, shown.card);
+      onOpenCardRun(checked.value, view, shown.card);
     else {
       setStageView('picture');
-      onTurn?.(shown.card);
+      onCardChange?.(shown.card);
     }
-  }, [session, shown, checked, onCard, onTurn]);
+  }, [session, shown, checked, onOpenCardRun, onCardChange]);
   return showRun;
 }
 

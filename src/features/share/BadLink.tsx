@@ -14,7 +14,7 @@ export default function BadLink({
   problem,
   lessonId,
   had,
-  hadView,
+  previousView,
 }: {
   readonly text: string;
   readonly problem: Problem;
@@ -23,10 +23,10 @@ export default function BadLink({
   /** The run that was open before, which is still intact. */
   readonly had?: Scenario | undefined;
   /** The view settings of that run. */
-  readonly hadView?: LinkView | undefined;
+  readonly previousView?: LinkView | undefined;
 }) {
   const lesson = lessons.find(({ id }) => id === lessonId);
-  const backLink = had && createLink(had, hadView);
+  const backLink = had && createLink(had, previousView);
   const presetId = /[?&]s=([^&]*)/.exec(text)?.[1];
   const preset = library.find((candidate) => candidate.preset === presetId);
   return (
@@ -51,7 +51,7 @@ export default function BadLink({
             <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
               Go to the start page
             </LinkButton>
-            <OpenFileButton unharmed="Your own run has not changed." />
+            <OpenFileButton unchangedNote="Your own run has not changed." />
           </>
         }
       >

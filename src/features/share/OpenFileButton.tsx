@@ -13,13 +13,13 @@ const LogImportDialog = lazyComponent<LogImportDialogProps>(
 /** Button that opens a scenario file, exported picture or log. An invalid file shows an error and changes nothing. */
 export function OpenFileButton({
   beside,
-  unharmed,
+  unchangedNote,
   onOpened,
 }: {
   /** Rendered before the button, in the same row. */
   readonly beside?: ReactNode;
   /** Text below an error that says what was left unchanged. */
-  readonly unharmed: string;
+  readonly unchangedNote: string;
   readonly onOpened?: () => void;
 }) {
   const inputRef = useRef<HTMLInputElement>(null);
@@ -59,7 +59,7 @@ export function OpenFileButton({
           ref={(element) => element?.scrollIntoView?.({ block: 'nearest' })}
         >
           <ErrorMessage title={asSentence(errorMessage)}>
-            <p>{unharmed}</p>
+            <p>{unchangedNote}</p>
           </ErrorMessage>
         </div>
       )}

@@ -45,7 +45,7 @@ export default function ShareDialog({ session, start, onClose }: ShareProps) {
   // Snapshot the state, because playback may continue behind the dialog. During a seek, use its target time.
   const [snapshot] = useState(() => {
     const state = session.getState();
-    return { ...state, viewMicros: state.goingMicros ?? state.viewMicros };
+    return { ...state, viewMicros: state.pendingSeekMicros ?? state.viewMicros };
   });
   const [hasCode, setHasCode] = useState(start === 'qr');
   return (
@@ -159,7 +159,7 @@ function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: Share
           <SaveForOffline link={link} />
           <div className={styles.files}>
             <OpenFileButton
-              unharmed="The run that you have open has not changed."
+              unchangedNote="The run that you have open has not changed."
               onOpened={onClose}
               beside={
                 <Button icon={<DownloadIcon />} onClick={download}>

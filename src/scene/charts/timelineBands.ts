@@ -7,7 +7,7 @@ export type PlacedBand = {
   readonly from: number;
   readonly to: number;
   /** Where the next overlapping band starts, or `to`. The label must end here. */
-  readonly freeTo: number;
+  readonly labelEnd: number;
   /** Overlapping problem bands are stacked in lanes. */
   readonly lane: number;
 };
@@ -41,8 +41,8 @@ export function layoutTimelineBands(
       const from = toFraction(band.fromMicros);
       const to = toFraction(band.toMicros ?? frontierMicros);
       const next = covers.slice(k + 1).map(({ fromMicros }) => toFraction(fromMicros));
-      const freeTo = Math.min(to, ...next);
-      return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, freeTo, lane: laneOf(band) }] : [];
+      const labelEnd = Math.min(to, ...next);
+      return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, labelEnd, lane: laneOf(band) }] : [];
     });
   const leaders = bands.filter((band) => isLeadershipBand(band) && !marks.includes(band));
   const faultBands = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));

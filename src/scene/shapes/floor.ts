@@ -11,7 +11,7 @@ export type FloorProps = {
   readonly falling: readonly number[];
   /** The label shown while there are lost jobs. */
   readonly says: string;
-  readonly emptyWords: string;
+  readonly emptyText: string;
 };
 
 const EMPTY_LABEL_WIDTH = 130;
@@ -25,7 +25,7 @@ export const floor: Shape<FloorProps> = {
   // An empty floor occupies only its label, so a question card may cover the rest.
   getOccupiedBox: ({ jobs }, box, unit) =>
     jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
-  draw({ jobs, falling, says, emptyWords }, { box }, painter) {
+  draw({ jobs, falling, says, emptyText }, { box }, painter) {
     const u = painter.unit;
     const y = box.y + box.height - 24 * u;
     const step = (CARD.width + 14) * u;
@@ -36,10 +36,10 @@ export const floor: Shape<FloorProps> = {
     const shown = jobs.length <= slots ? jobs : [jobs[0]!, ...(slots > 1 ? jobs.slice(1 - slots) : [])];
     shown.forEach((job, i) => {
       const at = { x: box.x + (CARD.width / 2 + 8) * u + i * step, y: y - (CARD.height / 2 + 2) * u };
-      painter.cardPlaces.push({ jobId: job.id, box: centredBox(at, CARD.width * u, CARD.height * u) });
+      painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * u, CARD.height * u) });
       if (!falling.includes(job.id)) drawTornPhoto(job, at, painter);
     });
-    painter.text({ x: box.x, y: y + 14 * u }, jobs.length === 0 ? emptyWords : says, {
+    painter.text({ x: box.x, y: y + 14 * u }, jobs.length === 0 ? emptyText : says, {
       px: 16 * u,
       isStrong: jobs.length > 0,
       tone: jobs.length === 0 ? 'soft' : 'failed',

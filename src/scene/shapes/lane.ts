@@ -9,7 +9,7 @@ export type QueueLaneProps = {
   readonly jobs: readonly JobAppearance[];
   /** The queue's length, which may exceed `jobs.length`. */
   readonly count: number;
-  readonly emptyWords: string;
+  readonly emptyText: string;
   /** Delayed jobs that return to the queue when their timer expires, soonest first. */
   readonly later?: readonly { readonly job: JobAppearance; readonly until: GaugeSpan }[];
   readonly isDead: boolean;
@@ -27,7 +27,7 @@ export const lane: Shape<QueueLaneProps> = {
     { name: 'slim', width: [104, 120], height: [74, 74] },
   ],
   getBody: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
-  draw({ title, jobs, count, emptyWords, isDead, later = [] }, { box, body }, painter) {
+  draw({ title, jobs, count, emptyText, isDead, later = [] }, { box, body }, painter) {
     const u = painter.unit;
     const inside = {
       x: body.x + 10 * u,
@@ -43,7 +43,7 @@ export const lane: Shape<QueueLaneProps> = {
     });
     const middle = { x: body.x + body.width / 2, y: body.y + body.height / 2 };
     if (count > 0) painter.cards(jobs, inside, { fromRight: true, gap: 6, count });
-    else painter.text(middle, emptyWords, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
+    else painter.text(middle, emptyText, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
     drawRetries(later, { ...inside, y: body.y + body.height + 11 * u }, painter);
   },
 };

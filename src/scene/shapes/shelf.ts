@@ -12,14 +12,14 @@ export type ShelfProps = {
   /** The total if no job were missing. Each expected job gets a slot. */
   readonly expected?: number;
   readonly tone?: Tone;
-  readonly emptyWords?: string;
+  readonly emptyText?: string;
 };
 
 /** Album photos are enlarged by this factor as long as they all fit. */
 const ALBUM_SCALE = 1.15;
 
 const draw: Shape<ShelfProps>['draw'] = (
-  { title, says = '', jobs, count, tone, emptyWords = '', expected = 0 },
+  { title, says = '', jobs, count, tone, emptyText = '', expected = 0 },
   { box, size },
   painter,
 ) => {
@@ -60,7 +60,7 @@ const draw: Shape<ShelfProps>['draw'] = (
   if (fitsAtScale(scale)) drawEmptySlots(painter, inside, jobs.length, expected, scale);
   if (jobs.length > 0) painter.cards(jobs, inside, { count: count ?? jobs.length, scale });
   else
-    painter.text({ x: inside.x, y: inside.y + inside.height / 2 }, emptyWords, { tone: 'soft', widthPx: inside.width });
+    painter.text({ x: inside.x, y: inside.y + inside.height / 2 }, emptyText, { tone: 'soft', widthPx: inside.width });
 };
 
 /** A titled box that fills with cards, such as an album of results. */

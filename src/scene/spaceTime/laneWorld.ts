@@ -22,7 +22,7 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
    */
   standing(process: ProcessView<W>): LaneStatus | undefined;
   /** The legend: each message symbol, with its label in `says`. */
-  readonly legend: readonly { readonly face: MessageAppearance; readonly says: string }[];
+  readonly legend: readonly { readonly appearance: MessageAppearance; readonly says: string }[];
   /** A glossary of terms used on the bands and above the diagram. */
   readonly words?: readonly { readonly word: string; readonly means: string }[];
 };

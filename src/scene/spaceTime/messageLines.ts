@@ -27,7 +27,7 @@ export type Stroke = {
 };
 
 /** A message's symbol, positioned on its line. */
-export type MessageSymbol = Point & { readonly face: MessageAppearance };
+export type MessageSymbol = Point & { readonly appearance: MessageAppearance };
 
 /** A heat map for traffic too dense to draw as lines: messages crossing each gap between lanes, per time step. */
 export type Density = {
@@ -203,7 +203,7 @@ export function layoutMessageLines(
     window,
     { ...options, minRank },
     (segment, row, along1, across1, along2, across2, outcome) => {
-      const appearance = segment.faces[row];
+      const appearance = segment.messageAppearances[row];
       const rank = segment.ranks[row]!;
       const isLost = outcome === LOST_AT_RECIPIENT || outcome === LOST_IN_TRANSIT;
       const colour = isLost ? FAILED_COLOUR : getMessageColour(appearance);
@@ -217,7 +217,7 @@ export function layoutMessageLines(
       }
       stroke.lines.push(along1, across1, along2, across2);
       if (isLost) losses.push(along2, across2);
-      else if (hasSymbols && appearance !== undefined && !appearance.isCourtesy && outcome !== IN_FLIGHT) {
+      else if (hasSymbols && appearance !== undefined && !appearance.isMinor && outcome !== IN_FLIGHT) {
         const symbol = placeSymbol(lanes, appearance, [along1, across1, along2, across2], taken);
         if (symbol !== undefined) signs.push(symbol);
       }
@@ -263,7 +263,7 @@ function placeSymbol(
     const box = centredBox(at, width * lanes.unit, height * lanes.unit);
     if (taken.some((other) => overlap(other, box))) continue;
     taken.push(box);
-    return { ...at, face: appearance };
+    return { ...at, appearance };
   }
   return undefined;
 }

@@ -39,7 +39,7 @@ export function hitTestDiagram(
       toDiagramPoint(lanes, along2, across2),
     );
     // Minor messages are drawn underneath, so they lose ties.
-    const other = lineDistance + (segment.faces[row]?.isCourtesy ? 1 : 0);
+    const other = lineDistance + (segment.messageAppearances[row]?.isMinor ? 1 : 0);
     if (other > nearest) return;
     nearest = other;
     found = segment.ids[row]!;

@@ -58,7 +58,7 @@ export class TraceSegment {
   readonly sent: Micros[] = [];
   readonly from: Address[] = [];
   readonly to: Address[] = [];
-  readonly faces: (MessageAppearance | undefined)[] = [];
+  readonly messageAppearances: (MessageAppearance | undefined)[] = [];
   readonly ended: Micros[] = [];
   readonly outcomes: number[] = [];
   readonly ranks: number[] = [];
@@ -136,10 +136,10 @@ export class TraceSegment {
     this.sent.push(atMicros);
     this.from.push(from);
     this.to.push(to);
-    this.faces.push(appearance ?? (original && this.faces[original[0]!]));
+    this.messageAppearances.push(appearance ?? (original && this.messageAppearances[original[0]!]));
     this.ended.push(Number.POSITIVE_INFINITY);
     this.outcomes.push(IN_FLIGHT);
-    const rank = getMessageRank(this.faces[row]);
+    const rank = getMessageRank(this.messageAppearances[row]);
     this.ranks.push(rank);
     this.counts[rank]!++;
     this.participants.add(from).add(to);
@@ -209,10 +209,10 @@ export function getLastPartition(segments: readonly TraceSegment[], { fromMicros
 
 /** Vote requests, votes and rejections are decisive. */
 function getMessageRank(appearance: MessageAppearance | undefined): number {
-  if (appearance === undefined || (appearance.isCourtesy && appearance.isHollow && appearance.form === 'dot'))
+  if (appearance === undefined || (appearance.isMinor && appearance.isHollow && appearance.form === 'dot'))
     return RANK_ACK;
   if (appearance.isRefused || appearance.form === 'diamond' || appearance.form === 'ballot') return RANK_DECISIVE;
-  return appearance.isCourtesy ? RANK_MINOR : RANK_ORDINARY;
+  return appearance.isMinor ? RANK_MINOR : RANK_ORDINARY;
 }
 
 const CRASHED: LaneStatus = { says: ['crashed'], tone: 'failed', isDown: true };

@@ -165,7 +165,7 @@ export class ProcessSlotView implements ProcessView {
   get data(): unknown {
     // Processes that join at the same instant boot in turn, so the later ones exist but have no state yet.
     const isDown = this.slot.status === 'crashed' || this.slot.state === undefined;
-    return isDown ? undefined : this.slot.process.dataOf(this.slot.state);
+    return isDown ? undefined : this.slot.process.getData(this.slot.state);
   }
   get lastTransitions(): ProcessView['lastTransitions'] {
     return this.slot.state === undefined ? undefined : this.slot.process.lastTransitions?.(this.slot.state);

@@ -87,7 +87,7 @@ export interface Process<S = unknown, D = unknown> {
   /** The transitions that the latest event took. They are not in the trace, so no hash depends on them. */
   lastTransitions?(state: S): readonly StateTransition[] | undefined;
   /** The data that invariants and metrics read. */
-  dataOf(state: S): unknown;
+  getData(state: S): unknown;
   /** The state as shown by the page, the CLI and the inspector. */
   inspect(state: S): Json;
   /** Whether the process receives `diskSynced` events. The trace records the sync either way. */

@@ -38,7 +38,7 @@ export function machineProcess<D>({
     handle: (state, event, env) => flatStep(flat, state, toMachineEvent(event, env)),
     stateName: (state) => state.node.name,
     lastTransitions: (state) => state.lastTransitions,
-    dataOf: (state) => state.context,
+    getData: (state) => state.context,
     inspect: ({ context, node }) => {
       if (inspect !== undefined) return inspect(context, node.name);
       const { outbox: _, ...data } = context;

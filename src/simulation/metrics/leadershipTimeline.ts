@@ -17,13 +17,13 @@ export type TimelineMarker = { readonly atMicros: Micros; readonly kind: MomentK
 
 /** The leadership periods and key moments of a run, for the timeline. */
 export type LeadershipTimeline = {
-  readonly spells: ChunkedVector<LeadershipPeriod>;
+  readonly periods: ChunkedVector<LeadershipPeriod>;
   readonly moments: ChunkedVector<TimelineMarker>;
   readonly commitIndex: number;
 };
 
 export const EMPTY_LEADERSHIP_TIMELINE: LeadershipTimeline = {
-  spells: emptyVector(),
+  periods: emptyVector(),
   moments: emptyVector(),
   commitIndex: 0,
 };

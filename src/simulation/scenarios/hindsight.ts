@@ -51,13 +51,13 @@ export type Hindsight<W extends WorldTypes = WorldTypes> = {
   /** Process kinds of which one instance can be shut down while the others continue. */
   readonly replaceable: readonly ProcessKind<W>[];
   /** Whether a process still does useful work despite a broken link, and so should not be shut down. */
-  isOfUse?(address: Address, view: WorldView<W>): boolean;
+  isStillUseful?(address: Address, view: WorldView<W>): boolean;
   /** World-specific commands that end a fault. */
   readonly repairs?: readonly { readonly words: string; readonly command: CommandOf<W> }[];
   /** The ids of the metrics that measure the cost of a change. */
   readonly prices: readonly string[];
   /** By invariant id, the metric that counts its violations. Other invariants are simply violated or not. */
-  readonly breakCounts: { readonly [invariantId: string]: string };
+  readonly violationMetricIds: { readonly [invariantId: string]: string };
   /** The process kinds to examine for weak points. */
   readonly exposed: readonly ProcessKind<W>[];
   /** How long the other processes wait for a silent one before they act. */

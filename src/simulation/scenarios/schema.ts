@@ -88,7 +88,7 @@ function checkAgainstWorld(shaped: ParsedScenario, catalogue: Catalogue): Checke
   if (!parameters.ok) return parameters;
   const start = checkStart(world, shaped.start, parameters.value);
   if (!start.ok) return start;
-  if (shaped.untilMs > HOUR_MS && (shaped.start === undefined || world.startsFromRecords !== true))
+  if (shaped.untilMs > HOUR_MS && (shaped.start === undefined || world.startsFromImportedLog !== true))
     return refuse('untilMs', `untilMs is ${shaped.untilMs}: expected at most ${HOUR_MS}, which is an hour`);
   const processCount = checkProcessCount(world, parameters.value, 'parameters', 'the parameters make');
   if (!processCount.ok) return processCount;
@@ -198,7 +198,7 @@ function checkTeaching(world: World, shaped: ParsedScenario, catalogue: Catalogu
 }
 
 function checkInvariantId(world: World, invariantId: string, where: string): Checked<true> {
-  const ids = world.watchers.map((checker) => checker.id);
+  const ids = world.checkers.map((checker) => checker.id);
   if (ids.includes(invariantId)) return accept(true);
   const suggestion = didYouMean(invariantId, ids) || `: expected ${formatAlternatives(ids)}`;
   return refuse(where, `${where}: there is no promise ${describeValue(invariantId)}${suggestion}`);

@@ -123,7 +123,7 @@ export type StageAction<W extends WorldTypes = WorldTypes> = {
       /** Undefined if there is currently no target. */
       command(view: WorldView<W>): CommandOf<W> | undefined;
       /** The current label of a button that toggles: "Photo store back". */
-      labelNow?(view: WorldView<W>): string;
+      getCurrentLabel?(view: WorldView<W>): string;
     }
   | { readonly kind: 'parameter'; readonly parameter: ParamName<W> }
   | {
@@ -178,7 +178,7 @@ type WorldModel<W extends WorldTypes> = {
   /** Validates an initial state (`kernel.startDisks`). Returns an error message, or undefined if it is valid. */
   checkStart?(start: Json, parameters: W['params']): string | undefined;
   /** The initial state is an imported log, so the run may last up to a day. */
-  readonly startsFromRecords?: true;
+  readonly startsFromImportedLog?: true;
   /** The metrics: folds that compute the values and charts of a run. Named as in the JSON of the CLI. */
   readonly measures: readonly Metric[];
   /**
@@ -195,11 +195,11 @@ type WorldModel<W extends WorldTypes> = {
 /** A world's definition. Sliders, validation, the catalogue, invariant indicators and charts derive from it. */
 export type World<W extends WorldTypes = WorldTypes> = WorldModel<W> & {
   /** One checker per invariant. */
-  readonly watchers: readonly Checker[];
+  readonly checkers: readonly Checker[];
   /** What the model leaves out, one sentence each. `real` says how a real service differs. */
   readonly notModelled: readonly { readonly what: string; readonly real: string }[];
   /** An event log sentence for an entry, or undefined if it is not worth showing. The log filters by `level`. */
-  tell(entry: TraceEntry<W>): Sentence | undefined;
+  describeEntry(entry: TraceEntry<W>): Sentence | undefined;
 };
 
 export type Sentence = {

@@ -337,7 +337,7 @@ export const lines: readonly Line[] = [
       const worker = entries.at(-1)!.data.worker;
       if (!out.includes(worker)) return undefined;
       const isHealthy = (one: Address): boolean =>
-        story.body(one) === 'up' && areConnected(story.view.rules(), DISPATCHER, one);
+        story.getStatus(one) === 'up' && areConnected(story.view.rules(), DISPATCHER, one);
       const isBusy = isHealthy(worker) && waitingFor(worker, story) > 0;
       const isEverybody = out.length === workersNow(story).length && out.every(isHealthy);
       const checks = story.parameters.unhealthyAfter;
@@ -385,7 +385,7 @@ export const lines: readonly Line[] = [
     gatherMs: 100,
     weight: () => 5,
     claim(entries, story) {
-      const ready = [...new Set(entries.map(({ address }) => address))].filter((one) => story.body(one) === 'up');
+      const ready = [...new Set(entries.map(({ address }) => address))].filter((one) => story.getStatus(one) === 'up');
       const others = workersNow(story).filter((one) => !ready.includes(one) && waitingFor(one, story) > 0);
       const waiting = others.reduce((sum, one) => sum + waitingFor(one, story), 0);
       return ready.length === 0 ? undefined : { ready, others, waiting };

@@ -23,7 +23,7 @@ export const hindsight: Hindsight<Distribution> = {
   replaceable: ['worker'],
   prices: ['refused', 'workerSeconds', 'calls', 'takenOut'],
   // A change that only delays the loss doesn't count as a fix.
-  breakCounts: { noJobLost: 'lost' },
+  violationMetricIds: { noJobLost: 'lost' },
   exposed: ['dispatcher', 'worker'],
   waitMs: ({ healthCheckMs, unhealthyAfter }) => healthCheckMs * unhealthyAfter || DEFAULT_DETECTION_MS,
 };

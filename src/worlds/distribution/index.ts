@@ -57,7 +57,7 @@ export const world: World<Distribution> = {
   measures: [distributionMetric, faultPeriodsMetric],
   panels: [],
   headline: formatDistributionHeadline,
-  watchers: distributionCheckers,
+  checkers: distributionCheckers,
   notModelled,
-  tell: describeDistributionEntry,
+  describeEntry: describeDistributionEntry,
 };

@@ -126,7 +126,7 @@ const waitsLess =
 /** Why this worker: the rule, and what it saw or did not look at. */
 function choice(entry: Dispatched, run: Run): ExplanationSentence {
   const { to, policy, had, looked } = entry.data;
-  const worker = run.nameFirst(to);
+  const worker = run.capitalisedName(to);
   const all = getWorkerLoads(run, before(entry));
   switch (policy) {
     case 'leastBusy': {
@@ -166,7 +166,7 @@ function choice(entry: Dispatched, run: Run): ExplanationSentence {
       const how =
         policy === 'random' ? `the dispatcher picked ${run.name(to)} at random` : `it was ${run.name(to)}’s turn`;
       return because(
-        idle ? `${run.nameFirst(idle.worker)} had nothing to do, but ${how}.` : `${capitalise(how)}.`,
+        idle ? `${run.capitalisedName(idle.worker)} had nothing to do, but ${how}.` : `${capitalise(how)}.`,
         entry,
       );
     }
@@ -181,10 +181,10 @@ function doesFirst(
   run: Run,
 ): ExplanationSentence | undefined {
   const body = run.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === worker);
-  if (!isOver && body?.kind === 'paused') return run.fault(body);
+  if (!isOver && body?.kind === 'paused') return run.explainFault(body);
   if (ids.length === 0) return undefined;
   const started = run.all('workStarted', (one) => ids.includes(itemOf(one)));
-  const what = `${run.nameFirst(worker)} ${isOver ? 'had' : 'has'} to do ${formatJobs(ids)} first`;
+  const what = `${run.capitalisedName(worker)} ${isOver ? 'had' : 'has'} to do ${formatJobs(ids)} first`;
   const slowed = run.last('slowed', ({ address, id }) => address === worker && id < (started.at(-1)?.id ?? Infinity));
   if (slowed !== undefined && slowed.data.factor !== 1) {
     const longer = `${slowed.data.factor} times as long`;
@@ -268,11 +268,12 @@ function jobStolen(entry: Entry<'jobStolen'>, run: Run): Reason<Distribution> {
   const [thief, victim] = [entry.address, entry.data.from];
   const inHand = getWorkerLoads(run, before(entry)).find(({ worker }) => worker === victim)?.working;
   const busy =
-    inHand && `${run.nameFirst(victim)} was busy with job ${itemOf(inHand)}${isVideo(inHand, run) ? ', a video' : ''}`;
+    inHand &&
+    `${run.capitalisedName(victim)} was busy with job ${itemOf(inHand)}${isVideo(inHand, run) ? ', a video' : ''}`;
   return {
     question: `Why did ${run.name(thief)} take job ${itemOf(entry)} from ${run.name(victim)}?`,
     because: [
-      because(`${run.nameFirst(thief)} had nothing to do, and asked the others for jobs.`, entry),
+      because(`${run.capitalisedName(thief)} had nothing to do, and asked the others for jobs.`, entry),
       busy === undefined ? undefined : because(`${busy}, and gave away half of the jobs that waited.`, inHand),
     ],
   };
@@ -293,7 +294,7 @@ function itemCreated(entry: Entry<'itemCreated'>, run: Run): Reason<Distribution
       because: dropped
         ? [
             because(`It got lost on its way to the dispatcher ${timeLink(dropped)}.`, dropped),
-            fault && run.fault(fault),
+            fault && run.explainFault(fault),
           ]
         : [because(`It is on its way to the dispatcher, since {${sent.atMicros}}.`, sent)],
     };
@@ -352,7 +353,7 @@ function whereabouts(itemId: number, entry: AnyEntry, run: Run): ExplanationSent
       const since = waited
         ? `had started on it only ${timeLink(working)}`
         : `had worked on it since {${working.atMicros}}`;
-      return because(`${run.nameFirst(worker)} ${since}.`, working);
+      return because(`${run.capitalisedName(worker)} ${since}.`, working);
     }
     const place = waiting.indexOf(itemId);
     if (place < 0) continue;
@@ -434,7 +435,7 @@ function workFailed(entry: Entry<'workFailed'>, run: Run): Reason<Distribution> 
   return {
     question: `Why did job ${itemOf(entry)} fail?`,
     because: [
-      because(`${run.nameFirst(entry.address)} ${what} every job.`, broke, entry),
+      because(`${run.capitalisedName(entry.address)} ${what} every job.`, broke, entry),
       given && choice(given, run),
       because(
         isRuled(run, CHOOSE_WORKER)
@@ -472,8 +473,8 @@ function resultLost(entry: Entry<'jobLost'>, run: Run): readonly (ExplanationSen
   if (dropped === undefined || cause?.kind === 'crashed') return undefined;
   if (cause?.kind === 'messageDropped' && !isResult(cause)) return undefined;
   const fault = whatStopped(dropped, run);
-  const text = `${run.nameFirst(entry.address)} did job ${itemId}, but its result got lost on the way to the album ${timeLink(dropped)}.`;
-  return [because(text, dropped), fault && run.fault(fault)];
+  const text = `${run.capitalisedName(entry.address)} did job ${itemId}, but its result got lost on the way to the album ${timeLink(dropped)}.`;
+  return [because(text, dropped), fault && run.explainFault(fault)];
 }
 
 function jobLost(entry: Entry<'jobLost'>, run: Run): Reason<Distribution> {
@@ -508,8 +509,8 @@ function jobLost(entry: Entry<'jobLost'>, run: Run): Reason<Distribution> {
     because: [
       dropped
         ? because(`Job ${itemId} was sent to ${run.name(by)}, and never arrived.`, given, dropped)
-        : because(`${run.nameFirst(by)} had job ${itemId}, and nobody else has a copy.`, started ?? given),
-      fault && run.fault(fault),
+        : because(`${run.capitalisedName(by)} had job ${itemId}, and nobody else has a copy.`, started ?? given),
+      fault && run.explainFault(fault),
       dropped && crash && by !== DISPATCHER && run.setting('healthCheckMs') === 0
         ? because('The dispatcher doesn’t notice a crash, and goes on sending jobs there.', given)
         : undefined,
@@ -554,7 +555,7 @@ function besideQueue(
   const beside = `while ${formatJobs(queue.waiting)} ${wait} for ${run.name(queue.worker)}`;
   return {
     question: `Why has ${run.name(idle)} nothing to do?`,
-    because: [because(`${run.nameFirst(idle)} ${has}, ${beside}.`, last, given), rule(run)],
+    because: [because(`${run.capitalisedName(idle)} ${has}, ${beside}.`, last, given), rule(run)],
     remedies: remedies(run, everyoneWaitsLess(run)),
   };
 }
@@ -636,7 +637,7 @@ function breakerOpened(entry: Entry<'breakerOpened'>, run: Run): Reason<Distribu
     question: `Why does ${run.name(worker)} get no jobs?`,
     because: [
       because(
-        `${run.nameFirst(worker)} ${what}, and its circuit breaker opened ${timeLink(entry)}.`,
+        `${run.capitalisedName(worker)} ${what}, and its circuit breaker opened ${timeLink(entry)}.`,
         entry,
         ...failures,
       ),
@@ -670,7 +671,7 @@ function workerTakenOut(entry: Entry<'workerTakenOut'>, run: Run): Reason<Distri
         entry,
       ),
       isDown
-        ? run.fault(body)
+        ? run.explainFault(body)
         : inHand && because(`It was busy with job ${itemOf(inHand)}, and answers only when it has finished.`, inHand),
     ],
     remedies: isDown || unhealthyAfter >= 3 ? [] : [patient],
@@ -697,7 +698,7 @@ function unreached({ worker, working, waiting }: WorkerLoad, run: Run): Reason<D
 /** There are fewer workers now, and this one goes. */
 function ofLeaving(address: Address, run: Run): Reason<Distribution> {
   const fewer = run.last('parameterChanged', ({ data }) => data.name === 'workers');
-  const text = `${run.nameFirst(address)} finishes what it has, and then it leaves.`;
+  const text = `${run.capitalisedName(address)} finishes what it has, and then it leaves.`;
   return {
     question: `What does ${run.name(address)} do?`,
     because: [

@@ -113,9 +113,9 @@ export const stage: SceneDescription<Distribution> = {
       case 'result':
         return { form: 'card', job: { id: message.itemId } };
       case 'checkHealth':
-        return { form: 'dot', isCourtesy: true };
+        return { form: 'dot', isMinor: true };
       case 'well':
-        return { form: 'dot', isCourtesy: true, isHollow: true };
+        return { form: 'dot', isMinor: true, isHollow: true };
       default:
         return undefined;
     }
@@ -173,7 +173,7 @@ const createJobAppearanceGetter = (view: View) => {
     return {
       id,
       ...(isVideo && parameters.showSizes !== false && { width: Math.min(MAX_CARD_WIDTH, Math.max(1, size)) }),
-      ...(waiting && (awaited === undefined || awaited.attempt !== attempt) && { isForNobody: true }),
+      ...(waiting && (awaited === undefined || awaited.attempt !== attempt) && { isResultUnwanted: true }),
     };
   };
 };

@@ -35,7 +35,7 @@ const wasLeader = (address: Address, story: Story<LeaderElection>): boolean => {
 };
 
 const isAssigning = (story: LiveStory<LeaderElection>): boolean =>
-  believers(story).some((one) => story.body(one) === 'up');
+  believers(story).some((one) => story.getStatus(one) === 'up');
 
 const doneTwice = (story: Story<LeaderElection>): number =>
   new Set(story.all('effectApplied', ({ data }) => data.times > 1).map(getJobId)).size;
@@ -99,7 +99,7 @@ export const lines: readonly Line[] = [
         isFirst: newest(story, entry.id) === undefined,
         isAgain: story.last('leadershipBegan', ({ address, id }) => address === who && id < entry.id) !== undefined,
         ...(story.scenario.headline === 'stale' && { token: getToken(entry) }),
-        ...(suspected !== undefined && story.body(suspected) === 'up' && { suspected }),
+        ...(suspected !== undefined && story.getStatus(suspected) === 'up' && { suspected }),
       };
     },
     say({ who, others, isFirst, isAgain, token, suspected }, name) {
@@ -135,7 +135,7 @@ export const lines: readonly Line[] = [
       const { address: by, data } = entry!;
       const who = data.who;
       if (newest(story)?.address !== who) return undefined;
-      if (story.parameters.strategy !== 'lease') return { by, who, isUp: story.body(who) === 'up' };
+      if (story.parameters.strategy !== 'lease') return { by, who, isUp: story.getStatus(who) === 'up' };
       if (told > 1) return undefined;
       const renewed = story.last(
         ['leaseRenewed', 'leaseGranted'],
@@ -153,10 +153,10 @@ export const lines: readonly Line[] = [
   line({
     id: 'resumed',
     hears: ['resumed'],
-    weight: (entry, story) => (thinksItLeads(entry.address, story) || !story.isOneOfMany(entry) ? 5 : 0),
+    weight: (entry, story) => (thinksItLeads(entry.address, story) || !story.isExcessRandomFault(entry) ? 5 : 0),
     claim([entry], story) {
       const who = entry!.address;
-      if (story.body(who) !== 'up') return undefined;
+      if (story.getStatus(who) !== 'up') return undefined;
       const led = story.last(
         ['leadershipBegan', 'leadershipEnded'],
         ({ address, id }) => address === who && id < entry!.id,

@@ -25,7 +25,7 @@ export const hindsight: Hindsight<LeaderElection> = {
   usefulWork: { kind: 'effectApplied', data: { times: 1 } },
   replaceable: ['coordinator', 'worker'],
   prices: ['leaderlessMs'],
-  breakCounts: {
+  violationMetricIds: {
     noJobLost: 'jobsLost',
     eachJobTakesEffectOnce: 'jobsDoneTwice',
     noStaleWriteAccepted: 'staleWritesAccepted',

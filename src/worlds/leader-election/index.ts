@@ -36,7 +36,7 @@ export const world: World<LeaderElection> = {
   measures: [leaderElectionMetric, leadershipLanes, electionTimelineMarkers, faultPeriodsMetric],
   panels: ['leadership'],
   headline: formatLeaderElectionHeadline,
-  watchers: leaderElectionCheckers,
+  checkers: leaderElectionCheckers,
   notModelled,
-  tell: describeLeaderElectionEntry,
+  describeEntry: describeLeaderElectionEntry,
 };

@@ -17,8 +17,8 @@ export const lanes: LaneDescription<LeaderElection> = {
     return { says: [`leads with token ${token}`, `token ${token}`], hue: getTermHue(token) };
   },
   legend: [
-    { face: { form: 'card', job: { id: 1 }, label: '33', hue: getTermHue(33) }, says: 'a write, with its token' },
+    { appearance: { form: 'card', job: { id: 1 }, label: '33', hue: getTermHue(33) }, says: 'a write, with its token' },
     JOB_LEGEND_ENTRY,
-    { face: { form: 'dot', isCourtesy: true }, says: 'renewal, answer' },
+    { appearance: { form: 'dot', isMinor: true }, says: 'renewal, answer' },
   ],
 };

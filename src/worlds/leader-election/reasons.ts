@@ -38,10 +38,10 @@ function rivalOf(write: Write, run: Run): Entry<'leadershipBegan'> | undefined {
 /** Why the old leader still wrote: it did not know better, or had sent it before it stepped down. */
 function whyItStillWrote(write: Write, rival: Entry<'leadershipBegan'>, run: Run): ExplanationSentence | undefined {
   const from = write.data.from;
-  const sent = run.chain(write).find(({ kind, data }) => kind === 'messageSent' && data.to === write.address);
+  const sent = run.getCausalChain(write).find(({ kind, data }) => kind === 'messageSent' && data.to === write.address);
   if (sent !== undefined && sent.id < rival.id && findLeadershipStart(from, run, write.id) === undefined)
     return because(
-      `${run.nameFirst(from)} had sent it ${timeLink(sent)}, and it arrived only ${timeLink(write)}.`,
+      `${run.capitalisedName(from)} had sent it ${timeLink(sent)}, and it arrived only ${timeLink(write)}.`,
       sent,
       write,
     );
@@ -152,7 +152,7 @@ function assignedByTwo(jobId: number, writes: readonly Write[], writers: readonl
   return [
     both,
     unaware(old, rival, run),
-    because(`${run.nameFirst(old)} didn’t know that ${run.name(rival.address)} led.`, rival),
+    because(`${run.capitalisedName(old)} didn’t know that ${run.name(rival.address)} led.`, rival),
   ];
 }
 
@@ -163,19 +163,21 @@ function sentAgain(jobId: number, writes: readonly Write[], entry: Entry<'effect
     const leader = first.data.from;
     return [
       because(
-        `${run.nameFirst(leader)} assigned job ${jobId} twice, because it had no answer to its first write.`,
+        `${run.capitalisedName(leader)} assigned job ${jobId} twice, because it had no answer to its first write.`,
         ...writes,
       ),
-      run.missing(first.address, leader, first.atMicros, second.atMicros),
+      run.explainMissingMessage(first.address, leader, first.atMicros, second.atMicros),
     ];
   }
   const starts = run.all('workStarted', (one) => about(jobId)(one) && one.id < entry.id);
   const [one, again] = starts;
   if (one === undefined || again === undefined)
-    return [because(`${run.nameFirst(entry.data.by)} stored its result again, because no confirmation came.`, entry)];
+    return [
+      because(`${run.capitalisedName(entry.data.by)} stored its result again, because no confirmation came.`, entry),
+    ];
   const crash = run.last('crashed', ({ address, id }) => address === one.address && id > one.id && id < again.id);
   return [
-    crash && run.fault(crash),
+    crash && run.explainFault(crash),
     because(
       `Storage had no report that job ${jobId} was done, and sent it to ${run.name(again.address)} again.`,
       again,
@@ -229,7 +231,7 @@ function whatBecameOf(entry: JobEntry, run: Run): Reason<LeaderElection> {
         : [
             added && whileNobodyLed(added, write, gaps),
             because(
-              `${run.nameFirst(write.data.from)} assigned it to ${run.name(write.data.worker)} ${timeLink(write)}.`,
+              `${run.capitalisedName(write.data.from)} assigned it to ${run.name(write.data.worker)} ${timeLink(write)}.`,
               write,
             ),
             withTheWorker(write, done, run),
@@ -257,9 +259,12 @@ function withTheWorker(
   run: Run,
 ): ExplanationSentence {
   if (done !== undefined)
-    return because(`${run.nameFirst(done.data.by)} finished it, and its result was stored ${timeLink(done)}.`, done);
+    return because(
+      `${run.capitalisedName(done.data.by)} finished it, and its result was stored ${timeLink(done)}.`,
+      done,
+    );
   const worker = write.data.worker;
-  const name = run.nameFirst(worker);
+  const name = run.capitalisedName(worker);
   const last = run.last(['workStarted', 'workSucceeded'], ({ address }) => address === worker);
   if (last !== undefined && getJobId(last) === getJobId(write))
     return because(
@@ -267,7 +272,7 @@ function withTheWorker(
       last,
     );
   const body = run.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === worker);
-  if (body?.kind === 'crashed' || body?.kind === 'paused') return run.fault(body);
+  if (body?.kind === 'crashed' || body?.kind === 'paused') return run.explainFault(body);
   return last?.kind === 'workStarted'
     ? because(`${name} is still busy with job ${getJobId(last)}.`, last)
     : because(`It is on its way to ${run.name(worker)}.`);

@@ -99,7 +99,7 @@ export const stage: SceneDescription<LeaderElection> = {
       case 'written':
         // An accepted write shows up in the ledger. A refused one travels back as a card.
         return message.accepted
-          ? { form: 'dot', hue, isHollow: true, isCourtesy: true }
+          ? { form: 'dot', hue, isHollow: true, isMinor: true }
           : { form: 'card', job: { id: message.jobId }, label: String(message.token), hue, isRefused: true };
       case 'stored':
         return getStoredReplyFace(message, view);
@@ -108,7 +108,7 @@ export const stage: SceneDescription<LeaderElection> = {
       case 'store':
         return { form: 'card', job: { id: message.itemId } };
       default:
-        return { form: 'dot', hue, isCourtesy: true };
+        return { form: 'dot', hue, isMinor: true };
     }
   },
 
@@ -135,7 +135,7 @@ const getShortName = (address: Address): string => `C${parseAddress(address).num
 function getBoardProps(view: View): ShelfProps {
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
   const jobs = waiting.slice(0, MAX_SHOWN_JOBS).map((id) => ({ id }));
-  return { title: 'to assign', jobs, count: waiting.length, emptyWords: 'none' };
+  return { title: 'to assign', jobs, count: waiting.length, emptyText: 'none' };
 }
 
 function getAlbumProps(view: View): ShelfProps {

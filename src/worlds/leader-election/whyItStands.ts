@@ -72,7 +72,7 @@ function ofLeader(reign: Entry<'leadershipBegan'>, run: Run, atMicros: Micros): 
   if (rival !== undefined)
     return { ...whyTwoLead(address, rival, run), question: `Why does ${run.name(address)} still lead?`, remedies: [] };
   const began = because(
-    `${run.nameFirst(address)} has led since {${reign.atMicros}}, with token ${reign.data.token}, and assigns the jobs.`,
+    `${run.capitalisedName(address)} has led since {${reign.atMicros}}, with token ${reign.data.token}, and assigns the jobs.`,
     reign,
   );
   const question = `What does ${run.name(address)} do?`;
@@ -120,13 +120,16 @@ function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Exp
       ? `If no heartbeat comes for ${formatSpan(failureTimeoutMs)}`
       : 'If the silence lasts too long';
   if (beat === undefined)
-    return [because(`${run.nameFirst(address)} has not heard from a leader yet.`), because(`${patient}, ${then}.`)];
+    return [
+      because(`${run.capitalisedName(address)} has not heard from a leader yet.`),
+      because(`${patient}, ${then}.`),
+    ];
   const from = beat.data.from;
   const missing = between(address, from, beat.atMicros, atMicros, run);
   return [
     {
       ...because(
-        `${run.nameFirst(address)} last heard from the leader, ${run.name(from)}, ${formatSpan((atMicros - beat.atMicros) / 1_000)} ago.`,
+        `${run.capitalisedName(address)} last heard from the leader, ${run.name(from)}, ${formatSpan((atMicros - beat.atMicros) / 1_000)} ago.`,
         beat,
       ),
       silence: { address, sinceMicros: beat.atMicros, untilMicros: atMicros },
@@ -161,14 +164,16 @@ function besideTheHolder(address: Address, run: Run, atMicros: Micros): readonly
     last.kind === 'leaseExpired' ||
     holder === address
   )
-    return [because(`The ${what} is free. ${run.nameFirst(address)} asks for it, and leads if it is the first.`, last)];
-  const body = run.story.body(holder);
+    return [
+      because(`The ${what} is free. ${run.capitalisedName(address)} asks for it, and leads if it is the first.`, last),
+    ];
+  const body = run.story.getStatus(holder);
   return [
     because(
-      `${run.nameFirst(holder)} holds the ${what}, and last renewed it ${formatSpan((atMicros - last.atMicros) / 1_000)} ago.`,
+      `${run.capitalisedName(holder)} holds the ${what}, and last renewed it ${formatSpan((atMicros - last.atMicros) / 1_000)} ago.`,
       last,
     ),
-    body === 'up' ? undefined : run.fault(run.last(['crashed', 'paused'], (one) => one.address === holder)!),
+    body === 'up' ? undefined : run.explainFault(run.last(['crashed', 'paused'], (one) => one.address === holder)!),
     because(
       isJudgedByService(run.story.parameters)
         ? `If no renewal comes for ${formatSpan(durationMs)}, the lock service ends its session.`
@@ -185,12 +190,13 @@ function positionIn({ data: { message } }: Entry<'messageDelivered'>) {
 function inQueue(address: Address, run: Run): readonly (ExplanationSentence | undefined)[] {
   const standing = run.last('messageDelivered', (one) => one.address === address && positionIn(one) !== undefined);
   const position = standing && positionIn(standing);
-  if (position === undefined) return [because(`${run.nameFirst(address)} has asked the lock service for a number.`)];
+  if (position === undefined)
+    return [because(`${run.capitalisedName(address)} has asked the lock service for a number.`)];
   const { node, leader } = position;
   const { watchesPredecessorOnly } = run.story.parameters;
   return [
     because(
-      `${run.nameFirst(address)} has number ${node}. The lowest number leads: that of ${run.name(leader)}.`,
+      `${run.capitalisedName(address)} has number ${node}. The lowest number leads: that of ${run.name(leader)}.`,
       standing,
     ),
     because(
@@ -227,7 +233,7 @@ function ofLockService(run: Run): Reason<LeaderElection> {
     if (stuck !== undefined) return { question, ...stuck };
     return { question, because: [because('Nobody leads now. The first coordinator that asks will.', last)] };
   }
-  const holder = run.nameFirst(last.data.holder);
+  const holder = run.capitalisedName(last.data.holder);
   const { strategy } = run.story.parameters;
   const holds =
     strategy === 'session' ? 'has the lowest number' : `holds the ${strategy === 'lease' ? 'lease' : 'lock'}`;
@@ -290,7 +296,7 @@ function ofJobBoard(run: Run, atMicros: Micros): Reason<LeaderElection> {
     question,
     because: [
       because(
-        `${run.nameFirst(who)} leads. It looks at its list ${looks}${byItsClock(who, run)}, and assigns what is there.`,
+        `${run.capitalisedName(who)} leads. It looks at its list ${looks}${byItsClock(who, run)}, and assigns what is there.`,
         leader,
       ),
     ],
@@ -313,7 +319,7 @@ function ofWorker(address: Address, run: Run, atMicros: Micros): Reason<LeaderEl
     return {
       question: `Why is ${run.name(address)} busy?`,
       because: [
-        write && because(`${run.nameFirst(write.data.from)} assigned job ${last.data.jobId} to it.`, write),
+        write && because(`${run.capitalisedName(write.data.from)} assigned job ${last.data.jobId} to it.`, write),
         because(`It has worked on it since {${last.atMicros}}.`, last),
       ],
     };
@@ -323,5 +329,8 @@ function ofWorker(address: Address, run: Run, atMicros: Micros): Reason<LeaderEl
   if (stuck !== undefined) return { question, because: [stuck, because(`So ${run.name(address)} gets no jobs.`)] };
   const gap = findGapAt(run, atMicros);
   if (gap !== undefined) return { question, because: nobodyAssigns(gap, run) };
-  return { question, because: [because(`${run.nameFirst(address)} waits until the leader assigns it a job.`, last)] };
+  return {
+    question,
+    because: [because(`${run.capitalisedName(address)} waits until the leader assigns it a job.`, last)],
+  };
 }

@@ -58,7 +58,7 @@ export function whyNobodyLed(gap: LeaderlessGap, run: Run): Reason<LeaderElectio
   );
   const end = [
     ...howItEnded(began, run),
-    ...(began.kind === 'paused' && crash !== undefined ? [run.fault(crash)] : []),
+    ...(began.kind === 'paused' && crash !== undefined ? [run.explainFault(crash)] : []),
   ];
   return { question, because: [...end, whyNoOtherLed(began, gap.ended, run)], remedies: sooner(gap, end, run) };
 }
@@ -68,20 +68,21 @@ function beforeTheFirst(run: Run): readonly (ExplanationSentence | undefined)[] 
   const service = run.last(['crashed', 'paused', 'restarted', 'resumed'], ({ address }) => address === LOCK_SERVICE);
   return [
     because('The run has just begun, and no coordinator has led yet.'),
-    service?.kind === 'crashed' || service?.kind === 'paused' ? run.fault(service) : undefined,
-    asked && because(`${run.nameFirst(asked.address)} was the first that tried to lead, ${timeLink(asked)}.`, asked),
+    service?.kind === 'crashed' || service?.kind === 'paused' ? run.explainFault(service) : undefined,
+    asked &&
+      because(`${run.capitalisedName(asked.address)} was the first that tried to lead, ${timeLink(asked)}.`, asked),
   ];
 }
 
 /** Why the last leader leads no more, the fault behind it first. */
 export function howItEnded(began: Entry, run: Run): readonly ExplanationSentence[] {
-  if (began.kind !== 'leadershipEnded') return [run.fault(began)];
-  const name = run.nameFirst(began.address);
+  if (began.kind !== 'leadershipEnded') return [run.explainFault(began)];
+  const name = run.capitalisedName(began.address);
   const what = holding(run);
   switch (began.data.because) {
     case 'released': {
       const released = releaseOf(began, run);
-      const stopped = `${run.isOwn(began) ? `You shut down ${run.name(began.address)}` : `${name} shut down`} ${timeLink(began)}`;
+      const stopped = `${run.isCausedByUser(began) ? `You shut down ${run.name(began.address)}` : `${name} shut down`} ${timeLink(began)}`;
       return [
         because(
           released === undefined ? `${stopped}.` : `${stopped}, and ${RELEASES[strategyOf(run)]} first.`,
@@ -162,10 +163,10 @@ function othersDown(began: Entry, run: Run): ExplanationSentence | undefined {
 /** The last renewal of a leader that has stepped down. The one by which it leads again does not count, nor any on its way. */
 function keptFor(began: Entry, ended: Entry | undefined, run: Run): Entry | undefined {
   if (whyEnded(began) !== 'deadline' && whyEnded(began) !== 'rule') return undefined;
-  const itsReturn = ended === undefined ? [] : run.chain(ended);
+  const itsReturn = ended === undefined ? [] : run.getCausalChain(ended);
   return run.last('leaseRenewed', (one) => {
     if (one.data.holder !== began.address || one.id < began.id || one.id > (ended?.id ?? one.id)) return false;
-    const sent = run.chain(one).find(({ kind }) => kind === 'messageSent');
+    const sent = run.getCausalChain(one).find(({ kind }) => kind === 'messageSent');
     return sent !== undefined && sent.id > began.id && !itsReturn.includes(sent);
   });
 }
@@ -176,7 +177,7 @@ function whenTheyMissedIt(began: Entry, ended: Entry | undefined, run: Run): Exp
   if (suspicion === undefined)
     return ended === undefined
       ? because('The others can’t see that: they wait for its next heartbeat.')
-      : because(`${run.nameFirst(ended.address)} took the lead ${timeLink(ended)}.`, ended);
+      : because(`${run.capitalisedName(ended.address)} took the lead ${timeLink(ended)}.`, ended);
   const silence = silenceBefore(suspicion, run);
   const did = run.story.parameters.strategy === 'bully' ? 'held an election' : 'took over';
   const who = run.name(suspicion.address);
@@ -206,13 +207,13 @@ function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Ru
   const what = holding(run);
   const next = ended === undefined ? 'one of them' : run.name(ended.address);
   const service = run.last(['crashed', 'paused'], (one) => one.address === LOCK_SERVICE && isDuring(one));
-  if (service !== undefined) return run.fault(service);
+  if (service !== undefined) return run.explainFault(service);
   const inVain = chosenInVain(began, ended, run);
   if (inVain !== undefined) return inVain;
   const released = releaseOf(began, run);
   if (released !== undefined) {
     if (ended === undefined) return because('The others have not noticed that yet.', released);
-    const text = `${run.nameFirst(ended.address)} only had to notice that ${FREE[strategyOf(run)]}.`;
+    const text = `${run.capitalisedName(ended.address)} only had to notice that ${FREE[strategyOf(run)]}.`;
     const fault = between(ended.address, LOCK_SERVICE, began.atMicros, ended.atMicros, run);
     return fault ?? because(text, released, ended);
   }

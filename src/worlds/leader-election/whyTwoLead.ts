@@ -25,14 +25,17 @@ export function between(
   untilMicros: Micros,
   run: Run,
 ): ExplanationSentence | undefined {
-  const both = [run.missing(other, one, sinceMicros, untilMicros), run.missing(one, other, sinceMicros, untilMicros)];
+  const both = [
+    run.explainMissingMessage(other, one, sinceMicros, untilMicros),
+    run.explainMissingMessage(one, other, sinceMicros, untilMicros),
+  ];
   for (const how of ['down', 'paused', 'apart', 'lost'])
     for (const missing of both) if (missing.how === how) return missing;
   const paused = run.last(
     'paused',
     ({ address, atMicros }) => [one, other].includes(address) && atMicros >= sinceMicros && atMicros <= untilMicros,
   );
-  return paused && run.fault(paused);
+  return paused && run.explainFault(paused);
 }
 
 /** The clock of a process, with the entry that set its speed. */
@@ -62,7 +65,7 @@ export const quietMs = ({ sinceMicros, untilMicros }: Silence): number => (until
 /** Why the old leader did not know that another one had taken over. */
 export function unaware(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   const body = run.last(['paused', 'resumed'], ({ address, id }) => address === old && id < rival.id);
-  if (body?.kind === 'paused') return run.fault(body);
+  if (body?.kind === 'paused') return run.explainFault(body);
   return isElectedByService(run) ? unrenewed(old, rival, run) : unheard(old, rival, run);
 }
 
@@ -93,13 +96,13 @@ function heardNothing(old: Address, rival: Takeover, suspicion: Entry, run: Run)
   const { address } = suspicion;
   const told = run.get(suspicion.causeId);
   if (told?.kind === 'commanded') {
-    const who = run.isOwn(told) ? `You told ${run.name(address)}` : `${run.nameFirst(address)} was told`;
+    const who = run.isCausedByUser(told) ? `You told ${run.name(address)}` : `${run.capitalisedName(address)} was told`;
     return because(`${who} to lead ${timeLink(told)}, although ${run.name(old)} was up.`, told, rival);
   }
   const silence = silenceBefore(suspicion, run);
   const quiet = `heard nothing from it for ${formatSpan(quietMs(silence))}`;
   const then = address === rival.address ? ', and took over' : '';
-  const text = `${run.nameFirst(old)} was up, but ${run.name(address)} ${quiet}${then}.`;
+  const text = `${run.capitalisedName(old)} was up, but ${run.name(address)} ${quiet}${then}.`;
   return { ...because(text, suspicion, rival), silence };
 }
 
@@ -111,7 +114,7 @@ function unrenewed(old: Address, rival: Takeover, run: Run): ExplanationSentence
   const [began] = fault?.on ?? [];
   const failed =
     began === undefined
-      ? `${run.nameFirst(old)} renewed its lease too late`
+      ? `${run.capitalisedName(old)} renewed its lease too late`
       : `From {${began.atMicros}} on, ${run.name(old)} couldn’t renew its lease`;
   if (run.story.scenario.rule?.name === MAY_STILL_ACT.name)
     return because(`${failed}. But its rule said that it might still act.`, began);
@@ -189,7 +192,7 @@ export function tookOver(rival: Takeover, run: Run, withToken = false): Explanat
 /** Bully algorithm: the highest number takes over as soon as it is back. */
 function outranks(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   if (run.story.parameters.strategy !== 'bully' || getNumber(rival.address) < getNumber(old)) return undefined;
-  const name = run.nameFirst(rival.address);
+  const name = run.capitalisedName(rival.address);
   return because(`${name} has a higher number than ${run.name(old)}, so it took over ${timeLink(rival)}.`, rival);
 }
 
@@ -209,7 +212,7 @@ export function whyTwoLead(old: Address, rival: Takeover, run: Run): Reason<Lead
       suspicion && heardNothing(old, rival, suspicion, run),
       why,
       suspicion === undefined ? (outranks(old, rival, run) ?? tookOver(rival, run)) : undefined,
-      because(`${run.nameFirst(old)} didn’t know that, and went on leading.`),
+      because(`${run.capitalisedName(old)} didn’t know that, and went on leading.`),
     ],
     remedies: changesAgainstTwo(old, rival, run).map((change) => onlyOne(rival, change)),
   };

@@ -155,7 +155,7 @@ export const lines: readonly Line[] = [
       const reached = othersReachedBy(address, story);
       const before = term - 1;
       const claim = (why: Asking) => ({ who: all, term, why, reached, leader: last?.address ?? '' });
-      if (story.body(address) !== 'up') return undefined;
+      if (story.getStatus(address) !== 'up') return undefined;
       if (data.isTransfer) return claim('asTold');
       const members = story.last('configurationChanged')?.data.voters;
       if (members?.includes(address) === false) return claim('removed');
@@ -319,7 +319,7 @@ export const lines: readonly Line[] = [
     weight: ({ address, data }, story) => (data.what === 'command' && !canDecide(address, story.view) ? 4 : 0),
     claim([entry], story) {
       const { address, data } = entry!;
-      if (story.body(address) !== 'up' || canDecide(address, story.view)) return undefined;
+      if (story.getStatus(address) !== 'up' || canDecide(address, story.view)) return undefined;
       const command = commandOf(entry!, story);
       const what = command === undefined ? `entry ${data.index}` : summarizeOperation(command);
       return { who: address, index: data.index, what, near: othersReachedBy(address, story) };

@@ -30,9 +30,9 @@ export const hindsight: Hindsight<ReplicatedQueue> = {
   ],
   usefulWork: { kind: 'operationReturned', data: { status: 'ok' } },
   replaceable: ['server', 'worker'],
-  isOfUse: (address, view) => listLeaders(view).includes(address) && isFollowed(view, address),
+  isStillUseful: (address, view) => listLeaders(view).includes(address) && isFollowed(view, address),
   prices: ['operationLatencyMeanMs', 'leaderlessMs'],
-  breakCounts: { eachJobTakesEffectOnce: 'jobsDoneTwice' },
+  violationMetricIds: { eachJobTakesEffectOnce: 'jobsDoneTwice' },
   exposed: ['server', 'worker'],
   waitMs: ({ electionTimeoutMaxMs }) => electionTimeoutMaxMs,
 };

@@ -36,7 +36,7 @@ export const world: World<ReplicatedQueue> = {
   measures: [replicatedQueueMetric, recentOperations, recentDiscards, termTimeline, faultPeriodsMetric],
   panels: ['leadership', 'log-grid', 'operations'],
   headline: formatReplicatedQueueHeadline,
-  watchers: raftCheckers,
+  checkers: raftCheckers,
   notModelled,
-  tell: describeReplicatedQueueEntry,
+  describeEntry: describeReplicatedQueueEntry,
 };

@@ -15,11 +15,11 @@ export const lanes: LaneDescription<ReplicatedQueue> = {
     return { says: [`asks for votes in term ${term}`, 'asks for votes', 'asks'], tone: 'suspect' };
   },
   legend: [
-    { face: { form: 'dot', hue: getTermHue(1), isCourtesy: true }, says: 'heartbeat' },
-    { face: { form: 'capsule', label: '+1', hue: getTermHue(1) }, says: 'new entries' },
-    { face: { form: 'diamond', isHollow: true, isCourtesy: true }, says: '“could I win?”' },
-    { face: { form: 'diamond', hue: getTermHue(2) }, says: 'request for a vote' },
-    { face: { form: 'ballot', hue: getTermHue(2) }, says: 'vote' },
+    { appearance: { form: 'dot', hue: getTermHue(1), isMinor: true }, says: 'heartbeat' },
+    { appearance: { form: 'capsule', label: '+1', hue: getTermHue(1) }, says: 'new entries' },
+    { appearance: { form: 'diamond', isHollow: true, isMinor: true }, says: '“could I win?”' },
+    { appearance: { form: 'diamond', hue: getTermHue(2) }, says: 'request for a vote' },
+    { appearance: { form: 'ballot', hue: getTermHue(2) }, says: 'vote' },
   ],
   words: [
     { word: 'term', means: 'begins with each election' },

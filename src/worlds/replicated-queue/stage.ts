@@ -57,11 +57,11 @@ export const stage: SceneDescription<ReplicatedQueue> = {
   getMessageAppearance(message): MessageAppearance | undefined {
     switch (message.kind) {
       case 'preVote':
-        return { form: 'diamond', isHollow: true, isCourtesy: true };
+        return { form: 'diamond', isHollow: true, isMinor: true };
       case 'requestVote':
         return { form: 'diamond', hue: getTermHue(message.term) };
       case 'preVoteReply':
-        return { form: 'dot', isHollow: true, isCourtesy: true };
+        return { form: 'dot', isHollow: true, isMinor: true };
       case 'requestVoteReply':
         return {
           form: 'ballot',
@@ -71,14 +71,14 @@ export const stage: SceneDescription<ReplicatedQueue> = {
         };
       case 'appendEntries':
         return message.entries.length === 0
-          ? { form: 'dot', hue: getTermHue(message.term), isCourtesy: true }
+          ? { form: 'dot', hue: getTermHue(message.term), isMinor: true }
           : { form: 'capsule', label: `+${message.entries.length}`, hue: getTermHue(message.term) };
       case 'request':
         return { form: 'capsule', label: String(message.number) };
       case 'reply':
         return { form: 'capsule', label: String(message.number), isHollow: true, isRefused: message.status !== 'ok' };
       default:
-        return { form: 'dot', isHollow: true, isCourtesy: true };
+        return { form: 'dot', isHollow: true, isMinor: true };
     }
   },
 
@@ -91,9 +91,9 @@ export const stage: SceneDescription<ReplicatedQueue> = {
     const sideMembers = all.filter((server) => members.includes(server));
     const up = sideMembers.filter((server) => view.process(server)?.status === 'up');
     // During a membership change, some servers may still use the old configuration.
-    const isAble = getServerAddresses(view).some((server) => members.includes(server) && canDecide(server, view));
+    const canProgress = getServerAddresses(view).some((server) => members.includes(server) && canDecide(server, view));
     return describePartitionSide(
-      { all: all.length, here: sideMembers.length, up: up.length, isAble },
+      { all: all.length, here: sideMembers.length, up: up.length, canProgress },
       'member',
       'decide',
     );

@@ -59,11 +59,11 @@ function explainPendingSubmission(jobId: number, producer: Address, run: RunHist
   const created = run.last('itemCreated', isAboutJob(jobId));
   const queue = run.name(BROKER);
   if (obstacle === undefined && refused !== undefined) {
-    const text = `${run.nameFirst(BROKER)} was full ${timeLink(refused)}, and refused it. ${run.nameFirst(producer)} submits it again.`;
+    const text = `${run.capitalisedName(BROKER)} was full ${timeLink(refused)}, and refused it. ${run.capitalisedName(producer)} submits it again.`;
     return { question, because: [because(text, refused)] };
   }
   const waited = created === undefined ? '' : ` for ${formatSpan(run.run.end.nowMicros / 1_000 - getEntryMs(created))}`;
-  const text = `${run.nameFirst(producer)} has waited${waited} for ${queue} to confirm that it has the job.`;
+  const text = `${run.capitalisedName(producer)} has waited${waited} for ${queue} to confirm that it has the job.`;
   return { question, because: [because(text, created), obstacle], remedies: getObstacleRemedies(jobId, obstacle) };
 }
 
@@ -73,11 +73,11 @@ function explainNeverQueued(jobId: number, run: RunHistory<JobsWorld>): JobReaso
   const created = run.last('itemCreated', isAboutJob(jobId));
   const crash = created && run.last('crashed', ({ address, id }) => address === created.address && id > created.id);
   const question = `What became of job ${jobId}?`;
-  const none = because(`${run.nameFirst(BROKER)} did not have the job yet.`, created);
-  if (failed === undefined) return crash && { question, because: [run.fault(crash), none] };
+  const none = because(`${run.capitalisedName(BROKER)} did not have the job yet.`, created);
+  if (failed === undefined) return crash && { question, because: [run.explainFault(crash), none] };
   const out = run.last(['crashed', 'paused'], ({ address, id }) => address === BROKER && id < failed.id);
-  const text = `${run.nameFirst(failed.address)} gave up submitting it ${timeLink(failed)}: ${failed.data.reason}.`;
-  return { question, because: [because(text, failed), out && run.fault(out)] };
+  const text = `${run.capitalisedName(failed.address)} gave up submitting it ${timeLink(failed)}: ${failed.data.reason}.`;
+  return { question, because: [because(text, failed), out && run.explainFault(out)] };
 }
 
 /** Explains what a producer is doing or waiting for. */
@@ -92,7 +92,7 @@ export function explainProducer(
     return {
       question: `What does ${producer} wait for?`,
       because: [
-        because(`${run.nameFirst(BROKER)} has not confirmed yet that it has ${ids}.`),
+        because(`${run.capitalisedName(BROKER)} has not confirmed yet that it has ${ids}.`),
         findObstacle(address, BROKER, run),
         because(`If no answer comes, ${producer} submits a job again.`),
       ],
@@ -102,7 +102,7 @@ export function explainProducer(
   const isOver = timers.every(({ name }) => name !== 'arrival');
   const text =
     last &&
-    `${run.nameFirst(address)} created job ${last.data.itemId} ${timeLink(last)}. It waits for no answer from ${queue}.`;
+    `${run.capitalisedName(address)} created job ${last.data.itemId} ${timeLink(last)}. It waits for no answer from ${queue}.`;
   return {
     question: `What does ${producer} do?`,
     because: [

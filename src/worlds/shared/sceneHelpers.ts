@@ -55,9 +55,9 @@ export const trueInstant = (clock: Clock, readingMicros: Micros): Micros =>
 
 /** Labels a side of a partition: "2 of 5: can’t decide", or "2 of 3 are up: can’t decide" if some are down. */
 export function describePartitionSide(side: SideStatus, kind: string, can: string): SideLabel {
-  const { all, here: sideMembers, up, isAble } = side;
+  const { all, here: sideMembers, up, canProgress } = side;
   if (sideMembers === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
-  const ability = `${isAble ? 'can' : 'can’t'} ${can}`;
+  const ability = `${canProgress ? 'can' : 'can’t'} ${can}`;
   const who = up < sideMembers ? `${up} of ${sideMembers} ${up === 1 ? 'is' : 'are'} up` : `${sideMembers} of ${all}`;
   return { ...side, words: [`${who}: ${ability}`, ability] };
 }
@@ -71,14 +71,14 @@ export function describeReachability(
   const all = getAddressesOfKind(view, kind);
   const sideMembers = all.filter((address) => members.includes(address));
   const up = sideMembers.filter((address) => view.process(address)!.status === 'up');
-  const isAble =
+  const canProgress =
     view.process(needs)?.status === 'up' && up.some((address) => areConnected(view.rules(), address, needs));
-  return describePartitionSide({ all: all.length, here: sideMembers.length, up: up.length, isAble }, kind, can);
+  return describePartitionSide({ all: all.length, here: sideMembers.length, up: up.length, canProgress }, kind, can);
 }
 
 /** The appearance of the result store's reply: a hollow card with a count for an ignored duplicate, otherwise a dot. */
 export function getStoredReplyFace({ itemId: id }: StoreReply, view: WorldView<JobsWorld>): MessageAppearance {
   const { times = 0, recognised = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.get(id) ?? {};
   if (recognised > 0) return { form: 'card', job: { id }, label: `×${times + recognised}`, isHollow: true };
-  return { form: 'dot', hue: getItemHue(id), isHollow: true, isCourtesy: true };
+  return { form: 'dot', hue: getItemHue(id), isHollow: true, isMinor: true };
 }

@@ -57,7 +57,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     shortLabel: 'Outage',
     icon: 'outage',
     sentence: 'While it is down, the photo store refuses every call.',
-    labelNow: (view) => (isStoreDown(view) ? 'Photo store back' : 'Photo store down'),
+    getCurrentLabel: (view) => (isStoreDown(view) ? 'Photo store back' : 'Photo store down'),
     command(view) {
       if (getProcess(view, 'photo-store')?.status !== 'up') return undefined;
       return { do: isStoreDown(view) ? 'recover' : 'outage' };

@@ -40,7 +40,7 @@ const fetchedWith = (
 
 /** The queue also delivers to a worker that has crashed, is paused, or is cut off. That worker takes nothing. */
 const canTake = ({ data }: EntryOf<WorkQueue, 'itemDelivered'>, story: Story<WorkQueue>): boolean =>
-  story.body(data.to) === 'up' && story.isConnected(BROKER, data.to);
+  story.getStatus(data.to) === 'up' && story.isConnected(BROKER, data.to);
 
 /** Jobs whose result took effect, and those of them that were done more than once. */
 const done = (story: Story<WorkQueue>): number => itemsOf(story.all('effectApplied')).length;
@@ -114,7 +114,7 @@ function howLost(ids: readonly number[], lostBy: Address, story: LiveStory<WorkQ
     ...(expired && enqueued && { tooOldFor: expired.address, ageMs: getEntryMs(expired) - getEntryMs(enqueued) }),
     file: story.last('itemCreated', isAboutItem(ids[0]!))?.data.imageName ?? '',
     isIgnored: story.last('resultIgnored', isAboutItem(ids[0]!)) !== undefined,
-    isWithWorker: last === undefined && story.body(lostBy) !== 'up',
+    isWithWorker: last === undefined && story.getStatus(lostBy) !== 'up',
     by: last?.address ?? null,
     inMs: last === undefined ? 0 : getEntryMs(last) - getEntryMs(first!),
     tries: tries[0]!,
@@ -231,7 +231,7 @@ export const lines: readonly Line[] = [
       // It may have finished, and the queue not have heard of it; or have lost the job in a crash, and be back.
       const fetched = getProcess(story.view, 'worker', holder)?.data?.fetched ?? [];
       const holderIs =
-        story.body(holder) !== 'up'
+        story.getStatus(holder) !== 'up'
           ? ('gone' as const)
           : inHand(holder, story) === job
             ? 'working'
@@ -421,7 +421,7 @@ export const lines: readonly Line[] = [
     keeps: true,
     weight(entry, story) {
       const since = arrivedMs(getItemId(entry), story);
-      const isAskedAbout = story.isAskedAbout(entry);
+      const isAskedAbout = story.isNamedInQuestion(entry);
       const hadTrouble =
         isAskedAbout ||
         story.last('itemDelivered', (one) => isAboutItem(getItemId(entry))(one) && one.data.receiveCount > 1);
@@ -432,10 +432,10 @@ export const lines: readonly Line[] = [
         : 0;
     },
     claim(entries, story) {
-      const entry = entries.find((one) => story.isAskedAbout(one)) ?? entries.at(-1)!;
+      const entry = entries.find((one) => story.isNamedInQuestion(one)) ?? entries.at(-1)!;
       const job = getItemId(entry);
       const isDoneAgain = story.all('effectApplied', isAboutItem(job)).length > 1;
-      if (isDoneAgain || (isAllOver(story) && !story.isAskedAbout(entry))) return undefined;
+      if (isDoneAgain || (isAllOver(story) && !story.isNamedInQuestion(entry))) return undefined;
       return { job, afterMs: getEntryMs(entry) - arrivedMs(job, story)! };
     },
     say: ({ job, afterMs }) => `Job ${job} is done, ${formatSpan(afterMs)} after it arrived.`,
@@ -451,7 +451,7 @@ export const lines: readonly Line[] = [
     weight: (_, story) => (waitingIn(story) >= 3 ? 2 : 0),
     claim(_, story) {
       const count = waitingIn(story);
-      return count < 3 ? undefined : { count, isQueueUp: story.body(BROKER) === 'up', workers: workersNow(story) };
+      return count < 3 ? undefined : { count, isQueueUp: story.getStatus(BROKER) === 'up', workers: workersNow(story) };
     },
     say: ({ count, isQueueUp, workers }) =>
       `${count} jobs wait.${isQueueUp ? whyTheyWait(workers) : ' The queue is down.'}`,

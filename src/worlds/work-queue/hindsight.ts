@@ -35,7 +35,7 @@ export const hindsight: Hindsight<WorkQueue> = {
   replaceable: ['worker'],
   repairs: [{ words: 'Bring the photo store back', command: { do: 'recover' } }],
   prices: ['attempts', 'deadLettered'],
-  breakCounts: { noJobLost: 'lost', eachJobTakesEffectOnce: 'duplicates' },
+  violationMetricIds: { noJobLost: 'lost', eachJobTakesEffectOnce: 'duplicates' },
   exposed: ['broker', 'worker'],
   waitMs: ({ visibilityTimeoutMs }) => visibilityTimeoutMs,
 };

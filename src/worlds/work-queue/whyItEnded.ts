@@ -97,11 +97,11 @@ function lostBy(
   const deleted = run.last('itemDeleted', isAboutItem(itemId));
   switch (cause?.kind) {
     case 'crashed':
-      if (deleted?.data.why !== 'beforeWork') return { because: [run.fault(cause), said] };
+      if (deleted?.data.why !== 'beforeWork') return { because: [run.explainFault(cause), said] };
       return {
         because: [
           because(`The queue deleted job ${itemId} before the work began, so only ${who} had it.`, deleted),
-          run.fault(cause),
+          run.explainFault(cause),
         ],
         remedies: [requeued(itemId)],
       };
@@ -156,13 +156,13 @@ export function lostTo(
     data.reason === 'recipientDown'
       ? run.last('crashed', (one) => one.address === address && one.id < id)
       : run.last(['partitioned', 'linkCut'], (one) => one.data.id === data.rule && one.id < id);
-  return fault && run.fault(fault);
+  return fault && run.explainFault(fault);
 }
 
 function ignored(itemId: number, run: RunHistory<WorkQueue>): ExplanationSentence | undefined {
   const result = run.last('resultIgnored', isAboutItem(itemId));
   if (result === undefined) return undefined;
-  const text = `${run.nameFirst(result.data.by)} did job ${itemId}, but the result store ignored the result ${timeLink(result)}.`;
+  const text = `${run.capitalisedName(result.data.by)} did job ${itemId}, but the result store ignored the result ${timeLink(result)}.`;
   return because(text, result);
 }
 
@@ -203,7 +203,7 @@ export function deadLettered(
         : failure && whyItFailed(failure, run),
       hasGivenUp
         ? because(
-            `${run.nameFirst(failure.address)} gave up after attempt ${attempts}, ${timeLink(failure)}.`,
+            `${run.capitalisedName(failure.address)} gave up after attempt ${attempts}, ${timeLink(failure)}.`,
             failure,
             entry,
           )
@@ -220,13 +220,13 @@ export function whyItRanOut(
 ): ExplanationSentence {
   const itemId = getItemId(expired);
   const holder = expired.data.holder;
-  const name = run.nameFirst(holder);
+  const name = run.capitalisedName(holder);
   const isBefore = (one: JobEntry) => getItemId(one) === itemId && one.id < expired.id;
   const given = run.last('itemDelivered', isBefore);
   const isDuring = ({ address, id }: TraceEntry<WorkQueue>) =>
     address === holder && id > (given?.id ?? 0) && id < expired.id;
   const body = run.last(['crashed', 'paused'], isDuring);
-  if (body !== undefined) return run.fault(body, `which had job ${itemId}`);
+  if (body !== undefined) return run.explainFault(body, `which had job ${itemId}`);
   const hidden = run.last(['itemDelivered', 'visibilityChanged'], isBefore) ?? expired;
   const hiddenFor = formatSpan(getEntryMs(expired) - getEntryMs(hidden));
   const settled = run.first(

@@ -50,7 +50,7 @@ function ofWorker(worker: WorkerProcess, run: RunHistory<WorkQueue>): Reason<Wor
     return {
       question,
       because: [
-        because(`${run.nameFirst(address)} has asked the queue for a job, but the queue doesn’t know that.`),
+        because(`${run.capitalisedName(address)} has asked the queue for a job, but the queue doesn’t know that.`),
         lostAsking(address, run),
         because('It asks again if no answer comes.'),
       ],
@@ -61,7 +61,7 @@ function ofWorker(worker: WorkerProcess, run: RunHistory<WorkQueue>): Reason<Wor
     return {
       question,
       because: [
-        because(`${run.nameFirst(address)} has asked for a job, but none can be delivered.`),
+        because(`${run.capitalisedName(address)} has asked for a job, but none can be delivered.`),
         ...whereIs(first!.item.id, run)!.because,
       ],
     };
@@ -72,7 +72,7 @@ function ofWorker(worker: WorkerProcess, run: RunHistory<WorkQueue>): Reason<Wor
     because: [
       because(
         ready.length > 0
-          ? `${run.nameFirst(address)} asks the queue for its next job.`
+          ? `${run.capitalisedName(address)} asks the queue for its next job.`
           : 'No job in the queue can be delivered now.',
       ),
       hidden.length === 0 || ready.length > 0
@@ -90,7 +90,7 @@ const isOnItsWay = (worker: Address, { run }: RunHistory<WorkQueue>): boolean =>
 function lostAsking(worker: Address, run: RunHistory<WorkQueue>) {
   const asked = run.last('messageSent', (one) => one.address === worker && one.data.to === BROKER);
   const crash = run.last('crashed', ({ address, id }) => address === BROKER && id > (asked?.id ?? 0));
-  if (crash !== undefined) return run.fault(crash);
+  if (crash !== undefined) return run.explainFault(crash);
   const lost = asked && run.last('messageDropped', ({ data }) => data.messageId === asked.id);
   return lost && because(`Its message got lost ${timeLink(lost)}.`, lost);
 }

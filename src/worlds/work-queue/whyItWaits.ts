@@ -54,7 +54,7 @@ function wasDone(
   const tries = failures.length === 1 ? 'One attempt' : `${failures.length} attempts`;
   return [
     last && because(`${tries} failed before, the last one ${timeLink(last)}: ${last.data.reason}.`, ...failures),
-    because(`${run.nameFirst(done.data.by)} did it, and its result was stored ${timeLink(done)}.`, done),
+    because(`${run.capitalisedName(done.data.by)} did it, and its result was stored ${timeLink(done)}.`, done),
   ];
 }
 
@@ -87,7 +87,7 @@ export function withWorker(worker: WorkerProcess, run: RunHistory<WorkQueue>): W
   const { address, state, slowFactor } = worker;
   const itemId = getHeldJob(worker)!.item.id;
   const started = findAttemptStart(address, itemId, run);
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   const out = findProcessObstacle(address, run);
   const begun = because(
     `${name} ${out ? 'got' : 'has worked on'} job ${itemId} ${started ? sinceOrAt(started, out) : ''}.`,
@@ -130,7 +130,10 @@ function delayed(message: QueueMessage, run: RunHistory<WorkQueue>): Waits {
   return {
     because: [
       failure &&
-        because(`${run.nameFirst(failure.address)} failed it ${timeLink(failure)}: ${failure.data.reason}.`, failure),
+        because(
+          `${run.capitalisedName(failure.address)} failed it ${timeLink(failure)}: ${failure.data.reason}.`,
+          failure,
+        ),
       because(`The queue hides it${hides(message, run)}, before the next attempt.`),
     ],
     remedies: isBroken(item, run) ? [fixedFile(item.id, run)] : [],
@@ -141,7 +144,7 @@ function delayed(message: QueueMessage, run: RunHistory<WorkQueue>): Waits {
 function delivered(message: QueueMessage, run: RunHistory<WorkQueue>): Waits {
   const { item, holder } = message;
   const given = run.last('itemDelivered', isAboutItem(item.id));
-  const name = run.nameFirst(holder);
+  const name = run.capitalisedName(holder);
   const ahead = fetchedBefore(message, run);
   if (ahead !== undefined) {
     const others = ahead === 1 ? 'one other job' : `${ahead} other jobs`;
@@ -167,7 +170,10 @@ function delivered(message: QueueMessage, run: RunHistory<WorkQueue>): Waits {
     doneByNow(item.id, run, { visibilityTimeoutMs: shorter }, `Visibility timeout ${formatSpan(shorter)}`, words),
   ];
   if (crash !== undefined)
-    return { because: [because(`${name} got it ${timeLink(given!)}.`, given), run.fault(crash), hidden], remedies };
+    return {
+      because: [because(`${name} got it ${timeLink(given!)}.`, given), run.explainFault(crash), hidden],
+      remedies,
+    };
   if (lost !== undefined) {
     const text = `The queue sent it to ${run.name(holder)}, but the message got lost ${timeLink(lost)}.`;
     return { because: [because(text, given, lost), lostTo(lost, run), hidden], remedies };
@@ -288,7 +294,7 @@ function busyOnes(
   const starts = busy.map((one) => findAttemptStart(one.address, getHeldJob(one)!.item.id, run));
   const ids = formatJobs(busy.map((one) => getHeldJob(one)!.item.id));
   const [one] = busy;
-  if (busy.length === 1) return because(`${run.nameFirst(one!.address)} is busy with ${ids}.`, ...starts);
+  if (busy.length === 1) return because(`${run.capitalisedName(one!.address)} is busy with ${ids}.`, ...starts);
   const everyone = busy.length === 2 ? 'Both workers' : `All ${busy.length} workers`;
   const who = busy.length === all.length ? everyone : `${busy.length} of ${all.length} workers`;
   return because(`${who} are busy.`, ...starts);

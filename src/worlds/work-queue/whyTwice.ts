@@ -71,7 +71,11 @@ function storedTwice(
     (one) => one.address === worker && one.data.from === RESULT_STORE && one.id < again.id,
   );
   return [
-    because(`${run.nameFirst(worker)} got no answer from the result store, and did job ${itemId} again.`, again, entry),
+    because(
+      `${run.capitalisedName(worker)} got no answer from the result store, and did job ${itemId} again.`,
+      again,
+      entry,
+    ),
     ...(lost ? [lostTo(lost, run) ?? because(`The answer got lost ${timeLink(lost)}.`, lost)] : []),
   ];
 }
@@ -92,14 +96,14 @@ function deliveredAgain(
   const late = fetchedEarly(first, run);
   if (shown?.kind === 'visibilityExpired' && late !== undefined) {
     const { count, waitedMs, began } = late;
-    const took = `${run.nameFirst(first.data.to)} took ${count} jobs at once ${timeLink(first)}`;
+    const took = `${run.capitalisedName(first.data.to)} took ${count} jobs at once ${timeLink(first)}`;
     return [
       because(`${took}, and began job ${itemId} ${formatSpan(waitedMs)} later.`, first, began),
       whyItRanOut(shown, run),
     ];
   }
   if (shown?.kind === 'visibilityExpired') return [whyItRanOut(shown, run), lost && lostTo(lost, run)];
-  const worker = run.nameFirst(first.data.to);
+  const worker = run.capitalisedName(first.data.to);
   const reason = shown?.kind === 'itemReleased' ? shown.data.reason : 'it had failed';
   return [because(`${worker} gave job ${itemId} back to the queue: ${reason}.`, shown)];
 }

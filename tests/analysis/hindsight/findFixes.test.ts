@@ -123,9 +123,9 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
 
 /** The number of violations of an invariant, according to the metrics. */
 const countViolations = ({ scenario, measures }: RunResult, promise: string): number =>
-  measures[hindsightByWorld[scenario.world]!.breakCounts[promise]!] as number;
+  measures[hindsightByWorld[scenario.world]!.violationMetricIds[promise]!] as number;
 const isCounted = ([id, side, promise]: Case): boolean =>
-  hindsightByWorld[getScenario(id, side).world]!.breakCounts[promise] !== undefined;
+  hindsightByWorld[getScenario(id, side).world]!.violationMetricIds[promise] !== undefined;
 
 test.each(cases.filter(isCounted))('%s, %s side, %s: a late change has the reported benefit', (id, side, promise) => {
   const scenario = getScenario(id, side);

@@ -19,7 +19,7 @@ beforeEach(() => localStorage.clear());
 /** Advances like the player until both sides finish seeking. The second side uses the real clock. */
 function finishSeek(session: Session): void {
   const { playable } = getComparison(session);
-  while (playable.getState().goingMicros !== undefined) playable.getState().advance(16);
+  while (playable.getState().pendingSeekMicros !== undefined) playable.getState().advance(16);
 }
 
 it('switches one side’s policy at the same playback time, which removes the bet', async () => {

@@ -7,7 +7,7 @@ import {
   nextCaption,
 } from '../../../src/app/playground/overlay/nextCaption.ts';
 
-const news = (text: string): CaptionLine => ({ id: text, text, isNews: true });
+const news = (text: string): CaptionLine => ({ id: text, text, isAnnouncement: true });
 const getShownText = (captions: CaptionQueue) => captions.shown?.text;
 
 it('queued captions are shown in order, each long enough to read, and none is skipped', () => {

@@ -89,7 +89,7 @@ describe('a world', () => {
     await title('Where is wedding-1.jpg?');
     follow(rerender, 's=paused-zombie');
     await userEvent.click(await screen.findByRole('button', { name: /^Promises/ }));
-    await screen.findByText(new RegExp(leaderElection.watchers[0]!.title));
+    await screen.findByText(new RegExp(leaderElection.checkers[0]!.title));
   });
 
   it('is loaded for a packed link', async () => {

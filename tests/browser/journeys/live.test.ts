@@ -28,8 +28,8 @@ async function playFor(presenter: Page, ms: number): Promise<void> {
 }
 
 test('participants compute the presenter’s run, whatever the presenter does', async ({ room }) => {
-  const presenter = await room.openWall();
-  const phones = [await room.openPhone(), await room.openPhone()];
+  const presenter = await room.openPresenter();
+  const phones = [await room.openParticipant(), await room.openParticipant()];
   for (const phone of phones) await phone.getByText('Look at the wall.').waitFor();
   await presenter.getByRole('dialog').getByText('2 here').waitFor();
   // The presenter's URL is projected, so it must not contain the secret.
@@ -62,7 +62,7 @@ test('participants compute the presenter’s run, whatever the presenter does', 
   await goTo(presenter, '#/play?s=kill-the-leader');
   await waitUntilPlayable(presenter);
   await playFor(presenter, 300);
-  const late = await room.openPhone();
+  const late = await room.openParticipant();
   await button(presenter, 'Pause').click();
   await waitForSeek(presenter);
   await expectSameRun(presenter, [...phones, late]);
@@ -70,8 +70,8 @@ test('participants compute the presenter’s run, whatever the presenter does', 
 });
 
 test('a participant’s bet does not start the run, and the presenter shows the number of bets', async ({ room }) => {
-  const presenter = await room.openWall();
-  const phones = [await room.openPhone(), await room.openPhone(), await room.openPhone()];
+  const presenter = await room.openPresenter();
+  const phones = [await room.openParticipant(), await room.openParticipant(), await room.openParticipant()];
   await presenter.getByRole('dialog').getByText('3 here').waitFor();
   await presenter.keyboard.press('Escape');
   await goTo(presenter, '#/play?s=naive');
@@ -107,8 +107,8 @@ test('a participant’s bet does not start the run, and the presenter shows the 
 });
 
 test('a participant plays independently, then follows the presenter again', async ({ room }) => {
-  const presenter = await room.openWall();
-  const phone = await room.openPhone();
+  const presenter = await room.openPresenter();
+  const phone = await room.openParticipant();
   await phone.getByText('Look at the wall.').waitFor();
   await presenter.keyboard.press('Escape');
   await goTo(presenter, '#/play?s=naive');
@@ -125,9 +125,9 @@ test('a participant plays independently, then follows the presenter again', asyn
 });
 
 test('the trainer’s phone controls the presenter’s lesson', async ({ room }) => {
-  const presenter = await room.openWall();
+  const presenter = await room.openPresenter();
   const notes = await room.openNotes();
-  const phone = await room.openPhone();
+  const phone = await room.openParticipant();
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
   await presenter.keyboard.press('Escape');
   await notes.getByRole('button', { name: /^4\. / }).click();
@@ -148,8 +148,8 @@ test('the trainer’s phone controls the presenter’s lesson', async ({ room })
 });
 
 test('participants may inject faults, and the presenter shows who did', async ({ room }) => {
-  const presenter = await room.openWall();
-  const phones = [await room.openPhone(), await room.openPhone()];
+  const presenter = await room.openPresenter();
+  const phones = [await room.openParticipant(), await room.openParticipant()];
   const [first, second] = phones as [Page, Page];
   await first.getByLabel('Your name').fill('Pair 3');
   await first.getByRole('button', { name: 'Save' }).click();

@@ -14,7 +14,7 @@ const LINK = linkToLesson({
 })!;
 
 test('a custom lesson works in a live session: for the presenter, the notes and the participants', async ({ room }) => {
-  const presenter = await room.openWall();
+  const presenter = await room.openPresenter();
   await presenter.getByRole('dialog').waitFor();
   await presenter.keyboard.press('Escape');
   await presenter.evaluate((link) => {
@@ -24,7 +24,7 @@ test('a custom lesson works in a live session: for the presenter, the notes and 
   await waitUntilPlayable(presenter);
   await presenter.locator('[data-cards]').getByText('Who sends the invoices?').waitFor();
 
-  const phone = await room.openPhone();
+  const phone = await room.openParticipant();
   await expectSameRun(presenter, [phone]);
   await phone.getByRole('button', { name: 'Lesson', exact: true }).click();
   await phone.getByText('Who sends the invoices?').waitFor();

@@ -34,9 +34,13 @@ const test = liveTest.extend('connect', async ({ room }, { onCleanup }) => {
 });
 
 test('presenter and participants show the same run despite network faults', async ({ room, connect }) => {
-  const [slow, held, cut] = [await connect({ delayMs: 300 }), await connect({ holdsBack: true }), await connect()];
+  const [slow, held, cut] = [
+    await connect({ delayMs: 300 }),
+    await connect({ bufferResponses: true }),
+    await connect(),
+  ];
   const presenter = await room.open(`${slow.address}/#lead=${SECRET}`, LAPTOP);
-  const phones = [await room.open(held.address), await room.open(cut.address), await room.openPhone()];
+  const phones = [await room.open(held.address), await room.open(cut.address), await room.openParticipant()];
   await presenter.getByRole('dialog').getByText('3 here').waitFor();
   await presenter.keyboard.press('Escape');
   await presenter.evaluate(() => {
@@ -73,7 +77,7 @@ test('presenter and participants show the same run despite network faults', asyn
 
 test('a participant recovers automatically from a failed chunk load', async ({ room, connect }) => {
   const network = await connect({ failingPaths: /replicated-queue/ });
-  const presenter = await room.openWall();
+  const presenter = await room.openPresenter();
   const phone = await room.open(network.address);
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
   await presenter.keyboard.press('Escape');
@@ -94,7 +98,7 @@ test('a presenter whose first join failed still takes control, and hides its sec
   await presenter.waitForEvent('load');
   expect(presenter.url()).not.toContain(SECRET);
   network.mend();
-  await room.openPhone();
+  await room.openParticipant();
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
   expect(await presenter.evaluate(() => JSON.stringify([location.href, history.state]))).not.toContain(SECRET);
 });

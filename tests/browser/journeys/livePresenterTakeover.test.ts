@@ -8,8 +8,8 @@ const open = (presenter: Page, preset: string) =>
   }, `#/play?s=${preset}`);
 
 test('the presenter opened last is in control, until another takes over', async ({ room }) => {
-  const first = await room.openWall();
-  const phone = await room.openPhone();
+  const first = await room.openPresenter();
+  const phone = await room.openParticipant();
   await phone.getByLabel('Your name').fill('Pair 3');
   await phone.getByRole('button', { name: 'Save' }).click();
   await first.getByRole('dialog').getByText('1 here').waitFor();
@@ -19,7 +19,7 @@ test('the presenter opened last is in control, until another takes over', async 
   await phone.locator('[data-answers] button').first().click();
   await first.getByText('1 of 1 have bet').waitFor();
 
-  const second = await room.openWall();
+  const second = await room.openPresenter();
   await second.getByRole('dialog').getByText('1 here').waitFor();
   await second.keyboard.press('Escape');
   await open(second, 'kill-the-leader');

@@ -5,9 +5,9 @@ import { expectSameRun, getRunFingerprint, liveTest as test } from '../../suppor
 const voteCard = (page: Page) => page.getByRole('region', { name: 'A vote' });
 
 test('participants vote as servers, and the link replays their votes', async ({ room }) => {
-  const presenter = await room.openWall();
+  const presenter = await room.openPresenter();
   const notes = await room.openNotes();
-  const phones = [await room.openPhone(), await room.openPhone(), await room.openPhone()];
+  const phones = [await room.openParticipant(), await room.openParticipant(), await room.openParticipant()];
   await presenter.getByRole('dialog').getByText('3 here').waitFor();
   await presenter.keyboard.press('Escape');
   await notes.getByRole('button', { name: 'You are the servers' }).click();
@@ -50,7 +50,7 @@ test('participants vote as servers, and the link replays their votes', async ({ 
 
   const voted = await getRunFingerprint(presenter);
   const link = await getShareLink(presenter);
-  const again = await room.openPhone();
+  const again = await room.openParticipant();
   await again.getByRole('button', { name: 'On my own' }).click();
   await again.evaluate((fragment) => {
     location.hash = fragment;

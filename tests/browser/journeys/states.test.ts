@@ -154,23 +154,23 @@ test('the bar stays on one line at every width, with touch-sized targets on phon
 liveTest(
   'participants follow the presenter into States, also late and after a restart, until they play alone',
   async ({ room }) => {
-    const presenter = await room.openWall();
+    const presenter = await room.openPresenter();
     await presenter.getByRole('dialog').waitFor();
     await presenter.keyboard.press('Escape');
     await presenter.evaluate(() => location.assign('#/play?s=naive&t=600'));
     await waitUntilPlayable(presenter);
-    const phone = await room.openPhone();
+    const phone = await room.openParticipant();
     await expectSameRun(presenter, [phone]);
 
     await node(presenter, 'producer-1').click();
     await menuItem(presenter, /^Show its states/).click();
     await token(phone, /^Producer 1:/).waitFor();
-    const late = await room.openPhone();
+    const late = await room.openParticipant();
     await token(late, /^Producer 1:/).waitFor();
 
     await room.killServer();
     await room.startServer();
-    const afterRestart = await room.openPhone();
+    const afterRestart = await room.openParticipant();
     await token(afterRestart, /^Producer 1:/).waitFor();
 
     await button(phone, 'On my own').tap();
@@ -191,7 +191,7 @@ liveTest(
 );
 
 liveTest('a card switches presenter and participants to States, and its neighbours switch back', async ({ room }) => {
-  const presenter = await room.openWall(PROJECTOR);
+  const presenter = await room.openPresenter(PROJECTOR);
   await presenter.getByRole('dialog').waitFor();
   await presenter.keyboard.press('Escape');
   await presenter.evaluate(() =>
@@ -200,7 +200,7 @@ liveTest('a card switches presenter and participants to States, and its neighbou
   await presenter.getByText('What would still have helped').waitFor();
   await presenter.keyboard.press('PageDown');
   await presenter.getByText('Only one party can close the gap').waitFor();
-  const phone = await room.openPhone();
+  const phone = await room.openParticipant();
   const turn = async (key: string, shown: (page: Page) => Locator) => {
     await presenter.keyboard.press(key);
     for (const page of [presenter, phone]) await shown(page).waitFor();

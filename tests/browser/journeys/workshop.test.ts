@@ -17,10 +17,10 @@ async function nextUntil(notes: Page, heading: RegExp): Promise<void> {
 
 test('a trainer leads Workshop 1 from the first card to the last, with six phones', async ({ room }) => {
   // The presenter and the busiest participant prefetch all chunks meanwhile, as in real use.
-  const presenter = await room.openWall({ ...LAPTOP, serviceWorkers: 'allow' });
+  const presenter = await room.openPresenter({ ...LAPTOP, serviceWorkers: 'allow' });
   const notes = await room.openNotes();
-  const first = await room.openPhone({ ...PHONE, serviceWorkers: 'allow' });
-  const phones = [first, ...(await Promise.all(Array.from({ length: 5 }, () => room.openPhone())))];
+  const first = await room.openParticipant({ ...PHONE, serviceWorkers: 'allow' });
+  const phones = [first, ...(await Promise.all(Array.from({ length: 5 }, () => room.openParticipant())))];
   const second = phones[1]!;
   await presenter.getByRole('dialog').getByText('6 here').waitFor();
   await presenter.keyboard.press('Escape');

@@ -86,7 +86,7 @@ export async function readStage(stage: Stage): Promise<StageSummary> {
   const lesson = lessons.find(({ stages }) => stages.includes(stage))!;
   const {
     words: { stages, questions },
-  } = await lesson.loadWords();
+  } = await lesson.loadContent();
   const { cards, deeper = [] } = stages[stage.id];
   const found = [
     ...flattenCards(cards, true),

@@ -37,7 +37,7 @@ const STABLE_SECTION_IDS: { readonly [lesson: string]: readonly string[] } = {
 
 describe.each(lessons)('the sections of $title', (lesson) => {
   it('are named after their first run, or have an id that no scenario has', async () => {
-    const sections = getLessonSections(lesson, (await lesson.loadWords()).words);
+    const sections = getLessonSections(lesson, (await lesson.loadContent()).words);
     const own = sections.filter(({ id }) => getWorldIdOfPreset(id) === undefined).map(({ id }) => id);
     expect(own).toEqual(STABLE_SECTION_IDS[lesson.id]);
     for (const { id, cards } of sections)
@@ -45,22 +45,22 @@ describe.each(lessons)('the sections of $title', (lesson) => {
   });
 
   it('cover every card of the workshop', async () => {
-    const { words } = await lesson.loadWords();
+    const { words } = await lesson.loadContent();
     const taken = new Set(getLessonSections(lesson, words).flatMap(({ cards }) => cards));
     const left = Object.values(words.stages).flatMap(({ cards }) => cards.filter((card) => !taken.has(card)));
     expect(left).toEqual([]);
   });
 
   it('convert to custom cards that form a valid lesson', async () => {
-    const { words } = await lesson.loadWords();
-    const own = getLessonSections(lesson, words).flatMap((piece) => {
-      const cards = toCustomCards({ lesson, words, piece });
-      return cards === undefined ? [] : [{ piece, cards }];
+    const { words } = await lesson.loadContent();
+    const own = getLessonSections(lesson, words).flatMap((section) => {
+      const cards = toCustomCards({ lesson, words, section });
+      return cards === undefined ? [] : [{ section, cards }];
     });
     expect(own.length).toBeGreaterThan(8);
-    for (const { piece, cards } of own) {
-      expect(checkLesson({ format: 1, title: 'x', cards }), piece.id).toMatchObject({ ok: true });
-      expect(JSON.stringify(cards), piece.id).not.toMatch(/\]\(|undefined/);
+    for (const { section, cards } of own) {
+      expect(checkLesson({ format: 1, title: 'x', cards }), section.id).toMatchObject({ ok: true });
+      expect(JSON.stringify(cards), section.id).not.toMatch(/\]\(|undefined/);
     }
   });
 });

@@ -48,7 +48,7 @@ describe('Transport', () => {
     const { viewMicros } = session.getState();
     expect(viewMicros).toBeLessThan(40 * SECOND);
     await userEvent.click(button('Play'));
-    expect(session.getState()).toMatchObject({ goingMicros: undefined, playing: true, viewMicros });
+    expect(session.getState()).toMatchObject({ pendingSeekMicros: undefined, playing: true, viewMicros });
   });
 
   it('steps by events, forward and back to the same moment', async () => {

@@ -36,28 +36,30 @@ export function findFalseSideLabels(world: World, { view }: Simulation, truth: G
 }
 
 function getExpectedSide([kind, needs]: readonly [string, Address], side: readonly Address[], truth: GroundTruth) {
-  const all = truth.all(kind).map(({ address }) => address);
+  const all = truth.processesOfKind(kind).map(({ address }) => address);
   const here = all.filter((one) => side.includes(one));
   const up = here.filter(truth.isUp);
-  const isAble = truth.isUp(needs) && up.some((one) => truth.talk(one, needs));
-  return { all: all.length, here: here.length, up: up.length, isAble };
+  const canProgress = truth.isUp(needs) && up.some((one) => truth.areConnected(one, needs));
+  return { all: all.length, here: here.length, up: up.length, canProgress };
 }
 
 function getExpectedClusterSide(side: readonly Address[], truth: GroundTruth) {
-  const servers = truth.all('server').filter(({ address }) => truth.isUp(address) && side.includes(address));
-  const isAble = servers.some(({ address, data }) => {
+  const servers = truth
+    .processesOfKind('server')
+    .filter(({ address }) => truth.isUp(address) && side.includes(address));
+  const canProgress = servers.some(({ address, data }) => {
     const { voters, outgoing } = (data as { configuration: { voters: Address[]; outgoing?: Address[] } }).configuration;
-    const reaches = (one: Address): boolean => truth.isUp(one) && (one === address || truth.talk(one, address));
+    const reaches = (one: Address): boolean => truth.isUp(one) && (one === address || truth.areConnected(one, address));
     return (
       voters.length > 0 && [voters, outgoing ?? voters].every((set) => set.filter(reaches).length > set.length / 2)
     );
   });
-  return { isAble };
+  return { canProgress };
 }
 
 const wasShutDown = (address: Address, truth: GroundTruth): boolean => {
-  const { causeId } = truth.noted('crashed', { address }).at(-1)!;
-  const command = truth.noted('commandGiven').find(({ id }) => id === causeId)?.data.command;
+  const { causeId } = truth.findEntries('crashed', { address }).at(-1)!;
+  const command = truth.findEntries('commandGiven').find(({ id }) => id === causeId)?.data.command;
   return (command as { do?: string } | undefined)?.do === 'stop';
 };
 
@@ -84,8 +86,8 @@ export function findFalseNodeLabels(world: World, simulation: Simulation, truth:
 
 /** Without idempotency keys, a client's retry enqueues its job a second time. */
 const isQueuedTwice = (jobId: number, truth: GroundTruth): boolean =>
-  truth.all('server').some(({ address }) => {
-    const { log } = truth.kept(address).disk;
+  truth.processesOfKind('server').some(({ address }) => {
+    const { log } = truth.memoryOrDisk(address).disk;
     const submits = entriesFrom(log, log.shift + 1, log.lastIndex).filter(
       (entry) =>
         entry.kind === 'command' && entry.command.operation.op === 'submit' && entry.command.operation.jobId === jobId,
@@ -108,7 +110,7 @@ export function findMisplacedJobs(world: World, simulation: Simulation, truth: G
   if (arrived === undefined) return found;
   // A job that had to be resubmitted is listed with its producer.
   const pending: { item: { id: number }; tries: number }[] = truth
-    .all('producer')
+    .processesOfKind('producer')
     .flatMap(({ data }) => (data as { pending?: typeof pending } | undefined)?.pending ?? []);
   const refused = pending.flatMap(({ item, tries }) => (tries > 1 ? [item.id] : []));
   const count = places.reduce((sum, one) => sum + one.count, 0);
@@ -131,7 +133,7 @@ export function findFalseBands(world: World, simulation: Simulation, truth: Grou
       case 'down':
         return truth.view.process(who)?.status === 'crashed' || truth.view.process(who)?.state === 'outage';
       case 'paused':
-        if (words.startsWith('the disk of ')) return truth.kept(words.split(' ')[3]!).heldWrites !== undefined;
+        if (words.startsWith('the disk of ')) return truth.memoryOrDisk(words.split(' ')[3]!).heldWrites !== undefined;
         return truth.view.process(who)?.status === 'paused';
       case 'split':
         return rules.some((rule) => rule.kind === 'partition');

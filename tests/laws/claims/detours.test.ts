@@ -22,7 +22,7 @@ function getDisplayedData(world: World, scenario: Scenario, run: Instant): unkno
     headline: world.headline(scenario.headline ?? '', figures),
     places: world.measures.flatMap((one) => one.jobPlaces?.(run.view, run.fold(one)) ?? []),
     bands: world.measures.flatMap((one) => one.bands?.(run.fold(one)) ?? []),
-    promises: world.watchers.map((one) => one.verdict(run.fold(one), { atMicros: run.nowMicros, view: run.view })),
+    promises: world.checkers.map((one) => one.verdict(run.fold(one), { atMicros: run.nowMicros, view: run.view })),
   };
 }
 type Instant = {
@@ -45,7 +45,7 @@ const arbitraryOperation = fc.oneof(
 );
 
 function finishSeek(session: Session): void {
-  while (session.getState().goingMicros !== undefined) session.getState().advance(16, 1_000);
+  while (session.getState().pendingSeekMicros !== undefined) session.getState().advance(16, 1_000);
 }
 
 describe.each(worlds.map(({ id }) => id))('after any sequence of playback operations, the page of %s', (id) => {

@@ -7,7 +7,7 @@ export const faultVerifiers: ClaimVerifiers = {
   restarted: ({ who }, truth) =>
     who.every((one: Address) => truth.isUp(one) && truth.has('restarted', { address: one })),
   paused: ({ who }, truth) => truth.process(who).status === 'paused',
-  partitioned: ({ apart, from }, { view, talk }) =>
+  partitioned: ({ apart, from }, { view, areConnected: talk }) =>
     apart.every((side: Address[]) =>
       side.every((one) =>
         (from ?? view.addresses()).every((other: Address) => side.includes(other) || !talk(one, other)),
@@ -17,13 +17,15 @@ export const faultVerifiers: ClaimVerifiers = {
     !view.rules().some(({ kind }) => kind === 'partition' || (isWhole && kind === 'cut')),
   linkCut: ({ bothWays, cuts }, truth) =>
     cuts.every(({ from, to }: { from: Address[]; to: Address[] }) =>
-      from.every((one) => to.every((other) => !truth.passes(one, other) && (!bothWays || !truth.passes(other, one)))),
+      from.every((one) =>
+        to.every((other) => !truth.canReach(one, other) && (!bothWays || !truth.canReach(other, one))),
+      ),
     ),
   linkMended: ({ count }, truth) =>
-    count <= truth.noted('linkMended').length &&
-    truth.noted('linkCut').some(({ data }) => truth.talk(data.from as Address, data.to as Address)),
+    count <= truth.findEntries('linkMended').length &&
+    truth.findEntries('linkCut').some(({ data }) => truth.areConnected(data.from as Address, data.to as Address)),
   skewed: ({ who, ratePpm, offsetMs }, truth) => {
-    const last = truth.noted('skewed', { address: who }).at(-1)!.data;
+    const last = truth.findEntries('skewed', { address: who }).at(-1)!.data;
     return (last.ratePpm ?? 1_000_000) === ratePpm && (last.offsetMs ?? 0) === offsetMs;
   },
   slowed: ({ who, factor }, truth) => truth.process(who).slowFactor === factor,

@@ -22,7 +22,7 @@ export class GroundTruth {
   }
 
   /** The trace entries of one kind that match `where`: `address`, and fields of `data`. */
-  noted(kind: string, where: Where = {}): readonly TraceEntry[] {
+  findEntries(kind: string, where: Where = {}): readonly TraceEntry[] {
     const wanted = Object.entries(where);
     return (this.byKind.get(kind) ?? []).filter((entry) =>
       wanted.every(([key, value]) => (key === 'address' ? entry.address : entry.data[key]) === value),
@@ -30,12 +30,12 @@ export class GroundTruth {
   }
 
   has(kind: string, where: Where = {}): boolean {
-    return this.noted(kind, where).length > 0;
+    return this.findEntries(kind, where).length > 0;
   }
 
   /** The distinct job ids of the matching entries. */
   jobs(kind: string, where: Where = {}): ReadonlySet<number> {
-    return new Set(this.noted(kind, where).map(({ data }) => (data.itemId ?? data.jobId) as number));
+    return new Set(this.findEntries(kind, where).map(({ data }) => (data.itemId ?? data.jobId) as number));
   }
 
   process(address: Address): ProcessView {
@@ -44,7 +44,7 @@ export class GroundTruth {
     return process;
   }
 
-  all(kind: string): readonly ProcessView[] {
+  processesOfKind(kind: string): readonly ProcessView[] {
     return this.view
       .addresses()
       .map((address) => this.process(address))
@@ -55,13 +55,13 @@ export class GroundTruth {
 
   /** A process's in-memory state, or its disk while it is down. */
   // biome-ignore lint/suspicious/noExplicitAny: each caller knows the type of the process.
-  kept(address: Address): any {
+  memoryOrDisk(address: Address): any {
     const process = this.view.process(address);
     return process?.data ?? process?.disk;
   }
 
   /** Whether a message can currently travel from `from` to `to`. */
-  passes(from: Address, to: Address): boolean {
+  canReach(from: Address, to: Address): boolean {
     return this.view.rules().every((rule) => {
       if (rule.kind === 'cut') {
         const isThere = rule.from === from && rule.to === to;
@@ -74,7 +74,7 @@ export class GroundTruth {
   }
 
   /** Whether messages can currently travel in both directions. */
-  talk = (one: Address, other: Address): boolean => this.passes(one, other) && this.passes(other, one);
+  areConnected = (one: Address, other: Address): boolean => this.canReach(one, other) && this.canReach(other, one);
 }
 
 /** Checks a claim, the data form of a statement on the page, against the ground truth. */

@@ -33,7 +33,7 @@ export class GroundTruthRun {
   /** Executes all events up to this time. */
   runUntil(ms: number): GroundTruth {
     this.simulation.runUntil(msToMicros(ms));
-    return this.look();
+    return this.updateTruth();
   }
 
   /** Executes one event. Returns false if none is left by `untilMs`. */
@@ -41,11 +41,11 @@ export class GroundTruthRun {
     const next = this.simulation.nextAtMicros();
     if (next === undefined || next > msToMicros(untilMs)) return false;
     this.simulation.step();
-    this.look();
+    this.updateTruth();
     return true;
   }
 
-  private look(): GroundTruth {
+  private updateTruth(): GroundTruth {
     const { truth, simulation, losses } = this;
     truth.nowMs = microsToMs(simulation.nowMicros);
     // Compare by id, not time: the entry that causes a loss may still be pending at the same instant.

@@ -13,7 +13,7 @@ export class PeriodTracker {
   lastMs = 0;
   count = 0;
 
-  look(holds: boolean, nowMs: number): void {
+  update(holds: boolean, nowMs: number): void {
     if (holds === (this.sinceMs !== undefined)) return;
     if (holds) this.sinceMs = nowMs;
     else {
@@ -26,7 +26,7 @@ export class PeriodTracker {
     }
   }
 
-  nowMs = (at: number): number => (this.sinceMs === undefined ? 0 : at - this.sinceMs);
+  currentPeriodMs = (at: number): number => (this.sinceMs === undefined ? 0 : at - this.sinceMs);
 }
 
 export class RunPeriods {
@@ -37,29 +37,29 @@ export class RunPeriods {
 
   constructor() {
     // A run starts without a leader.
-    this.leaderless.look(true, 0);
+    this.leaderless.update(true, 0);
   }
 }
 
 const distinct = (truth: GroundTruth, kind: string): number => truth.jobs(kind).size;
-const count = (truth: GroundTruth, kind: string, where = {}): number => truth.noted(kind, where).length;
+const count = (truth: GroundTruth, kind: string, where = {}): number => truth.findEntries(kind, where).length;
 const countRepeatedEffects = (truth: GroundTruth): number =>
-  truth.noted('effectApplied').filter(({ data }) => (data.times as number) > 1).length;
+  truth.findEntries('effectApplied').filter(({ data }) => (data.times as number) > 1).length;
 
 // Work queue
 
 const submitted = (truth: GroundTruth): number => distinct(truth, 'itemEnqueued');
 /** The number of dead letters, excluding those that are back in the queue. */
 const letters = (truth: GroundTruth): number => {
-  const queued = new Set([...(truth.kept('broker')?.messages.values() ?? [])].map(({ item }) => item.id));
-  const all: { item: { id: number }; redriveTries: number }[] = truth.kept('dead-letter-queue')?.letters ?? [];
+  const queued = new Set([...(truth.memoryOrDisk('broker')?.messages.values() ?? [])].map(({ item }) => item.id));
+  const all: { item: { id: number }; redriveTries: number }[] = truth.memoryOrDisk('dead-letter-queue')?.letters ?? [];
   return all.filter(({ item, redriveTries }) => redriveTries === 0 || !queued.has(item.id)).length;
 };
 const done = (truth: GroundTruth): number => distinct(truth, 'effectApplied');
 const lost = (truth: GroundTruth): number => distinct(truth, 'jobLost');
 
 const workQueue = {
-  waiting: (truth: GroundTruth) => [truth.kept('broker')?.line.size ?? 0, done(truth)],
+  waiting: (truth: GroundTruth) => [truth.memoryOrDisk('broker')?.line.size ?? 0, done(truth)],
   duplicates: (truth: GroundTruth) => [done(truth), countRepeatedEffects(truth)],
   effects: (truth: GroundTruth) => [
     count(truth, 'effectApplied') + count(truth, 'duplicateRecognised'),
@@ -74,7 +74,7 @@ const workQueue = {
 /** Calls per second over the last ten seconds. The window starts on a half-second boundary. */
 function rateOfCalls(truth: GroundTruth): number {
   const sinceMs = Math.max(0, Math.floor(truth.nowMs / 500) * 500 - 10_000);
-  const calls = truth.noted('callArrived').filter(({ atMicros }) => atMicros >= sinceMs * 1_000).length;
+  const calls = truth.findEntries('callArrived').filter(({ atMicros }) => atMicros >= sinceMs * 1_000).length;
   return truth.nowMs === sinceMs ? 0 : (calls * 1_000) / (truth.nowMs - sinceMs);
 }
 
@@ -94,23 +94,23 @@ const distribution = {
 
 export const getActingLeaders = (truth: GroundTruth): readonly Address[] =>
   truth
-    .all('coordinator')
-    .flatMap(({ address, status }) => (status === 'up' && truth.kept(address)?.isLeading ? [address] : []));
+    .processesOfKind('coordinator')
+    .flatMap(({ address, status }) => (status === 'up' && truth.memoryOrDisk(address)?.isLeading ? [address] : []));
 
 const assignedTwice = (truth: GroundTruth): number => count(truth, 'writeAccepted') - distinct(truth, 'writeAccepted');
 
 const leaderElection = {
   splitBrain(truth: GroundTruth, { split }: RunPeriods) {
     const isNow = split.sinceMs !== undefined;
-    const totalMs = split.totalMs + split.nowMs(truth.nowMs);
+    const totalMs = split.totalMs + split.currentPeriodMs(truth.nowMs);
     return [...(isNow || totalMs > 0 ? [totalMs / 1_000] : []), assignedTwice(truth)];
   },
   watches: (truth: GroundTruth) => [count(truth, 'watchFired'), countLeaderChanges(truth)],
   suspicions: (truth: GroundTruth) => [undefined, countLeaderChanges(truth)],
   stale: (truth: GroundTruth) => {
     const late = (kind: string): number =>
-      truth.noted(kind).filter(({ id, data }) => {
-        const before = truth.noted('writeAccepted').filter((one) => one.id < id);
+      truth.findEntries(kind).filter(({ id, data }) => {
+        const before = truth.findEntries('writeAccepted').filter((one) => one.id < id);
         return before.some((one) => (one.data.token as number) > (data.token as number));
       }).length;
     return [late('writeAccepted'), late('writeRefused')];
@@ -118,31 +118,35 @@ const leaderElection = {
   jobs: (truth: GroundTruth) => [distinct(truth, 'effectApplied'), undefined, distinct(truth, 'jobLost')],
   leaderless(truth: GroundTruth, { leaderless }: RunPeriods) {
     const leaders = getActingLeaders(truth);
-    if (leaders.length === 0) return [leaderless.nowMs(truth.nowMs) / 1_000, undefined];
-    const [newest] = leaders.toSorted((a, b) => truth.kept(b).token - truth.kept(a).token);
+    if (leaders.length === 0) return [leaderless.currentPeriodMs(truth.nowMs) / 1_000, undefined];
+    const [newest] = leaders.toSorted((a, b) => truth.memoryOrDisk(b).token - truth.memoryOrDisk(a).token);
     // The time before the first leader doesn't count as a gap.
     const gap = countLeaderChanges(truth) === 0 || leaderless.count < 2 ? [] : [leaderless.lastMs / 1_000];
-    return [Number(newest!.split('-')[1]), truth.kept(newest!).token, ...gap, undefined];
+    return [Number(newest!.split('-')[1]), truth.memoryOrDisk(newest!).token, ...gap, undefined];
   },
 };
 
 const countLeaderChanges = (truth: GroundTruth): number =>
-  truth.noted('leadershipBegan').filter(({ address }, k, all) => k > 0 && all[k - 1]!.address !== address).length;
+  truth.findEntries('leadershipBegan').filter(({ address }, k, all) => k > 0 && all[k - 1]!.address !== address).length;
 
 // Raft
 
-const servers = (truth: GroundTruth): readonly Address[] => truth.all('server').map(({ address }) => address);
+const servers = (truth: GroundTruth): readonly Address[] =>
+  truth.processesOfKind('server').map(({ address }) => address);
 const getRaftLeaders = (truth: GroundTruth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && truth.process(one).state === 'leader');
-const getTerm = (truth: GroundTruth, server: Address): number => truth.kept(server).disk.currentTerm;
+const getTerm = (truth: GroundTruth, server: Address): number => truth.memoryOrDisk(server).disk.currentTerm;
 
 /** The leaders that can reach a majority of each voter set. */
 export const getLeadersWithQuorum = (truth: GroundTruth): readonly Address[] =>
   getRaftLeaders(truth).filter((leader) => {
-    const { voters, outgoing } = truth.kept(leader).configuration as { voters: Address[]; outgoing?: Address[] };
+    const { voters, outgoing } = truth.memoryOrDisk(leader).configuration as {
+      voters: Address[];
+      outgoing?: Address[];
+    };
     const follows = (voter: Address): boolean =>
       voter === leader ||
-      (truth.isUp(voter) && truth.talk(voter, leader) && getTerm(truth, voter) <= getTerm(truth, leader));
+      (truth.isUp(voter) && truth.areConnected(voter, leader) && getTerm(truth, voter) <= getTerm(truth, leader));
     return [voters, outgoing ?? voters].every((set) => set.filter(follows).length > set.length / 2);
   });
 
@@ -152,19 +156,19 @@ const getLeadershipNumbers = (truth: GroundTruth, { leaderless }: RunPeriods): r
   if (disputed !== undefined) return [disputed];
   const [newest] = getLeadersWithQuorum(truth).toSorted((a, b) => getTerm(truth, b) - getTerm(truth, a));
   return newest === undefined
-    ? [leaderless.nowMs(truth.nowMs)]
+    ? [leaderless.currentPeriodMs(truth.nowMs)]
     : [Number(newest.split('-')[1]), getTerm(truth, newest)];
 };
 /** Servers learn of a commit at different times, so the cluster's commit index is the highest one. */
 const commits = (truth: GroundTruth): number =>
-  Math.max(0, ...truth.noted('committed').map(({ data }) => data.to as number));
+  Math.max(0, ...truth.findEntries('committed').map(({ data }) => data.to as number));
 
 const replicatedQueue = {
   leaderless: (truth: GroundTruth, periods: RunPeriods) => [...getLeadershipNumbers(truth, periods), commits(truth)],
   operations(truth: GroundTruth) {
     const ends = requests(truth).map(({ address, data: { number } }) => {
       if (truth.has('operationUnknown', { address, number })) return 'unknown';
-      return truth.noted('operationReturned', { address, number })[0]?.data.status ?? 'open';
+      return truth.findEntries('operationReturned', { address, number })[0]?.data.status ?? 'open';
     });
     return ['ok', 'open', 'unknown'].map((end) => ends.filter((one) => one === end).length);
   },
@@ -178,13 +182,14 @@ const replicatedQueue = {
   queue: (truth: GroundTruth) => [submits(truth), undefined],
   reads(truth: GroundTruth) {
     const returned = (op: string) =>
-      truth.noted('operationReturned', { status: 'ok' }).filter(({ address, data }) => {
-        const [asked] = truth.noted('operationInvoked', { address, number: data.number });
+      truth.findEntries('operationReturned', { status: 'ok' }).filter(({ address, data }) => {
+        const [asked] = truth.findEntries('operationInvoked', { address, number: data.number });
         return (asked?.data.operation as { op: string } | undefined)?.op === op;
       });
     const [read, write] = [returned('read').at(-1), returned('write').at(-1)];
     if (read === undefined) return [undefined];
-    const written = write && truth.noted('operationInvoked', { address: write.address, number: write.data.number })[0];
+    const written =
+      write && truth.findEntries('operationInvoked', { address: write.address, number: write.data.number })[0];
     return [
       Number((read.data.result as { value?: number }).value ?? 0),
       Number((written?.data.operation as { value?: number } | undefined)?.value ?? 0),
@@ -200,11 +205,11 @@ const replicatedQueue = {
 };
 
 const terms = (truth: GroundTruth): number =>
-  new Set(truth.noted('electionStarted', { isPreVote: false }).map(({ data }) => data.term)).size;
+  new Set(truth.findEntries('electionStarted', { isPreVote: false }).map(({ data }) => data.term)).size;
 /** The clients' requests, excluding session registrations. */
 const requests = (truth: GroundTruth) =>
   truth
-    .noted('operationInvoked')
+    .findEntries('operationInvoked')
     .filter(({ address, data }) => address.startsWith('client') && getOp(data) !== 'register');
 const getOp = (data: { readonly operation?: unknown }): string => (data.operation as { op: string }).op;
 const submits = (truth: GroundTruth): number => requests(truth).filter(({ data }) => getOp(data) === 'submit').length;
@@ -222,12 +227,12 @@ export function updatePeriods(world: string, truth: GroundTruth, periods: RunPer
   const { leaderless, split } = periods;
   if (world === 'replicated-queue')
     for (const server of servers(truth)) {
-      const { lastApplied = 0, machine } = truth.isUp(server) ? (truth.kept(server) ?? {}) : {};
+      const { lastApplied = 0, machine } = truth.isUp(server) ? (truth.memoryOrDisk(server) ?? {}) : {};
       if (lastApplied <= periods.finished.applied) continue;
       const jobs = [...machine.queue.done.slice(0)].map(({ jobId }) => jobId);
       periods.finished = { applied: lastApplied, jobs };
     }
   const leaders = world === 'leader-election' ? getActingLeaders(truth) : getLeadersWithQuorum(truth);
-  leaderless.look(leaders.length === 0, truth.nowMs);
-  split.look(leaders.length > 1, truth.nowMs);
+  leaderless.update(leaders.length === 0, truth.nowMs);
+  split.update(leaders.length > 1, truth.nowMs);
 }

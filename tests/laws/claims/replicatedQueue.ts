@@ -6,20 +6,21 @@ type Configuration = { voters: Address[]; outgoing?: Address[] };
 
 const haveSameMembers = (some: readonly Address[], others: readonly Address[]): boolean =>
   some.toSorted().join() === others.toSorted().join();
-const servers = (truth: GroundTruth): readonly Address[] => truth.all('server').map(({ address }) => address);
+const servers = (truth: GroundTruth): readonly Address[] =>
+  truth.processesOfKind('server').map(({ address }) => address);
 const leaders = (truth: GroundTruth): readonly Address[] =>
   servers(truth).filter((one) => truth.isUp(one) && truth.process(one).state === 'leader');
 const getTerm = (server: Address, truth: GroundTruth): number =>
-  truth.kept(server)?.disk?.currentTerm ?? truth.kept(server)?.currentTerm;
+  truth.memoryOrDisk(server)?.disk?.currentTerm ?? truth.memoryOrDisk(server)?.currentTerm;
 
 /** The running servers that `from` can reach, including itself if it is one. */
 const getReachable = (from: Address, truth: GroundTruth): readonly Address[] =>
-  servers(truth).filter((one) => truth.isUp(one) && (one === from || truth.talk(from, one)));
+  servers(truth).filter((one) => truth.isUp(one) && (one === from || truth.areConnected(from, one)));
 
 /** Whether a server reaches more than half of each voter set. */
 function hasMajority(server: Address, truth: GroundTruth): boolean {
   const { voters, outgoing } = truth.process(server).data
-    ? (truth.kept(server).configuration as Configuration)
+    ? (truth.memoryOrDisk(server).configuration as Configuration)
     : { voters: [] };
   const sets = outgoing === undefined ? [voters] : [voters, outgoing];
   const near = getReachable(server, truth);
@@ -33,7 +34,7 @@ const isServed = (client: Address, truth: GroundTruth): boolean =>
 
 /** The length of the leaderless period before the current leader, from the trace. */
 function lastGapMs(truth: GroundTruth): number {
-  const [before, now] = truth.noted('leaderElected').slice(-2);
+  const [before, now] = truth.findEntries('leaderElected').slice(-2);
   const end = truth.entries.findLast(
     ({ kind, address, id }) => id < now!.id && ['steppedDown', 'crashed'].includes(kind) && address === before!.address,
   );
@@ -41,7 +42,9 @@ function lastGapMs(truth: GroundTruth): number {
 }
 
 const hasInvoked = (truth: GroundTruth, who: Address, op: string) =>
-  truth.noted('operationInvoked', { address: who }).some(({ data }) => (data.operation as { op: string }).op === op);
+  truth
+    .findEntries('operationInvoked', { address: who })
+    .some(({ data }) => (data.operation as { op: string }).op === op);
 
 const hasHungDisk = (server: Address, truth: GroundTruth): boolean =>
   truth.entries.findLast(
@@ -55,7 +58,7 @@ export const replicatedQueueVerifiers: ClaimVerifiers = {
   asksForVotes({ who, term, why, reached: near, leader }, truth) {
     if (!who.every((one: Address) => truth.has('electionStarted', { address: one, term }))) return false;
     const [first] = who;
-    const heard = leaders(truth).filter((one) => one !== first && truth.passes(one, first));
+    const heard = leaders(truth).filter((one) => one !== first && truth.canReach(one, first));
     switch (why) {
       case 'cutOff':
         return (
@@ -68,7 +71,7 @@ export const replicatedQueueVerifiers: ClaimVerifiers = {
       case 'afterNobodyWon':
         return !truth.has('leaderElected', { term: term - 1 }) && truth.has('electionStarted', { term: term - 1 });
       case 'removed':
-        return !(truth.noted('configurationChanged').at(-1)!.data.voters as Address[]).includes(first);
+        return !(truth.findEntries('configurationChanged').at(-1)!.data.voters as Address[]).includes(first);
       case 'firstTimer':
         return !truth.has('leaderElected');
       case 'leaderGone':
@@ -87,7 +90,7 @@ export const replicatedQueueVerifiers: ClaimVerifiers = {
     getTerm(who, truth) === term &&
     votes.every((address: Address) => truth.has('voteGranted', { address, term, candidate: who })),
   gap({ gapMs, handoverMs }, truth) {
-    const ms = (kind: string): number => truth.noted(kind).at(-1)!.atMicros / 1_000;
+    const ms = (kind: string): number => truth.findEntries(kind).at(-1)!.atMicros / 1_000;
     const isTimed = handoverMs === null || Math.abs(ms('leaderElected') - ms('transferStarted') - handoverMs) < 0.01;
     return isTimed && leaders(truth).length > 0 && Math.abs(lastGapMs(truth) - gapMs) < 0.01;
   },
@@ -102,20 +105,20 @@ export const replicatedQueueVerifiers: ClaimVerifiers = {
       getReachable(who, truth).filter((one) => one !== who),
     ),
   firstCommit: ({ index, isByRule, holders }, truth) =>
-    truth.noted('committed').some(({ data }) => (data.to as number) >= index) &&
-    (isByRule || holders.every((one: Address) => truth.kept(one).disk.log.lastIndex >= index)),
+    truth.findEntries('committed').some(({ data }) => (data.to as number) >= index) &&
+    (isByRule || holders.every((one: Address) => truth.memoryOrDisk(one).disk.log.lastIndex >= index)),
   noAnswer: ({ who, number }, truth) =>
     truth.has('operationRetried', { address: who, number }) &&
     !truth.has('operationReturned', { address: who, number }),
   unknown: ({ who }, truth) => truth.has('operationUnknown', { address: who }),
   read: ({ who, value, newer }, truth) =>
     truth
-      .noted('operationReturned', { address: who })
+      .findEntries('operationReturned', { address: who })
       .some(({ data }) => ((data.result as { value?: unknown } | undefined)?.value ?? 'nothing') === value) &&
     newer !== value,
   write: ({ who, reached: near, of }, truth) => {
     const leader = leaders(truth).filter((one) => hasMajority(one, truth))[0]!;
-    const { voters } = truth.kept(leader).configuration;
+    const { voters } = truth.memoryOrDisk(leader).configuration;
     return (
       hasInvoked(truth, who, 'write') &&
       of === voters.length &&
@@ -124,7 +127,7 @@ export const replicatedQueueVerifiers: ClaimVerifiers = {
   },
   answered: ({ who }, truth) => truth.has('operationReturned', { address: who, status: 'ok' }),
   refused: ({ who }, truth) =>
-    truth.noted('operationReturned', { address: who }).some(({ data }) => data.status !== 'ok'),
+    truth.findEntries('operationReturned', { address: who }).some(({ data }) => data.status !== 'ok'),
   noMajority: ({ who }, truth) => !isServed(who, truth) && truth.view.rules().some(({ kind }) => kind === 'partition'),
   transfer: ({ from, to }, truth) => truth.has('transferStarted', { address: from, to }),
   diskHangs: ({ who, isLeader, hangs }, truth) =>
@@ -134,7 +137,7 @@ export const replicatedQueueVerifiers: ClaimVerifiers = {
     who.every((address: Address) => truth.has('snapshotTaken', { address })) &&
     truth.has('snapshotTaken', { lastIndex }),
   members: ({ voters }, truth) =>
-    truth.noted('configurationChanged').some(({ data }) => haveSameMembers(data.voters as Address[], voters)),
+    truth.findEntries('configurationChanged').some(({ data }) => haveSameMembers(data.voters as Address[], voters)),
   doneTwice: ({ who, job }, truth) =>
     truth.has('workSucceeded', { jobId: job }) && truth.has('workStarted', { address: who, jobId: job }),
 };

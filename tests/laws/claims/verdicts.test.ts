@@ -25,13 +25,13 @@ const MAX_EVENTS = 3_000;
 
 /** The first disagreements between the checkers and the oracles in a run. */
 function findDisagreements(scenario: Scenario): readonly string[] {
-  const { id: world, watchers } = getWorld(scenario.world)!;
-  const oracles = new Map(watchers.map(({ id }) => [id, ORACLES[world]![id]!()]));
-  const violated = new Map<string, boolean | undefined>(watchers.map(({ id }) => [id, false]));
+  const { id: world, checkers } = getWorld(scenario.world)!;
+  const oracles = new Map(checkers.map(({ id }) => [id, ORACLES[world]![id]!()]));
+  const violated = new Map<string, boolean | undefined>(checkers.map(({ id }) => [id, false]));
   const found: string[] = [];
   for (const { truth, news, simulation } of eventByEvent(scenario)) {
     const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-    for (const { id, verdict } of watchers) {
+    for (const { id, verdict } of checkers) {
       const isBroken = violated.get(id) === true || oracles.get(id)!(truth, news);
       if (isBroken !== false) violated.set(id, isBroken);
       const expected = violated.get(id);
@@ -50,7 +50,7 @@ describe.each(worlds.map(({ id }) => id))('the invariant verdicts of %s', (id) =
   const world = getWorld(id)!;
 
   test('each have an independent oracle', () => {
-    expect(Object.keys(ORACLES[id]!).toSorted()).toEqual(world.watchers.map((checker) => checker.id).toSorted());
+    expect(Object.keys(ORACLES[id]!).toSorted()).toEqual(world.checkers.map((checker) => checker.id).toSorted());
   });
 
   test('match the oracles after each event, under random user actions', () => {

@@ -3,17 +3,17 @@ import type { ClaimVerifiers, GroundTruth } from './groundTruth.ts';
 
 const areAllIn = (ids: readonly number[], known: ReadonlySet<number>): boolean => ids.every((id) => known.has(id));
 
-const workers = (truth: GroundTruth) => truth.all('worker');
+const workers = (truth: GroundTruth) => truth.processesOfKind('worker');
 const isBusy = ({ data }: { data?: unknown }): boolean =>
   (data as { holding?: unknown } | undefined)?.holding !== undefined;
 /** The broker's messages in one state. */
 const messages = (truth: GroundTruth, state: string): readonly { item: { id: number } }[] =>
-  [...(truth.kept('broker')?.messages.values() ?? [])].filter((one) => one.state === state);
+  [...(truth.memoryOrDisk('broker')?.messages.values() ?? [])].filter((one) => one.state === state);
 const lost = (truth: GroundTruth): ReadonlySet<number> => truth.jobs('jobLost');
 
 /** How many times each job took effect, according to the result store. */
 const doneTimes = (truth: GroundTruth): ReadonlyMap<number, number> =>
-  new Map([...(truth.kept('result-store')?.ledger.entries() ?? [])].map(([id, { times }]) => [id, times]));
+  new Map([...(truth.memoryOrDisk('result-store')?.ledger.entries() ?? [])].map(([id, { times }]) => [id, times]));
 
 export const workQueueVerifiers: ClaimVerifiers = {
   ...faultVerifiers,
@@ -26,7 +26,7 @@ export const workQueueVerifiers: ClaimVerifiers = {
     if (how?.tooOldFor !== undefined)
       return truth.has('letterExpired', { itemId: ids[0] }) || truth.has('itemExpired', { itemId: ids[0] });
     if (how === undefined || how.by === null) return true;
-    const failures = ids.map((itemId: number) => truth.noted('workFailed', { itemId }).length);
+    const failures = ids.map((itemId: number) => truth.findEntries('workFailed', { itemId }).length);
     return failures[0] === how.tries && Math.min(...failures) === how.least && Math.max(...failures) === how.most;
   },
   nobodyLooks: (_, truth) => workers(truth).every(({ status }) => status === 'up') && lost(truth).size >= 4,
@@ -40,16 +40,17 @@ export const workQueueVerifiers: ClaimVerifiers = {
     (to === undefined || truth.has('itemDelivered', { itemId: job, to })) &&
     (truth.isUp(holder) || holderIs === 'gone') &&
     (holderIs !== 'finished' || (doneTimes(truth).get(job) ?? 0) > 0) &&
-    (holderIs !== 'gone' || truth.kept(holder)?.holding?.item.id !== job || !truth.isUp(holder)) &&
-    (holderIs !== 'working' || truth.kept(holder).holding.item.id === job) &&
+    (holderIs !== 'gone' || truth.memoryOrDisk(holder)?.holding?.item.id !== job || !truth.isUp(holder)) &&
+    (holderIs !== 'working' || truth.memoryOrDisk(holder).holding.item.id === job) &&
     (holderIs === 'waiting') ===
-      (truth.isUp(holder) && truth.kept(holder).fetched.some(({ item }: { item: { id: number } }) => item.id === job)),
+      (truth.isUp(holder) &&
+        truth.memoryOrDisk(holder).fetched.some(({ item }: { item: { id: number } }) => item.id === job)),
   fetched: ({ ids, by }, truth) =>
     ids.length > 1 && ids.every((itemId: number) => truth.has('itemDelivered', { itemId, to: by })),
   retry: ({ ids, by, delayMs }, truth) =>
     truth.has('workFailed', { address: by }) &&
     ids.every((itemId: number) => {
-      const last = truth.noted('workFailed', { itemId }).at(-1);
+      const last = truth.findEntries('workFailed', { itemId }).at(-1);
       return (
         last !== undefined &&
         ((last.data.delayMs as number | undefined) ?? 0) > 0 === delayMs > 0 &&
@@ -57,17 +58,17 @@ export const workQueueVerifiers: ClaimVerifiers = {
       );
     }),
   failsOnAndOn: ({ job, count, behind }, truth) =>
-    truth.noted('workFailed', { itemId: job }).length === count &&
+    truth.findEntries('workFailed', { itemId: job }).length === count &&
     (behind === 0 || workers(truth).filter(({ status }) => status === 'up').length === 1),
   herd: ({ calls, capacity }, truth) => {
-    const at = truth.noted('callArrived').map(({ atMicros }) => atMicros);
+    const at = truth.findEntries('callArrived').map(({ atMicros }) => atMicros);
     return at.some((one) => at.filter((other) => other === one).length === calls) && capacity > 0;
   },
   deadLettered: ({ ids }, truth) => areAllIn(ids, truth.jobs('itemDeadLettered')),
   redriven: ({ ids }, truth) => areAllIn(ids, truth.jobs('itemEnqueued', { redriven: true })),
   recognised: ({ job, ignored }, truth) =>
     job === undefined
-      ? truth.kept('result-store').recognised === ignored
+      ? truth.memoryOrDisk('result-store').recognised === ignored
       : truth.has('duplicateRecognised', { itemId: job }),
   outage: (_, truth) => truth.process('photo-store').state === 'outage',
   outageOver: (_, truth) => truth.process('photo-store').state !== 'outage',
@@ -76,8 +77,8 @@ export const workQueueVerifiers: ClaimVerifiers = {
   firstDone: ({ job, by }, truth) => truth.has('effectApplied', { itemId: job, by }),
   atLast: ({ job, afterMs }, truth) => {
     const [created, done] = [
-      truth.noted('itemCreated', { itemId: job })[0],
-      truth.noted('effectApplied', { itemId: job }),
+      truth.findEntries('itemCreated', { itemId: job })[0],
+      truth.findEntries('effectApplied', { itemId: job }),
     ];
     return done.length === 1 && Math.abs((done[0]!.atMicros - created!.atMicros) / 1_000 - afterMs) < 0.01;
   },
@@ -92,7 +93,7 @@ export const workQueueVerifiers: ClaimVerifiers = {
     );
   },
   allOver: ({ done, lost: gone, dead }, truth) =>
-    truth.kept('broker').messages.size === 0 &&
+    truth.memoryOrDisk('broker').messages.size === 0 &&
     done === [...doneTimes(truth).values()].filter((times) => times > 0).length &&
     done + gone + dead >= Number(truth.view.parameters.itemCount) &&
     gone <= lost(truth).size,

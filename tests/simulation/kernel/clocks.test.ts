@@ -23,7 +23,7 @@ import {
 
 /** The process's clock reading at its last event, in milliseconds. */
 const lastClockReadingMs = (world: ReturnType<typeof createKernelHarness>, address: string) =>
-  (world.see(address).data as StubProcessState).ownMs.at(-1);
+  (world.getProcess(address).data as StubProcessState).ownMs.at(-1);
 
 /** Local clock = offset + rate × (true time − anchor). */
 describe('skew', () => {
@@ -34,7 +34,7 @@ describe('skew', () => {
       .runFor(10)
       .skew('a', { offsetMs: -4_000 })
       .runFor(100);
-    expect(world.moments('timerFired')).toEqual([30, 30]);
+    expect(world.entryTimesMs('timerFired')).toEqual([30, 30]);
     expect([lastClockReadingMs(world, 'a'), lastClockReadingMs(world, 'b')]).toEqual([30 - 4_000, 30]);
   });
 
@@ -69,18 +69,18 @@ describe('skew', () => {
     for (const address of ['fast', 'slow', 'right']) world.tell(address, timer('alarm', 100));
     world.runFor(40).skew('fast', { ratePpm: 2_000_000 }).skew('slow', { ratePpm: 500_000 });
     // The start time is kept, for progress indicators.
-    expect(world.see('fast').timers).toMatchObject([{ startedMicros: 0, dueMicros: ms(70) }]);
+    expect(world.getProcess('fast').timers).toMatchObject([{ startedMicros: 0, dueMicros: ms(70) }]);
     world.runFor(200);
     expect([
-      world.moments('timerFired', 'fast'),
-      world.moments('timerFired', 'right'),
-      world.moments('timerFired', 'slow'),
+      world.entryTimesMs('timerFired', 'fast'),
+      world.entryTimesMs('timerFired', 'right'),
+      world.entryTimesMs('timerFired', 'slow'),
     ]).toEqual([[70], [100], [160]]);
     world.runUntil(1_000);
     for (const address of ['fast', 'slow', 'right']) world.tell(address, timer('alarm', 100));
     world.runFor(300);
-    expect(world.moments('timerFired', 'fast').at(-1)).toBe(1_050);
-    expect(world.moments('timerFired', 'slow').at(-1)).toBe(1_200);
+    expect(world.entryTimesMs('timerFired', 'fast').at(-1)).toBe(1_050);
+    expect(world.entryTimesMs('timerFired', 'slow').at(-1)).toBe(1_200);
   });
 
   it('does not affect disk writes, messages, or a due timer that waits for a resume', () => {
@@ -91,9 +91,9 @@ describe('skew', () => {
       .skew('a', { ratePpm: 100_000 })
       .resume('a')
       .runFor(100);
-    expect(world.moments('timerFired')).toEqual(world.moments('resumed'));
-    expect(world.moments('diskSynced')).toEqual([20]);
-    expect(world.moments('messageDelivered')).toEqual([10]);
+    expect(world.entryTimesMs('timerFired')).toEqual(world.entryTimesMs('resumed'));
+    expect(world.entryTimesMs('diskSynced')).toEqual([20]);
+    expect(world.entryTimesMs('messageDelivered')).toEqual([10]);
   });
 
   it('survives a crash', () => {
@@ -175,8 +175,8 @@ describe('slow', () => {
       ['protocol', 20],
       ['labour', 60],
     ]);
-    expect(world.moments('diskSynced')).toEqual([60]);
-    expect(world.moments('messageDelivered')).toEqual([10]);
+    expect(world.entryTimesMs('diskSynced')).toEqual([60]);
+    expect(world.entryTimesMs('messageDelivered')).toEqual([10]);
   });
 
   it('stretches the remainder of work in progress', () => {
@@ -189,7 +189,7 @@ describe('slow', () => {
       ['protocol', 40],
       ['labour', 120],
     ]);
-    expect(world.moments('diskSynced')).toEqual([120, 120]);
+    expect(world.entryTimesMs('diskSynced')).toEqual([120, 120]);
     expect(world.trace('one', 'two').map(({ kind }) => kind)).toEqual(['one', 'two']);
     expect(world.disk('a')).toBe(2);
   });
@@ -201,8 +201,8 @@ describe('slow', () => {
       .runFor(20)
       .slow('a', 2)
       .runFor(100);
-    expect(world.moments('timerFired')).toEqual([30]);
-    expect(world.see('a').slowFactor).toBe(2);
+    expect(world.entryTimesMs('timerFired')).toEqual([30]);
+    expect(world.getProcess('a').slowFactor).toBe(2);
   });
 
   it('ends after forMs, also for work in progress, unless a newer slowdown replaces it', () => {
@@ -211,14 +211,14 @@ describe('slow', () => {
       .tell('a', work('labour', 10), persist(1))
       .runFor(200);
     // 50 of 100 ms have passed when it ends, so half of the original 10 ms remains.
-    expect(world.moments('timerFired')).toEqual([55]);
-    expect(world.moments('diskSynced')).toEqual([55]);
+    expect(world.entryTimesMs('timerFired')).toEqual([55]);
+    expect(world.entryTimesMs('diskSynced')).toEqual([55]);
     expect(world.trace('slowed').map(({ atMs, factor }) => [atMs, factor])).toEqual([
       [0, 10],
       [50, 1],
     ]);
     world.slow('a', 3, 50).runFor(10).slow('a', 7).runFor(500);
-    expect(world.see('a').slowFactor).toBe(7);
+    expect(world.getProcess('a').slowFactor).toBe(7);
   });
 
   it('combines with clock drift for work timers', () => {

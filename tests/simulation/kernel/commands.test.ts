@@ -218,7 +218,7 @@ describe('drop and delay', () => {
     dropped.do({ do: 'drop', message: idOf(dropped) }).runFor(50);
     expect(dropped.trace('messageDropped')).toMatchObject([{ reason: 'byHand', address: 'node-2', from: 'node-1' }]);
     expect(dropped.trace('messageDropped')[0]!.causeId).toBe(dropped.trace('commandGiven').at(-1)!.id);
-    expect(dropped.heard('node-3')).toEqual(['message hello from node-1']);
+    expect(dropped.receivedEvents('node-3')).toEqual(['message hello from node-1']);
 
     const delayed = sent();
     delayed.do({ do: 'delay', message: idOf(delayed), byMs: 25 }).runFor(100);
@@ -238,7 +238,7 @@ describe('drop and delay', () => {
       ],
     }).runUntil(20);
     expect(world.trace('messageSent')[0]!.id).toBe(11);
-    expect(world.heard('node-2')).toEqual([]);
+    expect(world.receivedEvents('node-2')).toEqual([]);
   });
 
   it('affect all copies, and miss a message that has arrived at a paused process', () => {
@@ -260,7 +260,7 @@ describe('drop and delay', () => {
     );
     other.do({ do: 'drop', message: id }).runFor(50);
     expect(other.trace('messageDropped')).toHaveLength(2);
-    expect(other.heard('node-2')).toEqual([]);
+    expect(other.receivedEvents('node-2')).toEqual([]);
   });
 });
 
@@ -283,7 +283,7 @@ describe('drop and delay of the next message', () => {
     expect(world.trace('messageDropped')).toMatchObject([
       { reason: 'byHand', rule: 'drop-1', messageId: affected!.id, causeId: affected!.id, address: 'node-2' },
     ]);
-    expect(world.heard('node-2').filter((one) => one === 'message hello from node-1')).toHaveLength(2);
+    expect(world.receivedEvents('node-2').filter((one) => one === 'message hello from node-1')).toHaveLength(2);
     expect(world.rules()).toEqual([]);
   });
 
@@ -298,7 +298,7 @@ describe('drop and delay of the next message', () => {
     expect(world.trace('messageDelayed')).toMatchObject([
       { messageId: affected.id, byMicros: ms(25), rule: 'delay-1', causeId: affected.id, address: 'node-2' },
     ]);
-    expect(world.moments('messageDelivered')).toEqual([10, 10, 10, 10, 35, 35]);
+    expect(world.entryTimesMs('messageDelivered')).toEqual([10, 10, 10, 10, 35, 35]);
   });
 
   it('apply in the order given, to one message each', () => {
@@ -312,7 +312,9 @@ describe('drop and delay of the next message', () => {
       'drop-1',
       'delay-2',
     ]);
-    expect(world.moments('messageDelivered')).toEqual([10, 15, 80].map((at) => at + world.moments('messageSent')[0]!));
+    expect(world.entryTimesMs('messageDelivered')).toEqual(
+      [10, 15, 80].map((at) => at + world.entryTimesMs('messageSent')[0]!),
+    );
   });
 
   it('resolve roles when the command runs', () => {
@@ -348,12 +350,12 @@ describe('drop and delay of the next message', () => {
     const world = createKernelHarness({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' });
     const snapshot = world.snapshot();
     sendHello(world, 'node-2', 'node-2');
-    expect(world.heard('node-2')).toHaveLength(1);
+    expect(world.receivedEvents('node-2')).toHaveLength(1);
     // The script replays: both messages are sent again, and one is dropped again.
     world.restore(snapshot).runFor(50);
-    expect(world.heard('node-2')).toHaveLength(1);
+    expect(world.receivedEvents('node-2')).toHaveLength(1);
     const lifted = createKernelHarness({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' }).heal().heal('drop-1');
-    expect(sendHello(lifted, 'node-2').heard('node-2')).toHaveLength(1);
+    expect(sendHello(lifted, 'node-2').receivedEvents('node-2')).toHaveLength(1);
     expect(lifted.trace('messageNotAwaited').map(({ id }) => id)).toEqual(['drop-1']);
     expect(lifted.misses()).toEqual(['there is nothing to lift']);
   });
@@ -449,7 +451,7 @@ describe('set', () => {
     const world = createKernelHarness(options()).tell('node-1', send('node-2', 'before')).set('latencyMs', 30);
     world.tell('node-1', send('node-2', 'after')).runFor(100);
     expect(world.trace('parameterHeard')).toEqual([]);
-    expect(world.moments('messageDelivered')).toEqual([10, 30]);
+    expect(world.entryTimesMs('messageDelivered')).toEqual([10, 30]);
   });
 
   it('keeps notifying after a process leaves in response', () => {
@@ -462,6 +464,6 @@ describe('set', () => {
       .set('rate', 2)
       .runFor(1);
     expect(world.present()).toEqual(['node-1', 'node-3', 'node-2'].slice(0, 2));
-    expect(world.heard('node-3')).toEqual(['parameterChanged rate']);
+    expect(world.receivedEvents('node-3')).toEqual(['parameterChanged rate']);
   });
 });

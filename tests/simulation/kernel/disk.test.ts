@@ -85,8 +85,8 @@ describe('the disk', () => {
         .tell('deaf', persist(1))
         .tell('keen', persist(1, note('durable')))
         .runFor(10);
-      expect(world.heard('deaf')).toEqual(['commanded']);
-      expect(world.heard('keen')).toEqual(['commanded', 'diskSynced']);
+      expect(world.receivedEvents('deaf')).toEqual(['commanded']);
+      expect(world.receivedEvents('keen')).toEqual(['commanded', 'diskSynced']);
       const [deaf, keen] = world.trace('diskSynced');
       expect([deaf?.address, keen?.address]).toEqual(['deaf', 'keen']);
       const story = world.trace('durable', 'diskSyncHeard', 'heardIt');
@@ -117,7 +117,7 @@ describe('the disk', () => {
       },
     });
     const world = createKernelHarness({ cast: { a } }).tell('a', persist('kept')).crash('a').restart('a').crash('a');
-    expect(world.see('a').disk).toBe('kept');
+    expect(world.getProcess('a').disk).toBe('kept');
     world.wipeDisk('a').restart('a').runFor(1);
     expect(seen).toEqual([undefined, 'kept', undefined]);
   });
@@ -129,12 +129,12 @@ describe('the disk', () => {
       .pause('a')
       .runFor(50);
     expect(world.disk('a')).toBe('kept');
-    expect(world.moments('diskSynced')).toEqual([5]);
+    expect(world.entryTimesMs('diskSynced')).toEqual([5]);
     expect(world.trace('durable', 'diskSyncHeard')).toEqual([]);
-    expect(world.heard('a')).toEqual(['commanded']);
+    expect(world.receivedEvents('a')).toEqual(['commanded']);
     world.resume('a').runFor(10);
-    expect(world.moments('durable')).toEqual([51]);
-    expect(world.heard('a')).toEqual(['commanded', 'diskSynced']);
+    expect(world.entryTimesMs('durable')).toEqual([51]);
+    expect(world.receivedEvents('a')).toEqual(['commanded', 'diskSynced']);
   });
 
   it('keeps what was written while paused, even if a crash comes before the resume; its `then` is lost', () => {
@@ -160,7 +160,7 @@ describe('the disk', () => {
     expect(world.disk('a')).toBe('kept');
     world.crash('a').wipeDisk('a').runFor(1);
     expect(world.disk('a')).toBeUndefined();
-    expect(world.moments('diskWiped', 'a')).toHaveLength(1);
+    expect(world.entryTimesMs('diskWiped', 'a')).toHaveLength(1);
   });
 
   it('ignores writes and sync notifications after `leave`', () => {

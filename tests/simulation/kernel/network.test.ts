@@ -152,7 +152,7 @@ describe('a partition', () => {
     expect(world.trace('messageDropped')).toMatchObject([
       { address: 'b', from: 'a', reason: 'partitioned', rule: 'fire', causeId: world.trace('messageSent')[0]!.id },
     ]);
-    expect(world.heard('c')).toEqual(['message around from a']);
+    expect(world.receivedEvents('c')).toEqual(['message around from a']);
   });
 
   it('drops messages that were already in flight across it', () => {
@@ -164,7 +164,7 @@ describe('a partition', () => {
     expect(world.trace('messageDropped')).toMatchObject([
       { atMs: 10, reason: 'cutWhileInFlight', rule: 'partition-1', address: 'b' },
     ]);
-    expect(world.heard('c')).toEqual(['message around from a']);
+    expect(world.receivedEvents('c')).toEqual(['message around from a']);
   });
 
   it('does not drop a message if it heals before the arrival', () => {
@@ -175,7 +175,7 @@ describe('a partition', () => {
       .runFor(2)
       .heal()
       .runFor(50);
-    expect(world.heard('b')).toEqual(['message across from a']);
+    expect(world.receivedEvents('b')).toEqual(['message across from a']);
   });
 
   it('does not drop messages that had already reached a paused process', () => {
@@ -188,7 +188,7 @@ describe('a partition', () => {
       .runFor(20)
       .resume('b')
       .runFor(20);
-    expect(world.heard('b')).toEqual(['message in time from a']);
+    expect(world.receivedEvents('b')).toEqual(['message in time from a']);
   });
 
   it('is healed by its id, or with all others if no id is given', () => {
@@ -243,11 +243,11 @@ describe('a cut', () => {
       ['cut', 'cut-1'],
     ]);
     const oneWay = chatter(createKernelHarness({ cast: trio() }).cut('a', 'b', false));
-    expect(oneWay.heard('b')).toEqual(['commanded']);
-    expect(oneWay.heard('a')).toEqual(['commanded', 'message back from b']);
+    expect(oneWay.receivedEvents('b')).toEqual(['commanded']);
+    expect(oneWay.receivedEvents('a')).toEqual(['commanded', 'message back from b']);
     // The opposite direction is a different cut.
     expect(oneWay.mend('b', 'a', false).runFor(1).misses()).toEqual(['there is nothing to lift']);
-    expect(chatter(oneWay.mend('b', 'a')).heard('b').at(-1)).toBe('message there from a');
+    expect(chatter(oneWay.mend('b', 'a')).receivedEvents('b').at(-1)).toBe('message there from a');
     expect(oneWay.trace('linkMended').map(({ id }) => id)).toEqual(['cut-1']);
   });
 
@@ -259,7 +259,7 @@ describe('a cut', () => {
       .cut('a', 'b', false)
       .runFor(20);
     expect(world.trace('messageDropped')).toMatchObject([{ reason: 'cutWhileInFlight', rule: 'cut-1', from: 'a' }]);
-    expect(world.heard('a').at(-1)).toBe('message back from b');
+    expect(world.receivedEvents('a').at(-1)).toBe('message back from b');
   });
 });
 
@@ -279,8 +279,8 @@ describe('messages', () => {
       .runUntil((first! + second!) / 2000)
       .cut('a', 'b')
       .runFor(200);
-    expect(world.moments('messageDelivered')).toEqual([first! / 1000]);
-    expect(world.moments('messageDropped')).toEqual([second! / 1000]);
+    expect(world.entryTimesMs('messageDelivered')).toEqual([first! / 1000]);
+    expect(world.entryTimesMs('messageDropped')).toEqual([second! / 1000]);
   });
 
   it('may overtake one another where latency varies', () => {
@@ -315,7 +315,7 @@ describe('messages', () => {
   });
 
   it('to oneself go through the network like any other', () => {
-    expect(createKernelHarness({ cast: trio() }).tell('a', send('a', 'note')).runFor(10).heard('a')).toEqual([
+    expect(createKernelHarness({ cast: trio() }).tell('a', send('a', 'note')).runFor(10).receivedEvents('a')).toEqual([
       'commanded',
       'message note from a',
     ]);

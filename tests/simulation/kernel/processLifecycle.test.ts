@@ -23,7 +23,7 @@ describe('a crashed process', () => {
       { atMs: 10, address: 'b', from: 'a', reason: 'recipientDown', messageId: world.trace('messageSent')[0]!.id },
     ]);
     expect(world.trace('messageDelivered')).toEqual([]);
-    const seen = world.see('b');
+    const seen = world.getProcess('b');
     expect([seen.status, seen.data, seen.inspect(), seen.disk]).toEqual(['crashed', undefined, null, 'kept']);
     expect(world.inFlight()).toEqual([]);
   });
@@ -36,7 +36,7 @@ describe('a crashed process', () => {
       .restart('a')
       .runFor(100);
     expect(world.trace('timerFired')).toEqual([]);
-    expect(world.see('a').timers).toEqual([]);
+    expect(world.getProcess('a').timers).toEqual([]);
   });
 
   it('still has its earlier messages delivered', () => {
@@ -44,7 +44,7 @@ describe('a crashed process', () => {
       .tell('a', send('b', 'last words'))
       .crash('a')
       .runFor(50);
-    expect(world.heard('b')).toEqual(['message last words from a']);
+    expect(world.receivedEvents('b')).toEqual(['message last words from a']);
   });
 
   it('loses the mailbox that it filled while paused', () => {
@@ -53,12 +53,12 @@ describe('a crashed process', () => {
       .tell('a', send('b', 'hello'))
       .pause('b')
       .runFor(20);
-    expect(world.see('b').heldCount).toBe(2);
+    expect(world.getProcess('b').heldCount).toBe(2);
     world.crash('b').runFor(1);
     expect(world.trace('messageDropped')).toMatchObject([{ reason: 'recipientDown', from: 'a', address: 'b' }]);
     expect(world.trace('messageDropped')[0]!.causeId).toBe(world.trace('crashed')[0]!.id);
     world.restart('b').runFor(50);
-    expect(world.heard('b')).toEqual([]);
+    expect(world.receivedEvents('b')).toEqual([]);
   });
 
   it('receives no commands or parameter changes, and the command reports why', () => {
@@ -87,8 +87,8 @@ describe('a crashed process', () => {
       [10, 'stateEntered'],
       [10, 'booted'],
     ]);
-    expect(world.heard('a')).toEqual([]);
-    expect(world.see('a').statusSinceMicros).toBe(ms(10));
+    expect(world.receivedEvents('a')).toEqual([]);
+    expect(world.getProcess('a').statusSinceMicros).toBe(ms(10));
   });
 
   it('rejects commands that do not fit its status, with a reason', () => {
@@ -117,11 +117,11 @@ describe('a paused process', () => {
       .set('rate', 2)
       .runFor(45)
       .tell('b', note('spoke'));
-    const before = world.heard('b');
+    const before = world.receivedEvents('b');
     expect(before).toEqual(['commanded']);
-    expect(world.see('b').heldCount).toBe(6);
+    expect(world.getProcess('b').heldCount).toBe(6);
     world.resume('b').runFor(0);
-    expect(world.heard('b').slice(before.length)).toEqual([
+    expect(world.receivedEvents('b').slice(before.length)).toEqual([
       'timer early',
       'parameterChanged rate',
       'timer tied',
@@ -130,8 +130,8 @@ describe('a paused process', () => {
       'commanded',
     ]);
     const handled = world.trace('timerFired', 'messageDelivered', 'parameterHeard', 'spoke');
-    expect(new Set(handled.map(({ atMs }) => atMs))).toEqual(new Set(world.moments('resumed')));
-    expect(world.runFor(100).moments('timerFired').at(-1)).toBe(90);
+    expect(new Set(handled.map(({ atMs }) => atMs))).toEqual(new Set(world.entryTimesMs('resumed')));
+    expect(world.runFor(100).entryTimesMs('timerFired').at(-1)).toBe(90);
   });
 
   it('handles script entries before other events of the same microsecond', () => {
@@ -144,7 +144,7 @@ describe('a paused process', () => {
         [30, { do: 'resume', target: 'a' }],
       ],
     }).runUntil(40);
-    expect(world.heard('a')).toEqual(['commanded', 'commanded', 'timer alarm']);
+    expect(world.receivedEvents('a')).toEqual(['commanded', 'commanded', 'timer alarm']);
   });
 
   it('can still cancel or replace a timer that came due during the pause', () => {
@@ -167,10 +167,10 @@ describe('a paused process', () => {
       .tell('b', timer('alarm', 15))
       .pause('a', 20)
       .runFor(5);
-    expect(world.see('a').pausedUntilMicros).toBe(ms(20));
+    expect(world.getProcess('a').pausedUntilMicros).toBe(ms(20));
     world.resume('a').runFor(5).pause('a', 50).runUntil(200);
-    expect(world.moments('paused')).toEqual([0, 10]);
-    expect(world.moments('resumed')).toEqual([5, 60]);
+    expect(world.entryTimesMs('paused')).toEqual([0, 10]);
+    expect(world.entryTimesMs('resumed')).toEqual([5, 60]);
     const crashed = createKernelHarness({ cast: { a: stubProcess() } })
       .pause('a', 20)
       .crash('a')
@@ -178,7 +178,7 @@ describe('a paused process', () => {
       .pause('a')
       .runFor(100);
     expect(crashed.trace('resumed')).toEqual([]);
-    expect(crashed.see('a').pausedUntilMicros).toBeUndefined();
+    expect(crashed.getProcess('a').pausedUntilMicros).toBeUndefined();
   });
 
   it('keeps its messages in flight, marked as held, until it handles them', () => {
@@ -203,7 +203,7 @@ describe('a paused process', () => {
       .runFor(300)
       .resume('a')
       .runFor(1);
-    expect((world.see('a').data as { ownMs: number[] }).ownMs.at(-1)).toBe(300);
+    expect((world.getProcess('a').data as { ownMs: number[] }).ownMs.at(-1)).toBe(300);
   });
 });
 
@@ -212,7 +212,7 @@ describe('timers', () => {
     const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('alarm', 7))
       .runFor(100);
-    expect(world.moments('timerFired')).toEqual([7]);
+    expect(world.entryTimesMs('timerFired')).toEqual([7]);
     expect(world.trace('timerFired')[0]!.causeId).toBe(world.trace('commanded')[0]!.id);
   });
 
@@ -227,14 +227,14 @@ describe('timers', () => {
     const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('b', 5), timer('c', 5), timer('a', 5), timer('b', 5))
       .runFor(10);
-    expect(world.heard('a').slice(1)).toEqual(['timer c', 'timer a', 'timer b']);
+    expect(world.receivedEvents('a').slice(1)).toEqual(['timer c', 'timer a', 'timer b']);
   });
 
   it('may have zero duration, but not a fractional one', () => {
     const world = createKernelHarness({ cast: { a: stubProcess() } })
       .tell('a', timer('now', 0))
       .runFor(1);
-    expect(world.moments('timerFired')).toEqual([0]);
+    expect(world.entryTimesMs('timerFired')).toEqual([0]);
     expect(() =>
       createKernelHarness({ cast: { a: stubProcess() } })
         .tell('a', { kind: 'startTimer', name: 'alarm', afterMicros: 0.5 })
@@ -256,8 +256,8 @@ describe('timers', () => {
       .tell('b', timer('other', 55), send('a', 'hello'))
       .tell('a')
       .runFor(100);
-    expect(world.heard('a')).toEqual(['commanded', 'message hello from b', 'timer steady', 'timer restless']);
-    expect(world.heard('b')).toEqual(['commanded', 'timer other']);
+    expect(world.receivedEvents('a')).toEqual(['commanded', 'message hello from b', 'timer steady', 'timer restless']);
+    expect(world.receivedEvents('b')).toEqual(['commanded', 'timer other']);
     expect(world.snapshot().eventQueue).toEqual([]);
   });
 });
@@ -324,7 +324,7 @@ describe('the cast', () => {
   it('asks a paused process to leave when it resumes', () => {
     const world = createKernelHarness(workers(2)).pause('worker-2').set('workers', 1).runFor(20);
     expect(world.trace('leaveRequested')).toEqual([]);
-    expect(world.resume('worker-2').runFor(1).heard('worker-2')).toEqual(['leaveRequested']);
+    expect(world.resume('worker-2').runFor(1).receivedEvents('worker-2')).toEqual(['leaveRequested']);
   });
 
   it('restarts a leaving process that is needed again, with an empty disk and a fresh state', () => {

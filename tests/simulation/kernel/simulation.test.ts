@@ -58,7 +58,7 @@ describe('time', () => {
       boot: () => again(afterMs),
       handle: () => again(afterMs),
       stateName: () => 'restless',
-      dataOf: () => undefined,
+      getData: () => undefined,
       inspect: () => null,
     });
     const run = (afterMs: number) => () =>
@@ -137,8 +137,8 @@ describe('the trace', () => {
       ['young', ''],
       ['old', 'young'],
     ]);
-    expect(world.see('a').state).toBe('old');
-    expect(world.crash('a').see('a').state).toBe('old');
+    expect(world.getProcess('a').state).toBe('old');
+    expect(world.crash('a').getProcess('a').state).toBe('old');
   });
 
   it('carries facts under their own kind, with their fields', () => {

@@ -94,7 +94,7 @@ describe('a machine as a process', () => {
     outcome = process.handle(outcome.state, press, env());
     const kinds = outcome.effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message.kind] : []));
     expect(kinds).toEqual(['left', 'entered']);
-    expect((process.dataOf(outcome.state) as { outbox: unknown[] }).outbox).toEqual([]);
+    expect((process.getData(outcome.state) as { outbox: unknown[] }).outbox).toEqual([]);
   });
 
   it('follows `always` within the same event and names nested states by their path', () => {
@@ -106,7 +106,7 @@ describe('a machine as a process', () => {
   it('does not mutate earlier states', () => {
     const first = process.handle(booted(process).state, press, env());
     process.handle(first.state, press, env());
-    expect(process.dataOf(first.state)).toMatchObject({ count: 1 });
+    expect(process.getData(first.state)).toMatchObject({ count: 1 });
   });
 
   it('ignores unknown events', () => {

@@ -48,7 +48,9 @@ describe('no log sentence contains a raw address', () => {
   test.each(ours.map((scenario) => [scenario.preset, scenario] as const))('%s', (_, scenario) => {
     for (const script of [scenario.script, ACTIONS]) {
       const run = new WorkQueueRun(scenario.parameters, script, scenario.seed).runUntil(20_000);
-      const sentences = run.entries.flatMap((entry) => workQueue.tell(entry as TraceEntry<WorkQueue>)?.text ?? []);
+      const sentences = run.entries.flatMap(
+        (entry) => workQueue.describeEntry(entry as TraceEntry<WorkQueue>)?.text ?? [],
+      );
       expect(sentences.length).toBeGreaterThan(0);
       expect(sentences.filter((text) => ADDRESS.test(text))).toEqual([]);
     }

@@ -31,7 +31,7 @@ describe('a run with a different outcome never reveals the answer', () => {
   ])('%s, %s', (asked, other) => {
     const run = new CheckedRun(byId(other), byId(asked).seed);
     const answer = new AnswerRevealProbe(run, byId(other), byId(asked));
-    for (const [atMs, look] of answer.looks) {
+    for (const [atMs, look] of answer.probes) {
       run.runUntil(atMs);
       look();
     }

@@ -12,7 +12,7 @@ const scenario = { ...preset, compare: undefined, script: [], untilMs: 10_000, p
 it('logs and explains the dispatch of two random choices when there is only one worker', () => {
   const { entries } = recordRunCached(scenario, world);
   const dispatch = entries.findLast(({ data }) => data.policy === 'twoChoices')!;
-  expect(world.tell(dispatch)?.text).toContain('no other worker can get jobs');
+  expect(world.describeEntry(dispatch)?.text).toContain('no other worker can get jobs');
   const question = {
     about: { kind: 'entry', id: dispatch.id },
     atMicros: 10_000_000,

@@ -22,8 +22,8 @@ test.each([
   const pause = getPauseCommand(parameters);
   expect(pause).toEqual({ do: 'pause', target: 'leader', forMs });
   const run = new ElectionRun(parameters, [{ atMs: PRESSED_MS, ...pause }]);
-  const leaderBefore = run.runUntil(PRESSED_MS - 1).figure('leader');
-  const leaderAfter = run.runUntil(PRESSED_MS + forMs - 1).figure('leader');
+  const leaderBefore = run.runUntil(PRESSED_MS - 1).metric('leader');
+  const leaderAfter = run.runUntil(PRESSED_MS + forMs - 1).metric('leader');
   expect(leaderAfter).toBeGreaterThan(0);
   expect(leaderAfter).not.toBe(leaderBefore);
 });

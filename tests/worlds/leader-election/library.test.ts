@@ -21,7 +21,7 @@ describe('fencing-off-chaos', () => {
     const fenced = { ...chaos, parameters: { ...chaos.parameters, storageChecksTokens: true } };
     const run = new CheckedRun(fenced).runUntil(chaos.untilMs);
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
-    expect(run.figure('staleWritesRefused')).toBeGreaterThan(0);
+    expect(run.metric('staleWritesRefused')).toBeGreaterThan(0);
   });
 });
 
@@ -38,7 +38,7 @@ test('every scenario opens with coordinator 1 leading with token 33, except for 
     for (const seed of [scenario.seed, 1, 2, 3]) {
       const run = new CheckedRun(scenario, seed).runUntil(scenario.opensAtMs!);
       const expected = others[scenario.preset as keyof typeof others] ?? [1, 33];
-      expect([run.figure('leader'), run.figure('token')], scenario.preset).toEqual(expected);
+      expect([run.metric('leader'), run.metric('token')], scenario.preset).toEqual(expected);
     }
   }
 });
@@ -61,13 +61,13 @@ describe('the broken rules that the lesson demonstrates', () => {
     const [pause, resume] = fenced.script;
     const run = under({ storageRemembersToken: false }, [pause!, ...early, resume!]);
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
-    expect(run.figure('staleWritesRefused')).toBeGreaterThan(0);
+    expect(run.metric('staleWritesRefused')).toBeGreaterThan(0);
   });
 
   test('comparing the grant’s revision also fences', () => {
     const run = under({ storageChecksTokens: false, storageComparesRevision: true });
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
-    expect(run.figure('staleWritesRefused')).toBeGreaterThan(0);
+    expect(run.metric('staleWritesRefused')).toBeGreaterThan(0);
   });
 });
 
@@ -81,7 +81,7 @@ test('with fencing, two leaders duplicate only the writes made before storage sa
   expect(fenced.verdict('noStaleWriteAccepted').kind).toBe('kept');
   expect(fenced.verdict('atMostOneLeader').kind).toBe('broken');
   expect(fenced.verdict('eachJobTakesEffectOnce').kind).toBe('broken');
-  expect(fenced.figure('jobsDoneTwice')).toBeLessThan(unfenced.figure('jobsDoneTwice')! / 2);
+  expect(fenced.metric('jobsDoneTwice')).toBeLessThan(unfenced.metric('jobsDoneTwice')! / 2);
   // The old leader steps down when its write is refused.
-  expect(fenced.figure('splitBrainMs')).toBeLessThan(unfenced.figure('splitBrainMs')! / 2);
+  expect(fenced.metric('splitBrainMs')).toBeLessThan(unfenced.metric('splitBrainMs')! / 2);
 });

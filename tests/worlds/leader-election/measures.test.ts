@@ -23,27 +23,27 @@ const noStop = { leaderStopsAtDeadline: false, storageChecksTokens: false };
 
 describe('when the leader crashes', () => {
   const run = new ElectionRun({}, crash).runUntil(5_000);
-  const leaderlessAt5 = [run.figure('leaderlessNowMs'), run.figure('leadersNow'), run.figure('leader')];
+  const leaderlessAt5 = [run.metric('leaderlessNowMs'), run.metric('leadersNow'), run.metric('leader')];
   run.runUntil(30_000);
   const [first, second] = run.entries('leadershipBegan').map(ms);
 
   it('measures leaderless time from the crash, separately from the time before the first leader', () => {
     expect(leaderlessAt5).toEqual([2_000, 0, 0]);
-    expect(run.figure('leaderlessNowMs')).toBe(0);
-    expect(run.figure('leaderlessLastMs')).toBeCloseTo(second! - 3_000, 6);
-    expect(run.figure('leaderlessLongestMs')).toBeCloseTo(second! - 3_000, 6);
-    expect(run.figure('leaderlessMs')).toBeCloseTo(first! + second! - 3_000, 6);
+    expect(run.metric('leaderlessNowMs')).toBe(0);
+    expect(run.metric('leaderlessLastMs')).toBeCloseTo(second! - 3_000, 6);
+    expect(run.metric('leaderlessLongestMs')).toBeCloseTo(second! - 3_000, 6);
+    expect(run.metric('leaderlessMs')).toBeCloseTo(first! + second! - 3_000, 6);
   });
 
   it('reports the detection time, the new leader and its token', () => {
     const noticed = run.entries('leaderSuspected').map(ms);
     expect(noticed).toHaveLength(2);
-    expect(run.figure('timeToDetectLastMs')).toBeCloseTo(noticed[0]! - 3_000, 6);
-    expect(run.figure('timeToDetectMs')).toBeCloseTo(noticed[0]! - 3_000, 6);
-    expect(run.figure('falseSuspicions')).toBe(0);
-    expect(run.figure('failovers')).toBe(1);
-    expect(run.figure('token')).toBe(34);
-    expect(`coordinator-${run.figure('leader')}`).toBe(run.entries('leadershipBegan')[1]!.address);
+    expect(run.metric('timeToDetectLastMs')).toBeCloseTo(noticed[0]! - 3_000, 6);
+    expect(run.metric('timeToDetectMs')).toBeCloseTo(noticed[0]! - 3_000, 6);
+    expect(run.metric('falseSuspicions')).toBe(0);
+    expect(run.metric('failovers')).toBe(1);
+    expect(run.metric('token')).toBe(34);
+    expect(`coordinator-${run.metric('leader')}`).toBe(run.entries('leadershipBegan')[1]!.address);
   });
 
   it('counts each job that was not assigned within two rounds as late, once', () => {
@@ -51,22 +51,22 @@ describe('when the leader crashes', () => {
     // Two links of 200 ms, two rounds of 1 s, 500 ms to prepare, 5 ms for storage's disk.
     const late = run.entries('jobAdded').filter((one) => (assigned.get(one.data.jobId) ?? 30_000) - ms(one) > 2_905);
     expect(late.length).toBeGreaterThan(2);
-    expect(run.figure('jobsLate')).toBe(late.length);
+    expect(run.metric('jobsLate')).toBe(late.length);
   });
 
   it('counts a job as late as soon as it passes the threshold', () => {
     const early = new ElectionRun({}, crash).runUntil(2_900);
     const waiting = early.entries('jobAdded').at(-1)!;
     const lateMs = ms(waiting) + 2_905;
-    expect(early.runUntil(lateMs).figure('jobsLate')).toBe(0);
-    expect(early.runUntil(lateMs + 0.001).figure('jobsLate')).toBe(1);
+    expect(early.runUntil(lateMs).metric('jobsLate')).toBe(0);
+    expect(early.runUntil(lateMs + 0.001).metric('jobsLate')).toBe(1);
   });
 
   it('does not count a clean shutdown as a failure to detect', () => {
     const stopped = new ElectionRun({}, [{ atMs: 3_000, do: 'stop', target: 'leader' }]).runUntil(30_000);
-    expect(stopped.figure('failovers')).toBe(1);
-    expect(stopped.figure('timeToDetectMs')).toBeUndefined();
-    expect(stopped.figure('leaderlessLastMs')).toBeLessThan(2_000);
+    expect(stopped.metric('failovers')).toBe(1);
+    expect(stopped.metric('timeToDetectMs')).toBeUndefined();
+    expect(stopped.metric('leaderlessLastMs')).toBeLessThan(2_000);
   });
 
   it('ignores a leader that recovers before it is suspected', () => {
@@ -76,24 +76,24 @@ describe('when the leader crashes', () => {
       { atMs: 9_000, do: 'crash', target: 'coordinator-1' },
     ];
     const again = new ElectionRun({}, script).runUntil(30_000);
-    expect(again.figure('timeToDetectLastMs')).toBeCloseTo(ms(again.entries('leaderSuspected')[0]!) - 9_000, 6);
+    expect(again.metric('timeToDetectLastMs')).toBeCloseTo(ms(again.entries('leaderSuspected')[0]!) - 9_000, 6);
   });
 });
 
 describe('with two leaders', () => {
   const run = new ElectionRun(noStop, cutOff).runUntil(10_000);
   const second = ms(run.entries('leadershipBegan')[1]!);
-  const at10 = [run.figure('splitBrainNowMs')!, run.figure('leadersNow')!, run.figure('splitBrains')!];
+  const at10 = [run.metric('splitBrainNowMs')!, run.metric('leadersNow')!, run.metric('splitBrains')!];
   run.runUntil(30_000);
   const ended = ms(run.entries('leadershipEnded')[0]!);
 
   it('measures the duration and number of overlaps', () => {
     expect(at10[0]).toBeCloseTo(10_000 - second, 6);
     expect(at10.slice(1)).toEqual([2, 1]);
-    expect(run.figure('splitBrainMs')).toBeCloseTo(ended - second, 6);
-    expect(run.figure('splitBrainNowMs')).toBe(0);
-    expect(run.figure('splitBrains')).toBe(1);
-    expect(run.figure('leaderlessLastMs')).toBeUndefined();
+    expect(run.metric('splitBrainMs')).toBeCloseTo(ended - second, 6);
+    expect(run.metric('splitBrainNowMs')).toBe(0);
+    expect(run.metric('splitBrains')).toBe(1);
+    expect(run.metric('leaderlessLastMs')).toBeUndefined();
   });
 
   it('counts no overlap if a paused leader resumes, writes and steps down in one instant', () => {
@@ -103,23 +103,23 @@ describe('with two leaders', () => {
     ];
     const zombie = new ElectionRun({}, script).runUntil(20_000);
     expect(zombie.verdict('atMostOneLeader').kind).toBe('broken');
-    expect(zombie.figure('splitBrains')).toBe(0);
-    expect(zombie.figure('splitBrainLastMs')).toBeUndefined();
-    expect(zombie.figure('splitBrainMs')).toBe(0);
+    expect(zombie.metric('splitBrains')).toBe(0);
+    expect(zombie.metric('splitBrainLastMs')).toBeUndefined();
+    expect(zombie.metric('splitBrainMs')).toBe(0);
   });
 
   it('counts false suspicions of an acting leader', () => {
-    expect(run.figure('falseSuspicions')).toBe(run.entries('leaderSuspected').length);
-    expect(run.figure('timeToDetectMs')).toBeUndefined();
+    expect(run.metric('falseSuspicions')).toBe(run.entries('leaderSuspected').length);
+    expect(run.metric('timeToDetectMs')).toBeUndefined();
   });
 
   it('counts jobs that were assigned or done twice', () => {
     const ids = run.entries('writeAccepted').map(({ data }) => data.jobId);
-    expect(run.figure('jobsAssignedTwice')).toBe(ids.length - new Set(ids).size);
-    expect(run.figure('jobsAssignedTwice')).toBeGreaterThan(3);
+    expect(run.metric('jobsAssignedTwice')).toBe(ids.length - new Set(ids).size);
+    expect(run.metric('jobsAssignedTwice')).toBeGreaterThan(3);
     const effects = run.entries('effectApplied').map(({ data }) => data.itemId);
-    expect(run.figure('completions')).toBe(new Set(effects).size);
-    expect(run.figure('jobsDoneTwice')).toBe(effects.length - new Set(effects).size);
+    expect(run.metric('completions')).toBe(new Set(effects).size);
+    expect(run.metric('jobsDoneTwice')).toBe(effects.length - new Set(effects).size);
   });
 
   it('counts stale writes: attempted, accepted, refused', () => {
@@ -127,7 +127,7 @@ describe('with two leaders', () => {
     const stale = tokens.filter((token, k) => tokens.slice(0, k).some((earlier) => earlier > token)).length;
     expect(stale).toBeGreaterThan(0);
     const figures = (one: ElectionRun) =>
-      ['Attempted', 'Accepted', 'Refused'].map((what) => one.figure(`staleWrites${what}`));
+      ['Attempted', 'Accepted', 'Refused'].map((what) => one.metric(`staleWrites${what}`));
     expect(figures(run)).toEqual([stale, stale, 0]);
     const fenced = new ElectionRun({ ...noStop, storageChecksTokens: true }, cutOff).runUntil(30_000);
     const refused = fenced.entries('writeRefused').length;
@@ -142,17 +142,17 @@ describe('a queue of candidates', () => {
   const recipe = new ElectionRun(nine, crash).runUntil(20_000);
 
   it('counts the watches that a crash fires', () => {
-    expect(recipe.figure('watchesFired')).toBe(1);
-    expect(herd.figure('watchesFired')).toBe(8);
+    expect(recipe.metric('watchesFired')).toBe(1);
+    expect(herd.metric('watchesFired')).toBe(8);
   });
 
   it('counts three extra messages for each needless wake-up', () => {
-    expect(herd.figure('electionMessages')! - recipe.figure('electionMessages')!).toBe(7 * 3);
+    expect(herd.metric('electionMessages')! - recipe.metric('electionMessages')!).toBe(7 * 3);
   });
 
   it('counts the lock service’s expiry as detection', () => {
     const expired = ms(recipe.entries('leaseExpired')[0]!);
-    expect(recipe.figure('timeToDetectMs')).toBeCloseTo(expired - 3_000, 6);
+    expect(recipe.metric('timeToDetectMs')).toBeCloseTo(expired - 3_000, 6);
   });
 });
 
@@ -164,8 +164,8 @@ describe('messages', () => {
         ![address, String(data.to)].every((one) => one.startsWith('coordinator-') || one === 'lock-service');
       const sent = run.entries('messageSent');
       const work = sent.filter(isWork).length;
-      expect(run.figure('workMessages'), strategy).toBe(work);
-      expect(run.figure('electionMessages')! + run.figure('upkeepMessages')!, strategy).toBe(sent.length - work);
+      expect(run.metric('workMessages'), strategy).toBe(work);
+      expect(run.metric('electionMessages')! + run.metric('upkeepMessages')!, strategy).toBe(sent.length - work);
     }
   });
 });
@@ -175,9 +175,9 @@ describe('rates and charts', () => {
 
   it('use a sliding window of ten seconds', () => {
     const lately = run.entries('effectApplied').filter(({ atMicros }) => atMicros > 15_000_000).length;
-    expect(run.figure('completionsPerSecond')).toBeCloseTo(lately / 10, 6);
+    expect(run.metric('completionsPerSecond')).toBeCloseTo(lately / 10, 6);
     const sent = run.entries('messageSent').filter(({ atMicros }) => atMicros >= 15_000_000).length;
-    const purposes = ['election', 'upkeep', 'work'].map((purpose) => run.figure(`${purpose}MessagesPerSecond`)!);
+    const purposes = ['election', 'upkeep', 'work'].map((purpose) => run.metric(`${purpose}MessagesPerSecond`)!);
     expect(purposes.reduce((sum, one) => sum + one, 0)).toBeCloseTo(sent / 10, 6);
   });
 

@@ -207,7 +207,7 @@ describe('noJobLost', () => {
     const run = new ElectionRun({ arrivalRatePerSecond: 2 }, script);
     for (let ms = 0; ms < 30_000; ms += 100)
       expect(run.runUntil(ms).verdict('noJobLost').kind, `at ${ms}`).toBe('kept');
-    expect(run.figure('completions')).toBeGreaterThan(30);
+    expect(run.metric('completions')).toBeGreaterThan(30);
   });
 
   const boardLoses = (atMs: number): readonly ScenarioEntry[] => [
@@ -240,7 +240,7 @@ describe('noJobLost', () => {
     expect(slow.verdict('noJobLost').kind).toBe('kept');
     slow.runUntil(30_000);
     expect(slow.verdict('noJobLost').kind).toBe('kept');
-    expect(slow.figure('completions')).toBeGreaterThanOrEqual(
+    expect(slow.metric('completions')).toBeGreaterThanOrEqual(
       slow.entries('jobAdded').filter(({ atMicros }) => atMicros < 26_000_000).length,
     );
     const fast = new ElectionRun({ linkMs: 10, coordinators: 2 }, script).runUntil(8_000);
@@ -251,7 +251,7 @@ describe('noJobLost', () => {
       .find(({ data, atMicros }) => (data.message as { kind: string }).kind === 'listed' && atMicros > 6_000_000)!;
     expect(fast.verdict('noJobLost')).toMatchObject({ kind: 'broken', atMicros: list.atMicros, entryId: list.id });
     const done = fast.entries('effectApplied').map(({ data }) => data.itemId);
-    expect(fast.figure('jobsLost')).toBe(early.filter(({ data }) => !done.includes(data.jobId as number)).length);
+    expect(fast.metric('jobsLost')).toBe(early.filter(({ data }) => !done.includes(data.jobId as number)).length);
   });
 
   it('is violated when the board removes a job that storage does not have', () => {

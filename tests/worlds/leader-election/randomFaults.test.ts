@@ -53,8 +53,8 @@ describe.each(SETTINGS)('%s, with random faults', (_, parameters) => {
   test('the time with no leader and with several matches the trace', () => {
     for (const run of runs) {
       const { none, several } = measureFromTrace(run);
-      expect(run.figure('leaderlessMs')! * 1_000).toBeCloseTo(none, 3);
-      expect(run.figure('splitBrainMs')! * 1_000).toBeCloseTo(several, 3);
+      expect(run.metric('leaderlessMs')! * 1_000).toBeCloseTo(none, 3);
+      expect(run.metric('splitBrainMs')! * 1_000).toBeCloseTo(several, 3);
       const { overlaps } = run.simulation.foldState(leadershipLanes.id) as LeadershipLanes;
       const total = overlaps.reduce((sum, one) => sum + (one.toMicros ?? UNTIL_MS * 1_000) - one.fromMicros, 0);
       expect(total).toBeCloseTo(several, 3);
@@ -64,8 +64,8 @@ describe.each(SETTINGS)('%s, with random faults', (_, parameters) => {
   test('an overlap implies a violation, and a violation shows in the metrics or in a write', () => {
     for (const run of runs) {
       const verdict = run.verdict('atMostOneLeader');
-      if (run.figure('splitBrainMs')! > 0) expect(verdict.kind).toBe('broken');
-      if (verdict.kind !== 'broken' || run.figure('splitBrainMs')! > 0) continue;
+      if (run.metric('splitBrainMs')! > 0) expect(verdict.kind).toBe('broken');
+      if (verdict.kind !== 'broken' || run.metric('splitBrainMs')! > 0) continue;
       const isWrite = (one: { readonly data: { readonly [field: string]: unknown } }) =>
         (one.data.message as { kind: string }).kind === 'write';
       const writes = run.entries('messageSent').filter((one) => one.atMicros === verdict.atMicros && isWrite(one));
@@ -75,7 +75,7 @@ describe.each(SETTINGS)('%s, with random faults', (_, parameters) => {
 
   test('the stale-write invariant agrees with the stale-write count', () => {
     for (const run of runs) {
-      const isBroken = run.figure('staleWritesAccepted')! > 0;
+      const isBroken = run.metric('staleWritesAccepted')! > 0;
       expect(run.verdict('noStaleWriteAccepted').kind).toBe(isBroken ? 'broken' : 'kept');
     }
   });
@@ -89,6 +89,6 @@ test('the faults do produce split brain, leaderless periods and accepted stale w
   const [, parameters] = SETTINGS.find(([name]) => name === 'heartbeat')!;
   const runs = SEEDS.map((seed) => new ElectionRun({ ...UNREST, ...parameters }, [], seed).runUntil(UNTIL_MS));
   for (const id of ['splitBrainMs', 'leaderlessMs', 'staleWritesAccepted']) {
-    expect(runs.some((run) => run.figure(id)! > 0)).toBe(true);
+    expect(runs.some((run) => run.metric(id)! > 0)).toBe(true);
   }
 });

@@ -39,8 +39,8 @@ describe('commands', () => {
   test('elect does not take the lease from its holder', () => {
     const tries = [1_500, 2_000, 2_500].map((atMs) => ({ atMs, do: 'elect', target: 'coordinator-2' }));
     const run = new ElectionRun({}, tries).runUntil(8_000);
-    expect(run.figure('leader')).toBe(1);
-    expect(run.figure('token')).toBe(33);
+    expect(run.metric('leader')).toBe(1);
+    expect(run.metric('token')).toBe(33);
   });
 });
 
@@ -121,7 +121,7 @@ test('every message kind has a display name', () => {
     for (const entry of run.entries('messageDropped')) {
       const { kind } = entry.data.message as { kind: string };
       // A message without a display name falls back to its kind, such as `grantAnnounced`.
-      expect(leaderElection.tell(entry as Entry)!.text, kind).not.toMatch(/\([a-z]+[A-Z][a-zA-Z]*\)/);
+      expect(leaderElection.describeEntry(entry as Entry)!.text, kind).not.toMatch(/\([a-z]+[A-Z][a-zA-Z]*\)/);
     }
   }
   expect(kinds.size).toBeGreaterThan(20);

@@ -20,7 +20,7 @@ describe('outcomes quoted in the answers, each on its scenario’s seed', () => 
 
   test('transfer: handing over is about five times as quick as a crash', () => {
     const run = runOf('transfer').runUntil(1_600);
-    const ratio = run.figure('leaderlessLastMs')! / run.figure('transferGapMs')!;
+    const ratio = run.metric('leaderlessLastMs')! / run.metric('transferGapMs')!;
     expect(ratio).toBeGreaterThan(4);
     expect(ratio).toBeLessThan(6.5);
   });
@@ -39,8 +39,8 @@ describe('outcomes quoted in the answers, each on its scenario’s seed', () => 
 
   test('too-tight: nothing is committed while the timeouts are short', () => {
     const run = runOf('too-tight');
-    const before = run.runUntil(1_090).figure('commits');
+    const before = run.runUntil(1_090).metric('commits');
     expect(before).toBe(0);
-    expect(run.runUntil(1_600).figure('commits')).toBeGreaterThan(0);
+    expect(run.runUntil(1_600).metric('commits')).toBeGreaterThan(0);
   });
 });

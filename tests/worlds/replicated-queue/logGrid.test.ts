@@ -14,7 +14,7 @@ import { RaftRun } from './support/raftRun.ts';
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;
 
 function buildGrid(run: RaftRun, forMicros = 20_000): LogGrid {
-  const struck: DiscardWindow = { discards: run.discards, atMicros: run.micros, forMicros };
+  const struck: DiscardWindow = { discards: run.discards, atMicros: run.nowMicros, forMicros };
   const plan = planLogGrid(run.view, struck);
   return buildLogGrid(plan, { from: plan.firstIndex, to: plan.lastIndex }, struck);
 }
@@ -26,7 +26,7 @@ const figure7Run = () => new RaftRun(figure7.parameters, [LEADS], { start: figur
 
 describe('Figure 7', () => {
   it('is drawn as in the paper before anyone leads', () => {
-    const grid = buildGrid(figure7Run().to(10));
+    const grid = buildGrid(figure7Run().runUntil(10));
     const { logs } = figure7.start as { readonly logs: { readonly [server: string]: string } };
     expect(Object.fromEntries(grid.rows.map((row) => [row.address, termsOf(row)]))).toEqual(logs);
     expect(grid.lastIndex).toBe(12);
@@ -42,13 +42,13 @@ describe('Figure 7', () => {
     expect(struck.map(({ index, term }) => `${index}:${term}`)).toEqual(
       [2, 2, 2, 3, 3, 3, 3, 3].map((term, k) => `${k + 4}:${term}`),
     );
-    const ranOutMs = run.micros / 1000 + 21;
-    run.to(ranOutMs);
+    const ranOutMs = run.nowMicros / 1000 + 21;
+    run.runUntil(ranOutMs);
     expect(rowOf(buildGrid(run), 'server-7').struck).toEqual([]);
   });
 
   it('ends with one log, committed and applied everywhere', () => {
-    const grid = buildGrid(figure7Run().to(390));
+    const grid = buildGrid(figure7Run().runUntil(390));
     const terms = new Set(grid.rows.map(termsOf));
     expect(terms.size).toBe(1);
     for (const row of grid.rows) {
@@ -63,7 +63,7 @@ describe('entry statuses', () => {
     const run = new RaftRun({ diskSyncMs: 12, clients: 3, operationIntervalMs: 15 }, [LEADS]);
     const met = new Set<string>();
     for (let ms = 300; ms < 420; ms += 3) {
-      run.to(ms);
+      run.runUntil(ms);
       for (const { address, cells } of buildGrid(run).rows) {
         const server = run.view.process(address)!.data as Server;
         const { log } = run.view.process(address)!.disk as RaftDisk;
@@ -81,7 +81,7 @@ describe('entry statuses', () => {
   });
 
   it('distinguish committed from applied when a server lags in applying', () => {
-    const run = new RaftRun({}, [LEADS]).to(600);
+    const run = new RaftRun({}, [LEADS]).runUntil(600);
     const { view } = run;
     const lagging: RaftView = Object.create(view, {
       process: {
@@ -92,7 +92,7 @@ describe('entry statuses', () => {
         },
       },
     });
-    const struck: DiscardWindow = { discards: [], atMicros: run.micros, forMicros: 1 };
+    const struck: DiscardWindow = { discards: [], atMicros: run.nowMicros, forMicros: 1 };
     const { rows } = buildLogGrid(planLogGrid(lagging, struck), { from: 1, to: 5 }, struck);
     expect(rows[0]!.cells.map(({ standing }) => standing)).toEqual([
       'applied',
@@ -106,7 +106,7 @@ describe('entry statuses', () => {
 
 describe('a crashed server', () => {
   it('shows its disk, without a commit status', () => {
-    const run = new RaftRun({}, [LEADS, [500, { do: 'crash', target: 'leader' }]]).to(520);
+    const run = new RaftRun({}, [LEADS, [500, { do: 'crash', target: 'leader' }]]).runUntil(520);
     const row = rowOf(buildGrid(run), 'server-1');
     const { log } = run.view.process('server-1')!.disk as RaftDisk;
     expect(row.status).toBe('crashed');
@@ -118,7 +118,7 @@ describe('a crashed server', () => {
 
 describe('snapshots', () => {
   it('replace the compacted entries', () => {
-    const run = new RaftRun({ snapshotEveryEntries: 10 }, [LEADS]).to(1_500);
+    const run = new RaftRun({ snapshotEveryEntries: 10 }, [LEADS]).runUntil(1_500);
     const grid = buildGrid(run);
     const row = rowOf(grid, 'server-1');
     expect(row.snapshot!.lastIndex).toBeGreaterThanOrEqual(10);
@@ -129,8 +129,8 @@ describe('snapshots', () => {
   });
 
   it('builds only the requested columns', () => {
-    const run = new RaftRun({}, [LEADS]).to(1_500);
-    const struck: DiscardWindow = { discards: [], atMicros: run.micros, forMicros: 1 };
+    const run = new RaftRun({}, [LEADS]).runUntil(1_500);
+    const struck: DiscardWindow = { discards: [], atMicros: run.nowMicros, forMicros: 1 };
     const { rows } = buildLogGrid(planLogGrid(run.view, struck), { from: 3, to: 5 }, struck);
     for (const { cells } of rows) expect(cells.map(({ index }) => index)).toEqual([3, 4, 5]);
   });

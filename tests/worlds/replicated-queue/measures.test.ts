@@ -19,41 +19,41 @@ const crashAtMs = 700;
 describe('leaderless time', () => {
   it('runs from the crash until the next election, separately from the time before the first leader', () => {
     const run = new CheckedRun(killTheLeaderScripted).runUntil(crashAtMs + 50);
-    expect(run.figure('leaderlessNowMs')).toBe(50);
+    expect(run.metric('leaderlessNowMs')).toBe(50);
     run.runUntil(1_250);
     const [first, second] = run.entries('leaderElected').map(ms);
     expect(run.entries('leaderElected')).toHaveLength(2);
-    expect(run.figure('leaderlessNowMs')).toBe(0);
-    expect(run.figure('leaderlessLastMs')).toBeCloseTo(second! - crashAtMs, 6);
-    expect(run.figure('leaderlessLongestMs')).toBeCloseTo(second! - crashAtMs, 6);
-    expect(run.figure('leaderlessMs')).toBeCloseTo(first! + second! - crashAtMs, 6);
-    expect(run.figure('leaderChanges')).toBe(1);
+    expect(run.metric('leaderlessNowMs')).toBe(0);
+    expect(run.metric('leaderlessLastMs')).toBeCloseTo(second! - crashAtMs, 6);
+    expect(run.metric('leaderlessLongestMs')).toBeCloseTo(second! - crashAtMs, 6);
+    expect(run.metric('leaderlessMs')).toBeCloseTo(first! + second! - crashAtMs, 6);
+    expect(run.metric('leaderChanges')).toBe(1);
   });
 
   it('starts when the leader is cut off from the majority, even if it does not know', () => {
     const run = new CheckedRun(partition32).runUntil(690);
-    expect(run.figure('leadersNow')).toBe(1);
-    expect(run.figure('leader')).toBe(0);
-    expect(run.figure('leaderlessNowMs')).toBe(40);
+    expect(run.metric('leadersNow')).toBe(1);
+    expect(run.metric('leader')).toBe(0);
+    expect(run.metric('leaderlessNowMs')).toBe(40);
     run.runUntil(1_200);
-    expect(run.figure('leadersNow')).toBe(2);
-    expect(run.figure('leader')).toBeGreaterThan(1);
-    expect(run.figure('leaderlessNowMs')).toBe(0);
+    expect(run.metric('leadersNow')).toBe(2);
+    expect(run.metric('leader')).toBeGreaterThan(1);
+    expect(run.metric('leaderlessNowMs')).toBe(0);
   });
 
   it('does not start if the leader reaches a bare majority', () => {
     const script = ['server-2', 'server-3'].map((target) => ({ atMs: 300, do: 'crash', target }));
     const quiet = { ...killTheLeaderScripted, script: [...killTheLeaderScripted.script.slice(0, 1), ...script] };
-    expect(new CheckedRun(quiet).runUntil(900).figure('leaderlessLongestMs')).toBe(0);
+    expect(new CheckedRun(quiet).runUntil(900).metric('leaderlessLongestMs')).toBe(0);
     const script3 = [...script, { atMs: 600, do: 'crash', target: 'server-4' }];
     const silent = { ...quiet, script: [...killTheLeaderScripted.script.slice(0, 1), ...script3] };
-    expect(new CheckedRun(silent).runUntil(620).figure('leaderlessNowMs')).toBe(20);
+    expect(new CheckedRun(silent).runUntil(620).metric('leaderlessNowMs')).toBe(20);
   });
 
   it('measures a leadership transfer from its start to the election', () => {
     const run = new CheckedRun(transfer).runUntil(1_000);
     const gap = ms(run.entries('leaderElected')[1]!) - ms(run.entries('transferStarted')[0]!);
-    expect(run.figure('transferGapMs')).toBeCloseTo(gap, 6);
+    expect(run.metric('transferGapMs')).toBeCloseTo(gap, 6);
   });
 });
 
@@ -78,18 +78,18 @@ describe.each<[string, Scenario]>([
     const returned = counted('operationReturned');
     const ok = returned.filter(isOk).length;
     const unknown = counted('operationUnknown').length;
-    expect(run.figure('operationsOk')).toBe(ok);
-    expect(run.figure('operationsFailed')).toBe(returned.length - ok);
-    expect(run.figure('operationsUnknown')).toBe(unknown);
-    expect(run.figure('operationsRetried')).toBe(counted('operationRetried').length);
-    expect(run.figure('operationsOpen')).toBe(counted('operationInvoked').length - returned.length - unknown);
+    expect(run.metric('operationsOk')).toBe(ok);
+    expect(run.metric('operationsFailed')).toBe(returned.length - ok);
+    expect(run.metric('operationsUnknown')).toBe(unknown);
+    expect(run.metric('operationsRetried')).toBe(counted('operationRetried').length);
+    expect(run.metric('operationsOpen')).toBe(counted('operationInvoked').length - returned.length - unknown);
   });
 
   test('elections and terms', () => {
     const started = run.entries('electionStarted').filter(({ data }) => data.isPreVote !== true);
-    expect(run.figure('elections')).toBe(started.length);
-    expect(run.figure('termsStarted')).toBe(new Set(started.map(({ data }) => data.term)).size);
-    expect(run.figure('preVotes')).toBe(run.entries('electionStarted').length - started.length);
+    expect(run.metric('elections')).toBe(started.length);
+    expect(run.metric('termsStarted')).toBe(new Set(started.map(({ data }) => data.term)).size);
+    expect(run.metric('preVotes')).toBe(run.entries('electionStarted').length - started.length);
   });
 
   test('commits, and their latency since the leader appended the entry', () => {
@@ -110,18 +110,18 @@ describe.each<[string, Scenario]>([
         if (one.isCommand) tookMs.push(ms(entry) - one.atMs);
       }
     }
-    expect(run.figure('commits')).toBe(commits);
+    expect(run.metric('commits')).toBe(commits);
     expect(tookMs.length).toBeGreaterThan(5);
     const mean = tookMs.reduce((sum, one) => sum + one, 0) / tookMs.length;
-    expect(run.figure('commitLatencyMeanMs')).toBeCloseTo(mean, 2);
-    expect(run.figure('commitLatencyLastMs')).toBeCloseTo(tookMs.at(-1)!, 6);
+    expect(run.metric('commitLatencyMeanMs')).toBeCloseTo(mean, 2);
+    expect(run.metric('commitLatencyLastMs')).toBeCloseTo(tookMs.at(-1)!, 6);
   });
 
   test('messages, by purpose', () => {
     const sent = run.entries('messageSent').map(({ data }) => (data.message as Message).kind);
-    const purposes = ['elections', 'log', 'snapshots', 'requests'].map((name) => run.figure(`${name}Messages`)!);
+    const purposes = ['elections', 'log', 'snapshots', 'requests'].map((name) => run.metric(`${name}Messages`)!);
     expect(purposes.reduce((sum, one) => sum + one, 0)).toBe(sent.length);
-    expect(run.figure('requestsMessages')).toBe(sent.filter((kind) => kind === 'request' || kind === 'reply').length);
+    expect(run.metric('requestsMessages')).toBe(sent.filter((kind) => kind === 'request' || kind === 'reply').length);
   });
 });
 
@@ -142,15 +142,15 @@ test('a deposed leader’s later append does not replace the newer term’s entr
     [index, 2, 'noOp'],
     [index, 1, 'command'],
   ]);
-  expect(run.figure('commits')).toBe(index);
-  expect(run.figure('commitLatencyLastMs')).toBeUndefined();
+  expect(run.metric('commits')).toBe(index);
+  expect(run.metric('commitLatencyLastMs')).toBeUndefined();
 });
 
 describe('jobs', () => {
   it('counts duplicates separately from completed jobs', () => {
     const run = new CheckedRun(atLeastOnce).runUntil(atLeastOnce.untilMs);
     const figures = ['jobsSubmitted', 'jobsQueued', 'effects', 'jobsDone', 'jobsDoneTwice', 'acknowledgedLost'];
-    expect(figures.map((id) => run.figure(id))).toEqual([6, 7, 7, 6, 1, 0]);
+    expect(figures.map((id) => run.metric(id))).toEqual([6, 7, 7, 6, 1, 0]);
   });
 
   it('counts an acknowledged job as lost if its log entry was overwritten', () => {
@@ -160,9 +160,9 @@ describe('jobs', () => {
     // A different entry is committed at that index.
     const later = { atMs: 520, do: 'submit', client: 'client-1', item: 1 };
     const run = new CheckedRun({ ...membership, script: [...script, later] });
-    expect(run.runUntil(510).figure('operationsOk')).toBe(1);
-    expect(run.figure('acknowledgedLost')).toBe(0);
-    expect(run.runUntil(650).figure('acknowledgedLost')).toBe(1);
+    expect(run.runUntil(510).metric('operationsOk')).toBe(1);
+    expect(run.metric('acknowledgedLost')).toBe(0);
+    expect(run.runUntil(650).metric('acknowledgedLost')).toBe(1);
   });
 });
 
@@ -170,7 +170,7 @@ describe('unavailability', () => {
   const run = new CheckedRun(capConsistent).runUntil(1_290);
 
   it('affects the small side throughout a partition, and the big side only during the election', () => {
-    const [big, small] = [run.figure('bigSideUnavailableMs')!, run.figure('smallSideUnavailableMs')!];
+    const [big, small] = [run.metric('bigSideUnavailableMs')!, run.metric('smallSideUnavailableMs')!];
     const invoked = run.entries('operationInvoked').filter(({ address }) => address === 'client-1');
     const answered = run.entries('operationReturned').filter(isOkReplyTo('client-1')).map(ms).at(-1)!;
     const first = invoked.map(ms).find((at) => at > answered - 60)!;
@@ -182,9 +182,9 @@ describe('unavailability', () => {
 
   it('ends with the first reply', () => {
     run.runUntil(1_700);
-    const after = run.figure('smallSideUnavailableMs')!;
-    expect(run.runUntil(2_000).figure('smallSideUnavailableMs')).toBe(after);
-    expect(run.figure('unavailableLongestMs:client-1')).toBeGreaterThanOrEqual(after);
+    const after = run.metric('smallSideUnavailableMs')!;
+    expect(run.runUntil(2_000).metric('smallSideUnavailableMs')).toBe(after);
+    expect(run.metric('unavailableLongestMs:client-1')).toBeGreaterThanOrEqual(after);
   });
 });
 

@@ -117,11 +117,11 @@ describe('gaps', () => {
       [500, { do: 'crash', target: 'leader' }],
       [505, { do: 'crash', target: 'any-server' }],
       [510, { do: 'crash', target: 'any-server' }],
-    ]).to(1_500);
+    ]).runUntil(1_500);
     const { gaps } = laneOf(run.operations, options(1_500, { window: { fromMicros: 0, toMicros: 1_500 * MS } }));
     expect(gaps.at(-1)?.isOpen).toBe(true);
     const total = gaps.reduce((sum, { micros }) => sum + micros, 0);
-    expect(total / MS).toBe(run.figure('unavailableMs:client-1'));
+    expect(total / MS).toBe(run.metric('unavailableMs:client-1'));
   });
 });
 

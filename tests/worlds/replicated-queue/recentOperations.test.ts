@@ -25,38 +25,40 @@ describe('recent client operations', () => {
     const run = new RaftRun({ clients: 3, workload: 'readsAndWrites', delivery: 'atMostOnce' }, [
       LEADS,
       [500, { do: 'crash', target: 'leader' }],
-    ]).to(1_400);
+    ]).runUntil(1_400);
     expect(seen(run)).toEqual(getOperationsFromTrace(run));
     expect(new Set(run.operations.map(({ end }) => end?.kind))).toContain('unknown');
   });
 
   it('include every retry before the end, and none after', () => {
-    const run = new RaftRun({ clients: 2 }, [LEADS, [500, { do: 'crash', target: 'leader' }]]).to(1_400);
+    const run = new RaftRun({ clients: 2 }, [LEADS, [500, { do: 'crash', target: 'leader' }]]).runUntil(1_400);
     const retried = run.facts('operationRetried').filter(({ address }) => address.startsWith('client'));
     expect(retried.length).toBeGreaterThan(0);
     expect(run.operations.flatMap(({ retries }) => retries)).toHaveLength(retried.length);
     for (const { retries, invokedMicros, end } of run.operations) {
       for (const { atMicros } of retries) {
         expect(atMicros).toBeGreaterThan(invokedMicros);
-        expect(atMicros).toBeLessThanOrEqual(end?.atMicros ?? run.micros);
+        expect(atMicros).toBeLessThanOrEqual(end?.atMicros ?? run.nowMicros);
       }
     }
   });
 
   it('end as unknown when their client crashes', () => {
-    const run = new RaftRun({ clients: 1, linkMs: 50 }, [LEADS, [700, { do: 'crash', target: 'client-1' }]]).to(699);
+    const run = new RaftRun({ clients: 1, linkMs: 50 }, [LEADS, [700, { do: 'crash', target: 'client-1' }]]).runUntil(
+      699,
+    );
     const open = run.operations.filter(({ end }) => end === undefined);
     expect(open.length).toBeGreaterThan(0);
-    run.to(800);
+    run.runUntil(800);
     for (const { serial } of open) {
       expect(run.operations.find((one) => one.serial === serial)?.end?.because).toBe('clientCrashed');
     }
   });
 
   it('exclude workers, and are capped at 200', () => {
-    const run = new RaftRun({ clients: 5, operationIntervalMs: 20, operationsOpenMost: 4, workers: 2 }, [LEADS]).to(
-      2_500,
-    );
+    const run = new RaftRun({ clients: 5, operationIntervalMs: 20, operationsOpenMost: 4, workers: 2 }, [
+      LEADS,
+    ]).runUntil(2_500);
     const calls = run.facts('operationInvoked').filter(({ address }) => address.startsWith('client'));
     expect(calls.length).toBeGreaterThan(MAX_RECENT_OPERATIONS);
     expect(run.operations.map(({ entryId }) => entryId)).toEqual(

@@ -19,7 +19,7 @@ test('every fact in the library’s runs is described by a complete sentence', (
     const entries = runs.flatMap((run) => run.entries(kind));
     expect(entries.length, kind).toBeGreaterThan(0);
     for (const entry of entries) {
-      const { text } = world.tell(entry as RaftTraceEntry)!;
+      const { text } = world.describeEntry(entry as RaftTraceEntry)!;
       expect(text).toMatch(/^[A-Z].*\.$/);
       expect(text).not.toMatch(/undefined|null|NaN|object|[a-z]-[0-9]|[a-z][A-Z]/);
     }
@@ -28,7 +28,9 @@ test('every fact in the library’s runs is described by a complete sentence', (
 
 test('elections, leaders and losses have a higher level than routine events', () => {
   const levelOf = (kind: string) =>
-    new Set(runs.flatMap((run) => run.entries(kind).map((entry) => world.tell(entry as RaftTraceEntry)!.level)));
+    new Set(
+      runs.flatMap((run) => run.entries(kind).map((entry) => world.describeEntry(entry as RaftTraceEntry)!.level)),
+    );
   expect([...levelOf('leaderElected'), ...levelOf('steppedDown'), ...levelOf('entriesDiscarded')]).toEqual([
     'milestone',
     'trouble',
@@ -39,7 +41,7 @@ test('elections, leaders and losses have a higher level than routine events', ()
 
 test('each scenario’s headline uses only existing metrics', () => {
   for (const [k, scenario] of replicatedQueueLibrary.entries()) {
-    const text = world.headline(scenario.headline!, runs[k]!.figures());
+    const text = world.headline(scenario.headline!, runs[k]!.metrics());
     expect(text).toMatch(/[0-9]/);
     expect(text).not.toMatch(/undefined|NaN/);
   }
@@ -47,8 +49,14 @@ test('each scenario’s headline uses only existing metrics', () => {
 
 test('a partition names the isolated processes, and calls the largest side the others', () => {
   const text = (sides: readonly (readonly string[])[]) =>
-    world.tell({ id: 1, atMicros: 0, kind: 'partitioned', address: 'script', causeId: 0, data: { id: 'a', sides } })!
-      .text;
+    world.describeEntry({
+      id: 1,
+      atMicros: 0,
+      kind: 'partitioned',
+      address: 'script',
+      causeId: 0,
+      data: { id: 'a', sides },
+    })!.text;
   expect(
     text([
       ['server-1', 'server-2', 'client-1'],

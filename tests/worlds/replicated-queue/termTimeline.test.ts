@@ -43,7 +43,7 @@ describe('the term timeline', () => {
         for (let ms = 0; ms <= 1_600; ms += 25) {
           simulation.runUntil(msToMicros(ms));
           const { leader, term } = getLeaderStatus(simulation.view as RaftView);
-          expect(tape().spells.last).toMatchObject({ leader, term });
+          expect(tape().periods.last).toMatchObject({ leader, term });
         }
       }),
       { numRuns: 15 },
@@ -53,11 +53,11 @@ describe('the term timeline', () => {
   it('has periods that start at increasing times and differ from their predecessors', () => {
     const { simulation, tape } = recordTimeline(11, actions);
     simulation.runUntil(msToMicros(1_600));
-    const spells = tape().spells.toArray();
-    expect(spells.length).toBeGreaterThan(3);
-    for (let i = 1; i < spells.length; i++) {
-      expect(spells[i]!.fromMicros).toBeGreaterThan(spells[i - 1]!.fromMicros);
-      expect([spells[i]!.leader, spells[i]!.term]).not.toEqual([spells[i - 1]!.leader, spells[i - 1]!.term]);
+    const periods = tape().periods.toArray();
+    expect(periods.length).toBeGreaterThan(3);
+    for (let i = 1; i < periods.length; i++) {
+      expect(periods[i]!.fromMicros).toBeGreaterThan(periods[i - 1]!.fromMicros);
+      expect([periods[i]!.leader, periods[i]!.term]).not.toEqual([periods[i - 1]!.leader, periods[i - 1]!.term]);
     }
   });
 

@@ -36,7 +36,7 @@ describe('the metrics match a direct count from the trace', () => {
     ['deliveries', () => run.facts('itemDelivered').length],
   ])('%s', (id, count) => {
     expect(count()).toBeGreaterThan(id === 'duplicates' ? -1 : 0);
-    expect(run.figure(id)).toBe(count());
+    expect(run.metric(id)).toBe(count());
   });
 
   it('time in the system, mean and quantiles, from submission to the first effect', () => {
@@ -44,9 +44,9 @@ describe('the metrics match a direct count from the trace', () => {
     const first = new Map<unknown, number>();
     for (const fact of run.facts('effectApplied')) if (!first.has(fact.itemId)) first.set(fact.itemId, fact.atMs);
     const times = [...first].map(([itemId, at]) => at - submitted.get(itemId)!).sort((a, b) => a - b);
-    expect(run.figure('timeInSystemMeanMs')).toBeCloseTo(times.reduce((a, b) => a + b, 0) / times.length, 6);
+    expect(run.metric('timeInSystemMeanMs')).toBeCloseTo(times.reduce((a, b) => a + b, 0) / times.length, 6);
     const median = times[Math.ceil(times.length / 2) - 1]!;
-    expect(Math.abs(run.figure('timeInSystemP50Ms')! - median) / median).toBeLessThan(0.01);
+    expect(Math.abs(run.metric('timeInSystemP50Ms')! - median) / median).toBeLessThan(0.01);
   });
 
   it('waiting time, from submission to the first start', () => {
@@ -54,7 +54,7 @@ describe('the metrics match a direct count from the trace', () => {
     const first = new Map<unknown, number>();
     for (const fact of run.facts('workStarted')) if (!first.has(fact.itemId)) first.set(fact.itemId, fact.atMs);
     const waits = [...first].map(([itemId, at]) => at - submitted.get(itemId)!);
-    expect(run.figure('waitingTimeMeanMs')).toBeCloseTo(waits.reduce((a, b) => a + b, 0) / waits.length, 6);
+    expect(run.metric('waitingTimeMeanMs')).toBeCloseTo(waits.reduce((a, b) => a + b, 0) / waits.length, 6);
   });
 });
 
@@ -67,46 +67,46 @@ describe('utilisation', () => {
       arrivalRatePerSecond: 0.25,
       processingMs: 2_000,
     }).runUntil(16_000);
-    expect(run.figure('utilisation:worker-1')).toBeCloseTo(4 / 16, 9);
-    expect(run.figure('utilisation')).toBeCloseTo(4 / 16, 9);
+    expect(run.metric('utilisation:worker-1')).toBeCloseTo(4 / 16, 9);
+    expect(run.metric('utilisation')).toBeCloseTo(4 / 16, 9);
   });
 
   it('counts only the time until a worker left', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, workers: 1, itemCount: 1, processingMs: 2_000 }, [
       { atMs: 4_000, do: 'set', parameter: 'workers', value: 0 },
     ]).runUntil(16_000);
-    expect(run.figure('utilisation')).toBeCloseTo(2 / 4, 9);
+    expect(run.metric('utilisation')).toBeCloseTo(2 / 4, 9);
   });
 
   it('the sliding value ignores time before the window', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, workers: 1, itemCount: 1, processingMs: 2_000 });
-    expect(run.runUntil(12_000).figure('utilisationSliding:worker-1')).toBeCloseTo(1 / 10, 9);
-    expect(run.figure('utilisation:worker-1')).toBeCloseTo(2 / 12, 9);
-    expect(run.runUntil(20_000).figure('utilisationSliding')).toBe(0);
+    expect(run.runUntil(12_000).metric('utilisationSliding:worker-1')).toBeCloseTo(1 / 10, 9);
+    expect(run.metric('utilisation:worker-1')).toBeCloseTo(2 / 12, 9);
+    expect(run.runUntil(20_000).metric('utilisationSliding')).toBe(0);
   });
 
   it('stops with a crash', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, workers: 1, itemCount: 1, processingMs: 60_000 }, [
       { atMs: 3_000, do: 'crash', target: 'worker-1' },
     ]).runUntil(8_000);
-    expect(run.figure('utilisation:worker-1')).toBeCloseTo(2 / 8, 9);
+    expect(run.metric('utilisation:worker-1')).toBeCloseTo(2 / 8, 9);
   });
 });
 
 describe('the sliding window', () => {
   it('gives the true rate between bucket boundaries too', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, arrivalRatePerSecond: 10, processingMs: 10 }).runUntil(20_450);
-    expect(run.figure('arrivalsPerSecond')).toBeCloseTo(10, 0);
+    expect(run.metric('arrivalsPerSecond')).toBeCloseTo(10, 0);
   });
 
   it('ignores events older than ten seconds', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, itemCount: 5, arrivalRatePerSecond: 1, processingMs: 10 }).runUntil(
       9_000,
     );
-    expect(run.figure('arrivalsPerSecond')).toBeCloseTo(5 / 9, 9);
-    expect(run.runUntil(20_000).figure('arrivalsPerSecond')).toBe(0);
-    expect(run.figure('timeInSystemMeanMsSliding')).toBeUndefined();
-    expect(run.figure('timeInSystemMeanMs')).toBe(10);
+    expect(run.metric('arrivalsPerSecond')).toBeCloseTo(5 / 9, 9);
+    expect(run.runUntil(20_000).metric('arrivalsPerSecond')).toBe(0);
+    expect(run.metric('timeInSystemMeanMsSliding')).toBeUndefined();
+    expect(run.metric('timeInSystemMeanMs')).toBe(10);
   });
 });
 
@@ -114,9 +114,9 @@ describe('metrics with duplicated messages and wiped disks', () => {
   it('a job that was submitted twice is one job', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, itemCount: 5, messageDuplicationProbability: 1 }).runUntil(60_000);
     expect(run.facts('itemEnqueued').length).toBeGreaterThan(5);
-    expect(run.figure('arrivals')).toBe(5);
-    expect(run.figure('completions')).toBe(5);
-    expect(run.figure('open')).toBe(0);
+    expect(run.metric('arrivals')).toBe(5);
+    expect(run.metric('completions')).toBe(5);
+    expect(run.metric('open')).toBe(0);
   });
 
   it('a wiped disk holds nothing', () => {
@@ -128,9 +128,9 @@ describe('metrics with duplicated messages and wiped disks', () => {
       { atMs: 3_200, do: 'crash', target: 'dead-letter-queue' },
       { atMs: 3_300, do: 'wipeDisk', target: 'dead-letter-queue' },
     ]).runUntil(3_050);
-    expect([run.figure('ready'), run.figure('deadLetters')]).toEqual([1, 1]);
+    expect([run.metric('ready'), run.metric('deadLetters')]).toEqual([1, 1]);
     run.runUntil(4_000);
-    expect([run.figure('ready'), run.figure('deadLetters')]).toEqual([0, 0]);
+    expect([run.metric('ready'), run.metric('deadLetters')]).toEqual([0, 0]);
   });
 });
 
@@ -165,7 +165,7 @@ describe('the charts', () => {
     const lines = workQueueMetric.series!(ledger);
     const values = (id: string) => lines.find((line) => line.id === id)!.values as number[];
     const area = values('ready').reduce((sum, ready, k) => sum + ready + values('inFlight')[k]!, 0) * 0.5;
-    const spent = (run.figure('timeInSystemMeanMs')! * run.figure('completions')!) / 1_000;
+    const spent = (run.metric('timeInSystemMeanMs')! * run.metric('completions')!) / 1_000;
     expect(Math.abs(area - spent) / spent).toBeLessThan(0.1);
   });
 });

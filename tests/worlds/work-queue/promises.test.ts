@@ -73,7 +73,7 @@ describe('noJobLost', () => {
       { atMs: 1_500, do: 'pause', target: 'worker-1' },
     ]).runUntil(60_000);
     expect(run.verdict('noJobLost').kind).toBe('kept');
-    expect(run.figure('open')).toBe(1);
+    expect(run.metric('open')).toBe(1);
   });
 });
 

@@ -47,7 +47,7 @@ export const ActionRow = memo(function ActionRow({
   const actions = isRecorded && !isAllowed ? [] : getStageActions(world, scenario);
   // Some labels change during a run, and the row must fit again then.
   const labels = useSession(({ frame }) =>
-    actions.map((item) => item.kind === 'press' && item.labelNow?.(frame.view)).join(),
+    actions.map((item) => item.kind === 'press' && item.getCurrentLabel?.(frame.view)).join(),
   );
   // No undo during an on-call round.
   const mayAnswer = useContext(CanRevealAnswersContext);
@@ -134,7 +134,7 @@ function Action({
 function ButtonAction({ action, isShort }: { readonly action: ButtonStageAction; readonly isShort: boolean }) {
   const session = useSessionStore();
   const isPossible = useSession(({ frame }) => action.command(frame.view) !== undefined);
-  const label = useSession(({ frame }) => action.labelNow?.(frame.view) ?? action.label);
+  const label = useSession(({ frame }) => action.getCurrentLabel?.(frame.view) ?? action.label);
   const isHinted = useHint(action);
   return (
     <span className={cx(styles.press, action.isMain && styles.main)}>
@@ -206,7 +206,7 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
       step={parameter.step}
       scale={parameter.scale}
       unit={getUnitLabel(parameter)}
-      shownTimes={parameter.unit === 'probability' ? 100 : 1}
+      displayMultiplier={parameter.unit === 'probability' ? 100 : 1}
       words={parameter.words}
       say={(item) => formatParameterValue(parameter, item)}
       onCommit={(next) => {

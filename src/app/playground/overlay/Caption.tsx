@@ -35,7 +35,7 @@ export function Caption({ link, hasPicture = true, isHidden = false }: CaptionPr
   const line = !hasPicture && latest?.text === watch ? undefined : latest;
   // An announcement about the run replaces any earlier notice.
   useEffect(() => {
-    if (line?.isNews) session.setState({ notice: undefined });
+    if (line?.isAnnouncement) session.setState({ notice: undefined });
   }, [session, line]);
   const text = notice?.text ?? line?.text;
   const world = useSession((state) => state.world);
@@ -47,7 +47,11 @@ export function Caption({ link, hasPicture = true, isHidden = false }: CaptionPr
   if (isHidden) return null;
   return (
     // Don't announce every caption while the user steps through a paused run.
-    <div className={styles.place} role="status" aria-live={notice || isPlaying || line?.isNews ? 'polite' : 'off'}>
+    <div
+      className={styles.place}
+      role="status"
+      aria-live={notice || isPlaying || line?.isAnnouncement ? 'polite' : 'off'}
+    >
       {(text !== undefined || canSwapRuns) && (
         <div
           key={notice?.text ?? line?.id}

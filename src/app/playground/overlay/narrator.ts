@@ -69,7 +69,7 @@ export class Narrator {
     } else if (before.playing || announcements.length > 0) {
       // On a pause, keep the latest announcement visible, so that it can be read and its button clicked.
       const held = isHeld(this.captions, this.nowMs()) ? this.captions.shown : undefined;
-      const latest = [held, ...this.captions.waiting, ...announcements].findLast((line) => line?.isNews);
+      const latest = [held, ...this.captions.waiting, ...announcements].findLast((line) => line?.isAnnouncement);
       this.captions = { ...EMPTY_CAPTION_QUEUE, shown: latest };
     } else if (hasMoved || state.scenario !== before.scenario) this.captions = EMPTY_CAPTION_QUEUE;
     if (state.selection !== before.selection && state.selection?.kind === 'item') this.showJob(state.selection.id);
@@ -107,7 +107,13 @@ export class Narrator {
     const side = getFirstSideLabel(this.session.getState());
     const text = side === undefined ? sentence.text : `${side}: ${sentence.text}`;
     const isEarlier = entry.atMicros < viewMicros;
-    const shown: CaptionLine = { id: entry.id, text, isEarlier, isNews: true, about: { kind: 'job', id: itemId } };
+    const shown: CaptionLine = {
+      id: entry.id,
+      text,
+      isEarlier,
+      isAnnouncement: true,
+      about: { kind: 'job', id: itemId },
+    };
     this.captions = { shown, sinceMs: this.nowMs(), waiting: [] };
   }
 
@@ -123,7 +129,7 @@ export class Narrator {
       .map(({ id, title }) => ({
         id,
         text: `A promise is broken${side === undefined ? '' : ` in “${side}”`}: “${title}”.`,
-        isNews: true,
+        isAnnouncement: true,
         about: { kind: 'promise', id },
       }));
   }
@@ -144,7 +150,7 @@ export class Narrator {
     const at = `At ${formatDuration(Math.round(left.atMicros / 100_000) * 100_000)}`;
     const text =
       now === left.words ? `${at}, both runs: ${now}.` : `${at}, this run: ${now}. The other run: ${left.words}.`;
-    return [{ id: `both ${left.atMicros}`, text, isNews: true }];
+    return [{ id: `both ${left.atMicros}`, text, isAnnouncement: true }];
   }
 }
 
@@ -157,7 +163,7 @@ function getPauseLines(
   before: Pick<SessionState, 'stoppedBecause'>,
 ): readonly CaptionLine[] {
   if (stoppedBecause === undefined || stoppedBecause === before.stoppedBecause) return [];
-  return [{ id: `stop ${viewMicros}`, text: stoppedBecause, meant, isNews: true }];
+  return [{ id: `stop ${viewMicros}`, text: stoppedBecause, meant, isAnnouncement: true }];
 }
 
 /** Dropped messages are skipped because the stage already shows them. */

@@ -9,7 +9,7 @@ export type CaptionLine = {
   /** The run is paused at a later time, when the sentence may no longer be true. */
   readonly isEarlier?: boolean;
   /** An announcement, which takes priority over the track's captions. */
-  readonly isNews?: true;
+  readonly isAnnouncement?: true;
   /** The subject of its *Why?* button. */
   readonly about?: Thing;
 };

@@ -19,14 +19,14 @@ export function toLessonCards({ run, say, after, notes }: CustomCard, by?: strin
 }
 
 /**
- * The content of a custom lesson, including imported sections. `placeOf` maps each card to the index of the custom card
+ * The content of a custom lesson, including imported sections. `sourceCardIndexes` maps each card to the index of the custom card
  * it came from.
  */
-export type CustomLessonContent = LessonContent & { readonly placeOf: ReadonlyMap<Card, number> };
+export type CustomLessonContent = LessonContent & { readonly sourceCardIndexes: ReadonlyMap<Card, number> };
 
 async function loadCustomContent({ cards, by }: CustomLesson): Promise<CustomLessonContent> {
   const from = new Map<Card, LessonContent>();
-  const placeOf = new Map<Card, number>();
+  const sourceCardIndexes = new Map<Card, number>();
   const all = await Promise.all(
     cards.map(async (card, index) => {
       const { title } = await loadCardSummary(card);
@@ -37,7 +37,7 @@ async function loadCustomContent({ cards, by }: CustomLesson): Promise<CustomLes
       const hasHeading = found !== undefined || customCard.run !== undefined;
       const shown = [hasHeading ? { ...first, heading: title } : first!, ...more];
       for (const shownCard of shown) {
-        placeOf.set(shownCard, index);
+        sourceCardIndexes.set(shownCard, index);
         if (found) from.set(shownCard, found.words);
       }
       return shown;
@@ -51,7 +51,7 @@ async function loadCustomContent({ cards, by }: CustomLesson): Promise<CustomLes
     },
     questions: [],
     from,
-    placeOf,
+    sourceCardIndexes,
   };
 }
 
@@ -68,7 +68,7 @@ export function adaptCustomLesson({ key, lesson }: SavedLesson): Lesson {
     title: lesson.title,
     about: '',
     stages: [{ id: 'context', title: lesson.title, aim: '', minutes: 0, opens: '' }],
-    loadWords: async () => ({ words: await loadCustomContent(lesson) }),
+    loadContent: async () => ({ words: await loadCustomContent(lesson) }),
     own: { by: lesson.by, link: linkToLesson(withoutPresenterNotes(lesson)), notesLink: linkToLesson(lesson) },
     loadRunSheet: async () => ({ runSheet: [], questions: [], happenings: [] }),
   };

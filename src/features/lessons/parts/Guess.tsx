@@ -32,7 +32,7 @@ export function Guess({ id, children }: TextFieldProps) {
         value={text}
         onChange={({ target }) => writeStored(getStorageKey(id), target.value === '' ? undefined : target.value)}
       />
-      <UnsavedWarning storedAs={getStorageKey(id)}>Your answer</UnsavedWarning>
+      <UnsavedWarning storageKey={getStorageKey(id)}>Your answer</UnsavedWarning>
       {live && <live.SendButton field={id} text={text} />}
     </div>
   );

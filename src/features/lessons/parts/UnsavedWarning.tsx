@@ -2,8 +2,8 @@ import { useIsUnsaved } from '../../../state/storage.ts';
 import styles from './parts.module.css';
 
 /** Warns if the value under a storage key could not be saved. */
-export function UnsavedWarning({ storedAs, children }: { readonly storedAs: string; readonly children: string }) {
-  const isUnsaved = useIsUnsaved(storedAs);
+export function UnsavedWarning({ storageKey, children }: { readonly storageKey: string; readonly children: string }) {
+  const isUnsaved = useIsUnsaved(storageKey);
   return (
     <p role="status" className={styles.unkept}>
       {isUnsaved &&

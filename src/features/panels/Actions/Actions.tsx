@@ -30,7 +30,7 @@ export function Actions() {
       before: (
         <Checkbox
           label={`${description} at ${formatTime(atMicros)}`}
-          isLabelHidden
+          hideLabel
           checked={isOn}
           onChange={() => (isOn ? removeEntry(mark.index) : putEntryBack(mark.place))}
         />

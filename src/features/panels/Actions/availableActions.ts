@@ -13,7 +13,7 @@ export function getAvailableActions(world: World, view: WorldView): readonly Ava
   const onStage = world.actions.flatMap((action) => {
     const command = action.kind === 'press' ? action.command(view) : undefined;
     if (action.kind !== 'press' || command === undefined) return [];
-    return [{ label: action.labelNow?.(view) ?? action.label, sentence: action.sentence, command }];
+    return [{ label: action.getCurrentLabel?.(view) ?? action.label, sentence: action.sentence, command }];
   });
   const untargeted = world.commands
     .filter(({ fields }) => fields.every(({ optional }) => optional))

@@ -32,7 +32,7 @@ export function ParameterControl({
           unit={getUnitLabel(parameter)}
           scale={parameter.scale}
           words={parameter.words}
-          shownTimes={parameter.unit === 'probability' ? 100 : 1}
+          displayMultiplier={parameter.unit === 'probability' ? 100 : 1}
           say={(number) => formatParameterValue(parameter, number)}
           description={sentence}
           changed={changed}

@@ -119,7 +119,7 @@ function DataSection({ title, value, nowMicros, isOpen }: DataSectionProps) {
     <details className={shared.section} open={isOpen}>
       <summary className={shared.head}>{title}</summary>
       <dl>
-        {rows.map(({ path, label, depth, words }) => (
+        {rows.map(({ path, label, depth, text: words }) => (
           <div key={path} className={styles.row} style={{ paddingInlineStart: `${depth * 0.9}rem` }}>
             <dt>{withDisplayNames(world, label)}</dt>
             <dd>{withDisplayNames(world, words)}</dd>

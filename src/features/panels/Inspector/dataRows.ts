@@ -1,7 +1,7 @@
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { formatCounted, formatDuration, formatNumber, formatTime } from '../../../ui/index.ts';
 
-export type DataRow = { readonly path: string; readonly label: string; readonly depth: number; readonly words: string };
+export type DataRow = { readonly path: string; readonly label: string; readonly depth: number; readonly text: string };
 
 const MAX_ROWS = 60;
 const MAX_DEPTH = 3;
@@ -19,10 +19,10 @@ export function toDataRows(value: unknown, nowMicros: Micros): readonly DataRow[
     if (rows.length >= MAX_ROWS) return;
     const words = formatLeaf(node, name, nowMicros);
     if (words !== undefined) {
-      if (name !== '') rows.push({ path, label: toLabel(name), depth: Math.max(0, depth - 1), words });
+      if (name !== '') rows.push({ path, label: toLabel(name), depth: Math.max(0, depth - 1), text: words });
       return;
     }
-    if (name !== '') rows.push({ path, label: toLabel(name), depth: Math.max(0, depth - 1), words: '' });
+    if (name !== '') rows.push({ path, label: toLabel(name), depth: Math.max(0, depth - 1), text: '' });
     if (depth > MAX_DEPTH) return;
     const children = Array.isArray(node)
       ? node.map((item, index) => [String(index + 1), item] as const)

@@ -17,20 +17,20 @@ export function Legend({ world, bottom, ref }: LegendProps) {
   return (
     <div ref={ref} className={styles.legend} style={{ bottom }}>
       <ul>
-        {world.legend.map(({ face, says }) => (
+        {world.legend.map(({ appearance, says }) => (
           <li key={says}>
-            {face.isCourtesy ? (
+            {appearance.isMinor ? (
               <LegendSymbol width={22}>
                 <path
                   d="M-11 6L11 -6"
                   className={styles.line}
-                  style={{ stroke: getMessageColour(face) }}
-                  strokeDasharray={face.isHollow ? '5 4' : undefined}
+                  style={{ stroke: getMessageColour(appearance) }}
+                  strokeDasharray={appearance.isHollow ? '5 4' : undefined}
                 />
               </LegendSymbol>
             ) : (
-              <LegendSymbol width={SYMBOL_SIZES[face.form].width}>
-                <SvgMarks marks={createMessageMarks(face, 1, false)} />
+              <LegendSymbol width={SYMBOL_SIZES[appearance.form].width}>
+                <SvgMarks marks={createMessageMarks(appearance, 1, false)} />
               </LegendSymbol>
             )}
             {says}

@@ -27,7 +27,7 @@ export function describeDiagramEntry(
     return `${withDisplayNamesCapitalised(definition, from)} to ${withDisplayNames(definition, to)}: ${summary}${timing === undefined ? '' : ` (${timing})`}`;
   }
   return (
-    definition.tell(entry)?.text ??
+    definition.describeEntry(entry)?.text ??
     `${withDisplayNamesCapitalised(definition, address)}: ${toSentenceCase(kind).toLowerCase()}`
   );
 }

@@ -314,12 +314,12 @@ function paintLosses(painter: LanePainter, losses: readonly number[]): void {
   painter.ctx.lineCap = 'butt';
 }
 
-function paintShape({ ctx, unit, resolve }: LanePainter, { face, x, y }: MessageSymbol): void {
+function paintShape({ ctx, unit, resolve }: LanePainter, { appearance, x, y }: MessageSymbol): void {
   ctx.save();
   ctx.translate(x, y);
   ctx.scale(SYMBOL_SCALE, SYMBOL_SCALE);
   ctx.textBaseline = 'alphabetic';
-  paintMarks(ctx, createMessageMarks(face, unit, false), resolve);
+  paintMarks(ctx, createMessageMarks(appearance, unit, false), resolve);
   ctx.restore();
 }
 
@@ -386,7 +386,7 @@ function paintLink(
   const { lanes, unit, ctx } = painter;
   const [one, other] = [lanes.positions.get(from), lanes.positions.get(to)];
   if (one === undefined || other === undefined) return;
-  const colour = isLost ? 'var(--state-failed)' : getMessageColour(segment.faces[row], 'var(--ink-soft)');
+  const colour = isLost ? 'var(--state-failed)' : getMessageColour(segment.messageAppearances[row], 'var(--ink-soft)');
   const [start, end] = [at(sentMicros), at(endMicros)];
   painter.stroke('var(--surface)', 7 * unit);
   painter.line(start, one, end, other);

@@ -32,7 +32,7 @@ export type NodeMenuProps = {
   readonly anchor: Anchor;
   readonly onAction: (command: Command) => void;
   /** Opens the menu of links to cut. Absent if the node has none. */
-  readonly onLinks?: (() => void) | undefined;
+  readonly onOpenLinks?: (() => void) | undefined;
   readonly onWhy: () => void;
   readonly onInspect: () => void;
   /** Absent where the stage can't show its statechart. */
@@ -72,7 +72,7 @@ export function NodeMenu({
   jobId,
   anchor,
   onAction,
-  onLinks,
+  onOpenLinks,
   onWhy,
   onInspect,
   onShowStates,
@@ -87,13 +87,13 @@ export function NodeMenu({
     danger: DANGEROUS.includes(action.do),
     onSelect: () => onAction(action.command),
   }));
-  if (onLinks !== undefined) {
+  if (onOpenLinks !== undefined) {
     items.push({
       id: 'links',
       label: 'Cut the link to …',
       sentence: 'Choose who it can no longer reach.',
       icon: <CrossIcon />,
-      onSelect: onLinks,
+      onSelect: onOpenLinks,
     });
   }
   if (items.length > 0) items.push('line');

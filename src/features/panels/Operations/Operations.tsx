@@ -142,7 +142,7 @@ export function Operations() {
 /** Shows whether the clients' history is linearizable. */
 function Verdict({
   frame,
-  linearizability: { lamp: status, window },
+  linearizability: { invariant: status, window },
 }: {
   readonly frame: Frame;
   readonly linearizability: ReturnType<typeof getLinearizabilityStatus>;

@@ -6,7 +6,7 @@ const LINEARIZABLE = 'linearizable';
 
 export type LinearizabilityStatus = {
   /** Undefined if the world does not have this invariant. */
-  readonly lamp: InvariantStatus | undefined;
+  readonly invariant: InvariantStatus | undefined;
   /** The trace entry ids of the invocations in the smallest violating window that was found. */
   readonly window: ReadonlySet<number>;
 };
@@ -16,9 +16,9 @@ const NONE: ReadonlySet<number> = new Set();
 /** Whether the history up to this frame is linearizable, and if not, which operations violate it. */
 export function getLinearizabilityStatus(frame: Frame): LinearizabilityStatus {
   const lamp = frame.promises.find(({ id }) => id === LINEARIZABLE);
-  if (lamp?.verdict.kind !== 'broken') return { lamp, window: NONE };
+  if (lamp?.verdict.kind !== 'broken') return { invariant: lamp, window: NONE };
   const { history } = frame.fold<{ readonly history: History<unknown, unknown, unknown> }>(LINEARIZABLE);
   const verdict = getHistoryVerdict(history);
-  if (verdict.kind !== 'broken') return { lamp, window: NONE };
-  return { lamp, window: new Set(verdict.window.map(({ invokedEntryId }) => invokedEntryId)) };
+  if (verdict.kind !== 'broken') return { invariant: lamp, window: NONE };
+  return { invariant: lamp, window: new Set(verdict.window.map(({ invokedEntryId }) => invokedEntryId)) };
 }

@@ -36,11 +36,11 @@ export type StageCanvasProps = {
   readonly nodes: readonly SceneNode[];
   readonly size: Size;
   /** A remark highlights some nodes, so everything else is dimmed. */
-  readonly isDim: boolean;
+  readonly isDimmed: boolean;
 };
 
 /** The stage's canvas, which draws everything animated. During playback it also draws the shapes. */
-export function StageCanvas({ controller, svg, nodes, size, isDim }: StageCanvasProps) {
+export function StageCanvas({ controller, svg, nodes, size, isDimmed }: StageCanvasProps) {
   const session = useSessionStore();
   const host = useRef<HTMLDivElement>(null);
   const probe = useRef<HTMLElement>(null);
@@ -59,7 +59,7 @@ export function StageCanvas({ controller, svg, nodes, size, isDim }: StageCanvas
     <>
       <div
         ref={host}
-        className={cx(styles.canvas, isDim && styles.dim)}
+        className={cx(styles.canvas, isDimmed && styles.dim)}
         style={roundToDevicePixels(size)}
         aria-hidden="true"
       />

@@ -63,7 +63,7 @@ function NodeActionsMenu({ target: { address }, controller, getAnchor, onOpen, o
       jobId={node.jobId}
       anchor={anchor}
       onAction={perform}
-      onLinks={controller.peersOf(address).length > 0 ? () => onOpen({ kind: 'links', address }) : undefined}
+      onOpenLinks={controller.peersOf(address).length > 0 ? () => onOpen({ kind: 'links', address }) : undefined}
       onWhy={() => askWhy(session, { kind: 'address', id: address })}
       onInspect={() => {
         select({ kind: 'address', id: address });

@@ -109,7 +109,7 @@ function StageContent({
           />
         ))}
       </svg>
-      {isPainted && <StageCanvas {...{ controller, svg, nodes, size }} isDim={hasHighlight} />}
+      {isPainted && <StageCanvas {...{ controller, svg, nodes, size }} isDimmed={hasHighlight} />}
       {isPainted && <AccessibleNodeTable nodes={nodes} />}
       {menuTarget && (
         <StageMenu

@@ -79,7 +79,9 @@ export async function createClipRenderer(
   async function finishSeek(): Promise<void> {
     isSeeking = true;
     for (;;) {
-      const seeking = getSessions(session, comparison).filter((side) => side.getState().goingMicros !== undefined);
+      const seeking = getSessions(session, comparison).filter(
+        (side) => side.getState().pendingSeekMicros !== undefined,
+      );
       if (seeking.length === 0) break;
       await new Promise((done) => setTimeout(done));
       for (const side of seeking) side.getState().advance(0, TIME_SLICE_MS);

@@ -27,7 +27,7 @@ const CARD_HALF_WIDTH = 24;
  */
 export function createMessageMarks(appearance: MessageAppearance, unit: number, isSelected: boolean): readonly Mark[] {
   const painter = new Painter(unit, MIN_FONT_PX.x * unit, undefined, appearance.job?.isPlain);
-  const { form, job, label, isHollow, isRefused, isCourtesy } = appearance;
+  const { form, job, label, isHollow, isRefused, isMinor } = appearance;
   const colour = getSpriteColour(appearance);
   const solid = { fill: isHollow ? 'var(--surface)' : colour, stroke: colour, strokeWidth: 2.4 * unit };
   const foreground = isHollow ? colour : 'var(--surface)';
@@ -58,7 +58,7 @@ export function createMessageMarks(appearance: MessageAppearance, unit: number, 
       drawBadge(painter, label ?? '', ORIGIN, appearance);
       break;
     case 'dot':
-      painter.circle(ORIGIN, (isCourtesy ? 4.5 : 6) * unit, { ...solid, strokeWidth: 2 * unit });
+      painter.circle(ORIGIN, (isMinor ? 4.5 : 6) * unit, { ...solid, strokeWidth: 2 * unit });
       break;
   }
   return painter.marks;

@@ -114,20 +114,10 @@ export function createRendererClient(
   }
 
   function encodeSprite(sprite: Sprite, unit: number): EncodedSprite {
-    const {
-      kind,
-      startMicros,
-      endMicros,
-      goneMicros,
-      breaksAt,
-      asidePx,
-      opacity,
-      face: appearance,
-      messageId,
-    } = sprite;
+    const { kind, startMicros, endMicros, goneMicros, breaksAt, asidePx, opacity, appearance, messageId } = sprite;
     const isLost = kind === 'lost';
     const isSelected = sprite.isSelected || (messageId !== undefined && messageId === queriedId);
-    const hasTail = isLost || (appearance.job === undefined && appearance.isCourtesy !== true);
+    const hasTail = isLost || (appearance.job === undefined && appearance.isMinor !== true);
     const tail = hasTail ? (isLost ? 'var(--state-failed)' : getSpriteColour(appearance)) : undefined;
     if (tail !== undefined) sendStyle(tail);
     return {

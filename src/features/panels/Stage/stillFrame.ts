@@ -36,8 +36,8 @@ export function renderStillFrame(
 function spriteToMarks(sprite: Sprite, atMicros: number): readonly Mark[] {
   const pose = getSpritePose(sprite, atMicros);
   if (pose === undefined) return [];
-  const { face, kind } = sprite;
-  const marks = kind === 'lost' ? createLostMessageMarks(face, 1) : createMessageMarks(face, 1, false);
+  const { appearance, kind } = sprite;
+  const marks = kind === 'lost' ? createLostMessageMarks(appearance, 1) : createMessageMarks(appearance, 1, false);
   const transform = `translate(${Math.round(pose.x)} ${Math.round(pose.y)})`;
   return [{ tag: 'g', attributes: { transform, opacity: pose.opacity }, marks }];
 }

@@ -35,8 +35,8 @@ export function Bands() {
   });
 
   /** Returns the first label that fits. Labels are never truncated. */
-  const renderLabel = ({ band, from, freeTo }: PlacedBand) => {
-    const availablePx = (freeTo - from) * widthPx - PADDING_PX;
+  const renderLabel = ({ band, from, labelEnd }: PlacedBand) => {
+    const availablePx = (labelEnd - from) * widthPx - PADDING_PX;
     const texts = band.kind === 'nobody' ? withWhyPrompt(band.short) : band.short;
     const label = texts
       .map((text) => withDisplayNames(world, text))

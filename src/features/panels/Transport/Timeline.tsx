@@ -18,7 +18,7 @@ export function Timeline() {
   const viewMicros = useSession((state) => state.viewMicros);
   const frontierMicros = useSession((state) => state.frontierMicros);
   const untilMicros = useSession((state) => state.untilMicros);
-  const seekTarget = useSession((state) => state.goingMicros);
+  const seekTarget = useSession((state) => state.pendingSeekMicros);
   const hasMarks = useSession(
     ({ marks, scenario, frontier }) =>
       marks.length > 0 ||

@@ -79,8 +79,8 @@ function TimeAndSpeed() {
       ? Number(state.effectiveSpeed.toPrecision(1))
       : undefined,
   );
-  const seekTarget = useSession(({ goingMicros, viewMicros }) =>
-    goingMicros === viewMicros ? undefined : goingMicros,
+  const seekTarget = useSession(({ pendingSeekMicros, viewMicros }) =>
+    pendingSeekMicros === viewMicros ? undefined : pendingSeekMicros,
   );
   return (
     <MenuButton kind="plain" className={styles.time} label="Time and speed" menu={(menu) => <TimeMenu menu={menu} />}>

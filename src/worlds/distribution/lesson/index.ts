@@ -51,6 +51,6 @@ export const lesson: Lesson = {
       opens: 'more-than-they-can-do',
     },
   ],
-  loadWords: () => import('./words.ts'),
+  loadContent: () => import('./words.ts'),
   loadRunSheet: () => import('./runSheet.ts'),
 };

@@ -65,7 +65,7 @@ function startOldestJob(worker: WorkerData, env: Env): Result {
   const isBroken = brokenWorkers.includes(getWorkerNumber(env.address));
   const ms = isBroken ? failAfterMs : processingMs * job.size;
   return {
-    next: { ...worker, queue, working: job, toAsk: [] },
+    next: { ...worker, queue, working: job, remainingVictims: [] },
     effects: [
       { kind: 'cancelTimer', name: 'ask' },
       { kind: 'note', fact: { kind: 'workStarted', itemId: job.id, attempt: job.attempt, size: job.size } },
@@ -147,14 +147,14 @@ function requestSteal(worker: WorkerData, victims: readonly number[], env: Env):
   const [victim] = victims;
   if (victim === undefined)
     return {
-      data: { toAsk: [] },
+      data: { remainingVictims: [] },
       effects: [
         { kind: 'cancelTimer', name: 'ask' },
         { kind: 'startTimer', name: 'rest', afterMicros: msToMicros(STEAL_INTERVAL_MS) },
       ],
     };
   return {
-    data: { toAsk: victims },
+    data: { remainingVictims: victims },
     effects: [
       {
         kind: 'send',
@@ -167,14 +167,14 @@ function requestSteal(worker: WorkerData, victims: readonly number[], env: Env):
 }
 
 export function startStealing(worker: WorkerData, { env }: Event): Result {
-  const canStart = worker.working === undefined && worker.toAsk.length === 0;
+  const canStart = worker.working === undefined && worker.remainingVictims.length === 0;
   return canStart && getPolicy(env.parameters.dispatchPolicy).steals
     ? requestSteal(worker, shuffleVictims(env), env)
     : {};
 }
 
 export function tryNextVictim(worker: WorkerData, { env }: Event): Result {
-  return worker.working === undefined ? requestSteal(worker, worker.toAsk.slice(1), env) : {};
+  return worker.working === undefined ? requestSteal(worker, worker.remainingVictims.slice(1), env) : {};
 }
 
 /** Gives away the older half of the queue, rounded up. The current job is never stolen. */
@@ -193,7 +193,8 @@ export function handleStealReply(worker: WorkerData, event: EventOf<WorkerSpec, 
   const { message, from, env } = event;
   const { key, jobs } = message;
   // An empty reply that comes after its timeout is ignored: the worker has already asked the next victim.
-  if (jobs.length === 0) return getWorkerNumber(from) === worker.toAsk[0] ? tryNextVictim(worker, event) : {};
+  if (jobs.length === 0)
+    return getWorkerNumber(from) === worker.remainingVictims[0] ? tryNextVictim(worker, event) : {};
   let { queue } = worker;
   for (const job of jobs) queue = queue.pushBack(job);
   const itemIds = jobs.map(({ id, attempt }) => toCopyId(id, attempt));

@@ -28,7 +28,7 @@ export type WorkerData = {
   /** The current job. */
   readonly working: Job | undefined;
   /** The numbers of the remaining victims in this round of work stealing. A request to the first is pending. */
-  readonly toAsk: readonly number[];
+  readonly remainingVictims: readonly number[];
   readonly done: number;
   /** Health checks that it will answer after the current job. */
   readonly checks: readonly number[];
@@ -41,7 +41,7 @@ export type WorkerData = {
 export const NEW_WORKER: WorkerData = {
   queue: emptyDeque(),
   working: undefined,
-  toAsk: [],
+  remainingVictims: [],
   done: 0,
   checks: [],
   slowestLinkMs: 0,

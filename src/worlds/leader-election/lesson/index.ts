@@ -51,6 +51,6 @@ export const lesson: Lesson = {
       opens: 'hand-over',
     },
   ],
-  loadWords: () => import('./words.ts'),
+  loadContent: () => import('./words.ts'),
   loadRunSheet: () => import('./runSheet.ts'),
 };

@@ -29,8 +29,8 @@ export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
   start: EMPTY_LEADERSHIP_TIMELINE,
   step,
   figures: () => [],
-  bands: ({ spells }) => {
-    const all = spells.toArray();
+  bands: ({ periods }) => {
+    const all = periods.toArray();
     return all.map(({ fromMicros, leader, term, because }, k): Band => {
       const when = { fromMicros, toMicros: all[k + 1]?.fromMicros, because };
       if (leader === undefined)
@@ -44,7 +44,7 @@ export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
 
 function step(before: LeadershipTimeline, entry: RaftTraceEntry, view: RaftView): LeadershipTimeline {
   const tape = withMarker(before, entry);
-  const last = tape.spells.last;
+  const last = tape.periods.last;
   if (!mayChangeLeader(entry, last?.leader !== undefined)) return tape;
   const { leader, term } = getLeaderStatus(view);
   if (last !== undefined && last.leader === leader && last.term === term) return tape;
@@ -52,7 +52,7 @@ function step(before: LeadershipTimeline, entry: RaftTraceEntry, view: RaftView)
   const period: LeadershipPeriod = { fromMicros: entry.atMicros, leader, term, because };
   // Replace the previous period if it has zero length.
   const isSameInstant = last?.fromMicros === entry.atMicros;
-  return { ...tape, spells: isSameInstant ? tape.spells.setLast(period) : tape.spells.append(period) };
+  return { ...tape, periods: isSameInstant ? tape.periods.setLast(period) : tape.periods.append(period) };
 }
 
 const START_REASONS: { readonly [Kind in RaftEntryKind]?: string } = {

@@ -47,20 +47,20 @@ function wonBy(elected: Elected, since: When, run: RaftChronicle): ExplanationSe
   const { voters, messages } = votesFor(elected, run);
   const others =
     voters.length === 0 ? '' : ` and ${voters.length === 1 ? 'that' : 'those'} of ${formatProcesses(voters, run.name)}`;
-  const text = `${run.nameFirst(elected.address)} had a majority ${spanBetween(since, elected)} later: its own vote${others}.`;
+  const text = `${run.capitalisedName(elected.address)} had a majority ${spanBetween(since, elected)} later: its own vote${others}.`;
   return because(text, elected, ...messages);
 }
 
 const handedOver = (order: RaftTraceEntry<'transferStarted'>, run: RaftChronicle): ExplanationSentence =>
   because(
-    `${run.nameFirst(order.address)} was told to hand over to ${run.name(order.data.to)} ${timeLink(order)}.`,
+    `${run.capitalisedName(order.address)} was told to hand over to ${run.name(order.data.to)} ${timeLink(order)}.`,
     order,
   );
 
 /** Why a server asked for votes: it heard nothing from its leader, because something was in the way. */
 export function electionStarted(election: Election, run: RaftChronicle): RaftReason {
   const { address, data } = election;
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   const question = `Why did ${run.name(address)} ask for votes?`;
   const order = run.last('transferStarted', (one) => one.id < election.id && one.data.to === address);
   if (data.isTransfer) return { question, because: [order && handedOver(order, run)] };
@@ -72,7 +72,7 @@ export function electionStarted(election: Election, run: RaftChronicle): RaftRea
     return { question, because: [because(text, election, reign)] };
   }
   const leader = sign.data.from;
-  const missing = run.missing(leader, address, sign.atMicros, election.atMicros);
+  const missing = run.explainMissingMessage(leader, address, sign.atMicros, election.atMicros);
   const fault = hindrance(address, leader, run, election.id);
   const vote = run.last(
     ['voteGranted', 'electionStarted'],
@@ -107,7 +107,7 @@ const whyIgnored = (
 ): ExplanationSentence | undefined =>
   membersOf(leader, run, untilId).includes(address)
     ? undefined
-    : because(`${run.nameFirst(address)} had been removed from the cluster, so nobody sent it heartbeats.`);
+    : because(`${run.capitalisedName(address)} had been removed from the cluster, so nobody sent it heartbeats.`);
 
 /** Why a leader sends nothing: nothing would get through, or its clock is slow. */
 function whySilent(
@@ -118,7 +118,7 @@ function whySilent(
 ): ExplanationSentence | undefined {
   const fault = hindrance(address, leader, run, untilId);
   const isOtherWay = fault?.kind === 'linkCut' && fault.data.bothWays !== true && fault.data.from === address;
-  if (fault !== undefined && !isOtherWay) return run.fault(fault);
+  if (fault !== undefined && !isOtherWay) return run.explainFault(fault);
   const clock = run.last('skewed', (one) => one.address === leader && one.id <= untilId);
   const rate = clock?.data.ratePpm ?? FULL_SPEED_PPM;
   if (rate >= FULL_SPEED_PPM) return undefined;
@@ -139,7 +139,7 @@ export function leaderElected(elected: Elected, run: RaftChronicle): RaftReason 
   const order = run.last('transferStarted', (one) => one.id < asked.id && one.data.to === address);
   if (asked.data.isTransfer && order !== undefined)
     return { question, because: [handedOver(order, run), wonBy(elected, order, run)] };
-  const text = `${run.nameFirst(address)}’s timer ran out ${timeLink(asked)}, and it asked for votes.`;
+  const text = `${run.capitalisedName(address)}’s timer ran out ${timeLink(asked)}, and it asked for votes.`;
   return { question, because: [afterSilence(text, asked, run), wonBy(elected, asked, run)] };
 }
 
@@ -153,7 +153,7 @@ function steppingDown(
   run: RaftChronicle,
 ): readonly (ExplanationSentence | undefined)[] {
   const { address, data } = entry;
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   const when = timeLink(entry);
   if (data.because === 'removed')
     return [because(`${name} was no longer a member of the cluster, and stepped down ${when}.`, entry)];
@@ -184,7 +184,7 @@ const MISSED: { readonly [how: string]: string } = {
 /** Where a newer term came from, although there was a leader. */
 function newerTerm(origin: Election, leader: Address, run: RaftChronicle): ExplanationSentence | undefined {
   const { address } = origin;
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   if (origin.data.isTransfer) {
     const order = run.last('transferStarted', ({ id }) => id < origin.id);
     return order && handedOver(order, run);
@@ -198,7 +198,7 @@ function newerTerm(origin: Election, leader: Address, run: RaftChronicle): Expla
     );
   const sign = lastSign(address, run, origin.id);
   const since = { atMicros: sign?.atMicros ?? 0 };
-  const { how, on } = run.missing(leader, address, since.atMicros, origin.atMicros);
+  const { how, on } = run.explainMissingMessage(leader, address, since.atMicros, origin.atMicros);
   if (how === 'apart') {
     const tries = run.all(
       'electionStarted',
@@ -290,7 +290,7 @@ function heldBack(run: RaftChronicle, now: number): Pick<RaftReason, 'because' |
           refusal,
           sign,
         ),
-        because(`${run.nameFirst(leader)} reaches no majority, but doesn’t step down: check quorum is off.`),
+        because(`${run.capitalisedName(leader)} reaches no majority, but doesn’t step down: check quorum is off.`),
       ],
       remedies: [
         {
@@ -314,7 +314,7 @@ function lastOf(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | u
   const stepped = run.last('steppedDown', isOfLeader);
   if (stepped !== undefined) return steppingDown(stepped, run);
   const end = run.last(['crashed', 'paused'], isOfLeader);
-  if (end !== undefined) return [run.fault(end, 'the leader')];
+  if (end !== undefined) return [run.explainFault(end, 'the leader')];
   const fault = run.last(['partitioned', 'linkCut', 'crashed', 'paused'], isThen);
   if (fault === undefined) {
     const rival = run.last(
@@ -325,7 +325,7 @@ function lastOf(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | u
   }
   const share = `${reachedBy(leader, run, fault.id).length} of ${membersOf(leader, run, fault.id).length} servers`;
   const left = `${run.name(leader)}, the leader, was left with ${share}: no majority`;
-  const isOwn = run.isOwn(fault);
+  const isOwn = run.isCausedByUser(fault);
   switch (fault.kind) {
     case 'partitioned':
       return [
@@ -339,7 +339,7 @@ function lastOf(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | u
         ),
       ];
     default:
-      return [run.fault(fault), because(`So ${left}.`, fault)];
+      return [run.explainFault(fault), because(`So ${left}.`, fault)];
   }
 }
 
@@ -370,7 +370,7 @@ function nextIn(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | u
   const order =
     before && run.last('transferStarted', ({ id, address }) => address === before.address && id > before.id);
   if (next !== undefined) {
-    const name = run.nameFirst(next.address);
+    const name = run.capitalisedName(next.address);
     const asked = firstAsk(next.address, termOf(next), run);
     if (asked?.data.isTransfer === true) return [wonBy(next, order ?? asked, run)];
     if (failed.length > 0 || asked === undefined || asked.atMicros < fromMicros) {
@@ -385,10 +385,10 @@ function nextIn(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | u
   if (toMicros !== undefined) return [majorityAgain(toMicros, run)];
   const successor = order && run.last('electionStarted', (one) => one.id > order.id && one.data.isTransfer);
   if (successor !== undefined && elections.length === 0)
-    return [because(`${run.nameFirst(successor.address)} waits for the votes of the others.`, successor)];
+    return [because(`${run.capitalisedName(successor.address)} waits for the votes of the others.`, successor)];
   const asked = elections.at(-1);
   if (asked !== undefined) {
-    const text = `${run.nameFirst(asked.address)}’s timer ran out ${timeLink(asked)}, and it waits for the votes of the others.`;
+    const text = `${run.capitalisedName(asked.address)}’s timer ran out ${timeLink(asked)}, and it waits for the votes of the others.`;
     return [afterSilence(text, asked, run)];
   }
   if (before === undefined)
@@ -416,7 +416,7 @@ function majorityAgain(toMicros: Micros, run: RaftChronicle): ExplanationSentenc
   if (end === undefined || leader === undefined) return undefined;
   const isBack = end.kind === 'restarted' || end.kind === 'resumed';
   const what = isBack ? `${run.name(end.address)} was back` : MAJORITY_BACK[end.kind];
-  return because(`${run.nameFirst(leader.address)} had a majority again ${timeLink(end)}, when ${what}.`, end);
+  return because(`${run.capitalisedName(leader.address)} had a majority again ${timeLink(end)}, when ${what}.`, end);
 }
 
 const MAJORITY_BACK: { readonly [Kind in RaftEntryKind]?: string } = {

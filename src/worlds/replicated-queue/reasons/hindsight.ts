@@ -116,12 +116,12 @@ export function newestFault(
     .at(-1);
   if (last === undefined) return [];
   const same = faults.filter(({ fault }) => fault.kind === 'linkCut' && fault.atMicros === last.atMicros);
-  if (last.kind !== 'linkCut' || same.length < 2) return [run.fault(last)];
+  if (last.kind !== 'linkCut' || same.length < 2) return [run.explainFault(last)];
   const links = `the links between ${run.name(address)} and ${formatProcesses(
     same.map(({ other }) => other),
     run.name,
   )}`;
-  const text = run.isOwn(last)
+  const text = run.isCausedByUser(last)
     ? `You broke ${links} ${timeLink(last)}.`
     : `${capitalise(links)} broke ${timeLink(last)}.`;
   return [because(text, ...same.map(({ fault }) => fault))];

@@ -53,7 +53,7 @@ function twice(entry: Work, run: RaftChronicle): RaftReason | undefined {
     because: [
       lost === undefined
         ? because(
-            `${run.nameFirst(asked.address)} had no answer in time, although job ${jobId} was in the queue.`,
+            `${run.capitalisedName(asked.address)} had no answer in time, although job ${jobId} was in the queue.`,
             asked,
           )
         : because(
@@ -88,19 +88,19 @@ function twice(entry: Work, run: RaftChronicle): RaftReason | undefined {
 export const workStarted = (entry: Work, run: RaftChronicle): RaftReason =>
   twice(entry, run) ?? {
     question: `Where is job ${jobOf(entry)}?`,
-    because: [because(`${run.nameFirst(entry.address)} has worked on it since {${entry.atMicros}}.`, entry)],
+    because: [because(`${run.capitalisedName(entry.address)} has worked on it since {${entry.atMicros}}.`, entry)],
   };
 
 export const workSucceeded = (entry: Work, run: RaftChronicle): RaftReason =>
   twice(entry, run) ?? {
     question: `What became of job ${jobOf(entry)}?`,
-    because: [because(`${run.nameFirst(entry.address)} finished it ${timeLink(entry)}.`, entry)],
+    because: [because(`${run.capitalisedName(entry.address)} finished it ${timeLink(entry)}.`, entry)],
   };
 
 export const workFailed = (entry: Work, run: RaftChronicle): RaftReason => ({
   question: `What became of job ${jobOf(entry)}?`,
   because: [
-    because(`${run.nameFirst(entry.address)} failed it ${timeLink(entry)}, by chance.`, entry),
+    because(`${run.capitalisedName(entry.address)} failed it ${timeLink(entry)}, by chance.`, entry),
     because(
       entry.data.receiveCount === run.story.parameters.maxReceiveCount
         ? 'That was its last delivery, so it goes to the dead-letter queue.'
@@ -125,12 +125,12 @@ export function inQueue(returned: RaftTraceEntry, jobId: number, run: RaftChroni
   const work = run.first('workStarted', isAbout(jobId));
   const next =
     work !== undefined
-      ? `${run.nameFirst(work.address)} took it ${timeLink(work)}.`
+      ? `${run.capitalisedName(work.address)} took it ${timeLink(work)}.`
       : run.story.parameters.workers === 0
         ? 'There are no workers here, so it stays there.'
         : 'No worker has taken it yet.';
   const text = `It is in the queue: ${run.name(returned.address)} was told so ${timeLink(returned)}.`;
-  const past = `${run.nameFirst(returned.address)} was told ${timeLink(returned)} that it is in the queue.`;
+  const past = `${run.capitalisedName(returned.address)} was told ${timeLink(returned)} that it is in the queue.`;
   return {
     question: `Where is job ${jobId}?`,
     because: [because(work === undefined ? text : past, returned), because(next, work)],

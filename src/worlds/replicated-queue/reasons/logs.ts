@@ -42,7 +42,7 @@ export function entriesDiscarded(entry: RaftTraceEntry<'entriesDiscarded'>, run:
   const rest =
     leader &&
     because(
-      `${run.nameFirst(leader.address)}, the new leader, has something else there, and its log counts.`,
+      `${run.capitalisedName(leader.address)}, the new leader, has something else there, and its log counts.`,
       leader,
       entry,
     );
@@ -52,12 +52,12 @@ export function entriesDiscarded(entry: RaftTraceEntry<'entriesDiscarded'>, run:
     const isSafe =
       run.run.scenario.rule === undefined &&
       ruleParameters.every(({ name, default: value }) => run.story.parameters[name] === value);
-    const text = `${leader ? run.nameFirst(leader.address) : 'The leader'} was elected without ${from === to ? 'it, so it was' : 'them, so they were'} never committed.`;
+    const text = `${leader ? run.capitalisedName(leader.address) : 'The leader'} was elected without ${from === to ? 'it, so it was' : 'them, so they were'} never committed.`;
     return { question, because: [rest, isSafe ? because(text, leader) : undefined] };
   }
   const commit = commitOf(from, old.term, run, entry.causeId);
   if (commit !== undefined) {
-    const text = `${run.nameFirst(commit.address)} had called entry ${from} committed ${timeLink(commit)}, but ${leader ? run.name(leader.address) : 'the leader'} was elected without it.`;
+    const text = `${run.capitalisedName(commit.address)} had called entry ${from} committed ${timeLink(commit)}, but ${leader ? run.name(leader.address) : 'the leader'} was elected without it.`;
     return { question, because: [because(text, commit, leader), rest] };
   }
   const by = written.address;
@@ -71,7 +71,7 @@ export function entriesDiscarded(entry: RaftTraceEntry<'entriesDiscarded'>, run:
     return { question, because: [because(text, written), rest] };
   }
   const only = copies.length === 0 ? 'nobody copied it' : `only ${formatProcesses(copies, run.name)} copied it`;
-  const text = `${run.nameFirst(by)} wrote ${content} ${timeLink(written)}, but ${only}: no majority, so it was never committed.`;
+  const text = `${run.capitalisedName(by)} wrote ${content} ${timeLink(written)}, but ${only}: no majority, so it was never committed.`;
   return { question, because: [because(text, written), ...whatKept(written, entry, run), rest] };
 }
 
@@ -84,7 +84,7 @@ function whatKept(
   const { address, data } = written;
   const rival = leaderAt(run, written.id);
   if (rival !== undefined && rival.address !== address) {
-    const text = `${run.nameFirst(rival.address)} had been elected ${timeLink(rival)}, and ${run.name(address)} didn’t know that yet.`;
+    const text = `${run.capitalisedName(rival.address)} had been elected ${timeLink(rival)}, and ${run.name(address)} didn’t know that yet.`;
     return [because(text, rival)];
   }
   const lost = run.all('messageDropped', (one) => {
@@ -96,7 +96,7 @@ function whatKept(
   const fault = lost[0] === undefined ? [] : newestFault(address, others, run, lost.at(-1)!.id);
   if (fault.length > 0) return fault;
   const crash = run.first('crashed', (one) => one.address === address && one.id > written.id && one.id < deleted.id);
-  return crash === undefined ? [] : [run.fault(crash)];
+  return crash === undefined ? [] : [run.explainFault(crash)];
 }
 
 /** Why an entry is committed: the confirmations that made a majority. */
@@ -142,7 +142,7 @@ export function messageSent(entry: RaftTraceEntry<'messageSent'>, run: RaftChron
   const { address, data, id } = entry;
   const candidate = data.to;
   const question = `Why did ${run.name(address)} refuse ${run.name(candidate)} its vote?`;
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   if (term > forTerm || (kind !== 'requestVoteReply' && term === forTerm))
     return { question, because: [because(`${name} was in term ${term} already.`, entry)] };
   const decider = deciderOfVotes(address, run);
@@ -179,7 +179,7 @@ export function voteGranted(entry: RaftTraceEntry<'voteGranted'>, run: RaftChron
   const decider = deciderOfVotes(address, run);
   if (decider !== undefined) return { question, because: [because(`${decider} said yes.`, entry)] };
   const isFit = run.setting('checksLogUpToDate', entry.id) === true;
-  const text = `${run.nameFirst(address)} had no other vote in term ${termOf(entry)}`;
+  const text = `${run.capitalisedName(address)} had no other vote in term ${termOf(entry)}`;
   return {
     question,
     because: [because(`${text}${isFit ? `, and the log of ${candidate} was at least as new as its own` : ''}.`, entry)],
@@ -190,7 +190,7 @@ export function messageDropped(entry: RaftTraceEntry<'messageDropped'>, run: Raf
   const { address, data } = entry;
   const question = `Why did this message not reach ${run.name(address)}?`;
   const fault = lostTo(entry, run);
-  if (fault !== undefined) return { question, because: [run.fault(fault)] };
+  if (fault !== undefined) return { question, because: [run.explainFault(fault)] };
   const text =
     data.reason === 'byHand' ? 'It was dropped on purpose' : `It got lost by chance, as some messages do in this run`;
   return { question, because: [because(`${text}, ${timeLink(entry)}.`, entry)] };

@@ -69,7 +69,7 @@ function tooFew(
 function inWords(faults: readonly Fault[], run: RaftChronicle, isOver: boolean): ExplanationSentence | undefined {
   const ofKind = (kind: Fault['kind']) => faults.filter((one) => one.kind === kind);
   const [crashed, paused, split, cut] = [ofKind('crashed'), ofKind('paused'), ofKind('partitioned'), ofKind('linkCut')];
-  const only = faults.length === 1 ? run.fault(faults[0]!) : undefined;
+  const only = faults.length === 1 ? run.explainFault(faults[0]!) : undefined;
   if (only !== undefined) return only;
   const who = (some: readonly Fault[]) =>
     formatProcesses(

@@ -40,7 +40,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
         return run.first('entryAppended', isOwn) === undefined;
       });
       if (commit === undefined) return undefined;
-      const text = `${run.nameFirst(commit.address)} counted copies of entry ${commit.data.to}, of an older term, and called it committed ${timeLink(commit)}.`;
+      const text = `${run.capitalisedName(commit.address)} counted copies of entry ${commit.data.to}, of an older term, and called it committed ${timeLink(commit)}.`;
       return because(text, commit);
     },
     itself: {
@@ -63,7 +63,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       const first = second && run.last(kinds, before(second));
       if (second === undefined || first === undefined) return undefined;
       const restart = run.last('restarted', (one) => one.address === second.address && one.id < second.id);
-      const text = `${run.nameFirst(second.address)} voted for ${formatProcesses([candidateOf(first), candidateOf(second)], run.name)} in term ${termOf(second)}: it forgot the first vote when it restarted.`;
+      const text = `${run.capitalisedName(second.address)} voted for ${formatProcesses([candidateOf(first), candidateOf(second)], run.name)} in term ${termOf(second)}: it forgot the first vote when it restarted.`;
       return because(text, first, restart, second);
     },
     itself: {
@@ -88,7 +88,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       const said = crash && unsafe(crash);
       if (said === undefined) return undefined;
       const what = said.data.message.kind === 'requestVoteReply' ? 'given its vote' : 'confirmed entries';
-      const text = `${run.nameFirst(said.address)} had ${what}, and crashed ${timeLink(crash!)} before that was on its disk.`;
+      const text = `${run.capitalisedName(said.address)} had ${what}, and crashed ${timeLink(crash!)} before that was on its disk.`;
       return because(text, said, crash);
     },
     itself: {
@@ -123,7 +123,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       });
       if (obeyed === undefined) return undefined;
       const term = getOwnTerm(obeyed.data.message);
-      const text = `${run.nameFirst(obeyed.address)}, already in term ${own(obeyed)}, obeyed ${run.name(obeyed.data.from)}, the leader of term ${term}, ${timeLink(obeyed)}.`;
+      const text = `${run.capitalisedName(obeyed.address)}, already in term ${own(obeyed)}, obeyed ${run.name(obeyed.data.from)}, the leader of term ${term}, ${timeLink(obeyed)}.`;
       return because(text, obeyed, run.get(obeyed.causeId));
     },
   },
@@ -134,7 +134,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
         return reign !== undefined && !hasCommittedOwn(reign, one.id, run);
       });
       if (change === undefined) return undefined;
-      const text = `${run.nameFirst(change.address)} changed the members too early, ${timeLink(change)}: two majorities can then have no common member.`;
+      const text = `${run.capitalisedName(change.address)} changed the members too early, ${timeLink(change)}: two majorities can then have no common member.`;
       return because(text, change);
     },
     itself: { promise: 'oneChangeAtATime', danger: 'Then there can be two majorities that have no member in common.' },
@@ -155,7 +155,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       if (second === undefined || first === undefined) return undefined;
       const text =
         first.address === second.address
-          ? `${run.nameFirst(second.address)} got the request again before it had carried it out, and took it for a new one.`
+          ? `${run.capitalisedName(second.address)} got the request again before it had carried it out, and took it for a new one.`
           : `Only ${run.name(first.address)} knew the request, so ${run.name(second.address)}, the next leader, took it for a new one.`;
       return because(text, first, second);
     },
@@ -230,7 +230,7 @@ export function promise(broken: RecordedViolation, run: RaftChronicle): Pick<Raf
     if (reason !== undefined) return reason;
   }
   // The process notes what it did right after the entry that made it act.
-  const notes = run.notes(entry).filter(({ atMicros }) => atMicros === entry.atMicros);
+  const notes = run.getDirectEffects(entry).filter(({ atMicros }) => atMicros === entry.atMicros);
   const untilId = Math.max(entry.id, ...notes.map(({ id }) => id));
   const lapses = ruleParameters.flatMap(({ name }) => {
     const rule = RULES[name];

@@ -68,13 +68,13 @@ function fateOf(
 ): readonly (ExplanationSentence | undefined)[] {
   const { address } = sent;
   const to = sent.data.to;
-  const name = run.nameFirst(to);
+  const name = run.capitalisedName(to);
   const request = sent.data.message;
   if (request.kind !== 'request') return [];
   const { number, operation } = request;
   const faultOf = (one: RaftTraceEntry<'messageDropped'>) => {
     const fault = lostTo(one, run);
-    return fault && run.fault(fault);
+    return fault && run.explainFault(fault);
   };
   const lost = run.last('messageDropped', ({ id, data }) => data.messageId === sent.id && id <= untilId);
   if (lost !== undefined) {
@@ -93,7 +93,7 @@ function fateOf(
   const heard = run.last('messageDelivered', ({ id, causeId }) => causeId === sent.id && id <= untilId);
   const pause = heard === undefined ? hindrance(address, to, run, untilId) : undefined;
   if (pause?.kind === 'paused')
-    return [because(`Its request went to ${run.name(to)}, which can’t read it yet.`, sent), run.fault(pause)];
+    return [because(`Its request went to ${run.name(to)}, which can’t read it yet.`, sent), run.explainFault(pause)];
   if (heard === undefined)
     return [because(`Its request ${isOver ? 'was still' : 'is'} on its way to ${run.name(to)}.`, sent)];
   const reply = run.last('messageSent', (one) => {
@@ -120,7 +120,7 @@ function fateOf(
     return [because(`${name} ${text} on the way.`, reply)];
   }
   const end = run.last(['crashed', 'paused'], (one) => one.address === to && one.id > heard.id && one.id <= untilId);
-  if (end !== undefined) return [because(`${name} had its request, but sent no answer.`, sent), run.fault(end)];
+  if (end !== undefined) return [because(`${name} had its request, but sent no answer.`, sent), run.explainFault(end)];
   const isRead = operation.op === 'read';
   const work = isRead ? 'make sure that it still leads' : 'commit anything';
   if (!hasMajority(to, run, untilId)) return withoutMajority(to, run, untilId, { work, isOver });
@@ -146,7 +146,7 @@ function ifNobodyLed({ run }: RaftChronicle, atMicros: Micros): ExplanationSente
 /** What a client or a worker waits for. */
 export function ofAsker(address: Address, run: RaftChronicle, atMicros: Micros): RaftReason {
   const now = idAt(run, atMicros);
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   const question = `What does ${run.name(address)} wait for?`;
   const isHere = (one: RaftTraceEntry) => one.address === address && one.id <= now;
   const work = run.last(['workStarted', 'workSucceeded', 'workFailed'], isHere);
@@ -199,7 +199,7 @@ export function operationUnknown(
   return {
     question: `Why does ${run.name(entry.address)} not know what became of its request?`,
     because: [
-      because(`${run.nameFirst(entry.address)} wanted ${wanted}, and ${end}.`, invoked, entry),
+      because(`${run.capitalisedName(entry.address)} wanted ${wanted}, and ${end}.`, invoked, entry),
       fate,
       outcomeOf(entry, run) ?? fault,
     ],
@@ -258,7 +258,7 @@ export function operationReturned(entry: Returned, run: RaftChronicle): RaftReas
   const operation = findOperation(entry, run.story);
   const reply = run.get(run.get(entry.causeId)?.causeId ?? 0);
   if (operation === undefined || reply === undefined) return undefined;
-  const by = run.nameFirst(reply.address);
+  const by = run.capitalisedName(reply.address);
   if (entry.data.status !== 'ok') {
     const leads = reignOf(reply.address, run, reply.id) !== undefined;
     const text = leads ? 'could no longer be sure that it leads, and refused' : 'didn’t lead, and refused';
@@ -318,7 +318,7 @@ export function outdatedRead(entry: Returned, run: RaftChronicle): RaftReason | 
   return {
     question: readQuestion(entry, operation, run),
     because: [
-      because(`${run.nameFirst(by)}${since} ${how}.`, reply, fault, isLease ? clock : undefined),
+      because(`${run.capitalisedName(by)}${since} ${how}.`, reply, fault, isLease ? clock : undefined),
       isReplaced
         ? because(
             `Meanwhile ${run.name(leader.address)} was elected, and ${confirmed} was written there.`,

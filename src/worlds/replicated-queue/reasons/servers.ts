@@ -40,7 +40,7 @@ export function withoutMajority(
   const reached = others.filter((one) => hindrance(address, one, run, now) === undefined);
   const only = reached.length === 0 ? 'nobody' : `only ${formatProcesses(reached, run.name)}`;
   const [reaches, can] = isOver ? ['reached', 'couldn’t'] : ['reaches', 'can’t'];
-  const text = `${run.nameFirst(address)} ${reaches} ${only}, and without a majority it ${can} ${work}.`;
+  const text = `${run.capitalisedName(address)} ${reaches} ${only}, and without a majority it ${can} ${work}.`;
   return [because(text), ...newestFault(address, others, run, now)];
 }
 
@@ -52,7 +52,7 @@ function ofLeader(reign: Elected, run: RaftChronicle, now: number): RaftReason {
     rival && bodyAt(rival.address, run, now) === undefined && reignOf(rival.address, run, now) !== undefined;
   const text =
     rival &&
-    `${run.nameFirst(rival.address)} ${stillLeads ? 'leads' : 'was elected for'} the newer term ${termOf(rival)}, but ${run.name(address)} hasn’t heard of it yet.`;
+    `${run.capitalisedName(rival.address)} ${stillLeads ? 'leads' : 'was elected for'} the newer term ${termOf(rival)}, but ${run.name(address)} hasn’t heard of it yet.`;
   const unaware = rival && because(text!, rival);
   if (!hasMajority(address, run, now))
     return {
@@ -78,8 +78,8 @@ function ofCandidate(election: RaftTraceEntry<'electionStarted'>, run: RaftChron
   const voters = new Set(votes.map((one) => one.data.from));
   const needed = Math.floor(membersOf(address, run, now).length / 2) + 1;
   const text = isFirst
-    ? `${run.nameFirst(address)} first asks who would vote for it: ${voters.size + 1} of the ${needed} that it needs would, itself included.`
-    : `${run.nameFirst(address)} has ${voters.size + 1} of the ${needed} votes that it needs for term ${termOf(election)}, its own included.`;
+    ? `${run.capitalisedName(address)} first asks who would vote for it: ${voters.size + 1} of the ${needed} that it needs would, itself included.`
+    : `${run.capitalisedName(address)} has ${voters.size + 1} of the ${needed} votes that it needs for term ${termOf(election)}, its own included.`;
   const { question, because: reasons } = electionStarted(election, run);
   return {
     question: question.replace('Why did', 'Why does'),
@@ -88,7 +88,7 @@ function ofCandidate(election: RaftTraceEntry<'electionStarted'>, run: RaftChron
 }
 
 function ofFollower(address: Address, run: RaftChronicle, now: number, atMicros: Micros): RaftReason {
-  const name = run.nameFirst(address);
+  const name = run.capitalisedName(address);
   const question = `What does ${run.name(address)} wait for?`;
   if (!membersOf(address, run, now).includes(address))
     return {
@@ -109,7 +109,7 @@ function ofFollower(address: Address, run: RaftChronicle, now: number, atMicros:
   const leader = sign.data.from;
   const agoMs = (atMicros - sign.atMicros) / 1_000;
   const beatMs = run.story.parameters.heartbeatIntervalMs;
-  const missing = run.missing(leader, address, sign.atMicros, atMicros);
+  const missing = run.explainMissingMessage(leader, address, sign.atMicros, atMicros);
   const isMissed = missing.how !== 'unsent' && missing.how !== 'late';
   return {
     question,

@@ -20,7 +20,7 @@ function* sampleMarks(preset: string, count: number): Generator<readonly Mark[]>
   for (let step = 1; step <= count; step++) {
     const { seek, untilMicros } = session.getState();
     seek(Math.round((untilMicros * step) / (count + 1)));
-    while (session.getState().goingMicros !== undefined) session.getState().advance(16);
+    while (session.getState().pendingSeekMicros !== undefined) session.getState().advance(16);
     show.renew();
     const { furniture, nodes } = show.picture();
     yield [...furniture, ...nodes].flatMap(({ marks }) => marks);

@@ -6,7 +6,7 @@ import type { Gauge, Sprite } from '../../../../src/scene/scene.ts';
 const sprite: Sprite = {
   key: 'm1',
   kind: 'message',
-  face: { form: 'dot' },
+  appearance: { form: 'dot' },
   points: [0, 50, 100].map((x) => ({ x, y: 0 })),
   startMicros: 1_000,
   endMicros: 2_000,

@@ -70,7 +70,7 @@ export const acknowledgementOracles: InvariantOracles = {
 
   matchIndexIsTrue: () => (truth, newEntries) =>
     getMatchIndexUpdates(newEntries).some(({ disk, follower, matchIndex }) => {
-      const followerDisk = (truth.kept(follower)?.disk ?? truth.kept(follower)) as RaftDisk | undefined;
+      const followerDisk = (truth.memoryOrDisk(follower)?.disk ?? truth.memoryOrDisk(follower)) as RaftDisk | undefined;
       const term = termAt(disk.log, matchIndex);
       // In a different term, the follower may be following another leader.
       return (

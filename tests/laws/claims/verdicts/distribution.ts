@@ -8,7 +8,7 @@ type Worker = { readonly queue: Iterable<Job>; readonly working: Job | undefined
 const LONG_MICROS = 3_000_000;
 
 const workers = (truth: GroundTruth) =>
-  truth.all('worker').map(({ address, status, state, data }) => {
+  truth.processesOfKind('worker').map(({ address, status, state, data }) => {
     const { queue, working } = (data ?? { queue: [] }) as Worker;
     return { address, number: Number(address.split('-')[1]), status, state, queue: [...queue], working };
   });
@@ -37,12 +37,12 @@ const getResultsInFlight = (truth: GroundTruth): readonly number[] =>
 /** Whether the job's client has retried it, or will after a timeout. */
 function willBeRetried({ id, attempt = 1 }: Job, truth: GroundTruth): boolean {
   const { maxAttempts, clientTimeoutMs } = truth.view.parameters as { readonly [name: string]: number };
-  const waits: Job | undefined = truth.kept('clients')?.waiting.get(id);
+  const waits: Job | undefined = truth.memoryOrDisk('clients')?.waiting.get(id);
   return (waits?.attempt ?? 1) > attempt || (clientTimeoutMs! > 0 && attempt < maxAttempts!);
 }
 
 const isBarred = (worker: number, truth: GroundTruth): boolean => {
-  const { health, breakers } = truth.kept('dispatcher') ?? {};
+  const { health, breakers } = truth.memoryOrDisk('dispatcher') ?? {};
   const breaker = breakers?.get(worker);
   return (
     health?.get(worker)?.isOut === true ||
@@ -82,11 +82,11 @@ export const distributionOracles: InvariantOracles = {
         (id) =>
           !done.has(id) &&
           !coming.has(id) &&
-          (isSingleAttempt || answered.has(id) || !truth.kept('clients')?.waiting.has(id)),
+          (isSingleAttempt || answered.has(id) || !truth.memoryOrDisk('clients')?.waiting.has(id)),
       );
       if (isUnsaved) return true;
       if (isSingleAttempt) return gone.length > 0;
-      const isWanted = ({ id }: Job) => truth.kept('clients')?.waiting.has(id) === true && !done.has(id);
+      const isWanted = ({ id }: Job) => truth.memoryOrDisk('clients')?.waiting.has(id) === true && !done.has(id);
       return gone.some((job) => isWanted(job) && !willBeRetried(job, truth) && !now.some(({ id }) => id === job.id));
     };
   },
@@ -97,7 +97,7 @@ export const distributionOracles: InvariantOracles = {
       const { nowMicros } = truth.view;
       const isLong = sinceMicros !== undefined && nowMicros - sinceMicros >= LONG_MICROS;
       const all = workers(truth);
-      const starting: readonly number[] = truth.kept('dispatcher')?.starting ?? [];
+      const starting: readonly number[] = truth.memoryOrDisk('dispatcher')?.starting ?? [];
       const isIdle = all.some(
         ({ number, status, state, queue, working }) =>
           status === 'up' &&
@@ -117,14 +117,14 @@ export const distributionOracles: InvariantOracles = {
   answeredInTime: () => (truth, newEntries) =>
     newEntries.some(({ kind, address, data }) => {
       const [what, job] = kind === 'timerFired' && address === 'clients' ? String(data.name).split(':') : [];
-      return what === 'wait' && !truth.kept('clients').waiting.has(Number(job));
+      return what === 'wait' && !truth.memoryOrDisk('clients').waiting.has(Number(job));
     }),
 
   openJobsBounded() {
     let before = 0;
     return (truth) => {
       const limit = truth.view.parameters.openJobsLimit as number;
-      const open = truth.kept('dispatcher')?.open.size ?? 0;
+      const open = truth.memoryOrDisk('dispatcher')?.open.size ?? 0;
       const isBroken = limit > 0 && open > limit && open > before;
       before = open;
       return isBroken;
@@ -136,6 +136,6 @@ export const distributionOracles: InvariantOracles = {
     newEntries.some(({ kind, address, data }) => {
       const isJob = kind === 'messageSent' && address === 'dispatcher' && 'job' in (data.message as object);
       const to = data.to as Address;
-      return isJob && truth.kept('dispatcher')?.health.get(Number(to.split('-')[1]))?.isOut === true;
+      return isJob && truth.memoryOrDisk('dispatcher')?.health.get(Number(to.split('-')[1]))?.isOut === true;
     }),
 };

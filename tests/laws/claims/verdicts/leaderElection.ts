@@ -5,7 +5,7 @@ import { getMemoryAndDisk, getProcessDisk, isStoredTwice } from './processState.
 
 /** The running coordinators that consider themselves leader. */
 const leaders = (truth: GroundTruth): readonly Address[] =>
-  truth.all('coordinator').flatMap(({ address, status, data }) => {
+  truth.processesOfKind('coordinator').flatMap(({ address, status, data }) => {
     return status === 'up' && (data as { isLeading: boolean } | undefined)?.isLeading ? [address] : [];
   });
 
@@ -49,7 +49,7 @@ function findExistingJobs(truth: GroundTruth): ReadonlySet<number> {
     tasks.push(...open.filter(({ isFinished }: { isFinished: boolean }) => !isFinished));
   for (const { address, kind, data } of truth.view.addresses().map(truth.process, truth)) {
     if (data === undefined) continue;
-    const held = truth.kept(address);
+    const held = truth.memoryOrDisk(address);
     if (kind === 'worker') tasks.push(held.task, ...held.line);
     if (kind === 'producer') ids.push(...held.pending.map(({ item }: { item: { id: number } }) => item.id));
     if (kind === 'coordinator') {
@@ -79,12 +79,12 @@ function someoneCouldLead(truth: GroundTruth): boolean {
       .some(
         (rule) => rule.kind === 'slowLink' && [one, 'lock-service'].every((end) => [rule.from, rule.to].includes(end)),
       );
-  const all = truth.all('coordinator').map(({ address }) => address);
+  const all = truth.processesOfKind('coordinator').map(({ address }) => address);
   if (!hasLockService(truth)) return (strategy === 'static' ? all.slice(0, 1) : all).some(isHealthy);
   return (
     messageLossProbability !== 1 &&
     isHealthy('lock-service') &&
-    all.some((one) => isHealthy(one) && truth.talk(one, 'lock-service') && !isSlow(one))
+    all.some((one) => isHealthy(one) && truth.areConnected(one, 'lock-service') && !isSlow(one))
   );
 }
 

@@ -29,7 +29,7 @@ function someoneCouldLead(truth: GroundTruth): boolean {
   return subsets(healthy).some((subset) => {
     const names = subset.map(([address]) => address);
     return (
-      names.every((one) => names.every((other) => one === other || truth.talk(one, other))) &&
+      names.every((one) => names.every((other) => one === other || truth.areConnected(one, other))) &&
       subset.some(
         ([, { configuration }]) =>
           configuration.voters.length > 0 && isMajority(configuration, (voter) => names.includes(voter)),

@@ -8,7 +8,9 @@ import type { InvariantOracle } from './oracle.ts';
 export type ServerChange = { readonly self: Address; readonly before: Server | undefined; readonly now: Server };
 
 export const getRunningServers = (truth: GroundTruth): readonly (readonly [Address, Server])[] =>
-  truth.all('server').flatMap(({ address, data }) => (data === undefined ? [] : [[address, data as Server] as const]));
+  truth
+    .processesOfKind('server')
+    .flatMap(({ address, data }) => (data === undefined ? [] : [[address, data as Server] as const]));
 
 type CachedChanges = {
   readonly news: readonly EntryWithState[];

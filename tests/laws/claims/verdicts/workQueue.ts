@@ -16,11 +16,12 @@ function findExistingJobs(truth: GroundTruth): ReadonlySet<number> {
   for (const { messages, outgoing } of getMemoryAndDisk(truth, 'broker'))
     jobs.push(...messages.values(), ...outgoing.values());
   for (const { letters } of getMemoryAndDisk(truth, 'dead-letter-queue')) jobs.push(...letters);
-  for (const { state, data } of truth.all('worker')) {
+  for (const { state, data } of truth.processesOfKind('worker')) {
     const { fetched = [], holding } = (data ?? {}) as { readonly fetched?: readonly Job[]; readonly holding?: Job };
     jobs.push(...fetched, ...(holding !== undefined && state.startsWith('working') ? [holding] : []));
   }
-  for (const { data } of truth.all('producer')) jobs.push(...((data as { pending: Job[] } | undefined)?.pending ?? []));
+  for (const { data } of truth.processesOfKind('producer'))
+    jobs.push(...((data as { pending: Job[] } | undefined)?.pending ?? []));
   const stored: number[] = getMemoryAndDisk(truth, 'result-store').flatMap(({ ledger }) => [...ledger.keys()]);
   for (const { message } of truth.view.inFlight()) {
     const {
@@ -47,7 +48,7 @@ export const workQueueOracles: InvariantOracles = {
     const open = new Set<number>();
     const done = new Set<number>();
     return (truth, newEntries) => {
-      for (const itemId of truth.kept('result-store')?.ledger.keys() ?? []) done.add(itemId);
+      for (const itemId of truth.memoryOrDisk('result-store')?.ledger.keys() ?? []) done.add(itemId);
       for (const { kind, data } of newEntries) if (kind === 'itemEnqueued') open.add(data.itemId as number);
       for (const itemId of done) open.delete(itemId);
       const found = findExistingJobs(truth);
@@ -58,7 +59,7 @@ export const workQueueOracles: InvariantOracles = {
   eachJobTakesEffectOnce: () => isStoredTwice,
 
   deadLetterKeepsReason: () => (truth) =>
-    (truth.kept('dead-letter-queue')?.letters ?? []).some(
+    (truth.memoryOrDisk('dead-letter-queue')?.letters ?? []).some(
       ({ reason, receives, firstFailureMicros, lastFailureMicros }: Letter) =>
         reason === '' || receives < 1 || firstFailureMicros > lastFailureMicros,
     ),
@@ -68,7 +69,7 @@ export const workQueueOracles: InvariantOracles = {
     let before = 0;
     return (truth, newEntries) => {
       const capacity = truth.view.parameters.queueCapacity as number;
-      const size = truth.kept('broker')?.messages.size ?? 0;
+      const size = truth.memoryOrDisk('broker')?.messages.size ?? 0;
       const isSubmitted = newEntries.some(
         ({ kind, address, data }) =>
           kind === 'messageDelivered' && address === 'broker' && (data.message as { kind: string }).kind === 'submit',
@@ -81,7 +82,7 @@ export const workQueueOracles: InvariantOracles = {
 
   /** Violated if a recount of the messages disagrees with the broker's counters, in total or by state. */
   conservation: () => (truth) => {
-    const queue = truth.kept('broker');
+    const queue = truth.memoryOrDisk('broker');
     if (queue === undefined) return false;
     const { enqueued, deleted, deadLettered, expired } = queue.counts;
     const states: string[] = [...queue.messages.values()].map(({ state }) => state);

@@ -116,13 +116,13 @@ const getVerdictKinds = (
 const small = fc.record({
   operations: fc.integer({ min: 1, max: 6 }),
   clients: fc.integer({ min: 1, max: 4 }),
-  abandonedOf100: fc.constantFrom(0, 30),
+  abandonedPercent: fc.constantFrom(0, 30),
   thinkMaxMicros: fc.constantFrom(0, 2, 12),
 });
 const large = fc.record({
   operations: fc.integer({ min: 20, max: 60 }),
   clients: fc.integer({ min: 2, max: 4 }),
-  abandonedOf100: fc.constantFrom(0, 8),
+  abandonedPercent: fc.constantFrom(0, 8),
   thinkMaxMicros: fc.constantFrom(0, 6, 30),
 });
 const seed = fc.integer();

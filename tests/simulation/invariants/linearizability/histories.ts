@@ -62,7 +62,7 @@ export type Workload<I> = {
   readonly clients: number;
   readonly input: (draw: (count: number) => number, client: string, number: number) => I;
   /** The percentage of operations that the client abandons. */
-  readonly abandonedOf100?: number;
+  readonly abandonedPercent?: number;
   /** The longest time between a client's answer and its next call; 0 makes it call at once. */
   readonly thinkMaxMicros?: number;
 };
@@ -93,7 +93,7 @@ export function generateHistory<S, I, O>(
     events.push({ kind: 'invoked', id, client, input, atMicros });
     const effectAt = atMicros + draw(5);
     const next = (from: number) => at(from + draw((workload.thinkMaxMicros ?? 4) + 1), () => call(client, nowMicros));
-    if (draw(100) < (workload.abandonedOf100 ?? 0)) {
+    if (draw(100) < (workload.abandonedPercent ?? 0)) {
       const gaveUpAt = atMicros + draw(6);
       if (draw(3) > 0) at(effectAt + draw(30), () => void effect(input));
       at(gaveUpAt, () => {

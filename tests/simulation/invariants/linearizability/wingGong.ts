@@ -12,8 +12,8 @@ type ReferenceOperation<I, O> = {
   readonly calledAt: number;
   /** Infinity if the operation never returned. */
   returnedAt: number;
-  readonly calledAtPlace: number;
-  readonly returnedAtPlace: number;
+  readonly callIndex: number;
+  readonly returnIndex: number;
 };
 
 function toOperations<I, O>(events: readonly HistoryEvent<I, O>[]): ReferenceOperation<I, O>[] {
@@ -28,8 +28,8 @@ function toOperations<I, O>(events: readonly HistoryEvent<I, O>[]): ReferenceOpe
       client: event.client,
       calledAt: event.atMicros,
       returnedAt: isReturned ? returned.atMicros : Number.POSITIVE_INFINITY,
-      calledAtPlace: place,
-      returnedAtPlace: isReturned ? end : Number.POSITIVE_INFINITY,
+      callIndex: place,
+      returnIndex: isReturned ? end : Number.POSITIVE_INFINITY,
     };
     return [piece];
   });
@@ -37,7 +37,7 @@ function toOperations<I, O>(events: readonly HistoryEvent<I, O>[]): ReferenceOpe
 
 /** Whether `a` ended before `b` began. Within an instant, only a client's own operations are ordered. */
 function precedes<I, O>(a: ReferenceOperation<I, O>, b: ReferenceOperation<I, O>): boolean {
-  if (a.returnedAt === b.calledAt) return a.client === b.client && a.returnedAtPlace < b.calledAtPlace;
+  if (a.returnedAt === b.calledAt) return a.client === b.client && a.returnIndex < b.callIndex;
   return a.returnedAt < b.calledAt;
 }
 
@@ -70,8 +70,8 @@ export function isLinearizableByWingGong<S, I, O>(
   const operations = toOperations(events);
   type Entry = { readonly piece: number; readonly isCall: boolean; before: Entry; next: Entry | undefined };
   const order = operations.flatMap((piece, i) => [
-    { piece: i, isCall: true, atMicros: piece.calledAt, place: piece.calledAtPlace },
-    { piece: i, isCall: false, atMicros: piece.returnedAt, place: piece.returnedAtPlace },
+    { piece: i, isCall: true, atMicros: piece.calledAt, place: piece.callIndex },
+    { piece: i, isCall: false, atMicros: piece.returnedAt, place: piece.returnIndex },
   ]);
   order.sort((a, b) =>
     a.atMicros === b.atMicros

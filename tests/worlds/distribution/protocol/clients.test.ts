@@ -11,8 +11,8 @@ describe('clients', () => {
     expect(run.facts('clientGaveUp').map(({ itemId, atMs }) => [itemId, atMs])).toEqual([[9_002, 3_000]]);
     expect(run.times('workFinished')).toEqual([2_150, 3_150]);
     expect(run.facts('clientAnswered').map(({ itemId }) => itemId)).toEqual([9_001]);
-    expect(run.figure('inTime')).toBe(1);
-    expect(run.figure('completions')).toBe(2);
+    expect(run.metric('inTime')).toBe(1);
+    expect(run.metric('completions')).toBe(2);
   });
 
   it('do not time out after a reply or a rejection', () => {

@@ -51,7 +51,7 @@ describe('a dispatcher after a crash', () => {
   it('loses its queued jobs, but none that were still in flight', () => {
     const script = [...uploads(3, 1_000), ...restarts(1_500), ...uploads(1, 1_580)];
     const run = new DistributionRun({ ...quiet, workers: 1, dispatchPolicy: 'sharedQueue' }, script).runUntil(3_000);
-    expect(run.figure('lost')).toBe(2);
+    expect(run.metric('lost')).toBe(2);
     expect(run.verdict('noJobLost')).toMatchObject({ kind: 'broken', because: expect.stringContaining('Job 9002') });
   });
 });

@@ -12,7 +12,7 @@ describe('a client that gets no reply', () => {
       [3, 5_000],
     ]);
     expect(run.times('clientGaveUp')).toEqual([7_000]);
-    expect([run.figure('arrivals'), run.figure('calls')]).toEqual([1, 3]);
+    expect([run.metric('arrivals'), run.metric('calls')]).toEqual([1, 3]);
   });
 
   it('does not cancel earlier attempts: the worker does them all', () => {
@@ -20,7 +20,7 @@ describe('a client that gets no reply', () => {
     expect(run.runUntil(5_200).queueOf(1)).toEqual([9_001]);
     expect(run.runUntil(20_000).times('workFinished')).toEqual([3_650, 6_150, 8_650]);
     // Each reply is late: by then the client is waiting for its next attempt.
-    expect(run.figure('inTime')).toBe(0);
+    expect(run.metric('inTime')).toBe(0);
     expect(run.facts('effectApplied').map(({ times }) => times)).toEqual([1, 2, 3]);
     expect(run.dispatcher).toMatchObject({ unfinished: [0], open: { size: 0 } });
   });

@@ -3,8 +3,8 @@ import { type AssignedWorker, assignedWorker } from '../../../../src/worlds/lead
 import { ProcessHarness } from './processHarness.ts';
 
 const assign = (worker: ProcessHarness, number: number) =>
-  worker.told('storage', 'assignment', { number, jobId: 10 + number });
-const stored = (worker: ProcessHarness, about: string) => worker.told('result-store', 'stored', { about });
+  worker.receive('storage', 'assignment', { number, jobId: 10 + number });
+const stored = (worker: ProcessHarness, about: string) => worker.receive('result-store', 'stored', { about });
 
 /** A worker that has finished assignment 1 and reported it. */
 function finished(): ProcessHarness {

@@ -16,14 +16,14 @@ const asked = (bench: ProcessHarness, kind: string) => bench.sent(kind)[0]!.numb
 /** A coordinator that has found the lease free, requested it and been granted it. */
 function leader(changed = {}): ProcessHarness {
   const bench = at('lease', changed).timer('retry');
-  bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
-  return bench.told(SERVICE, 'granted', { number: asked(bench, 'acquire'), token: 33, revision: 5 });
+  bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
+  return bench.receive(SERVICE, 'granted', { number: asked(bench, 'acquire'), token: 33, revision: 5 });
 }
 
 describe('a lease (client-go, leaderelection.go)', () => {
   test('acquires a free record at the observed revision', () => {
     const bench = at('lease').timer('retry');
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
     expect(bench.stateName).toBe('campaigning');
     expect(bench.sent('acquire')).toMatchObject([{ to: SERVICE, expectedRevision: 4 }]);
   });
@@ -31,7 +31,7 @@ describe('a lease (client-go, leaderelection.go)', () => {
   test('a standby retries after the retry period times one plus up to 1.2 (JitterUntil)', () => {
     const bench = at('lease').timer('retry');
     const held = { holder: 'coordinator-2', leaseToken: 33, revision: 4 };
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
     // The harness draws 0.5: 500 × (1 + 1.2 × 0.5).
     expect(bench.timerMs('retry')).toBe(800);
   });
@@ -50,31 +50,31 @@ describe('a lease (client-go, leaderelection.go)', () => {
 
   test('an unanswered request for a free lease is retried too', () => {
     const bench = at('lease').timer('retry');
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
     expect(bench.timer('retry').sent('acquire')).toMatchObject([{ expectedRevision: 4 }]);
     // The lease had been granted, and only the reply was lost.
     const own = { holder: 'coordinator-1', leaseToken: 33, revision: 5 };
-    bench.told(SERVICE, 'denied', { number: asked(bench, 'acquire'), ...own });
+    bench.receive(SERVICE, 'denied', { number: asked(bench, 'acquire'), ...own });
     expect(bench.sent('acquire')).toMatchObject([{ expectedRevision: 5 }]);
   });
 
   test('a standby measures from when it first observed a change, and only a change resets that (observedTime)', () => {
     const bench = at('lease').timer('retry');
     const held = { holder: 'coordinator-2', leaseToken: 33, revision: 4 };
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
     expect(bench.timerMs('observed')).toBe(4_000);
     bench.timer('retry');
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
     expect(bench.timerMs('observed')).toBeUndefined();
     expect(bench.stateName).toBe('standingBy');
     bench.timer('retry');
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held, revision: 5 });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), ...held, revision: 5 });
     expect(bench.timerMs('observed')).toBe(4_000);
     expect(bench.timer('observed').facts('leaderSuspected')).toEqual([
       { kind: 'leaderSuspected', who: 'coordinator-2' },
     ]);
     bench.timer('retry');
-    bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held, revision: 5 });
+    bench.receive(SERVICE, 'record', { number: asked(bench, 'observe'), ...held, revision: 5 });
     expect(bench.stateName).toBe('campaigning');
   });
 
@@ -84,7 +84,7 @@ describe('a lease (client-go, leaderelection.go)', () => {
     bench.timer('renew');
     const second = asked(bench, 'renew');
     expect(bench.timerMs(`deadline:${second}`)).toBe(2_500);
-    bench.told(SERVICE, 'renewed', { number: second, token: 33, revision: 6 });
+    bench.receive(SERVICE, 'renewed', { number: second, token: 33, revision: 6 });
     expect(bench.cancels(`deadline:${first}`)).toBe(true);
     expect(bench.cancels(`deadline:${second}`)).toBe(false);
   });
@@ -110,13 +110,13 @@ describe('a lease (client-go, leaderelection.go)', () => {
     bench.timer('renew');
     const second = asked(bench, 'renew');
     bench.timer(`deadline:${first}`).timer(`deadline:${second}`);
-    expect(bench.told(SERVICE, 'renewed', { number: second, token: 33, revision: 6 }).stateName).toBe('steppedDown');
+    expect(bench.receive(SERVICE, 'renewed', { number: second, token: 33, revision: 6 }).stateName).toBe('steppedDown');
   });
 
   test('after stepping down, leads again with the same token if a renewal is answered in time', () => {
     const bench = leader();
     bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`).timer('renew');
-    bench.told(SERVICE, 'renewed', { number: asked(bench, 'renew'), token: 33, revision: 6 });
+    bench.receive(SERVICE, 'renewed', { number: asked(bench, 'renew'), token: 33, revision: 6 });
     expect(bench.facts('leadershipBegan')).toMatchObject([{ token: 33 }]);
   });
 
@@ -127,20 +127,20 @@ describe('a lease (client-go, leaderelection.go)', () => {
 
   test('steps down immediately on learning that another holds the lease', () => {
     const bench = leader().timer('renew');
-    bench.told(SERVICE, 'lost', { number: asked(bench, 'renew'), token: 33, holder: 'coordinator-2', revision: 9 });
+    bench.receive(SERVICE, 'lost', { number: asked(bench, 'renew'), token: 33, holder: 'coordinator-2', revision: 9 });
     expect(bench.stateName).toBe('standingBy');
     expect(bench.facts('leadershipEnded')).toMatchObject([{ because: 'lost' }]);
   });
 
   test('releases the lease on a clean shutdown if configured to (ReleaseOnCancel)', () => {
-    expect(leader().commanded('stop').sent('release')).toMatchObject([{ to: SERVICE, token: 33 }]);
-    expect(leader({ releasesOnStop: false }).commanded('stop').sent('release')).toEqual([]);
+    expect(leader().command('stop').sent('release')).toMatchObject([{ to: SERVICE, token: 33 }]);
+    expect(leader({ releasesOnStop: false }).command('stop').sent('release')).toEqual([]);
   });
 });
 
 describe('a leader’s assignment rounds', () => {
   /** A leader in the middle of a round for job 7. */
-  const inRound = (changed = {}) => leader(changed).told('broker', 'jobAdded', { jobId: 7 }).timer('round');
+  const inRound = (changed = {}) => leader(changed).receive('broker', 'jobAdded', { jobId: 7 }).timer('round');
 
   test('writes after the preparation, with the token from the start of the round', () => {
     const bench = inRound();
@@ -160,9 +160,9 @@ describe('a leader’s assignment rounds', () => {
     const bench = inRound({ leaderChecksBeforeWrite: true });
     expect(bench.timerMs('prepare')).toBeUndefined();
     const number = asked(bench, 'check');
-    expect(bench.told(SERVICE, 'checked', { number, holds: true }).timerMs('prepare')).toBe(500);
+    expect(bench.receive(SERVICE, 'checked', { number, holds: true }).timerMs('prepare')).toBe(500);
     const other = inRound({ leaderChecksBeforeWrite: true });
-    other.told(SERVICE, 'checked', { number: asked(other, 'check'), holds: false });
+    other.receive(SERVICE, 'checked', { number: asked(other, 'check'), holds: false });
     expect(other.facts('leadershipEnded')).toMatchObject([{ because: 'lost' }]);
   });
 
@@ -170,29 +170,29 @@ describe('a leader’s assignment rounds', () => {
     const bench = inRound({ leaderChecksBeforeWrite: true });
     const number = asked(bench, 'check');
     bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`).timer('renew');
-    bench.told(SERVICE, 'renewed', { number: asked(bench, 'renew'), token: 33, revision: 6 });
-    expect(bench.told(SERVICE, 'checked', { number, holds: true }).timerMs('prepare')).toBeUndefined();
+    bench.receive(SERVICE, 'renewed', { number: asked(bench, 'renew'), token: 33, revision: 6 });
+    expect(bench.receive(SERVICE, 'checked', { number, holds: true }).timerMs('prepare')).toBeUndefined();
   });
 
   test('does not rewrite a job while its write is pending, and removes it once accepted', () => {
     const bench = inRound().timer('prepare');
     expect(bench.timer('round').timerMs('prepare')).toBeUndefined();
-    bench.told('storage', 'written', { jobId: 7, token: 33, accepted: true, highestToken: 33 });
+    bench.receive('storage', 'written', { jobId: 7, token: 33, accepted: true, highestToken: 33 });
     expect(bench.data<Coordinator>().jobs).toEqual([]);
     // An older list of the broker does not bring it back.
-    expect(bench.told('broker', 'listed', { jobs: [7, 8] }).data<Coordinator>().jobs).toEqual([8]);
+    expect(bench.receive('broker', 'listed', { jobs: [7, 8] }).data<Coordinator>().jobs).toEqual([8]);
   });
 
   test('steps down when a write is refused because of a higher token', () => {
     const bench = inRound().timer('prepare');
-    bench.told('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
+    bench.receive('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
     expect(bench.facts('leadershipEnded')).toMatchObject([{ because: 'higherToken' }]);
     expect(bench.timerMs('retry')).toBeGreaterThan(0);
   });
 
   test('assigns workers round robin', () => {
     const bench = leader();
-    for (const jobId of [1, 2, 3, 4]) bench.told('broker', 'jobAdded', { jobId });
+    for (const jobId of [1, 2, 3, 4]) bench.receive('broker', 'jobAdded', { jobId });
     bench.timer('round').timer('prepare');
     expect(bench.sent('write').map(({ worker }) => worker)).toEqual(['worker-1', 'worker-2', 'worker-3', 'worker-1']);
   });
@@ -202,7 +202,7 @@ describe('a session in the queue (ZooKeeper recipes)', () => {
   const first = () => {
     const bench = at('session').timer('ping');
     const standing = { node: 33, isFirst: true, leader: 'coordinator-1', token: 33, revision: 33 };
-    return bench.told(SERVICE, 'standing', { number: asked(bench, 'join'), ...standing });
+    return bench.receive(SERVICE, 'standing', { number: asked(bench, 'join'), ...standing });
   };
 
   test('pings after a third of the timeout, and considers itself disconnected after two thirds', () => {
@@ -221,25 +221,25 @@ describe('a session in the queue (ZooKeeper recipes)', () => {
   test('being first is not enough: the session must be known to be alive', () => {
     const bench = at('session', {}, undefined, 'coordinator-2').timer('ping');
     const join = asked(bench, 'join');
-    bench.told(SERVICE, 'standing', { number: join, node: 34, isFirst: false, leader: 'coordinator-1' });
-    bench.timer(`deadline:${join}`).told(SERVICE, 'watchFired', { node: 33 });
+    bench.receive(SERVICE, 'standing', { number: join, node: 34, isFirst: false, leader: 'coordinator-1' });
+    bench.timer(`deadline:${join}`).receive(SERVICE, 'watchFired', { node: 33 });
     const now = { node: 34, isFirst: true, leader: 'coordinator-2', token: 34, revision: 34 };
-    bench.told(SERVICE, 'standing', { number: asked(bench, 'look'), ...now });
+    bench.receive(SERVICE, 'standing', { number: asked(bench, 'look'), ...now });
     expect(bench.stateName).not.toBe('leading');
   });
 
   test('any ping reply says who is first, even if other messages were lost', () => {
     const bench = at('session', {}, undefined, 'coordinator-2').timer('ping');
     const second = { node: 34, isFirst: false, leader: 'coordinator-1', token: 34, revision: 34 };
-    bench.told(SERVICE, 'standing', { number: asked(bench, 'join'), ...second });
-    bench.told(SERVICE, 'watchFired', { node: 33 }).timer('ping');
-    bench.told(SERVICE, 'pong', { ...second, number: asked(bench, 'ping'), isFirst: true, leader: 'coordinator-2' });
+    bench.receive(SERVICE, 'standing', { number: asked(bench, 'join'), ...second });
+    bench.receive(SERVICE, 'watchFired', { node: 33 }).timer('ping');
+    bench.receive(SERVICE, 'pong', { ...second, number: asked(bench, 'ping'), isFirst: true, leader: 'coordinator-2' });
     expect(bench.facts('leadershipBegan')).toMatchObject([{ token: 34 }]);
   });
 
   test('rejoins at the end of the queue after its session expires', () => {
     const bench = first().timer('ping');
-    bench.told(SERVICE, 'pong', { number: asked(bench, 'ping'), node: null });
+    bench.receive(SERVICE, 'pong', { number: asked(bench, 'ping'), node: null });
     expect(bench.facts('leadershipEnded')).toMatchObject([{ because: 'lost' }]);
     expect(bench.timer('ping').sent('join')).toHaveLength(1);
   });
@@ -247,7 +247,7 @@ describe('a session in the queue (ZooKeeper recipes)', () => {
 
 describe('without a lock service', () => {
   test('heartbeat: takes over with the next token after the timeout, without asking anyone', () => {
-    const bench = at('heartbeat', {}, undefined, 'coordinator-2').told('coordinator-1', 'heartbeat', { token: 33 });
+    const bench = at('heartbeat', {}, undefined, 'coordinator-2').receive('coordinator-1', 'heartbeat', { token: 33 });
     expect(bench.timerMs('suspicion')).toBe(2_000);
     bench.timer('suspicion');
     expect(bench.stateName).toBe('leading');
@@ -259,8 +259,8 @@ describe('without a lock service', () => {
 
   test('heartbeat: a leader steps down for a higher token, but not for a lower one', () => {
     const bench = at('heartbeat');
-    expect(bench.told('coordinator-2', 'heartbeat', { token: 32 }).stateName).toBe('leading');
-    expect(bench.told('coordinator-2', 'heartbeat', { token: 34 }).facts('leadershipEnded')).toMatchObject([
+    expect(bench.receive('coordinator-2', 'heartbeat', { token: 32 }).stateName).toBe('leading');
+    expect(bench.receive('coordinator-2', 'heartbeat', { token: 34 }).facts('leadershipEnded')).toMatchObject([
       { because: 'higherToken' },
     ]);
   });
@@ -268,7 +268,7 @@ describe('without a lock service', () => {
   test.each(['heartbeat', 'bully'] as const)('%s: a leader that storage refuses waits for its successor', (id) => {
     const bench = at(id, {}, undefined, id === 'bully' ? 'coordinator-3' : 'coordinator-1');
     expect(bench.stateName).toBe('leading');
-    bench.told('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
+    bench.receive('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
     expect(bench.stateName).toBe('standingBy');
     expect(bench.timerMs('suspicion')).toBe(2_000);
   });
@@ -287,19 +287,19 @@ describe('without a lock service', () => {
   });
 
   test('bully: waits after an answer, and ends its election on a higher coordinator’s victory', () => {
-    const bench = at('bully', {}, undefined, 'coordinator-2').timer('suspicion').told('coordinator-3', 'answer');
+    const bench = at('bully', {}, undefined, 'coordinator-2').timer('suspicion').receive('coordinator-3', 'answer');
     expect(bench.timer('answer').stateName).toBe('campaigning');
-    expect(bench.told('coordinator-3', 'victory', { token: 34 }).stateName).toBe('standingBy');
+    expect(bench.receive('coordinator-3', 'victory', { token: 34 }).stateName).toBe('standingBy');
   });
 
   test('bully: answers and overrules a lower coordinator’s election', () => {
-    const bench = at('bully', {}, undefined, 'coordinator-2').told('coordinator-1', 'election');
+    const bench = at('bully', {}, undefined, 'coordinator-2').receive('coordinator-1', 'election');
     expect(bench.sent('answer').map(({ to }) => to)).toEqual(['coordinator-1']);
     expect(bench.stateName).toBe('campaigning');
   });
 
   test('static: only coordinator 1 ever leads, also after a restart', () => {
     expect(at('static', {}, { highestToken: 33 }).stateName).toBe('leading');
-    expect(at('static', {}, undefined, 'coordinator-2').commanded('elect').stateName).toBe('standingBy');
+    expect(at('static', {}, undefined, 'coordinator-2').command('elect').stateName).toBe('standingBy');
   });
 });

@@ -37,7 +37,7 @@ export class ProcessHarness {
     };
   }
 
-  private hear(event: Parameters<Process['handle']>[1]): this {
+  private handle(event: Parameters<Process['handle']>[1]): this {
     const outcome = this.process.handle(this.state, event, this.env());
     this.state = outcome.state;
     this.last = outcome.effects;
@@ -49,20 +49,20 @@ export class ProcessHarness {
     for (const effect of this.last) if (effect.kind === 'persist') this.disk = effect.disk;
   }
 
-  told(from: Address, kind: string, fields: Fields = {}): this {
-    return this.hear({ type: 'message', from, message: { kind, ...fields } });
+  receive(from: Address, kind: string, fields: Fields = {}): this {
+    return this.handle({ type: 'message', from, message: { kind, ...fields } });
   }
 
   timer(name: string): this {
-    return this.hear({ type: 'timer', name });
+    return this.handle({ type: 'timer', name });
   }
 
-  commanded(verb: string): this {
-    return this.hear({ type: 'commanded', command: { do: verb } });
+  command(verb: string): this {
+    return this.handle({ type: 'commanded', command: { do: verb } });
   }
 
   data<D>(): D {
-    return this.process.dataOf(this.state) as D;
+    return this.process.getData(this.state) as D;
   }
 
   get stateName(): string {

@@ -9,7 +9,7 @@ import { ProcessHarness } from './processHarness.ts';
 
 const at = (changed = {}, disk?: unknown) => new ProcessHarness(storage, 'storage', changed, disk);
 const write = (bench: ProcessHarness, jobId: number, token: number, from = 'coordinator-1', revision = 0) =>
-  bench.told(from, 'write', { key: 'k', jobId, worker: 'worker-1', token, revision });
+  bench.receive(from, 'write', { key: 'k', jobId, worker: 'worker-1', token, revision });
 
 describe('fencing (Kleppmann 2016: a write with 33 after one with 34)', () => {
   test('refuses a token lower than the highest seen, and accepts an equal one', () => {
@@ -40,12 +40,12 @@ describe('fencing (Kleppmann 2016: a write with 33 after one with 34)', () => {
   });
 
   test('with revision checks, refuses a write under an outdated grant (etcd)', () => {
-    const store = at({ storageComparesRevision: true }).told('lock-service', 'grantAnnounced', { revision: 5 });
+    const store = at({ storageComparesRevision: true }).receive('lock-service', 'grantAnnounced', { revision: 5 });
     expect(write(store, 1, 33, 'coordinator-1', 5).facts('writeAccepted')).toHaveLength(1);
-    store.told('lock-service', 'grantAnnounced', { revision: 9 });
+    store.receive('lock-service', 'grantAnnounced', { revision: 9 });
     // The new leader has not written yet, so the token check alone would accept this.
     expect(write(store, 2, 33, 'coordinator-1', 5).facts('writeRefused')).toHaveLength(1);
-    store.told('lock-service', 'grantAnnounced', { revision: 5 });
+    store.receive('lock-service', 'grantAnnounced', { revision: 5 });
     expect(store.data<Storage>().grantRevision).toBe(9);
   });
 });
@@ -60,19 +60,19 @@ describe('forwarding assignments', () => {
         .sent()
         .map(({ to }) => to),
     ).toEqual(['worker-1', 'broker']);
-    store.told('broker', 'noted', { number: 1 });
+    store.receive('broker', 'noted', { number: 1 });
     expect(
       store
         .timer('again')
         .sent()
         .map(({ to }) => to),
     ).toEqual(['worker-1']);
-    expect(store.told('worker-1', 'finished', { number: 1 }).cancels('again')).toBe(true);
+    expect(store.receive('worker-1', 'finished', { number: 1 }).cancels('again')).toBe(true);
     expect(store.data<Storage>().open).toEqual([]);
   });
 
   test('stops resending to a process that has acknowledged', () => {
-    const store = write(at(), 1, 33).told('worker-1', 'finished', { number: 1 });
+    const store = write(at(), 1, 33).receive('worker-1', 'finished', { number: 1 });
     expect(
       store
         .timer('again')
@@ -88,7 +88,7 @@ describe('forwarding assignments', () => {
   });
 
   test('reassigns the job of a worker that has left', () => {
-    const store = at({ workers: 1 }).told('coordinator-1', 'write', {
+    const store = at({ workers: 1 }).receive('coordinator-1', 'write', {
       key: 'k',
       jobId: 1,
       worker: 'worker-3',
@@ -108,7 +108,7 @@ describe('forwarding assignments', () => {
 describe('the job board', () => {
   const board = () => new ProcessHarness(jobBoard, 'broker');
   const submit = (bench: ProcessHarness, id: number) =>
-    bench.told('producer-1', 'submit', { key: `${id}`, item: { id } });
+    bench.receive('producer-1', 'submit', { key: `${id}`, item: { id } });
 
   test('acknowledges and announces a job after the disk sync', () => {
     const bench = submit(board(), 1);
@@ -120,7 +120,7 @@ describe('the job board', () => {
   test('acknowledges a repeated submission without adding a job, even if it is already assigned', () => {
     const bench = submit(submit(board(), 1), 1);
     expect(bench.sent()).toMatchObject([{ kind: 'submitted', itemId: 1 }]);
-    bench.told('storage', 'assigned', { key: 'k', number: 1, jobId: 1 });
+    bench.receive('storage', 'assigned', { key: 'k', number: 1, jobId: 1 });
     expect(bench.sent('noted')).toHaveLength(1);
     expect(submit(bench, 1).data<JobBoard>()).toMatchObject({ waiting: [], submitted: 1, assigned: 1 });
   });

@@ -17,7 +17,7 @@ describe('clients (DISS 6)', () => {
 
   it('CL2–3, CL5: a session is registered through the log; its number is the index of the entry', () => {
     const leader = settledLeader().request({ op: 'register' }, 0);
-    expect(leader.said('reply')).toEqual([]);
+    expect(leader.sentOfKind('reply')).toEqual([]);
     leader.acknowledge('server-2', 3);
     expect(leader.last('reply')).toMatchObject({ status: 'ok', result: { session: 3 } });
   });
@@ -34,13 +34,17 @@ describe('clients (DISS 6)', () => {
     const asked = { op: 'compareAndSet', key: 'x', expected: null, value: 1 } as const;
     const leader = settledLeader().request({ op: 'register' }, 0).request(asked, 1, { session: 3 });
     leader.request(asked, 1, { session: 3 }).acknowledge('server-2', 5);
-    const [, first, again] = leader.said('reply');
+    const [, first, again] = leader.sentOfKind('reply');
     expect(first).toMatchObject({ status: 'ok', result: { isSet: true } });
     expect(again).toMatchObject({ status: 'ok', result: { isSet: true } });
     const next = plainServer({ self: 'server-2', log: '1 2', term: 2 });
-    for (const message of leader.said('appendEntries', 'server-2')) next.hear('server-1', message);
-    next.lead().quietly().request(asked, 1, { session: 3 }).acknowledge('server-3', next.data.disk.log.lastIndex);
-    expect(next.said('reply').at(-1)).toMatchObject({ status: 'ok', result: { isSet: true } });
+    for (const message of leader.sentOfKind('appendEntries', 'server-2')) next.hear('server-1', message);
+    next
+      .becomeLeader()
+      .clearRecorded()
+      .request(asked, 1, { session: 3 })
+      .acknowledge('server-3', next.data.disk.log.lastIndex);
+    expect(next.sentOfKind('reply').at(-1)).toMatchObject({ status: 'ok', result: { isSet: true } });
   });
 
   it('CL7: a client is not told of success if another leader’s command took its index (GUIDE: re-appearing indices)', () => {
@@ -48,7 +52,7 @@ describe('clients (DISS 6)', () => {
     expect(leader.log).toBe('1 2 2');
     leader.appendEntries('server-2', 3, [2, 2], '3', 3);
     expect([leader.log, leader.commitIndex]).toEqual(['1 2 3', 3]);
-    expect(leader.said('reply').map(({ status }) => status)).toEqual(['unknown']);
+    expect(leader.sentOfKind('reply').map(({ status }) => status)).toEqual(['unknown']);
   });
 });
 
@@ -61,43 +65,43 @@ describe('read index (DISS 6.4)', () => {
   });
 
   it('CQ2: a new leader serves reads only after committing an entry of its term', () => {
-    const leader = plainServer({ log: '1', term: 1 }).lead().quietly();
+    const leader = plainServer({ log: '1', term: 1 }).becomeLeader().clearRecorded();
     read(leader.write(7), 1);
     const { round } = leader.leadership!;
     leader.hear('server-2', {
       ...{ kind: 'appendEntriesReply', term: 2, success: false, matchIndex: 0, refusedIndex: 1 },
       ...{ hintIndex: 0, hintTerm: 0, round, sentMicros: leader.nowMicros },
     });
-    expect(leader.said('reply')).toEqual([]);
+    expect(leader.sentOfKind('reply')).toEqual([]);
     leader.acknowledge('server-2', 3);
-    expect(leader.said('reply').map(({ number, result }) => [number, result])).toContainEqual([1, { value: 7 }]);
+    expect(leader.sentOfKind('reply').map(({ number, result }) => [number, result])).toContainEqual([1, { value: 7 }]);
   });
 
   it('CQ3–5: replies only after a heartbeat round that started after the read arrived', () => {
     const leader = settledLeader();
     const before = leader.leadership!.round;
     read(leader, 1);
-    expect(leader.said('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
+    expect(leader.sentOfKind('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
     const late = { kind: 'appendEntriesReply' as const, term: 2, success: true, matchIndex: 2, sentMicros: 0 };
     leader.hear('server-2', { ...late, round: before }).hear('server-3', { ...late, round: before });
-    expect(leader.said('reply')).toEqual([]);
+    expect(leader.sentOfKind('reply')).toEqual([]);
     leader.acknowledge('server-3', 2);
-    expect(leader.said('reply')).toMatchObject([{ number: 1, status: 'ok', result: { value: null } }]);
+    expect(leader.sentOfKind('reply')).toMatchObject([{ number: 1, status: 'ok', result: { value: null } }]);
   });
 
   it('CQ3: after each write the read index is the commit index: the value read is the last one written', () => {
     const leader = settledLeader();
     for (let value = 11; value <= 41; value += 10) {
       leader.write(value).acknowledge('server-2', leader.data.disk.log.lastIndex);
-      read(leader.quietly(), value + 1).acknowledge('server-3', 2);
-      expect(leader.said('reply')).toMatchObject([{ number: value + 1, result: { value } }]);
+      read(leader.clearRecorded(), value + 1).acknowledge('server-3', 2);
+      expect(leader.sentOfKind('reply')).toMatchObject([{ number: value + 1, result: { value } }]);
     }
   });
 
   it('CQ: a duplicate read is answered twice, independently', () => {
     const leader = settledLeader();
     read(read(leader, 1), 1).acknowledge('server-2', 2);
-    expect(leader.said('reply').map(({ number, status }) => [number, status])).toEqual([
+    expect(leader.sentOfKind('reply').map(({ number, status }) => [number, status])).toEqual([
       [1, 'ok'],
       [1, 'ok'],
     ]);
@@ -105,36 +109,36 @@ describe('read index (DISS 6.4)', () => {
 
   it('CQ: the leader of a single-server cluster replies immediately', () => {
     const leader = plainServer({ parameters: { servers: 1 } })
-      .lead()
-      .quietly();
-    expect(read(leader, 1).said('reply')).toMatchObject([{ status: 'ok' }]);
+      .becomeLeader()
+      .clearRecorded();
+    expect(read(leader, 1).sentOfKind('reply')).toMatchObject([{ status: 'ok' }]);
   });
 
   it('CQ: pending reads are released when leadership is lost', () => {
     const leader = read(settledLeader(), 4).appendEntries('server-2', 3, [2, 2]);
-    expect(leader.said('reply')).toMatchObject([{ number: 4, status: 'unknown' }]);
+    expect(leader.sentOfKind('reply')).toMatchObject([{ number: 4, status: 'unknown' }]);
   });
 });
 
 describe('lease (DISS 6.4.1)', () => {
   const lease = { readMode: 'lease', clockDriftBound: 1.25, electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200 };
-  const asks = (leader: RaftServer) => leader.quietly().request({ op: 'read', key: 'x' }, 1).last('reply').status;
+  const asks = (leader: RaftServer) => leader.clearRecorded().request({ op: 'read', key: 'x' }, 1).last('reply').status;
 
   it('LE: lasts one election timeout from the start of the round, reduced by the drift bound', () => {
     const leader = settledLeader(lease);
     // The round starts now, and is confirmed 30 ms later: the lease counts from the start.
     leader.timer('heartbeat');
     const { sentMicros, round } = leader.last('appendEntries');
-    leader.passMs(30).hear('server-2', {
+    leader.advanceMs(30).hear('server-2', {
       ...{ kind: 'appendEntriesReply', term: 2, success: true, matchIndex: 2, round, sentMicros },
     });
-    expect(asks(leader.passMs(49))).toBe('ok');
-    expect(asks(leader.passMs(1))).toBe('refused');
+    expect(asks(leader.advanceMs(49))).toBe('ok');
+    expect(asks(leader.advanceMs(1))).toBe('refused');
   });
 
   it('LE: there is none before a majority has answered, nor before an entry of the term is committed', () => {
-    expect(asks(plainServer({ log: '1', term: 1, parameters: lease }).lead())).toBe('refused');
-    const leader = plainServer({ log: '1', term: 1, parameters: lease }).lead();
+    expect(asks(plainServer({ log: '1', term: 1, parameters: lease }).becomeLeader())).toBe('refused');
+    const leader = plainServer({ log: '1', term: 1, parameters: lease }).becomeLeader();
     expect(asks(leader.acknowledge('server-2', 1))).toBe('refused');
     expect(asks(leader.acknowledge('server-2', 2))).toBe('ok');
   });
@@ -147,16 +151,16 @@ describe('lease (DISS 6.4.1)', () => {
 
   it('LE: after a failed transfer a majority confirms each read, because TimeoutNow may arrive late', () => {
     const leader = settledLeader(lease).acknowledge('server-2', 2).command('transfer', { to: 'server-2' });
-    expect(leader.said('timeoutNow')).toHaveLength(1);
-    leader.timer('transfer').acknowledge('server-2', 2).acknowledge('server-3', 2).quietly();
+    expect(leader.sentOfKind('timeoutNow')).toHaveLength(1);
+    leader.timer('transfer').acknowledge('server-2', 2).acknowledge('server-3', 2).clearRecorded();
     leader.request({ op: 'read', key: 'x' }, 1);
-    expect(leader.said('reply')).toEqual([]);
+    expect(leader.sentOfKind('reply')).toEqual([]);
     expect(leader.acknowledge('server-3', 2).last('reply').status).toBe('ok');
   });
 
   it('LE: a transfer that failed before TimeoutNow was sent leaves the lease intact', () => {
     const leader = settledLeader(lease).write(1).command('transfer', { to: 'server-2' });
-    expect(leader.said('timeoutNow')).toEqual([]);
+    expect(leader.sentOfKind('timeoutNow')).toEqual([]);
     expect(asks(leader.timer('transfer').acknowledge('server-3', 3))).toBe('ok');
   });
 });

@@ -13,7 +13,7 @@ const SECOND = 1_000;
 /** A cluster that has its first leader. */
 function createClusterWithLeader(parameters: Record<string, unknown> = {}, seed = 1): RaftCluster {
   const cluster = raftCluster({ parameters, seed });
-  return cluster.runUntilItIs(() => cluster.leaders().length > 0).runFor(100);
+  return cluster.runUntilTrue(() => cluster.leaders().length > 0).runFor(100);
 }
 
 /** Expects all running servers to have the same log, fully applied. */
@@ -514,7 +514,7 @@ describe('leadership transfer and membership changes on a network', () => {
       expect(cluster.server(cluster.leader()).configuration.voters).toHaveLength(5);
       for (const server of ['server-1', 'server-2']) {
         cluster
-          .runUntilItIs(() => cluster.leaders().length > 0)
+          .runUntilTrue(() => cluster.leaders().length > 0)
           .removeServer(server)
           .runFor(2 * SECOND);
       }

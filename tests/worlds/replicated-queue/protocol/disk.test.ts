@@ -6,7 +6,7 @@ import { plainServer, settledLeader } from '../../../support/raftServer.ts';
  */
 
 const entriesTo = (leader: ReturnType<typeof settledLeader>) =>
-  leader.said('appendEntries', 'server-2').flatMap(({ entries }) => entries.map(({ index }) => index));
+  leader.sentOfKind('appendEntries', 'server-2').flatMap(({ entries }) => entries.map(({ index }) => index));
 
 describe('a disk that hangs', () => {
   it('completes no write until it recovers, and then all of them in order', () => {
@@ -26,22 +26,22 @@ describe('a disk that hangs', () => {
   });
 
   it('everything: followers get new entries, and commit them without the leader’s disk', () => {
-    const leader = settledLeader().command('hangDisk').quietly().write(1);
+    const leader = settledLeader().command('hangDisk').clearRecorded().write(1);
     expect(entriesTo(leader)).toEqual([3]);
     expect(leader.acknowledge('server-2', 3).acknowledge('server-3', 3).commitIndex).toBe(3);
   });
 
   it('heartbeats: followers get heartbeats, but new entries only once they are on the leader’s disk', () => {
     const leader = settledLeader({ duringDiskWrites: 'heartbeats' }).acknowledge('server-2', 2).command('hangDisk');
-    leader.quietly().write(1).timer('heartbeat');
-    expect([leader.said('appendEntries', 'server-2').length, entriesTo(leader)]).toEqual([1, []]);
+    leader.clearRecorded().write(1).timer('heartbeat');
+    expect([leader.sentOfKind('appendEntries', 'server-2').length, entriesTo(leader)]).toEqual([1, []]);
     expect(entriesTo(leader.command('freeDisk'))).toEqual([3]);
   });
 
   it('nothing: no message is sent until the write completes, and then one heartbeat', () => {
     const leader = settledLeader({ duringDiskWrites: 'nothing' }).acknowledge('server-2', 2).command('hangDisk');
-    leader.write(1).quietly().timer('heartbeat').timer('heartbeat').timer('heartbeat');
+    leader.write(1).clearRecorded().timer('heartbeat').timer('heartbeat').timer('heartbeat');
     expect(leader.sent).toEqual([]);
-    expect(leader.command('freeDisk').said('appendEntries', 'server-2')).toHaveLength(1);
+    expect(leader.command('freeDisk').sentOfKind('appendEntries', 'server-2')).toHaveLength(1);
   });
 });

@@ -13,7 +13,10 @@ describe('pre-vote (DISS 9.6)', () => {
   it('PV: the term changes only after a majority has granted its pre-vote', () => {
     const server = careful().timeOut();
     expect([server.role, server.term, server.votedFor]).toEqual(['preCandidate', 1, undefined]);
-    expect(server.said('preVote')).toMatchObject([{ term: 2, lastLogIndex: 2, lastLogTerm: 1 }, { to: 'server-3' }]);
+    expect(server.sentOfKind('preVote')).toMatchObject([
+      { term: 2, lastLogIndex: 2, lastLogTerm: 1 },
+      { to: 'server-3' },
+    ]);
     server.hear('server-2', { kind: 'preVoteReply', term: 1, forTerm: 2, granted: false });
     expect([server.role, server.term]).toEqual(['preCandidate', 1]);
     server.hear('server-3', { kind: 'preVoteReply', term: 1, forTerm: 2, granted: true });
@@ -33,14 +36,14 @@ describe('pre-vote (DISS 9.6)', () => {
 
   it('PV: refuses within the minimum election timeout of hearing from a leader, and grants afterwards', () => {
     const server = careful().appendEntries('server-3', 1, [2, 1]);
-    server.passMs(149).preVote('server-2', 2, [2, 1]);
+    server.advanceMs(149).preVote('server-2', 2, [2, 1]);
     expect(server.last('preVoteReply').granted).toBe(false);
-    server.passMs(1).preVote('server-2', 2, [2, 1]);
+    server.advanceMs(1).preVote('server-2', 2, [2, 1]);
     expect(server.last('preVoteReply').granted).toBe(true);
   });
 
   it('PV: a leader refuses, and a pre-candidate may grant', () => {
-    const leader = careful().lead().passMs(10_000).preVote('server-2', 3, [9, 2]);
+    const leader = careful().becomeLeader().advanceMs(10_000).preVote('server-2', 3, [9, 2]);
     expect([leader.role, leader.last('preVoteReply').granted]).toEqual(['leader', false]);
     const other = careful().timeOut().preVote('server-2', 2, [2, 1]);
     expect([other.role, other.last('preVoteReply').granted]).toEqual(['preCandidate', true]);
@@ -62,15 +65,15 @@ describe('stickiness (DISS 4.2.3)', () => {
   const sticky = () => raftServer({ log: '1', term: 1, parameters: { leaderStickiness: true } });
 
   it('MV: a follower ignores vote requests and their terms within the minimum election timeout of hearing from its leader', () => {
-    const server = sticky().appendEntries('server-3', 1, [1, 1]).quietly();
-    server.passMs(149).requestVote('server-2', 5, [9, 4]);
+    const server = sticky().appendEntries('server-3', 1, [1, 1]).clearRecorded();
+    server.advanceMs(149).requestVote('server-2', 5, [9, 4]);
     expect([server.sent, server.term]).toEqual([[], 1]);
-    server.passMs(1).requestVote('server-2', 5, [9, 4]);
+    server.advanceMs(1).requestVote('server-2', 5, [9, 4]);
     expect([server.term, server.last('requestVoteReply').granted]).toEqual([5, true]);
   });
 
   it('MV: a leader ignores them too, and learns of a stuck candidate’s term from its replies', () => {
-    const leader = sticky().lead().quietly().passMs(1_000);
+    const leader = sticky().becomeLeader().clearRecorded().advanceMs(1_000);
     leader.requestVote('server-2', 8, [9, 7]);
     expect([leader.role, leader.term, leader.sent]).toEqual(['leader', 2, []]);
     leader.hear('server-2', {
@@ -86,9 +89,9 @@ describe('stickiness (DISS 4.2.3)', () => {
   });
 
   it('MV: a restarted server waits as if it had just heard from a leader', () => {
-    const server = sticky().boot().quietly().passMs(149).requestVote('server-2', 5, [9, 4]);
+    const server = sticky().boot().clearRecorded().advanceMs(149).requestVote('server-2', 5, [9, 4]);
     expect(server.sent).toEqual([]);
-    server.passMs(1).requestVote('server-2', 5, [9, 4]);
+    server.advanceMs(1).requestVote('server-2', 5, [9, 4]);
     expect(server.last('requestVoteReply').granted).toBe(true);
   });
 });
@@ -100,16 +103,16 @@ describe('leadership transfer (DISS 3.10)', () => {
     const target = plainServer({ self: 'server-2', log: '1 2', term: 2, parameters: { preVote: true } });
     target.hear('server-1', { kind: 'timeoutNow', term: 2 });
     expect([target.role, target.term]).toEqual(['candidate', 3]);
-    expect(target.said('requestVote').every(({ isTransfer }) => isTransfer)).toBe(true);
+    expect(target.sentOfKind('requestVote').every(({ isTransfer }) => isTransfer)).toBe(true);
   });
 
   it('LT: a lagging target is brought up to date first', () => {
     const leader = settledLeader().write(1).command('transfer', { to: 'server-3' });
-    expect(leader.said('timeoutNow')).toEqual([]);
+    expect(leader.sentOfKind('timeoutNow')).toEqual([]);
     leader.acknowledge('server-2', 3);
-    expect(leader.said('timeoutNow')).toEqual([]);
+    expect(leader.sentOfKind('timeoutNow')).toEqual([]);
     leader.acknowledge('server-3', 3);
-    expect(leader.said('timeoutNow').map(({ to }) => to)).toEqual(['server-3']);
+    expect(leader.sentOfKind('timeoutNow').map(({ to }) => to)).toEqual(['server-3']);
   });
 
   it('LT: commands are refused meanwhile, with a hint to the target', () => {
@@ -123,7 +126,7 @@ describe('leadership transfer (DISS 3.10)', () => {
     expect(leader.timers.get('transfer')).toBe(150);
     leader.timer('transfer').write(1);
     expect([leader.role, leader.log]).toEqual(['leader', '1 2 2']);
-    expect(leader.noted('transferEnded')).toMatchObject([{ to: 'server-2', succeeded: false }]);
+    expect(leader.factsOfKind('transferEnded')).toMatchObject([{ to: 'server-2', succeeded: false }]);
   });
 
   it('LT: repeating the target does not extend the deadline; a different target replaces it', () => {
@@ -134,7 +137,7 @@ describe('leadership transfer (DISS 3.10)', () => {
     leader.command('transfer', { to: 'server-3' });
     expect(leader.timers.has('transfer')).toBe(true);
     leader.acknowledge('server-2', 3).acknowledge('server-3', 3);
-    expect(leader.said('timeoutNow').map(({ to }) => to)).toEqual(['server-3']);
+    expect(leader.sentOfKind('timeoutNow').map(({ to }) => to)).toEqual(['server-3']);
   });
 
   it.each(['server-1', 'server-9'])('LT: a transfer to %s, itself or a non-member, changes nothing', (to) => {

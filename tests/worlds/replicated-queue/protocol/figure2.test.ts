@@ -11,7 +11,7 @@ const ROLES = ['follower', 'candidate', 'leader'] as const;
 function inRole(role: (typeof ROLES)[number], options: RaftServerOptions = {}) {
   const server = plainServer(options);
   if (role === 'candidate') return server.timeOut();
-  return role === 'leader' ? server.lead() : server;
+  return role === 'leader' ? server.becomeLeader() : server;
 }
 
 describe('AppendEntries', () => {
@@ -39,14 +39,14 @@ describe('AppendEntries', () => {
     const server = plainServer({ log: '1 1 2 2 2', term: 3 });
     server.appendEntries('server-2', 3, [2, 1], '3');
     expect(server.log).toBe('1 1 3');
-    expect(server.noted('entriesDiscarded')).toMatchObject([{ from: 3, to: 5 }]);
+    expect(server.factsOfKind('entriesDiscarded')).toMatchObject([{ from: 3, to: 5 }]);
   });
 
   it('AE3: deletes nothing without a conflict, even for an older, shorter or empty message', () => {
     const server = plainServer({ log: '1 1 2 2 2', term: 2 });
     server.appendEntries('server-2', 2, [1, 1], '1 2').appendEntries('server-2', 2, [1, 1]);
     expect(server.log).toBe('1 1 2 2 2');
-    expect(server.noted('entriesDiscarded')).toEqual([]);
+    expect(server.factsOfKind('entriesDiscarded')).toEqual([]);
   });
 
   it('AE4: does not append existing entries again', () => {
@@ -84,7 +84,7 @@ describe('RequestVote', () => {
   it('RV2: one vote per term, granted again to the same candidate', () => {
     const server = plainServer({ log: '1', term: 1 });
     server.requestVote('server-2', 2, [1, 1]).requestVote('server-3', 2, [5, 1]).requestVote('server-2', 2, [1, 1]);
-    const answers = server.said('requestVoteReply').map(({ to, granted }) => [to, granted]);
+    const answers = server.sentOfKind('requestVoteReply').map(({ to, granted }) => [to, granted]);
     expect(answers).toEqual([
       ['server-2', true],
       ['server-3', false],
@@ -94,7 +94,7 @@ describe('RequestVote', () => {
 
   it('RV2: the vote survives a crash, and resets in the next term', () => {
     const server = plainServer({ log: '1', term: 1 });
-    server.requestVote('server-2', 2, [1, 1]).boot().quietly();
+    server.requestVote('server-2', 2, [1, 1]).boot().clearRecorded();
     server.requestVote('server-3', 2, [1, 1]);
     expect(server.last('requestVoteReply').granted).toBe(false);
     server.requestVote('server-3', 3, [1, 1]);
@@ -127,7 +127,7 @@ describe('persistence (DISS 3.8): replies wait for the disk', () => {
     const three = plainServer({ diskIsSlow: true }).timeOut();
     expect(three.sent).toEqual([]);
     three.sync();
-    expect(three.said('requestVote')).toHaveLength(2);
+    expect(three.sentOfKind('requestVote')).toHaveLength(2);
   });
 
   it('an acknowledgement, also of a heartbeat after entries that are still being written', () => {
@@ -135,17 +135,17 @@ describe('persistence (DISS 3.8): replies wait for the disk', () => {
     server.appendEntries('server-2', 1, [1, 1], '1 1').appendEntries('server-2', 1, [3, 1]);
     expect(server.sent).toEqual([]);
     server.sync();
-    expect(server.said('appendEntriesReply').map(({ matchIndex }) => matchIndex)).toEqual([3]);
+    expect(server.sentOfKind('appendEntriesReply').map(({ matchIndex }) => matchIndex)).toEqual([3]);
     server.sync();
-    expect(server.said('appendEntriesReply').map(({ matchIndex }) => matchIndex)).toEqual([3, 3]);
+    expect(server.sentOfKind('appendEntriesReply').map(({ matchIndex }) => matchIndex)).toEqual([3, 3]);
     expect(formatLogTerms(server.disk!.log)).toBe('1 1 1');
   });
 
   it('a leader sends an entry while its own disk writes it, and counts itself only when it is written (DISS 10.2.1)', () => {
     const leader = plainServer({ log: '1', term: 1, diskIsSlow: true }).timeOut().sync();
     leader.vote('server-2', true);
-    expect([leader.role, leader.writesUnderWay]).toEqual(['leader', 1]);
-    expect(leader.said('appendEntries')).toHaveLength(2);
+    expect([leader.role, leader.pendingWriteCount]).toEqual(['leader', 1]);
+    expect(leader.sentOfKind('appendEntries')).toHaveLength(2);
     leader.acknowledge('server-2', 2);
     expect(leader.commitIndex).toBe(0);
     leader.sync();
@@ -159,7 +159,7 @@ describe('persistence (DISS 3.8): replies wait for the disk', () => {
     leader.acknowledge('server-2', 2).acknowledge('server-3', 2);
     expect(leader.commitIndex).toBe(0);
     leader.acknowledge('server-4', 2);
-    expect([leader.commitIndex, leader.writesUnderWay]).toEqual([2, 1]);
+    expect([leader.commitIndex, leader.pendingWriteCount]).toEqual([2, 1]);
   });
 
   it('a late disk sync does not count for an entry that replaced the written one (etcd: an ABA race)', () => {
@@ -168,10 +168,10 @@ describe('persistence (DISS 3.8): replies wait for the disk', () => {
     server.vote('server-2', true);
     expect(server.log).toBe('1 2');
     server.appendEntries('server-3', 3, [1, 1], '3');
-    expect(server.quietly().log).toBe('1 3');
+    expect(server.clearRecorded().log).toBe('1 3');
     // The write of [1 2] completes, and acknowledges nothing.
     server.sync();
-    expect(server.said('appendEntriesReply')).toEqual([]);
+    expect(server.sentOfKind('appendEntriesReply')).toEqual([]);
     server.syncAll();
     expect(server.last('appendEntriesReply')).toMatchObject({ success: true, matchIndex: 2, term: 3 });
     expect(formatLogTerms(server.disk!.log)).toBe('1 3');
@@ -245,7 +245,7 @@ describe('candidates', () => {
     server.timeOut();
     expect([server.term, server.votedFor, server.role]).toEqual([4, 'server-1', 'candidate']);
     expect(server.timers.has('election')).toBe(true);
-    expect(server.said('requestVote').map(({ to, term }) => [to, term])).toEqual([
+    expect(server.sentOfKind('requestVote').map(({ to, term }) => [to, term])).toEqual([
       ['server-2', 4],
       ['server-3', 4],
     ]);
@@ -278,47 +278,47 @@ describe('candidates', () => {
 
 describe('leaders', () => {
   it('L1: sends a heartbeat on election, and again at each interval', () => {
-    const leader = plainServer().timeOut().quietly().vote('server-2', true);
-    expect(leader.said('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
+    const leader = plainServer().timeOut().clearRecorded().vote('server-2', true);
+    expect(leader.sentOfKind('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
     expect([...leader.timers.keys()].sort()).toEqual(['heartbeat', 'quorum']);
-    leader.quietly().timer('heartbeat');
-    expect(leader.said('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
+    leader.clearRecorded().timer('heartbeat');
+    expect(leader.sentOfKind('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
   });
 
   it('L2: a client is answered when its command is applied, not before, and once', () => {
-    const leader = plainServer().lead().write(3);
-    expect(leader.said('reply')).toEqual([]);
+    const leader = plainServer().becomeLeader().write(3);
+    expect(leader.sentOfKind('reply')).toEqual([]);
     leader.acknowledge('server-2', 2).acknowledge('server-3', 2);
-    expect(leader.said('reply', 'client-1')).toMatchObject([{ number: 3, status: 'ok', result: { value: 3 } }]);
+    expect(leader.sentOfKind('reply', 'client-1')).toMatchObject([{ number: 3, status: 'ok', result: { value: 3 } }]);
   });
 
   it('L2: pending clients are told that the outcome is unknown when leadership is lost', () => {
-    const leader = plainServer().lead().write(3).appendEntries('server-2', 2);
-    expect(leader.said('reply', 'client-1')).toMatchObject([{ number: 3, status: 'unknown' }]);
+    const leader = plainServer().becomeLeader().write(3).appendEntries('server-2', 2);
+    expect(leader.sentOfKind('reply', 'client-1')).toMatchObject([{ number: 3, status: 'unknown' }]);
   });
 
   it('L3: sends from nextIndex, backs up after a rejection, and advances after an acknowledgement', () => {
-    const leader = plainServer({ log: '1 1 1', term: 1 }).lead();
+    const leader = plainServer({ log: '1 1 1', term: 1 }).becomeLeader();
     expect(leader.last('appendEntries', 'server-2')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 1 });
-    leader.quietly().hear('server-2', {
+    leader.clearRecorded().hear('server-2', {
       ...{ kind: 'appendEntriesReply', term: 2, success: false, matchIndex: 0, refusedIndex: 3 },
       ...{ hintIndex: 1, hintTerm: 1, round: 1, sentMicros: 0 },
     });
     const again = leader.last('appendEntries', 'server-2');
     expect([again.prevLogIndex, again.prevLogTerm, again.entries.map(({ term }) => term)]).toEqual([1, 1, [1, 1, 2]]);
-    leader.acknowledge('server-2', 4).quietly().write(1);
+    leader.acknowledge('server-2', 4).clearRecorded().write(1);
     expect(leader.last('appendEntries', 'server-2')).toMatchObject({ prevLogIndex: 4 });
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ matchIndex: 4, nextIndex: 6 });
   });
 
   it('L3: a late acknowledgement does not undo progress', () => {
-    const leader = plainServer({ log: '1 1 1', term: 1 }).lead();
+    const leader = plainServer({ log: '1 1 1', term: 1 }).becomeLeader();
     leader.acknowledge('server-2', 4).acknowledge('server-2', 2);
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ matchIndex: 4, nextIndex: 5 });
   });
 
   it('L4: an older term’s entry on a majority is committed only with one of the current term', () => {
-    const leader = plainServer({ log: '1 1', term: 1 }).lead();
+    const leader = plainServer({ log: '1 1', term: 1 }).becomeLeader();
     leader.acknowledge('server-2', 2);
     expect(leader.commitIndex).toBe(0);
     leader.acknowledge('server-3', 3);
@@ -326,27 +326,27 @@ describe('leaders', () => {
   });
 
   it('initialises nextIndex after its last entry, and matchIndex to 0', () => {
-    const leader = plainServer({ log: '1 1', term: 1, parameters: { noOpAtTermStart: false } }).lead();
+    const leader = plainServer({ log: '1 1', term: 1, parameters: { noOpAtTermStart: false } }).becomeLeader();
     for (const peer of ['server-2', 'server-3']) {
       expect(leader.leadership!.progress.get(peer)).toMatchObject({ nextIndex: 3, matchIndex: 0 });
     }
   });
 
   it('an acknowledgement of an older term does not count (GUIDE: term confusion)', () => {
-    const leader = plainServer({ log: '1 1', term: 1 }).lead();
+    const leader = plainServer({ log: '1 1', term: 1 }).becomeLeader();
     leader.acknowledge('server-2', 3, 1).acknowledge('server-3', 3, 1);
     expect(leader.commitIndex).toBe(0);
     expect(leader.leadership!.progress.get('server-2')!.matchIndex).toBe(0);
   });
 
   it('LR: starts its term with a no-op, and steps down if no majority replies for an election timeout', () => {
-    const leader = raftServer({ log: '1', term: 1, parameters: { servers: 5 } }).lead();
+    const leader = raftServer({ log: '1', term: 1, parameters: { servers: 5 } }).becomeLeader();
     expect(leader.log).toBe('1 2');
     leader.acknowledge('server-2', 2).acknowledge('server-3', 2).timer('quorum');
     expect(leader.role).toBe('leader');
     leader.acknowledge('server-2', 2).timer('quorum');
     expect([leader.role, leader.term]).toEqual(['follower', 2]);
-    expect(leader.noted('steppedDown')).toMatchObject([{ term: 2, because: 'quorumLost' }]);
+    expect(leader.factsOfKind('steppedDown')).toMatchObject([{ term: 2, because: 'quorumLost' }]);
   });
 });
 

@@ -40,7 +40,7 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
       others.map((_, k) => toServerAddress(k + 2)),
       others.map((matchIndex) => ({ ...createProgress(0), matchIndex, nextIndex: matchIndex + 1 })),
     );
-    const leader = raftServer().lead();
+    const leader = raftServer().becomeLeader();
     const parameters = { ...getDefaultParameters(replicatedQueue), servers: matched.length };
     const server = {
       ...leader.data,
@@ -109,7 +109,7 @@ describe('votes and pre-votes', () => {
         ...{ log: '1', term: 1 },
         parameters: { preVote: role === 'preCandidate', leaderStickiness: false },
       });
-      if (role === 'leader') server.lead();
+      if (role === 'leader') server.becomeLeader();
       else if (role !== 'follower') server.timeOut();
       expect(server.role).toBe(role);
       const newer = server.term + 1;
@@ -147,7 +147,7 @@ describe('elections', () => {
 
   it('a single server leads and commits without any messages (etcd: single_node)', () => {
     const table = createManualRaftNetwork({ servers: 1 }).campaign(1);
-    expect([table.roles(), table.commits(), table.lying]).toEqual([['leader'], [1], []]);
+    expect([table.roles(), table.commits(), table.pending]).toEqual([['leader'], [1], []]);
   });
 
   it('a no-op opens the term; followers learn of its commit with the next message (etcd: campaign)', () => {
@@ -159,7 +159,7 @@ describe('elections', () => {
     expect([table.roles(), table.logs()]).toEqual([['leader', 'follower', 'follower'], { 1: '1', 2: '1', 3: '' }]);
     table.deliver({ from: 2 });
     expect(table.commits()).toEqual([1, 0, 0]);
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     expect(table.commits()).toEqual([1, 1, 1]);
   });
 
@@ -178,7 +178,7 @@ describe('elections', () => {
     table.server(3).timeOut();
     table.settle();
     expect(table.roles()).toEqual(['leader', 'follower', 'candidate']);
-    table.mend().campaign(3);
+    table.heal().campaign(3);
     expect([table.roles(), table.terms()]).toEqual([
       ['follower', 'follower', 'candidate'],
       [2, 2, 2],
@@ -191,7 +191,7 @@ describe('elections', () => {
     table.server(1).timeOut();
     table.server(3).timeOut();
     table.settle();
-    table.mend().campaign(3);
+    table.heal().campaign(3);
     expect([table.leaders(), table.terms()]).toEqual([[1], [1, 1, 1]]);
   });
 
@@ -200,7 +200,7 @@ describe('elections', () => {
       .campaign(1)
       .isolate(3);
     table.server(1).write(1);
-    table.settle().mend().passMs(1_000).campaign(3);
+    table.settle().heal().advanceMs(1_000).campaign(3);
     expect([table.server(3).role, table.leaders(), table.terms()]).toEqual(['preCandidate', [1], [1, 1, 1]]);
     table.isolate(1).campaign(2);
     expect([table.server(2).role, table.server(2).term]).toEqual(['leader', 2]);
@@ -208,7 +208,7 @@ describe('elections', () => {
 
   it('a split vote is decided in the next round (etcd: PreVoteWithSplitVote)', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters: { preVote: true } }).campaign(1);
-    table.isolate(1).passMs(1_000);
+    table.isolate(1).advanceMs(1_000);
     table.server(2).timeOut();
     table.server(3).timeOut();
     table.settle();
@@ -227,7 +227,7 @@ describe('elections', () => {
       terms: { 1: 3, 2: 1, 3: 1 },
       parameters: { preVote: true },
     });
-    table.isolate(2).passMs(1_000);
+    table.isolate(2).advanceMs(1_000);
     table.campaign(3);
     // It learns of the newer term from the rejection.
     expect(table.server(3).term).toBe(3);
@@ -242,7 +242,7 @@ describe('elections', () => {
     table.server(1).requestVote('server-2', 2, [0, 0]);
     expect(table.server(1).role).toBe('follower');
     table.server(1).timeOut();
-    for (const reply of replies) table.hand(reply);
+    for (const reply of replies) table.deliverMessage(reply);
     expect([table.server(1).role, table.server(1).term]).toEqual(['candidate', 3]);
   });
 
@@ -271,12 +271,12 @@ describe('committing without an entry of the new term (paper 5.4.2)', () => {
   function afterTheCut(parameters: Record<string, unknown>) {
     const table = createManualRaftNetwork({ servers: 5, parameters }).campaign(1);
     table.server(1).write(1);
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     for (const n of [3, 4, 5]) table.cut(1, n);
     table.server(1).write(2).write(3);
     table.settle();
     const before = table.commits();
-    table.mend().isolate(1).campaign(2);
+    table.heal().isolate(1).campaign(2);
     return { table, before };
   }
 
@@ -338,7 +338,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   it('needs at most one probe for each differing term, plus one', () => {
     const table = electWithConflictingLogs('1 1 1 4 4 5 5 6 6 6', '1 1 1 2 2 2 3 3 3 3 3');
     let questions = 0;
-    while (table.lying.length > 0) {
+    while (table.pending.length > 0) {
       questions += table.on('appendEntries', { to: 2 }).filter(({ entries }) => entries.length >= 0).length;
       table.deliver();
     }
@@ -351,14 +351,14 @@ describe('finding where two logs agree (DISS 3.5)', () => {
     const leader = table.server(1);
     leader.write(1).write(2);
     const [first, second] = table.hold({ kind: 'appendEntries' });
-    table.hand(second!);
+    table.deliverMessage(second!);
     const refusals = table.hold({ from: 2 });
     expect(refusals).toMatchObject([{ message: { success: false } }]);
-    table.hand(first!).settle();
-    table.beat(1);
+    table.deliverMessage(first!).settle();
+    table.heartbeat(1);
     const settled = leader.leadership!.progress.get('server-2')!;
     expect(settled).toMatchObject({ matchIndex: 3, nextIndex: 4 });
-    for (const refusal of refusals) table.hand(refusal);
+    for (const refusal of refusals) table.deliverMessage(refusal);
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ ...settled, mode: 'replicating' });
     expect([table.settle().logs()[2], leader.commitIndex]).toEqual(['1 1 1', 3]);
   });
@@ -367,7 +367,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
     const table = createManualRaftNetwork({ servers: 2 }).campaign(1);
     table.server(1).write(1);
     table.drop().server(1).write(2);
-    table.drop().beat(1);
+    table.drop().heartbeat(1);
     expect([table.logs()[2], table.commits()[0]]).toEqual(['1 1 1', 3]);
   });
 
@@ -418,7 +418,7 @@ describe('Figure 7 with all seven servers (etcd: probe_and_replicate)', () => {
     const table = createManualRaftNetwork({ servers: 7, logs, terms: 7 });
     table.server(1).timeOut();
     let refused = 0;
-    while (table.lying.length > 0) {
+    while (table.pending.length > 0) {
       refused += table.on('appendEntriesReply', { from: n }).filter(({ success }) => !success).length;
       table.deliver();
     }
@@ -428,7 +428,7 @@ describe('Figure 7 with all seven servers (etcd: probe_and_replicate)', () => {
 
 describe('followers’ commit indexes (etcd: lagging_commit)', () => {
   it('a lagging follower learns of a commit from a heartbeat, but never beyond its match index', () => {
-    const table = createManualRaftNetwork({ servers: 3 }).campaign(1).beat(1);
+    const table = createManualRaftNetwork({ servers: 3 }).campaign(1).heartbeat(1);
     table.server(1).write(1);
     table.settle(1, 2);
     expect(table.commits()).toEqual([2, 1, 1]);
@@ -437,7 +437,7 @@ describe('followers’ commit indexes (etcd: lagging_commit)', () => {
     table.server(1).timer('heartbeat');
     table.deliver({ to: 3 });
     expect(table.server(3).commitIndex).toBe(1);
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     expect(table.commits()).toEqual([2, 2, 2]);
   });
 });
@@ -457,7 +457,7 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
   it('catches up with a snapshot and then entries', () => {
     const table = withOneBehind();
     expect(table.server(1).data.disk.snapshot?.lastIndex).toBe(10);
-    table.mend().beat(1).beat(1);
+    table.heal().heartbeat(1).heartbeat(1);
     expect(table.logs()[3]).toBe('[10@1] 1 1');
     expect(table.server(3).data.machine.values.get('x')).toBe(11);
     expect(table.server(1).leadership!.progress.get('server-3')).toMatchObject({ matchIndex: 12, mode: 'replicating' });
@@ -472,32 +472,32 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
       table.settle();
     }
     expect(table.logs()[1]).toBe('[6@1]');
-    table.mend().beat(1).beat(1);
+    table.heal().heartbeat(1).heartbeat(1);
     expect(table.server(1).leadership!.progress.get('server-3')).toMatchObject({ matchIndex: 6, mode: 'replicating' });
     table.server(1).write(6);
     expect(table.settle().logs()[3]).toBe('[6@1] 1');
   });
 
   it('tolerates lost and duplicated chunks, and a snapshot that becomes outdated in transit', () => {
-    const table = withOneBehind().mend().beat(1);
+    const table = withOneBehind().heal().heartbeat(1);
     table.server(3).boot();
     table.isolate(3);
     for (let value = 12; value <= 30; value++) {
       table.server(1).write(value);
       table.settle();
     }
-    table.mend();
+    table.heal();
     table.server(1).timer('heartbeat');
     for (let round = 0; round < 40; round++) {
       // Every second message is lost, every third comes twice.
-      table.lying = table.lying.flatMap((one, k) =>
+      table.pending = table.pending.flatMap((one, k) =>
         (k + round) % 2 === 0 ? [] : (k + round) % 3 === 0 ? [one, one] : [one],
       );
       table.deliver();
       table.server(1).write(100 + round);
       table.server(1).timer('heartbeat');
     }
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     expect(table.server(3).data.machine.values.get('x')).toBe(139);
     expect(table.server(3).commitIndex).toBe(table.server(1).commitIndex);
   });
@@ -511,19 +511,19 @@ describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () 
     table.server(3).timeOut();
     table.server(3).timeOut();
     // The others have just heard from their leader, so they ignore the request.
-    table.mend().server(3).timeOut();
+    table.heal().server(3).timeOut();
     table.deliver({ kind: 'requestVote' });
     expect([table.leaders(), table.server(2).term]).toEqual([[1], 1]);
-    table.beat(1);
+    table.heartbeat(1);
     expect([table.leaders(), table.server(1).term]).toEqual([[], 4]);
   });
 
   it('a candidate that got stuck in a higher term frees itself through the leader (etcd: FreeStuckCandidate)', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(3);
     table.server(3).timeOut();
-    table.mend().beat(1);
+    table.heal().heartbeat(1);
     expect(table.server(1).role).toBe('follower');
-    table.passMs(300).campaign(1);
+    table.advanceMs(300).campaign(1);
     expect(table.roles()).toEqual(['leader', 'follower', 'follower']);
     expect(new Set(table.terms()).size).toBe(1);
   });
@@ -534,14 +534,14 @@ describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () 
     expect(table.server(1).role).toBe('leader');
     table.server(1).timer('quorum');
     expect([table.server(1).role, table.server(1).term]).toEqual(['follower', 1]);
-    table.passMs(150).campaign(2);
+    table.advanceMs(150).campaign(2);
     expect([table.leaders(), table.server(2).term]).toEqual([[2], 2]);
   });
 
   it('a leader stays if one of its two followers replies (etcd: LeaderStepdownWhenQuorumActive)', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).isolate(3);
     for (let round = 0; round < 5; round++) {
-      table.beat(1);
+      table.heartbeat(1);
       table.server(1).timer('quorum');
     }
     expect(table.leaders()).toEqual([1]);

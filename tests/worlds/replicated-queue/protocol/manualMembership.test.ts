@@ -9,16 +9,16 @@ describe('adding and removing members', () => {
     const parameters = { membershipMode: 'joint', learnersFirst: true, spareServers: 1, preVote: true };
     const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-4' });
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     expect(table.server(4).data.configuration.voters).toEqual(voters(1, 2, 3, 4).voters);
     table.server(1).command('transfer', { to: 'server-4' });
     table.settle();
     expect(table.leaders()).toEqual([4]);
     table.server(4).command('removeServer', { server: 'server-1' });
-    table.settle().beat(4);
+    table.settle().heartbeat(4);
     for (const n of [2, 3, 4]) expect(table.server(n).data.configuration).toEqual(voters(2, 3, 4));
     const { term } = table.server(4);
-    table.passMs(1_000).campaign(1);
+    table.advanceMs(1_000).campaign(1);
     expect([table.leaders(), table.server(4).term]).toEqual([[4], term]);
   });
 
@@ -29,7 +29,7 @@ describe('adding and removing members', () => {
         .isolate(3)
         .isolate(4);
       table.server(1).command('removeServer', { server: 'server-2' });
-      table.settle().beat(1);
+      table.settle().heartbeat(1);
       expect(table.server(1).commitIndex).toBe(1);
     }
   });
@@ -42,10 +42,10 @@ describe('adding and removing members', () => {
     table.isolate(3);
     table.server(3).timeOut();
     table.server(3).timeOut();
-    table.mend().server(1).command('addServer', { server: 'server-3' });
+    table.heal().server(1).command('addServer', { server: 'server-3' });
     table.settle();
     while (table.leaders().length === 0) table.campaign(2);
-    table.beat(table.leaders()[0]!);
+    table.heartbeat(table.leaders()[0]!);
     expect(table.leaders()).toHaveLength(1);
     expect(table.server(3).role).toBe('follower');
     expect(new Set(Object.values(table.logs())).size).toBe(1);
@@ -57,7 +57,7 @@ describe('adding and removing members', () => {
     table.server(1).command('addServer', { server: 'server-4' });
     table.settle();
     expect(table.leaders()).toEqual([]);
-    table.campaign(1).beat(1).beat(1);
+    table.campaign(1).heartbeat(1).heartbeat(1);
     expect([table.leaders(), table.server(1).term]).toEqual([[1], 21]);
     expect(table.logs()[4]).toBe(table.logs()[1]);
   });
@@ -70,7 +70,7 @@ describe('adding and removing members', () => {
         for (let value = 1; value <= 6; value++) table.server(1).write(value);
         expect(table.logs()[1]).toBe('[4@1] 1 1 1');
         table.server(1).command('addServer', { server: 'server-2' });
-        table.settle().beat(1).beat(1);
+        table.settle().heartbeat(1).heartbeat(1);
         expect(table.server(2).data.configuration).toEqual(voters(1, 2));
         expect(table.server(2).data.machine.values.get('x')).toBe(6);
         // From now on both are needed.
@@ -84,16 +84,16 @@ describe('adding and removing members', () => {
   it('entries appended while a leader removes itself are committed by the others alone (etcd: confchange_v1_remove_leader)', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters: { membershipMode: 'single' } })
       .campaign(1)
-      .beat(1);
+      .heartbeat(1);
     table.server(1).command('removeServer', { server: 'server-1' });
     table.server(1).write(5);
     // Servers 1 and 2 have both entries, but only one of the two remaining members does.
     table.drop({ to: 3 }).settle(1, 2);
     expect(table.commits()).toEqual([1, 1, 1]);
-    table.beat(1);
+    table.heartbeat(1);
     expect([table.server(1).role, table.server(1).commitIndex]).toEqual(['follower', 3]);
     // It has completed the change; the next leader continues with the following entry.
-    table.campaign(2).beat(2);
+    table.campaign(2).heartbeat(2);
     expect(table.server(3).data.machine.values.get('x')).toBe(5);
     expect(table.server(2).data.configuration).toEqual(voters(2, 3));
   });
@@ -103,10 +103,10 @@ describe('adding and removing members', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-4' });
     table.server(1).command('addServer', { server: 'server-5' });
-    expect(table.server(1).noted('changeRefused')).toHaveLength(1);
-    table.settle().beat(1).isolate(2);
+    expect(table.server(1).factsOfKind('changeRefused')).toHaveLength(1);
+    table.settle().heartbeat(1).isolate(2);
     table.server(1).command('transfer', { to: 'server-2' }).command('removeServer', { server: 'server-2' });
-    expect(table.server(1).noted('changeRefused')).toHaveLength(2);
+    expect(table.server(1).factsOfKind('changeRefused')).toHaveLength(2);
     table.server(1).timer('transfer').command('removeServer', { server: 'server-2' });
     table.settle();
     expect(table.server(1).data.configuration).toEqual(voters(1, 3, 4));
@@ -120,10 +120,10 @@ describe('adding and removing members', () => {
       table.server(1).write(value);
       table.settle();
     }
-    table.mend().server(1).command('transfer', { to: 'server-3' });
+    table.heal().server(1).command('transfer', { to: 'server-3' });
     table.settle();
     // The last probe was lost in the cut; the next heartbeat repeats it.
-    table.beat(1).beat(1);
+    table.heartbeat(1).heartbeat(1);
     expect(table.leaders()).toEqual([3]);
     expect(table.server(3).data.machine.values.get('x')).toBe(7);
   });

@@ -17,9 +17,9 @@ describe('membership (DISS 4)', () => {
   it('AS: a new configuration takes effect as soon as it is in the log, on the leader and on a follower', () => {
     const leader = settledLeader(single).command('addServer', { server: 'server-4' });
     expect(leader.data.configuration).toEqual(withServers(1, 2, 3, 4));
-    expect(leader.said('appendEntries').map(({ to }) => to)).toContain('server-4');
+    expect(leader.sentOfKind('appendEntries').map(({ to }) => to)).toContain('server-4');
     const follower = plainServer({ self: 'server-2', log: '1 2', term: 2 });
-    for (const message of leader.said('appendEntries', 'server-2')) follower.hear('server-1', message);
+    for (const message of leader.sentOfKind('appendEntries', 'server-2')) follower.hear('server-1', message);
     expect([follower.data.configuration, follower.commitIndex]).toEqual([withServers(1, 2, 3, 4), 2]);
   });
 
@@ -39,7 +39,7 @@ describe('membership (DISS 4)', () => {
   it('AS: one change at a time (etcd: StepIgnoreConfig)', () => {
     const leader = settledLeader({ ...single, spareServers: 2 }).command('addServer', { server: 'server-4' });
     leader.command('addServer', { server: 'server-5' });
-    expect(leader.noted('changeRefused')).toHaveLength(1);
+    expect(leader.factsOfKind('changeRefused')).toHaveLength(1);
     leader.acknowledge('server-2', 3).acknowledge('server-3', 3).command('addServer', { server: 'server-5' });
     expect(leader.data.configuration).toEqual(withServers(1, 2, 3, 4, 5));
   });
@@ -47,18 +47,18 @@ describe('membership (DISS 4)', () => {
   it('AS: a new leader counts an uncommitted change that it has inherited (etcd: NewLeaderPendingConfig)', () => {
     const leader = settledLeader(single).command('addServer', { server: 'server-4' });
     const next = plainServer({ self: 'server-2', log: '1 2', term: 2, parameters: single });
-    for (const message of leader.said('appendEntries', 'server-2')) next.hear('server-1', message);
-    next.lead().command('removeServer', { server: 'server-3' });
-    expect(next.noted('changeRefused')).toHaveLength(1);
+    for (const message of leader.sentOfKind('appendEntries', 'server-2')) next.hear('server-1', message);
+    next.becomeLeader().command('removeServer', { server: 'server-3' });
+    expect(next.factsOfKind('changeRefused')).toHaveLength(1);
     expect(next.data.configuration).toEqual(withServers(1, 2, 3, 4));
     next.acknowledge('server-3', 4).acknowledge('server-4', 4).command('removeServer', { server: 'server-3' });
     expect(next.data.configuration).toEqual(withServers(1, 2, 4));
   });
 
   it('AS: no change before an entry of the leader’s own term is committed (Ongaro 2015)', () => {
-    const leader = plainServer({ log: '1', term: 1, parameters: single }).lead();
+    const leader = plainServer({ log: '1', term: 1, parameters: single }).becomeLeader();
     leader.acknowledge('server-2', 1).command('addServer', { server: 'server-4' });
-    expect([leader.log, leader.noted('changeRefused').length]).toEqual(['1 2', 1]);
+    expect([leader.log, leader.factsOfKind('changeRefused').length]).toEqual(['1 2', 1]);
     leader.acknowledge('server-2', 2).command('addServer', { server: 'server-4' });
     expect(leader.log).toBe('1 2 2');
   });
@@ -86,8 +86,8 @@ describe('membership (DISS 4)', () => {
   it('AS: a new leader completes an inherited joint configuration', () => {
     const leader = settledLeader(joint).command('addServer', { server: 'server-4' });
     const next = plainServer({ self: 'server-2', log: '1 2', term: 2, parameters: joint });
-    for (const message of leader.said('appendEntries', 'server-2')) next.hear('server-1', message);
-    next.lead().acknowledge('server-3', 4);
+    for (const message of leader.sentOfKind('appendEntries', 'server-2')) next.hear('server-1', message);
+    next.becomeLeader().acknowledge('server-3', 4);
     expect(next.data.configuration.outgoing).toBeDefined();
     next.acknowledge('server-4', 4);
     expect(next.data.configuration).toEqual(withServers(1, 2, 3, 4));
@@ -101,9 +101,9 @@ describe('membership (DISS 4)', () => {
     leader.acknowledge('server-2', 3);
     expect([leader.commitIndex, leader.leadership!.catchUps[0]?.round]).toEqual([3, 1]);
     // The first round takes too long, the second does not.
-    leader.passMs(150).acknowledge('server-4', 3);
+    leader.advanceMs(150).acknowledge('server-4', 3);
     expect(leader.leadership!.catchUps[0]?.round).toBe(2);
-    leader.passMs(149).acknowledge('server-4', 3);
+    leader.advanceMs(149).acknowledge('server-4', 3);
     expect(leader.data.configuration).toEqual(withServers(1, 2, 3, 4));
   });
 
@@ -111,27 +111,27 @@ describe('membership (DISS 4)', () => {
     const leader = settledLeader({ membershipMode: 'single' }).command('addServer', { server: 'server-4' });
     leader.acknowledge('server-2', 3);
     for (let round = 1; round <= 12; round++) {
-      leader.write(round).passMs(200).acknowledge('server-4', leader.data.disk.log.lastIndex);
+      leader.write(round).advanceMs(200).acknowledge('server-4', leader.data.disk.log.lastIndex);
     }
-    expect(leader.noted('learnerGivenUp')).toMatchObject([{ server: 'server-4', because: 'tooSlow' }]);
+    expect(leader.factsOfKind('learnerGivenUp')).toMatchObject([{ server: 'server-4', because: 'tooSlow' }]);
     expect(leader.data.configuration.learners).toEqual(['server-4']);
     leader.acknowledge('server-2', leader.data.disk.log.lastIndex).command('removeServer', { server: 'server-3' });
-    expect([leader.noted('changeRefused'), leader.data.configuration]).toMatchObject([
+    expect([leader.factsOfKind('changeRefused'), leader.data.configuration]).toMatchObject([
       [],
       { voters: ['server-1', 'server-2'] },
     ]);
     leader.acknowledge('server-2', leader.data.disk.log.lastIndex);
-    leader.passMs(1).acknowledge('server-4', leader.data.disk.log.lastIndex);
+    leader.advanceMs(1).acknowledge('server-4', leader.data.disk.log.lastIndex);
     expect(leader.data.configuration).toEqual(withServers(1, 2, 4));
   });
 
   it('AS: others don’t wait for a learner that has been silent for an election timeout (DISS 4.2.1)', () => {
     const leader = settledLeader({ membershipMode: 'single', spareServers: 2 });
     leader.command('addServer', { server: 'server-4' }).acknowledge('server-2', 3);
-    leader.passMs(149).timer('quorum').command('addServer', { server: 'server-5' });
-    expect(leader.noted('changeRefused')).toHaveLength(1);
-    leader.passMs(1).timer('quorum').command('addServer', { server: 'server-5' });
-    expect(leader.noted('learnerGivenUp')).toMatchObject([{ server: 'server-4', because: 'silent' }]);
+    leader.advanceMs(149).timer('quorum').command('addServer', { server: 'server-5' });
+    expect(leader.factsOfKind('changeRefused')).toHaveLength(1);
+    leader.advanceMs(1).timer('quorum').command('addServer', { server: 'server-5' });
+    expect(leader.factsOfKind('learnerGivenUp')).toMatchObject([{ server: 'server-4', because: 'silent' }]);
     expect(leader.data.configuration.learners).toEqual(['server-4', 'server-5']);
     // The other learner is promoted, and so is this one once it is back.
     leader.acknowledge('server-2', 4).acknowledge('server-5', 4).acknowledge('server-2', 5);
@@ -143,7 +143,7 @@ describe('membership (DISS 4)', () => {
   it('RS: a learner can be removed while it still catches up', () => {
     const leader = settledLeader({ membershipMode: 'single' }).command('addServer', { server: 'server-4' });
     leader.acknowledge('server-2', 3).command('removeServer', { server: 'server-4' });
-    expect([leader.noted('changeRefused'), leader.data.configuration]).toEqual([[], withServers(1, 2, 3)]);
+    expect([leader.factsOfKind('changeRefused'), leader.data.configuration]).toEqual([[], withServers(1, 2, 3)]);
   });
 
   it('AS: a learner that catches up during a leadership transfer is promoted afterwards', () => {
@@ -173,7 +173,7 @@ describe('membership (DISS 4)', () => {
     expect([leader.commitIndex, leader.role]).toEqual([2, 'leader']);
     leader.acknowledge('server-3', 3);
     expect([leader.commitIndex, leader.role]).toEqual([3, 'follower']);
-    expect(leader.noted('steppedDown')).toMatchObject([{ because: 'removed' }]);
+    expect(leader.factsOfKind('steppedDown')).toMatchObject([{ because: 'removed' }]);
     expect(leader.timeOut().role).toBe('follower');
   });
 
@@ -202,12 +202,12 @@ describe('membership (DISS 4)', () => {
   });
 
   it('RS: refuses to remove the last voter or a non-member, or to add a member', () => {
-    const alone = plainServer({ parameters: { ...single, servers: 1 } }).lead();
+    const alone = plainServer({ parameters: { ...single, servers: 1 } }).becomeLeader();
     alone.command('removeServer', { server: 'server-1' });
     expect(alone.data.configuration).toEqual(withServers(1));
     const leader = settledLeader(single).command('removeServer', { server: 'server-7' });
     leader.command('addServer', { server: 'server-3' });
-    expect(leader.noted('changeRefused')).toHaveLength(2);
+    expect(leader.factsOfKind('changeRefused')).toHaveLength(2);
     expect(leader.log).toBe('1 2');
   });
 

@@ -20,7 +20,7 @@ const inRole = {
   preCandidate: (options: RaftServerOptions = {}) =>
     plainServer({ ...options, parameters: { ...options.parameters, preVote: true } }).timeOut(),
   candidate: (options: RaftServerOptions = {}) => plainServer(options).timeOut(),
-  leader: (options: RaftServerOptions = {}) => plainServer(options).lead(),
+  leader: (options: RaftServerOptions = {}) => plainServer(options).becomeLeader(),
 };
 const ROLES = Object.keys(inRole) as (keyof typeof inRole)[];
 
@@ -39,7 +39,7 @@ describe('terms (paper 5.1)', () => {
     (role) => {
       const server = inRole[role]({ log: '1', term: 2 });
       const { log, term, votedFor } = server;
-      server.quietly().timers.clear();
+      server.clearRecorded().timers.clear();
       server.appendEntries('server-3', term - 1, [1, 1], '1', 2);
       expect(server.last('appendEntriesReply', 'server-3')).toMatchObject({ term, success: false });
       expect([server.role, server.log, server.commitIndex, server.votedFor]).toEqual([role, log, 0, votedFor]);
@@ -57,9 +57,9 @@ describe('leader election (paper 5.2)', () => {
   it('a leader sends each follower one message per heartbeat, empty if it is up to date', () => {
     const leader = inRole.leader({ parameters: { servers: 3 } });
     leader.acknowledge('server-2', 1).acknowledge('server-3', 1);
-    leader.quietly().timer('heartbeat');
+    leader.clearRecorded().timer('heartbeat');
     expect(leader.sent.map(({ to }) => to)).toEqual(['server-2', 'server-3']);
-    expect(leader.said('appendEntries').map(({ entries }) => entries.length)).toEqual([0, 0]);
+    expect(leader.sentOfKind('appendEntries').map(({ entries }) => entries.length)).toEqual([0, 0]);
     expect(leader.timers.get('heartbeat')).toBe(50);
   });
 
@@ -68,11 +68,11 @@ describe('leader election (paper 5.2)', () => {
     (role) => {
       const server = inRole[role]({ log: '1 1', term: 1 });
       const { term } = server;
-      server.quietly().timeOut();
+      server.clearRecorded().timeOut();
       expect([server.role, server.term, server.votedFor]).toEqual(['candidate', term + 1, 'server-1']);
       expect(server.disk).toMatchObject({ currentTerm: term + 1, votedFor: 'server-1' });
       const asked = { term: term + 1, lastLogIndex: 2, lastLogTerm: 1 };
-      expect(server.said('requestVote')).toMatchObject([
+      expect(server.sentOfKind('requestVote')).toMatchObject([
         { to: 'server-2', ...asked },
         { to: 'server-3', ...asked },
       ]);
@@ -165,7 +165,7 @@ describe('log replication (paper 5.3)', () => {
   function settledLeader(servers: number): RaftServer {
     const leader = inRole.leader({ log: '1', term: 1, parameters: { ...NO_NO_OP, servers } });
     for (let n = 2; n <= servers; n++) leader.acknowledge(`server-${n}`, 1);
-    return leader.quietly();
+    return leader.clearRecorded();
   }
 
   it('a leader appends a command and sends it to all followers, without committing it yet', () => {
@@ -174,15 +174,15 @@ describe('log replication (paper 5.3)', () => {
     expect(leader.log).toBe('1 2');
     expect(leader.commitIndex).toBe(0);
     const expected = { prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 0, term: 2 };
-    expect(leader.said('appendEntries')).toMatchObject([
+    expect(leader.sentOfKind('appendEntries')).toMatchObject([
       { to: 'server-2', ...expected },
       { to: 'server-3', ...expected },
     ]);
-    for (const { entries } of leader.said('appendEntries')) {
+    for (const { entries } of leader.sentOfKind('appendEntries')) {
       expect(entries).toMatchObject([{ index: 2, term: 2, kind: 'command', command: { operation: { value: 7 } } }]);
     }
     expect(formatLogTerms(leader.disk!.log)).toBe('1 2');
-    expect(leader.said('reply')).toEqual([]);
+    expect(leader.sentOfKind('reply')).toEqual([]);
   });
 
   it('after committing, a leader applies the command, replies, and sends its commit index', () => {
@@ -191,8 +191,8 @@ describe('log replication (paper 5.3)', () => {
     expect([leader.commitIndex, leader.data.lastApplied]).toEqual([2, 2]);
     expect(leader.data.machine.values.get('x')).toBe(7);
     expect(leader.last('reply', 'client-1')).toMatchObject({ number: 7, status: 'ok' });
-    leader.quietly().timer('heartbeat');
-    expect(leader.said('appendEntries').map(({ leaderCommit }) => leaderCommit)).toEqual([2, 2]);
+    leader.clearRecorded().timer('heartbeat');
+    expect(leader.sentOfKind('appendEntries').map(({ leaderCommit }) => leaderCommit)).toEqual([2, 2]);
   });
 
   it.each([
@@ -235,7 +235,7 @@ describe('log replication (paper 5.3)', () => {
     const leader = settledLeader(3);
     const follower = plainServer({ self: 'server-2', log: '1', term: 1 });
     leader.write(1).write(2).write(3);
-    for (const message of leader.said('appendEntries', 'server-2')) follower.hear('server-1', message);
+    for (const message of leader.sentOfKind('appendEntries', 'server-2')) follower.hear('server-1', message);
     expect(follower.data.machine.values.get('x')).toBeUndefined();
     for (const [commit, value] of [
       [3, 2],
@@ -303,7 +303,7 @@ describe('safety (paper 5.4)', () => {
       const server = plainServer({ log });
       server.timeOut();
       const expected = { term, lastLogIndex, lastLogTerm };
-      expect(server.said('requestVote')).toMatchObject([
+      expect(server.sentOfKind('requestVote')).toMatchObject([
         { to: 'server-2', ...expected },
         { to: 'server-3', ...expected },
       ]);

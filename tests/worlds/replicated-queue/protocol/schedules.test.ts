@@ -53,7 +53,7 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
     table.drop().restart(1).campaign(5).campaign(5);
     expect([table.server(5).role, table.server(5).term]).toEqual(['leader', 5]);
     table.server(5).write(3);
-    table.settle().beat(5);
+    table.settle().heartbeat(5);
     for (const log of Object.values(table.logs())) expect(log).toBe('1 3 5');
     return table;
   }
@@ -71,7 +71,7 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
     expect(table.server(1).commitIndex).toBe(3);
     table.drop().restart(1).campaign(5).campaign(5).campaign(5);
     expect(table.server(5).role).not.toBe('leader');
-    table.campaign(2).campaign(2).beat(2);
+    table.campaign(2).campaign(2).heartbeat(2);
     expect(table.server(2).role).toBe('leader');
     expect(table.server(5).log.startsWith('1 2 4')).toBe(true);
   });
@@ -81,7 +81,7 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
     expect(table.server(1).commitIndex).toBe(2);
     table.server(1).timer('heartbeat');
     table.drop({ to: 4 }).drop({ to: 5 }).settle(1, 2, 3);
-    expect(table.server(2).noted('committed').at(-1)).toMatchObject({ to: 2, term: 4 });
+    expect(table.server(2).factsOfKind('committed').at(-1)).toMatchObject({ to: 2, term: 4 });
     expect(table.server(2).data.machine.values.get('x')).toBe(1);
     // `d1` sees the entry overwritten on server 2 as well.
     expect(d1(table).server(2).commitIndex).toBeGreaterThanOrEqual(2);
@@ -112,7 +112,7 @@ describe('a late acknowledgement from an older term', () => {
     table.drop({ to: 3 }).drop({ to: 5 }).deliver({ kind: 'requestVote' }).deliver({ kind: 'requestVoteReply' });
     expect([table.server(1).role, table.server(1).term]).toEqual(['leader', 3]);
     table.server(1).write(4);
-    for (const one of late) table.hand(one);
+    for (const one of late) table.deliverMessage(one);
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 5 });
     table.server(1).timer('heartbeat');
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 5 }).settle(1, 4);
@@ -143,7 +143,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   function twoLeaders(parameters: Record<string, unknown>): ManualRaftNetwork {
     const table = createManualRaftNetwork({ servers: 4, parameters: { ...single, ...parameters } })
       .campaign(1)
-      .beat(1);
+      .heartbeat(1);
     table.server(1).command('addServer', { server: 'server-5' });
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 4 }).settle(1, 5);
     expect(table.server(5).data.configuration.voters).toHaveLength(5);
@@ -166,7 +166,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   it('without the rule: two disjoint majorities, and a committed entry is lost', () => {
     const table = createManualRaftNetwork({ servers: 4, parameters: { ...single, changesAfterOwnCommit: false } })
       .campaign(1)
-      .beat(1);
+      .heartbeat(1);
     table.server(1).command('addServer', { server: 'server-5' });
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 4 }).settle(1, 5);
     table.cut(1, 2).cut(1, 3).server(2).timeOut();
@@ -175,12 +175,12 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
     table.cut(2, 4).drop({ to: 4 });
     table.server(2).command('removeServer', { server: 'server-1' });
     table.server(2).write(7);
-    table.settle(2, 3).beat(2);
-    expect(table.server(2).said('reply')).toMatchObject([{ number: 7, status: 'ok' }]);
+    table.settle(2, 3).heartbeat(2);
+    expect(table.server(2).sentOfKind('reply')).toMatchObject([{ number: 7, status: 'ok' }]);
     expect(table.server(3).data.machine.values.get('x')).toBe(7);
     serverOneReturns(table);
     expect(table.server(1).role).toBe('leader');
-    table.mend().beat(1).beat(1);
+    table.heal().heartbeat(1).heartbeat(1);
     expect(table.server(4).data.machine.values.get('x')).toBeUndefined();
     expect(table.server(1).commitIndex).toBeGreaterThan(1);
     expect(table.server(1).data.machine.values.get('x')).toBeUndefined();
@@ -196,26 +196,26 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   });
 
   it('with the rule: the change is refused until the leader has committed in its term', () => {
-    const table = createManualRaftNetwork({ servers: 4, parameters: single }).campaign(1).beat(1);
+    const table = createManualRaftNetwork({ servers: 4, parameters: single }).campaign(1).heartbeat(1);
     table.server(1).command('addServer', { server: 'server-5' });
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 4 }).settle(1, 5);
     table.cut(1, 2).cut(1, 3).server(2).timeOut();
     table.drop({ to: 1 }).deliver({ kind: 'requestVote' }).deliver({ kind: 'requestVoteReply' });
     table.cut(2, 4).drop({ to: 4 }).settle(2, 3);
     table.server(2).command('removeServer', { server: 'server-1' });
-    expect(table.server(2).noted('changeRefused')).toHaveLength(1);
+    expect(table.server(2).factsOfKind('changeRefused')).toHaveLength(1);
     table.server(2).write(7);
-    table.settle(2, 3).beat(2);
-    expect(table.server(2).said('reply')).toEqual([]);
+    table.settle(2, 3).heartbeat(2);
+    expect(table.server(2).sentOfKind('reply')).toEqual([]);
   });
 
   it('with joint consensus the same schedule loses nothing, rule or not', () => {
     const table = twoLeaders({ membershipMode: 'joint' });
     table.server(2).command('removeServer', { server: 'server-1' });
     table.server(2).write(7);
-    table.settle(2, 3).beat(2);
+    table.settle(2, 3).heartbeat(2);
     serverOneReturns(table);
-    expect(table.server(1).role === 'leader' && table.server(2).said('reply').length > 0).toBe(false);
+    expect(table.server(1).role === 'leader' && table.server(2).sentOfKind('reply').length > 0).toBe(false);
   });
 });
 
@@ -228,7 +228,7 @@ describe('persisting the vote across a crash (DISS 3.8)', () => {
     expect(table.leaders()).toEqual([1]);
     const question = table.hold({ from: 3, to: 2 });
     table.restart(2);
-    for (const one of question) table.hand(one);
+    for (const one of question) table.deliverMessage(one);
     return table.deliver({ kind: 'requestVoteReply', from: 2, to: 3 });
   }
 
@@ -263,16 +263,16 @@ describe('replying before the disk sync (DISS 3.8, 10.2.1)', () => {
   it('with the rule, the leader waits, and the client gets no reply', () => {
     const table = losesPower({});
     expect(table.server(1).commitIndex).toBe(0);
-    expect(table.server(1).said('reply')).toEqual([]);
+    expect(table.server(1).sentOfKind('reply')).toEqual([]);
     table.server(2).syncAll();
     table.settle();
-    expect(table.server(1).said('reply')).toMatchObject([{ number: 5, status: 'ok' }]);
+    expect(table.server(1).sentOfKind('reply')).toMatchObject([{ number: 5, status: 'ok' }]);
   });
 
   it('without the rule, a crash loses an acknowledged write', () => {
     const table = losesPower({ answersAfterSync: false });
-    expect(table.server(1).said('reply')).toMatchObject([{ number: 5, status: 'ok' }]);
-    table.mend().isolate(1).restart(2).campaign(2);
+    expect(table.server(1).sentOfKind('reply')).toMatchObject([{ number: 5, status: 'ok' }]);
+    table.heal().isolate(1).restart(2).campaign(2);
     table.server(2).syncAll();
     table.settle();
     expect(table.server(2).role).toBe('leader');
@@ -286,9 +286,9 @@ describe('a log that is not up to date (paper 5.4.1)', () => {
       .campaign(1)
       .isolate(3);
     table.server(1).write(9);
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     expect(table.commits()).toEqual([1, 1, 0]);
-    return table.mend().isolate(1).campaign(3);
+    return table.heal().isolate(1).campaign(3);
   }
 
   it('is not elected', () => {
@@ -310,10 +310,10 @@ describe('messages of a deposed leader (paper 5.1)', () => {
     table.server(1).write(1);
     const old = table.hold({ from: 1, to: 3 });
     table.isolate(1).drop().campaign(2).server(2).write(2);
-    table.settle().beat(2);
+    table.settle().heartbeat(2);
     expect(table.commits()).toEqual([0, 1, 1]);
-    table.mend();
-    for (const one of old) table.hand(one);
+    table.heal();
+    for (const one of old) table.deliverMessage(one);
     return table.settle();
   }
 
@@ -336,7 +336,7 @@ describe('sessions that only the leader knows (DISS 6.3)', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1);
     table.server(1).request({ op: 'register' }, 0);
     table.settle().server(1).request(asked, 1, { session: 2 });
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     table.isolate(1).campaign(2).server(2).request(asked, 1, { session: 2 });
     return table.settle();
   }
@@ -354,12 +354,12 @@ describe('sessions that only the leader knows (DISS 6.3)', () => {
 
 describe('reads of a leader that has been deposed without knowing it (DISS 6.4)', () => {
   function readsAtTheOldLeader(parameters: Record<string, unknown>) {
-    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).beat(1).isolate(1).campaign(2);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).heartbeat(1).isolate(1).campaign(2);
     table.server(2).write(8);
     table.settle();
-    expect(table.server(2).said('reply')).toMatchObject([{ number: 8, status: 'ok' }]);
-    table.server(1).quietly().request({ op: 'read', key: 'x' }, 1);
-    return table.settle().server(1).said('reply');
+    expect(table.server(2).sentOfKind('reply')).toMatchObject([{ number: 8, status: 'ok' }]);
+    table.server(1).clearRecorded().request({ op: 'read', key: 'x' }, 1);
+    return table.settle().server(1).sentOfKind('reply');
   }
 
   it('by read index, it does not answer', () => {
@@ -378,18 +378,18 @@ describe('a lease with clock drift (DISS 6.4.1)', () => {
       ...{ readMode: 'lease', clockDriftBound, electionTimeoutMinMs: 160, electionTimeoutMaxMs: 160 },
       ...{ leaderStickiness: true, checkQuorum: true },
     };
-    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).beat(1).isolate(1);
+    const table = createManualRaftNetwork({ servers: 3, parameters }).campaign(1).heartbeat(1).isolate(1);
     const passTrueMs = (ms: number) => {
-      table.server(1).passMs(ms);
-      for (const n of [2, 3]) table.server(n).passMs(1.6 * ms);
+      table.server(1).advanceMs(ms);
+      for (const n of [2, 3]) table.server(n).advanceMs(1.6 * ms);
     };
     // 160 ms by the followers' clocks: they elect a new leader, which commits a write.
     passTrueMs(100);
     table.campaign(2);
     table.server(2).write(8);
     table.settle();
-    expect(table.server(2).said('reply')).toMatchObject([{ number: 8, status: 'ok' }]);
-    return table.server(1).quietly().request({ op: 'read', key: 'x' }, 1).last('reply');
+    expect(table.server(2).sentOfKind('reply')).toMatchObject([{ number: 8, status: 'ok' }]);
+    return table.server(1).clearRecorded().request({ op: 'read', key: 'x' }, 1).last('reply');
   }
 
   it('within the bound, its lease has ended by then', () => {
@@ -407,7 +407,7 @@ describe('bugs of known implementations', () => {
     table.server(1).timeOut();
     table.deliver({ kind: 'requestVote', to: 2 });
     const [vote] = table.hold({ from: 2 });
-    table.hand(vote!).hand(vote!).hand(vote!);
+    table.deliverMessage(vote!).deliverMessage(vote!).deliverMessage(vote!);
     expect(table.server(1).role).toBe('candidate');
   });
 
@@ -416,7 +416,7 @@ describe('bugs of known implementations', () => {
     table.server(1).timeOut();
     const late = table.deliver({ kind: 'requestVote', to: 2 }).hold({ from: 2 });
     table.drop().server(1).timeOut();
-    for (const one of late) table.hand(one);
+    for (const one of late) table.deliverMessage(one);
     expect([table.server(1).role, table.server(1).term]).toEqual(['candidate', 2]);
   });
 
@@ -426,7 +426,7 @@ describe('bugs of known implementations', () => {
     const older = table.hold({ kind: 'appendEntries' });
     table.server(1).write(2);
     const newer = table.hold({ kind: 'appendEntries' });
-    for (const one of [...older, ...newer, ...older]) table.hand(one);
+    for (const one of [...older, ...newer, ...older]) table.deliverMessage(one);
     table.settle();
     expect([table.logs()[2], table.commits()[0]]).toEqual(['1 1', 2]);
   });
@@ -444,7 +444,7 @@ describe('bugs of known implementations', () => {
   it('the commit index of a new leader does not fall back and is not guessed (FUZZ raft-58a)', () => {
     const table = createManualRaftNetwork({ servers: 3, parameters: FIGURE_8 }).campaign(1);
     table.server(1).write(1);
-    table.settle().beat(1);
+    table.settle().heartbeat(1);
     table.campaign(2);
     expect(table.server(2).commitIndex).toBe(1);
     table.server(2).write(2);
@@ -461,14 +461,14 @@ describe('bugs of known implementations', () => {
       table.server(1).write(value);
       table.settle();
     }
-    table.mend().beat(1).beat(1);
+    table.heal().heartbeat(1).heartbeat(1);
     const { disk } = table.server(3);
     // After any prefix of the writes, the log starts where the snapshot ends.
     expect(disk!.log.snapshotIndex).toBe(disk!.snapshot?.lastIndex ?? 0);
     table.restart(3);
     expect(table.server(3).data.lastApplied).toBe(disk!.snapshot?.lastIndex ?? 0);
     for (let round = 0; round < 6; round++) {
-      table.beat(1).server(3).syncAll();
+      table.heartbeat(1).server(3).syncAll();
       table.settle();
     }
     expect(table.server(3).data.machine.values.get('x')).toBe(5);

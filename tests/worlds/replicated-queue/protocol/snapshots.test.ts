@@ -98,7 +98,7 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     const server = plainServer({ log: '1 1 2 2 2', term: 3 }).hear('server-2', chunk());
     expect(server.log).toBe('[4@2] 2');
     expect([server.commitIndex, server.data.lastApplied]).toEqual([4, 4]);
-    expect(server.noted('entriesDiscarded')).toEqual([]);
+    expect(server.factsOfKind('entriesDiscarded')).toEqual([]);
   });
 
   it.each(['1 1 1 1 1 1', '1'])('IS7: otherwise discards the whole log [%s]', (log) => {
@@ -128,7 +128,10 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
 
   it('a server may keep entries that its snapshot replaces, and then sends those (vault: trailing logs)', () => {
     const parameters = { snapshotEveryEntries: 4, entriesKeptAfterSnapshot: 3 };
-    const leader = plainServer({ log: '1 1 1', term: 1, parameters }).lead().acknowledge('server-2', 4).quietly();
+    const leader = plainServer({ log: '1 1 1', term: 1, parameters })
+      .becomeLeader()
+      .acknowledge('server-2', 4)
+      .clearRecorded();
     expect([leader.log, leader.disk!.snapshot?.lastIndex]).toEqual(['[1@1] 1 1 2', 4]);
     const refusal = { kind: 'appendEntriesReply' as const, term: 2, success: false, refusedIndex: 3 };
     leader.hear('server-3', { ...refusal, hintIndex: 1, hintTerm: 1, round: 1, sentMicros: 0 });
@@ -150,7 +153,7 @@ describe('a leader that sends a snapshot (DISS 5)', () => {
     const log: Log = append(logAfter(4, 1), { index: 5, term: 1, kind: 'noOp' });
     const snapshot = { lastIndex: 4, lastTerm: 1, configuration: voters(1, 2, 3), machine: IN_SESSION };
     const disk = { currentTerm: 1, votedFor: undefined, log, snapshot };
-    return plainServer({ disk, parameters: { snapshotChunks: 2 } }).lead();
+    return plainServer({ disk, parameters: { snapshotChunks: 2 } }).becomeLeader();
   }
   const refusesWith = (hintIndex: number) => ({
     ...{ kind: 'appendEntriesReply' as const, term: 2, success: false, matchIndex: 0, refusedIndex: 5 },
@@ -158,7 +161,7 @@ describe('a leader that sends a snapshot (DISS 5)', () => {
   });
 
   it('sends it to a follower that lacks compacted entries, and continues after it immediately (etcd PR 10308)', () => {
-    const leader = compactedLeader().quietly().hear('server-2', refusesWith(1));
+    const leader = compactedLeader().clearRecorded().hear('server-2', refusesWith(1));
     const took = { kind: 'installSnapshotReply' as const, term: 2, lastIndex: 4, chunks: 2, round: 1, sentMicros: 0 };
     expect(leader.last('installSnapshot', 'server-2')).toMatchObject({
       chunk: 0,
@@ -168,26 +171,26 @@ describe('a leader that sends a snapshot (DISS 5)', () => {
     });
     leader.hear('server-2', { ...took, chunksTaken: 1 });
     expect(leader.last('installSnapshot', 'server-2').chunk).toBe(1);
-    expect(leader.said('installSnapshot').flatMap(({ rows }) => rows)).toEqual(toRows(IN_SESSION));
-    leader.quietly().hear('server-2', { ...took, chunksTaken: 2 });
+    expect(leader.sentOfKind('installSnapshot').flatMap(({ rows }) => rows)).toEqual(toRows(IN_SESSION));
+    leader.clearRecorded().hear('server-2', { ...took, chunksTaken: 2 });
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ matchIndex: 4, mode: 'probing' });
     expect(leader.last('appendEntries', 'server-2')).toMatchObject({ prevLogIndex: 4, prevLogTerm: 1 });
     expect(leader.last('appendEntries', 'server-2').entries.map(({ index }) => index)).toEqual([5, 6]);
   });
 
   it('sends entries to a follower that matches the snapshot’s end', () => {
-    const leader = compactedLeader().quietly().hear('server-2', refusesWith(4));
-    expect(leader.said('installSnapshot')).toEqual([]);
+    const leader = compactedLeader().clearRecorded().hear('server-2', refusesWith(4));
+    expect(leader.sentOfKind('installSnapshot')).toEqual([]);
     expect(leader.last('appendEntries', 'server-2').prevLogIndex).toBe(4);
   });
 
   it('sends none to a follower whose log is unknown, even on a heartbeat', () => {
     const leader = compactedLeader().timer('heartbeat').timer('heartbeat');
-    expect(leader.said('installSnapshot')).toEqual([]);
+    expect(leader.sentOfKind('installSnapshot')).toEqual([]);
   });
 
   it('resends an unanswered chunk, and moves on if another message shows that the follower has caught up', () => {
-    const leader = compactedLeader().hear('server-2', refusesWith(1)).quietly().timer('heartbeat');
+    const leader = compactedLeader().hear('server-2', refusesWith(1)).clearRecorded().timer('heartbeat');
     expect(leader.last('installSnapshot', 'server-2').chunk).toBe(0);
     leader.acknowledge('server-2', 6);
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ mode: 'replicating', nextIndex: 7 });
@@ -196,7 +199,7 @@ describe('a leader that sends a snapshot (DISS 5)', () => {
   it('ignores a late rejection while the snapshot is in transit', () => {
     const leader = compactedLeader().hear('server-2', refusesWith(1));
     const before = leader.leadership!.progress.get('server-2');
-    leader.quietly().hear('server-2', refusesWith(0));
+    leader.clearRecorded().hear('server-2', refusesWith(0));
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({
       mode: 'sendingSnapshot',
       nextIndex: before!.nextIndex,

@@ -33,7 +33,7 @@ export class RaftRun {
     });
   }
 
-  to(ms: number): this {
+  runUntil(ms: number): this {
     this.simulation.runUntil(msToMicros(ms));
     return this;
   }
@@ -48,7 +48,7 @@ export class RaftRun {
     return this.simulation.view as RaftView;
   }
 
-  get micros(): Micros {
+  get nowMicros(): Micros {
     return this.simulation.nowMicros;
   }
 
@@ -56,10 +56,10 @@ export class RaftRun {
     return this.entries.filter((entry) => entry.kind === kind);
   }
 
-  figure(id: string): number | undefined {
+  metric(id: string): number | undefined {
     const collector = replicatedQueue.measures[0]!;
     const state = this.simulation.foldState(collector.id);
-    return collector.figures(state, this.micros).find((one) => one.id === id)?.value;
+    return collector.figures(state, this.nowMicros).find((one) => one.id === id)?.value;
   }
 
   get operations(): readonly ClientOperation[] {

@@ -43,7 +43,7 @@ describe('the strategies', () => {
     const run = new WorkQueueRun({ ...one, retryStrategy: 'none' }).runUntil(5_000);
     expect(run.facts('workStarted')).toHaveLength(1);
     expect(run.queue.messages.size).toBe(0);
-    expect(run.figure('lost')).toBe(1);
+    expect(run.metric('lost')).toBe(1);
   });
 
   it('none: a crash loses the job too', () => {
@@ -58,7 +58,7 @@ describe('the strategies', () => {
     const run = new WorkQueueRun({ ...one, retryStrategy: 'immediate', maxAttempts: 3 }).runUntil(5_000);
     expect(run.times('workStarted')).toEqual([1_000, 1_100, 1_200]);
     expect(run.facts('itemDelivered')).toHaveLength(1);
-    expect(run.figure('lost')).toBe(1);
+    expect(run.metric('lost')).toBe(1);
   });
 
   it('requeue: it goes through the queue each time, without a delay', () => {

@@ -236,7 +236,7 @@ describe('producers', () => {
       { atMs: 2_500, do: 'mend', from: 'producer-1', to: 'broker' },
     ]).runUntil(8_000);
     expect(run.times('itemEnqueued')).toEqual([3_000]);
-    expect(run.figure('arrivals')).toBe(1);
+    expect(run.metric('arrivals')).toBe(1);
   });
 
   it('give up after their last attempt and report it, which is not a lost job', () => {

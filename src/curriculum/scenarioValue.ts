@@ -22,8 +22,8 @@ export type ValueReference = {
 const ROOT_PATH_PATTERN = /^(?:seed$|untilMs$|parameters\.|script\.)/;
 
 export function parseValueReference(text: string): ValueReference {
-  const [path = '', form] = text.split(' as ');
-  const as = VALUE_FORMATS.find((format) => format === form);
+  const [path = '', suffix] = text.split(' as ');
+  const as = VALUE_FORMATS.find((format) => format === suffix);
   const dot = path.indexOf('.');
   const isOwn = ROOT_PATH_PATTERN.test(path) || dot < 0;
   const of = isOwn ? path : path.slice(dot + 1);
@@ -38,13 +38,13 @@ export function parseValueReference(text: string): ValueReference {
  * Formats a scenario's value: `formatScenarioValue(naive, 'parameters.failureProbability')` → "30%"; undefined if it is
  * missing. The scenario must come from the catalogue, so that its parameters are complete.
  */
-export function formatScenarioValue(scenario: Scenario, of: string, as?: ValueFormat): string | undefined {
-  const value = lookUpPath(scenario, of);
-  return value === undefined || value === null ? undefined : formatValue(value, as ?? inferFormat(of));
+export function formatScenarioValue(scenario: Scenario, path: string, as?: ValueFormat): string | undefined {
+  const value = lookUpPath(scenario, path);
+  return value === undefined || value === null ? undefined : formatValue(value, as ?? inferFormat(path));
 }
 
-function lookUpPath(scenario: Scenario, of: string): Json | undefined {
-  const [root = '', ...rest] = of.split('.');
+function lookUpPath(scenario: Scenario, path: string): Json | undefined {
+  const [root = '', ...rest] = path.split('.');
   if (root === 'seed') return scenario.seed;
   if (root === 'untilMs') return scenario.untilMs;
   const name = rest.join('.');
@@ -59,17 +59,17 @@ function lookUpPath(scenario: Scenario, of: string): Json | undefined {
 }
 
 /** Infers the format from the name's unit suffix. */
-function inferFormat(of: string): ValueFormat {
-  if (of.endsWith('Ms') || of.includes('..')) return 'duration';
-  if (of.endsWith('PerSecond')) return 'perSecond';
-  if (of.endsWith('Probability') || of.endsWith('Share')) return 'percent';
+function inferFormat(path: string): ValueFormat {
+  if (path.endsWith('Ms') || path.includes('..')) return 'duration';
+  if (path.endsWith('PerSecond')) return 'perSecond';
+  if (path.endsWith('Probability') || path.endsWith('Share')) return 'percent';
   return 'number';
 }
 
-function formatValue(value: Json, form: ValueFormat): string {
+function formatValue(value: Json, format: ValueFormat): string {
   if (Array.isArray(value)) return formatList(value.map(String));
-  if (typeof value !== 'number' || form === 'word' || form === 'list') return String(value);
-  switch (form) {
+  if (typeof value !== 'number' || format === 'word' || format === 'list') return String(value);
+  switch (format) {
     case 'percent':
       return formatShare(value);
     case 'duration':

@@ -20,9 +20,8 @@ type Participant = {
    */
   name: string;
   bet: ParticipantUpdate['bet'];
-  sentences: NonNullable<ParticipantUpdate['sentences']>;
-  /** Their latest exercise result. */
-  tried: ScoreboardEntry | undefined;
+  textAnswers: NonNullable<ParticipantUpdate['sentences']>;
+  exerciseResult: ScoreboardEntry | undefined;
   /** Number of open connections. */
   connections: number;
   /** Tokens left in their rate limit bucket. */
@@ -78,7 +77,7 @@ export class LiveSession {
   /** `bootId` differs on every server start, because version numbers restart then. */
   constructor(
     private readonly bootId: string,
-    private usedAtMs: number,
+    private lastUsedAtMs: number,
   ) {}
 
   /** Applies the presenter's state. Returns false if a more recently opened presenter page has taken over. */
@@ -132,15 +131,15 @@ export class LiveSession {
     { name, bet, sentences, tried }: ParticipantUpdate,
     nowMs: number,
   ): ParticipantReply | undefined {
-    const person = this.takeToken(id, nowMs);
-    if (person === undefined) return undefined;
-    if (name && name !== person.name) person.name = this.pickName(person, name);
-    this.ensureName(person);
-    if (bet !== undefined) person.bet = bet;
-    if (sentences !== undefined) person.sentences = sentences;
-    if (tried !== undefined) person.tried = { ...tried, name: person.name, atMs: nowMs };
+    const participant = this.takeToken(id, nowMs);
+    if (participant === undefined) return undefined;
+    if (name && name !== participant.name) participant.name = this.pickName(participant, name);
+    this.ensureName(participant);
+    if (bet !== undefined) participant.bet = bet;
+    if (sentences !== undefined) participant.textAnswers = sentences;
+    if (tried !== undefined) participant.exerciseResult = { ...tried, name: participant.name, atMs: nowMs };
     this.areAggregatesCurrent = false;
-    return toReply(person, nowMs);
+    return toReply(participant, nowMs);
   }
 
   /**
@@ -148,23 +147,24 @@ export class LiveSession {
    * rate-limited. `isTaken` is false during their cooldown.
    */
   act(id: string, action: RemoteAction, nowMs: number): (ParticipantReply & { readonly isTaken: boolean }) | undefined {
-    const person = this.takeToken(id, nowMs);
-    if (person === undefined || !this.isOpen) return undefined;
-    const isTaken = nowMs >= person.cooldownEndsAtMs || person.cooldownEndsAtMs - nowMs > this.cooldownMs();
+    const participant = this.takeToken(id, nowMs);
+    if (participant === undefined || !this.isOpen) return undefined;
+    const isTaken = nowMs >= participant.cooldownEndsAtMs || participant.cooldownEndsAtMs - nowMs > this.cooldownMs();
     if (isTaken) {
-      person.cooldownEndsAtMs = nowMs + this.cooldownMs();
-      this.enqueueAction({ press: action, by: this.ensureName(person) }, nowMs);
+      participant.cooldownEndsAtMs = nowMs + this.cooldownMs();
+      this.enqueueAction({ press: action, by: this.ensureName(participant) }, nowMs);
     }
-    return { ...toReply(person, nowMs), isTaken };
+    return { ...toReply(participant, nowMs), isTaken };
   }
 
   /** Queues a vote for the server being asked. Returns undefined if that server isn't assigned to this participant. */
   vote(id: string, action: RemoteAction, nowMs: number): ParticipantReply | undefined {
-    const person = this.takeToken(id, nowMs);
+    const participant = this.takeToken(id, nowMs);
     const { asked, servers } = this.votes;
-    if (person === undefined || asked === undefined || !servers[asked.voter]?.includes(person.name)) return undefined;
-    this.enqueueAction({ press: action, by: person.name }, nowMs);
-    return toReply(person, nowMs);
+    if (participant === undefined || asked === undefined || !servers[asked.voter]?.includes(participant.name))
+      return undefined;
+    this.enqueueAction({ press: action, by: participant.name }, nowMs);
+    return toReply(participant, nowMs);
   }
 
   /** Queues a remote-control action from the presenter's phone. */
@@ -175,18 +175,18 @@ export class LiveSession {
   /** Subscribes a listener. Returns an unsubscribe function, or undefined if the session is full. */
   subscribe(listener: Listener, id: string, nowMs: number): ((nowMs: number) => void) | undefined {
     const isPhone = listener.role === 'phone';
-    const person = isPhone ? this.getOrAddParticipant(id, nowMs) : undefined;
-    if (isPhone && person === undefined) return undefined;
-    if (person !== undefined) person.connections += 1;
+    const participant = isPhone ? this.getOrAddParticipant(id, nowMs) : undefined;
+    if (isPhone && participant === undefined) return undefined;
+    if (participant !== undefined) participant.connections += 1;
     this.areAggregatesCurrent = false;
-    this.usedAtMs = nowMs;
+    this.lastUsedAtMs = nowMs;
     this.listeners.add(listener);
     this.notify(listener);
     return (leftAtMs) => {
       if (!this.listeners.delete(listener)) return;
-      if (person !== undefined) person.connections -= 1;
+      if (participant !== undefined) participant.connections -= 1;
       this.areAggregatesCurrent = false;
-      this.usedAtMs = leftAtMs;
+      this.lastUsedAtMs = leftAtMs;
     };
   }
 
@@ -208,7 +208,7 @@ export class LiveSession {
       this.setPendingActions(this.pendingActions.filter(({ atMs }) => nowMs - atMs <= LIVE_LIMITS.maxActionAgeMs));
     if (this.areAggregatesCurrent) return;
     this.areAggregatesCurrent = true;
-    const connected = [...this.participants.values()].filter((person) => person.connections > 0);
+    const connected = [...this.participants.values()].filter((participant) => participant.connections > 0);
     const choices = connected.flatMap(({ bet }) =>
       bet?.ask === this.betQuestion && this.betQuestion !== '' ? [bet.place] : [],
     );
@@ -223,27 +223,29 @@ export class LiveSession {
     );
     // Answers are kept after their authors leave.
     const all = [...this.participants.values()];
-    const fields = new Set(all.flatMap(({ sentences }) => Object.keys(sentences)));
+    const fields = new Set(all.flatMap(({ textAnswers }) => Object.keys(textAnswers)));
     const sentences = [...fields].map((field) => [
       field,
-      all.flatMap((person) => (person.sentences[field] ? [person.sentences[field]] : [])),
+      all.flatMap((participant) => (participant.textAnswers[field] ? [participant.textAnswers[field]] : [])),
     ]);
     this.setIfChanged('sentences', Object.fromEntries(sentences) satisfies TextAnswers);
     this.setIfChanged(
       'board',
-      all.flatMap(({ name, tried }) => (tried ? [{ ...tried, name }] : [])) satisfies readonly ScoreboardEntry[],
+      all.flatMap(({ name, exerciseResult }) =>
+        exerciseResult ? [{ ...exerciseResult, name }] : [],
+      ) satisfies readonly ScoreboardEntry[],
     );
     this.broadcast();
   }
 
   /** The number of connected participants, excluding the presenter. */
   get participantCount(): number {
-    return [...this.participants.values()].filter((person) => person.connections > 0).length;
+    return [...this.participants.values()].filter((participant) => participant.connections > 0).length;
   }
 
   /** Whether the session has been empty long enough to be deleted. */
   isExpired(nowMs: number): boolean {
-    return this.listeners.size === 0 && nowMs - this.usedAtMs > LIVE_LIMITS.emptySessionTtlMs;
+    return this.listeners.size === 0 && nowMs - this.lastUsedAtMs > LIVE_LIMITS.emptySessionTtlMs;
   }
 
   /** Converts a client's resume cursor to a version; 0 if it predates this server start. */
@@ -254,14 +256,17 @@ export class LiveSession {
 
   /** Returns the participant if their token bucket allows another message. */
   private takeToken(id: string, nowMs: number): Participant | undefined {
-    const person = this.getOrAddParticipant(id, nowMs);
-    if (person === undefined) return undefined;
-    const passedMs = Math.max(0, nowMs - person.refilledAtMs);
-    person.tokens = Math.min(LIVE_LIMITS.burst, person.tokens + (passedMs / 1000) * LIVE_LIMITS.perSecond);
-    person.refilledAtMs = nowMs;
-    if (person.tokens < 1) return undefined;
-    person.tokens -= 1;
-    return person;
+    const participant = this.getOrAddParticipant(id, nowMs);
+    if (participant === undefined) return undefined;
+    const elapsedMs = Math.max(0, nowMs - participant.refilledAtMs);
+    participant.tokens = Math.min(
+      LIVE_LIMITS.rateLimitBurst,
+      participant.tokens + (elapsedMs / 1000) * LIVE_LIMITS.rateLimitPerSecond,
+    );
+    participant.refilledAtMs = nowMs;
+    if (participant.tokens < 1) return undefined;
+    participant.tokens -= 1;
+    return participant;
   }
 
   private cooldownMs(): number {
@@ -271,7 +276,7 @@ export class LiveSession {
   private enqueueAction(action: Pick<QueuedAction, 'press' | 'by'>, atMs: number): void {
     this.actionCount += 1;
     this.setPendingActions(
-      [...this.pendingActions, { ...action, number: this.actionCount, atMs }].slice(-LIVE_LIMITS.presses),
+      [...this.pendingActions, { ...action, number: this.actionCount, atMs }].slice(-LIVE_LIMITS.maxQueuedActions),
     );
     this.broadcast();
   }
@@ -285,32 +290,32 @@ export class LiveSession {
     );
   }
 
-  private ensureName(person: Participant): string {
-    person.name ||= this.pickName(person, '');
-    return person.name;
+  private ensureName(participant: Participant): string {
+    participant.name ||= this.pickName(participant, '');
+    return participant.name;
   }
 
-  private pickName(person: Participant, preferred: string): string {
-    const others = [...this.participants.values()].filter((other) => other !== person);
+  private pickName(participant: Participant, preferred: string): string {
+    const others = [...this.participants.values()].filter((other) => other !== participant);
     return pickUniqueName(preferred, new Set(others.map(({ name }) => name)));
   }
 
   private getOrAddParticipant(id: string, nowMs: number): Participant | undefined {
     const known = this.participants.get(id);
     if (known !== undefined) return known;
-    if (this.participants.size >= LIVE_LIMITS.people && !this.evictParticipant()) return undefined;
-    const person: Participant = {
+    if (this.participants.size >= LIVE_LIMITS.maxParticipants && !this.evictParticipant()) return undefined;
+    const participant: Participant = {
       name: '',
       bet: undefined,
-      sentences: {},
-      tried: undefined,
+      textAnswers: {},
+      exerciseResult: undefined,
       connections: 0,
-      tokens: LIVE_LIMITS.burst,
+      tokens: LIVE_LIMITS.rateLimitBurst,
       refilledAtMs: nowMs,
       cooldownEndsAtMs: 0,
     };
-    this.participants.set(id, person);
-    return person;
+    this.participants.set(id, participant);
+    return participant;
   }
 
   /** Evicts the earliest-joined participant who is disconnected. */

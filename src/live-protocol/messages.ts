@@ -10,7 +10,7 @@ import { LIVE_LIMITS } from './limits.ts';
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const nonNegativeNumber = v.pipe(v.number(), v.finite(), v.minValue(0));
 /** A run as a link; the link parser validates its content. */
-const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(LIVE_LIMITS.lead));
+const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(LIVE_LIMITS.maxPresenterMessageLength));
 
 /** Whitespace, control characters and bidirectional overrides. */
 const UNSAFE_CHARACTERS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\s\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
@@ -86,8 +86,8 @@ const presenterUpdate = v.strictObject({
 
 /** Text answers by field id. */
 const textAnswers = v.pipe(
-  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(LIVE_LIMITS.sentence)),
-  v.check((fields) => Object.keys(fields).length <= LIVE_LIMITS.sentences),
+  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(LIVE_LIMITS.maxTextAnswerLength)),
+  v.check((fields) => Object.keys(fields).length <= LIVE_LIMITS.maxTextAnswers),
 );
 
 /** A participant's exercise result, with a link to a run to replay. */

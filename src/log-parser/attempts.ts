@@ -33,14 +33,14 @@ export function parseAttemptRows(
         row,
         `the job ends ${formatDuration(msToMicros(startedMs - endedMs))} before it starts. Do ${cells.name('started')} and ${cells.name('ended')} have the same time zone?`,
       );
-    const count = Number.parseInt(cells.text('attempt', row), 10);
+    const attemptNumber = Number.parseInt(cells.text('attempt', row), 10);
     return {
       job,
       arrivedMs: cells.timestamp('arrived', row),
       startedMs,
       endedMs,
       worker: cells.text('worker', row) || undefined,
-      count: Number.isNaN(count) ? undefined : count,
+      attemptNumber: Number.isNaN(attemptNumber) ? undefined : attemptNumber,
       end: cells.end(row, endedMs !== undefined),
     };
   });
@@ -53,7 +53,7 @@ export function parseAttemptRows(
         attempt.endedMs,
         attempt.worker,
         attempt.end,
-        attempt.count,
+        attempt.attemptNumber,
       ],
       getTime: ({ arrivedMs, startedMs, endedMs }) => arrivedMs ?? startedMs ?? endedMs,
       isUnique: ({ startedMs, endedMs }) => endedMs !== startedMs,

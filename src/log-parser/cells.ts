@@ -39,7 +39,7 @@ const isNullTimestamp = (text: string): boolean =>
 const UNITS = { seconds: 1_000, milliseconds: 1 };
 
 export function createCellReader(table: Table, columns: ColumnMapping, choices: ImportChoices): CellReader {
-  const getHeader = (role: ColumnRole) => table.head[columns[role] ?? -1] ?? '';
+  const getHeader = (role: ColumnRole) => table.headers[columns[role] ?? -1] ?? '';
   const text = (role: ColumnRole, { cells }: Row) => cells[columns[role] ?? -1] ?? '';
   const name = (role: ColumnRole) => describeValue(getHeader(role));
   const refusal = ({ line }: Row, sentence: string, question?: ImportQuestion) =>

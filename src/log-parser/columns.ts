@@ -60,9 +60,9 @@ const NESTED_FIELD_PENALTY = 100;
 
 /** Detects each column's role from its name, provided that its values fit. */
 export function detectColumns(table: Table): ColumnMapping {
-  const values = table.head.map((_, column) => sampleValues(table, column));
-  const { firstNestedColumn = table.head.length } = table;
-  const candidates = table.head.flatMap((name, column) =>
+  const values = table.headers.map((_, column) => sampleValues(table, column));
+  const { firstNestedColumn = table.headers.length } = table;
+  const candidates = table.headers.flatMap((name, column) =>
     getRoleCandidates(name).map(({ role, rank }) => ({
       role,
       rank: column < firstNestedColumn ? rank : rank + NESTED_FIELD_PENALTY,
@@ -70,7 +70,7 @@ export function detectColumns(table: Table): ColumnMapping {
     })),
   );
   const agreeing = candidates.filter(
-    ({ role, column }) => possibleRoles(values[column]!).includes(role) || isErrorColumn(table.head[column]!),
+    ({ role, column }) => possibleRoles(values[column]!).includes(role) || isErrorColumn(table.headers[column]!),
   );
   const agreed = assignRoles(dropConstantWorkerColumns(agreeing, values));
   // If no timestamp parses, ignore the values: an error about the bad timestamp helps more than one about a missing
@@ -138,7 +138,7 @@ function asAttemptColumns({ event: _, at, ...found }: ColumnMapping): ColumnMapp
 }
 
 export function describeColumns(table: Table, columns: ColumnMapping): readonly Column[] {
-  return table.head.map((name, column) => {
+  return table.headers.map((name, column) => {
     const values = sampleValues(table, column);
     return {
       name,

@@ -8,7 +8,7 @@ export type Entries = {
   readonly entries: readonly Entry[];
   readonly rowLabel: Table['rowLabel'];
   /** Warnings for the user. */
-  readonly odd?: readonly string[];
+  readonly warnings?: readonly string[];
 };
 
 /** A limit is needed because keys may themselves be data. */
@@ -44,8 +44,8 @@ function parseJsonLines(text: string): Entries {
     throw new LogParseError(`line ${line}`, `Line ${line} is no whole object of JSON.${hint}`);
   });
   const others = lines.length - objects.length;
-  const odd = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
-  return { rowLabel: 'Line', entries, odd };
+  const warnings = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
+  return { rowLabel: 'Line', entries, warnings };
 }
 
 /** Whether the text starts with a JSON object or an array of objects, or has a line that is an object. */
@@ -73,7 +73,7 @@ function* flattenFields(entry: unknown): Generator<readonly [name: string, value
 }
 
 /** Converts JSON entries to a table with one column per field. */
-export function entriesToTable({ entries, rowLabel, odd }: Entries): Table {
+export function entriesToTable({ entries, rowLabel, warnings }: Entries): Table {
   const columns = new Map<string, number>();
   const filled = entries.map(({ line, value }) => {
     const cells: string[] = [];
@@ -84,14 +84,14 @@ export function entriesToTable({ entries, rowLabel, odd }: Entries): Table {
     }
     return { line, cells };
   });
-  const head = [...columns.keys()];
-  const rows = filled.map(({ line, cells }) => ({ line, cells: head.map((_, column) => cells[column] ?? '') }));
-  return { head, rowLabel, odd, rows };
+  const headers = [...columns.keys()];
+  const rows = filled.map(({ line, cells }) => ({ line, cells: headers.map((_, column) => cells[column] ?? '') }));
+  return { headers, rowLabel, warnings, rows };
 }
 
 /** Adds a column for each field of cells that hold JSON, such as `Data` in Hangfire's tables. */
 export function expandJsonColumns(table: Table): Table {
-  const jsonColumns = table.head.flatMap((_, column) =>
+  const jsonColumns = table.headers.flatMap((_, column) =>
     table.rows.slice(0, 50).some(({ cells }) => cells[column]?.startsWith('{"')) ? [column] : [],
   );
   if (jsonColumns.length === 0) return table;
@@ -101,5 +101,5 @@ export function expandJsonColumns(table: Table): Table {
   }));
   const inner = entriesToTable({ entries, rowLabel: table.rowLabel });
   const rows = table.rows.map((row, index) => ({ ...row, cells: [...row.cells, ...inner.rows[index]!.cells] }));
-  return { ...table, head: [...table.head, ...inner.head], firstNestedColumn: table.head.length, rows };
+  return { ...table, headers: [...table.headers, ...inner.headers], firstNestedColumn: table.headers.length, rows };
 }

@@ -20,8 +20,8 @@ export type RecordedJob = {
   readonly unseen?: number;
 };
 
-/** An inferred crash at `atMs`. `backMs` is when the worker starts its next attempt, if it ever does. */
-export type LostWorker = { readonly worker: number; readonly atMs: number; readonly backMs: number | undefined };
+/** An inferred crash at `atMs`. `restartMs` is when the worker starts its next attempt, if it ever does. */
+export type LostWorker = { readonly worker: number; readonly atMs: number; readonly restartMs: number | undefined };
 
 /** A queue's history, with jobs in order of arrival. Times are whole milliseconds since the first arrival. */
 export type QueueLog = {

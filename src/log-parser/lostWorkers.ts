@@ -21,17 +21,17 @@ export function findLostWorkers(
   const lost = jobs.flatMap((attempts) =>
     attempts.flatMap((attempt, index) => {
       const next = attempts[index + 1];
-      const backMs = workers.getNextAttempt(attempt)?.startMs;
-      if (attempt.endMs !== undefined || (backMs === undefined && next === undefined)) return [];
-      const crashMs = Math.min(attempt.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
-      return [{ attempt, next, crashMs, backMs }];
+      const restartMs = workers.getNextAttempt(attempt)?.startMs;
+      if (attempt.endMs !== undefined || (restartMs === undefined && next === undefined)) return [];
+      const crashMs = Math.min(attempt.startMs + medianMs, restartMs ?? Number.POSITIVE_INFINITY);
+      return [{ attempt, next, crashMs, restartMs }];
     }),
   );
   if (lost.length <= MAX_INFERRED_CRASHES)
-    return lost.map(({ attempt, crashMs, backMs }) => ({
+    return lost.map(({ attempt, crashMs, restartMs }) => ({
       worker: workers.getWorkerNumber(attempt),
       atMs: crashMs,
-      backMs,
+      restartMs,
     }));
   for (const { attempt, next, crashMs } of lost) {
     attempt.endMs = Math.min(crashMs, next?.startMs ?? crashMs);

@@ -10,7 +10,7 @@ export type ParsedAttempt = {
   readonly notBeforeMs?: number | undefined;
   readonly worker?: string | undefined;
   /** The attempt number according to the file. */
-  readonly count?: number | undefined;
+  readonly attemptNumber?: number | undefined;
   /** Undefined if the file doesn't say. */
   readonly end?: 'done' | 'failed' | undefined;
 };

@@ -20,7 +20,7 @@ export type ParsedLog = {
   readonly columns: readonly Column[];
   readonly log: QueueLog;
   /** Warnings for the user, one sentence each. */
-  readonly odd: readonly string[];
+  readonly warnings: readonly string[];
 };
 
 /**
@@ -46,16 +46,16 @@ export function readLog(file: Uint8Array | string, choices: ImportChoices = {}):
     const json = isJson(text) ? parseJsonEntries(text) : undefined;
     const values = json?.entries.map(({ value }) => value) ?? [];
     if (values.some(isTrace))
-      return { ok: true, columns, log: buildLog(parseTraceAttempts(values, warnings), warnings), odd: warnings };
+      return { ok: true, columns, log: buildLog(parseTraceAttempts(values, warnings), warnings), warnings };
     const table = expandJsonColumns(json ? entriesToTable(json) : (tableOfWorker(text) ?? parseTable(text)));
-    warnings.push(...(table.odd ?? []));
+    warnings.push(...(table.warnings ?? []));
     const mapping = choices.meanings ? toColumnMapping(choices.meanings) : detectColumns(table);
     columns = describeColumns(table, mapping);
     return {
       ok: true,
       columns,
       log: buildLog(parseTableAttempts(table, mapping, choices, warnings), warnings),
-      odd: warnings,
+      warnings,
     };
   } catch (error) {
     if (!(error instanceof LogParseError)) throw error;

@@ -21,10 +21,10 @@ function outageToScript({ fromMs, toMs, failureRate }: Outage): readonly Scenari
 }
 
 /** The worker restarts just before its next attempt. */
-function crashToScript({ worker, atMs, backMs }: LostWorker): readonly ScenarioEntry[] {
+function crashToScript({ worker, atMs, restartMs }: LostWorker): readonly ScenarioEntry[] {
   const target = `worker-${worker}`;
   const crash = { atMs, do: 'crash', target };
-  return backMs === undefined ? [crash] : [crash, { atMs: Math.max(atMs, backMs - 1), do: 'restart', target }];
+  return restartMs === undefined ? [crash] : [crash, { atMs: Math.max(atMs, restartMs - 1), do: 'restart', target }];
 }
 
 const maxAttemptCount = ({ jobs }: QueueLog): number =>

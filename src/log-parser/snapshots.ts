@@ -13,11 +13,11 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** Maps each attempt to the start of its job's next attempt. */
 function nextStarts(attempts: readonly ParsedAttempt[]): ReadonlyMap<ParsedAttempt, number> {
   const next = new Map<ParsedAttempt, number>();
-  const after = new Map<string, number>();
+  const nextStartByJob = new Map<string, number>();
   for (const attempt of attempts.toSorted((a, b) => (b.startedMs ?? 0) - (a.startedMs ?? 0))) {
     if (attempt.startedMs === undefined) continue;
-    next.set(attempt, after.get(attempt.job) ?? NEVER);
-    after.set(attempt.job, attempt.startedMs);
+    next.set(attempt, nextStartByJob.get(attempt.job) ?? NEVER);
+    nextStartByJob.set(attempt.job, attempt.startedMs);
   }
   return next;
 }
@@ -42,7 +42,7 @@ export function keepLatestSnapshots(attempts: readonly ParsedAttempt[], warnings
 
 /** Gives the median duration to attempts that have an outcome but no end time. */
 export function fillMissingEnds(attempts: readonly ParsedAttempt[], warnings: string[]): readonly ParsedAttempt[] {
-  const lacking = attempts.filter(
+  const withoutEnd = attempts.filter(
     (attempt) => attempt.startedMs !== undefined && attempt.endedMs === undefined && attempt.end,
   );
   const getDurations = (wanted?: ParsedAttempt['end']) =>
@@ -50,14 +50,14 @@ export function fillMissingEnds(attempts: readonly ParsedAttempt[], warnings: st
       startedMs === undefined || endedMs === undefined || (wanted && end !== wanted) ? [] : [endedMs - startedMs],
     );
   const all = getDurations();
-  if (lacking.length === 0 || all.length === 0) return attempts;
+  if (withoutEnd.length === 0 || all.length === 0) return attempts;
   const medianOrOverall = (durations: readonly number[]) => median(durations.length === 0 ? all : durations);
   const medianMs = { done: medianOrOverall(getDurations('done')), failed: medianOrOverall(getDurations('failed')) };
   const next = nextStarts(attempts);
-  warnings.push(`${formatCounted(lacking.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
-  const isLacking = new Set(lacking);
+  warnings.push(`${formatCounted(withoutEnd.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
+  const withoutEndSet = new Set(withoutEnd);
   return attempts.map((attempt) =>
-    isLacking.has(attempt)
+    withoutEndSet.has(attempt)
       ? { ...attempt, endedMs: Math.min(next.get(attempt)!, attempt.startedMs! + medianMs[attempt.end!]) }
       : attempt,
   );

@@ -7,14 +7,14 @@ import { LogParseError } from './logParseError.ts';
 /** `line` is where the row begins in the file. */
 export type Row = { readonly line: number; readonly cells: readonly string[] };
 export type Table = {
-  readonly head: readonly string[];
+  readonly headers: readonly string[];
   readonly rows: readonly Row[];
   /** What error messages call a row. In multi-line JSON only the entry's index is known. */
   readonly rowLabel: 'Line' | 'Entry';
   /** Index of the first column that was expanded from JSON cells. */
   readonly firstNestedColumn?: number;
   /** Warnings for the user. */
-  readonly odd?: readonly string[];
+  readonly warnings?: readonly string[];
 };
 
 const SEPARATORS = [',', ';', '\t', '|'];
@@ -65,14 +65,16 @@ function findHeaderIndex(rows: readonly Row[]): number {
 }
 
 /** Fits a row to the header's width. Some programs end each row with an extra separator. */
-function fitRow({ line, cells }: Row, head: readonly string[]): Row {
-  const width = head.findLastIndex((name) => name !== '') + 1;
-  if (cells.length < width || cells.slice(head.length).some((cell) => cell !== ''))
+function fitRow({ line, cells }: Row, headers: readonly string[]): Row {
+  const width = headers.findLastIndex((name) => name !== '') + 1;
+  if (cells.length < width || cells.slice(headers.length).some((cell) => cell !== ''))
     throw new LogParseError(
       `line ${line}`,
       `Line ${line} has ${formatCounted(cells.length, 'cell')}: expected ${width}, one for each column.`,
     );
-  return cells.length === head.length ? { line, cells } : { line, cells: head.map((_, column) => cells[column] ?? '') };
+  return cells.length === headers.length
+    ? { line, cells }
+    : { line, cells: headers.map((_, column) => cells[column] ?? '') };
 }
 
 export function parseTable(text: string): Table {
@@ -82,12 +84,12 @@ export function parseTable(text: string): Table {
   const rows = parseRows(body, named?.[1] ?? detectSeparator(body), named ? 2 : 1);
   const headerIndex = Math.max(-1, findHeaderIndex(rows));
   const data = rows.slice(headerIndex + 1);
-  const head = rows[headerIndex]?.cells ?? data[0]?.cells.map((_, column) => `Column ${column + 1}`) ?? [];
+  const headers = rows[headerIndex]?.cells ?? data[0]?.cells.map((_, column) => `Column ${column + 1}`) ?? [];
   // Lines and commas alone don't make a table: require known column names, or timestamps and a constant width.
   const isTable =
-    looksLikeHeader(head) ||
+    looksLikeHeader(headers) ||
     (data.slice(0, HEADER_SEARCH_ROWS).some(({ cells }) => cells.some(isTimestamp)) &&
-      data.every(({ cells }) => cells.length === head.length));
+      data.every(({ cells }) => cells.length === headers.length));
   if (!isTable)
     throw new LogParseError(
       'file',
@@ -95,5 +97,5 @@ export function parseTable(text: string): Table {
     );
   // Appended exports repeat the header.
   const dataRows = data.filter(({ cells }) => !looksLikeHeader(cells) || cells.some(isTimestamp));
-  return { head, rows: dataRows.map((row) => fitRow(row, head)), rowLabel: 'Line' };
+  return { headers, rows: dataRows.map((row) => fitRow(row, headers)), rowLabel: 'Line' };
 }

@@ -30,8 +30,8 @@ export function parseTableAttempts(
     );
   const missing = findMissingRole(columns);
   if (missing !== undefined) {
-    const names = table.head.slice(0, MAX_LISTED_COLUMNS).map(describeValue).join(', ');
-    const more = table.head.length > MAX_LISTED_COLUMNS ? ' …' : '';
+    const names = table.headers.slice(0, MAX_LISTED_COLUMNS).map(describeValue).join(', ');
+    const more = table.headers.length > MAX_LISTED_COLUMNS ? ' …' : '';
     throw new LogParseError('columns', `No column seems to say ${missing}. The columns are ${names}${more}.`);
   }
   const cells = createCellReader(table, columns, choices);

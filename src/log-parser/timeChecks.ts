@@ -50,25 +50,25 @@ function checkArrivals(jobs: Jobs, warnings: string[]): void {
 
 /** For each job, the number of attempts missing from the file: many programs keep only the last one and a counter. */
 export function countMissingAttempts(jobs: Jobs): readonly number[] {
-  const counts = jobs.map((attempts) =>
-    attempts.flatMap(({ startedMs, count }) => (startedMs === undefined ? [] : (count ?? []))),
+  const attemptNumbers = jobs.map((attempts) =>
+    attempts.flatMap(({ startedMs, attemptNumber }) => (startedMs === undefined ? [] : (attemptNumber ?? []))),
   );
   // Some programs count from 0. Unstarted jobs are excluded, because they may say 0 too.
-  const firstCount = Math.min(1, minimum(counts.map(minimum)));
-  return counts.map((jobCounts, job) =>
-    jobCounts.reduce((max, count) => Math.max(max, count - firstCount + 1 - jobs[job]!.length), 0),
+  const firstNumber = Math.min(1, minimum(attemptNumbers.map(minimum)));
+  return attemptNumbers.map((jobNumbers, job) =>
+    jobNumbers.reduce((max, number) => Math.max(max, number - firstNumber + 1 - jobs[job]!.length), 0),
   );
 }
 
 function checkCounts(jobs: Jobs, warnings: string[]): void {
-  const short = countMissingAttempts(jobs).filter((unseen) => unseen > 0).length;
-  if (short > 0)
+  const incomplete = countMissingAttempts(jobs).filter((unseen) => unseen > 0).length;
+  if (incomplete > 0)
     warnings.push(
-      `The file has only the last attempt of ${formatCounted(short, 'job')}. How long the earlier ones took is not known.`,
+      `The file has only the last attempt of ${formatCounted(incomplete, 'job')}. How long the earlier ones took is not known.`,
     );
 }
 
-/** Adds warnings about suspicious times and counts. `jobs` holds each job's attempts, in order. */
+/** Adds warnings about suspicious times and attempt numbers. `jobs` holds each job's attempts, in order. */
 export function checkTimes(jobs: Jobs, warnings: string[]): void {
   checkArrivals(jobs, warnings);
   checkCounts(jobs, warnings);

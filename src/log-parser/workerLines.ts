@@ -11,7 +11,7 @@ type Program = {
   readonly sign: RegExp;
   /** The first one that fits a line counts. What happened is a group, or stands beside the pattern. */
   readonly lines: readonly (readonly [RegExp, event?: string])[];
-  readonly odd?: string;
+  readonly warning?: string;
 };
 
 const CELERY =
@@ -29,7 +29,8 @@ const PROGRAMS: readonly Program[] = [
   {
     sign: CELERY,
     lines: [[CELERY]],
-    odd: 'Celery’s “received” means that a worker has fetched the job. It arrived earlier, and really waited longer.',
+    warning:
+      'Celery’s “received” means that a worker has fetched the job. It arrived earlier, and really waited longer.',
   },
   { sign: SIDEKIQ, lines: [[SIDEKIQ]] },
   {
@@ -64,6 +65,6 @@ export function tableOfWorker(text: string): Table | undefined {
     const { at, job, event, worker = '', lasted = '' } = found;
     return [{ line: index + 1, cells: [at!, job!, event!, event === 'received' ? '' : worker, lasted] }];
   });
-  const odd = program.odd === undefined ? [] : [program.odd];
-  return { head: ['time', 'job', 'event', 'worker', 'duration (s)'], rows, rowLabel: 'Line', odd };
+  const warnings = program.warning === undefined ? [] : [program.warning];
+  return { headers: ['time', 'job', 'event', 'worker', 'duration (s)'], rows, rowLabel: 'Line', warnings };
 }

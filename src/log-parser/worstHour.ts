@@ -75,11 +75,11 @@ export function extractWorstHour(log: QueueLog): QueueLog {
         toMs: Math.min(lengthMs, outage.toMs - zeroMs),
       })),
     lostWorkers: log.lostWorkers
-      .filter(({ atMs, backMs = endMs }) => atMs < endMs && backMs > zeroMs)
+      .filter(({ atMs, restartMs = endMs }) => atMs < endMs && restartMs > zeroMs)
       .map((item) => ({
         ...item,
         atMs: Math.max(0, item.atMs - zeroMs),
-        backMs: item.backMs === undefined || item.backMs > endMs ? undefined : item.backMs - zeroMs,
+        restartMs: item.restartMs === undefined || item.restartMs > endMs ? undefined : item.restartMs - zeroMs,
       })),
   };
 }

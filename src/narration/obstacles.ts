@@ -6,7 +6,6 @@ import type { Remedy } from './why.ts';
 
 /** A fault that still blocks a process at the end of a run, with the command that removes it. */
 export type Obstacle = ExplanationSentence & {
-  /** The command that removes it. */
   readonly act: Extract<KernelCommand, { do: 'restart' | 'resume' | 'heal' | 'mend' }>;
   readonly label: string;
 };
@@ -33,10 +32,10 @@ export function createObstacle(
 }
 
 /** The obstacle if a process is crashed or paused. */
-export function findProcessObstacle(who: Address, run: RunHistory): Obstacle | undefined {
-  const status = run.run.end.process(who)?.status;
+export function findProcessObstacle(target: Address, run: RunHistory): Obstacle | undefined {
+  const status = run.run.end.process(target)?.status;
   if (status !== 'crashed' && status !== 'paused') return undefined;
-  const fault = run.last(status, ({ address }) => address === who);
+  const fault = run.last(status, ({ address }) => address === target);
   return fault && createObstacle(fault, run);
 }
 
@@ -49,8 +48,8 @@ export function findNetworkObstacle(a: Address, b: Address, run: RunHistory): Ob
 }
 
 /** What keeps one process from getting a reply from another: the other is down, or the network blocks them. */
-export const findObstacle = (who: Address, of: Address, run: RunHistory): Obstacle | undefined =>
-  findProcessObstacle(of, run) ?? findNetworkObstacle(who, of, run);
+export const findObstacle = (caller: Address, callee: Address, run: RunHistory): Obstacle | undefined =>
+  findProcessObstacle(callee, run) ?? findNetworkObstacle(caller, callee, run);
 
 /**
  * A remedy that removes an obstacle. Its command is a kernel command, so it suits any world that has what `proves`

@@ -68,7 +68,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     readonly run: RecordedRun<W>,
     readonly untilMicros: Micros = Number.POSITIVE_INFINITY,
     /** The times of the user's own actions. */
-    private readonly ownMicros: readonly Micros[] = [],
+    private readonly userActionMicros: readonly Micros[] = [],
   ) {
     super();
     this.story = new Story<W>(run.scenario, run.world);
@@ -118,7 +118,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   /** Whether a user action caused this entry. */
   isCausedByUser(entry: TraceEntry): boolean {
     const root = this.rootCause(entry);
-    return root.kind === 'commandGiven' && this.ownMicros.includes(root.atMicros);
+    return root.kind === 'commandGiven' && this.userActionMicros.includes(root.atMicros);
   }
 
   private rootCause(entry: TraceEntry): TraceEntry {

@@ -26,10 +26,10 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   parameters: W['params'];
   /** The current network rules, mirroring the kernel's. */
   rules: readonly Rule[] = [];
-  private readonly triggers: TraceEntry<W>[] = [];
-  private readonly triggerOf = new Map<number, TraceEntry<W>>();
-  private readonly subjects: readonly string[];
-  private readonly scripted: ReadonlySet<Micros>;
+  private readonly recentTriggers: TraceEntry<W>[] = [];
+  private readonly triggerByEntryId = new Map<number, TraceEntry<W>>();
+  private readonly questionSubjects: readonly string[];
+  private readonly scriptedTimes: ReadonlySet<Micros>;
   /** Maps the entry ids of random commands, and of the faults they caused, to the command's ordinal. */
   private readonly randomFaultOrdinals = new Map<number, number>();
   private randomFaultCount = 0;
@@ -40,14 +40,14 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   ) {
     super();
     this.parameters = scenario.parameters;
-    this.subjects = findSubjects(scenario);
-    this.scripted = new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)));
+    this.questionSubjects = findSubjects(scenario);
+    this.scriptedTimes = new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)));
   }
 
   /** Adds the next trace entry. */
   addEntry(entry: TraceEntry<W>): void {
     this.nowMs = getEntryMs(entry);
-    if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros))
+    if (entry.kind === 'commandGiven' && !this.scriptedTimes.has(entry.atMicros))
       this.randomFaultOrdinals.set(entry.id, ++this.randomFaultCount);
     // A resume is caused by its pause, so it inherits the ordinal.
     if (FAULTS.has(entry.kind) && this.randomFaultOrdinals.has(entry.causeId))
@@ -56,19 +56,21 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
       this.parameters = { ...this.parameters, [entry.data.name]: entry.data.value };
     this.rules = rulesAfter(this.rules, entry);
     if (TRIGGERS.has(entry.kind)) {
-      this.triggers.push(entry);
-      if (this.triggers.length > MAX_RECENT_TRIGGERS) this.triggers.shift();
+      this.recentTriggers.push(entry);
+      if (this.recentTriggers.length > MAX_RECENT_TRIGGERS) this.recentTriggers.shift();
       return;
     }
-    const trigger = this.triggers.findLast(({ id }) => id === entry.causeId);
-    if (trigger !== undefined) this.triggerOf.set(entry.id, trigger);
+    const trigger = this.recentTriggers.findLast(({ id }) => id === entry.causeId);
+    if (trigger !== undefined) this.triggerByEntryId.set(entry.id, trigger);
     this.add(entry);
   }
 
   /** Whether the scenario's question names this entry's job or process: "job 4", "server 5". */
   isNamedInQuestion({ address, data }: TraceEntry): boolean {
     const job = data.itemId ?? data.jobId;
-    return this.subjects.includes(address) || (job !== undefined && this.subjects.includes(`job-${job}`));
+    return (
+      this.questionSubjects.includes(address) || (job !== undefined && this.questionSubjects.includes(`job-${job}`))
+    );
   }
 
   /** Whether this is a random fault beyond the first few. Scripted faults never are. */
@@ -84,12 +86,12 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
 
   /** The message or timer that caused this entry. */
   trigger({ id }: TraceEntry): TraceEntry<W> | undefined {
-    return this.triggerOf.get(id);
+    return this.triggerByEntryId.get(id);
   }
 
   /** A process's current status. */
-  getStatus(of: Address): 'up' | 'paused' | 'crashed' {
-    const last = this.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === of);
+  getStatus(target: Address): 'up' | 'paused' | 'crashed' {
+    const last = this.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === target);
     return last?.kind === 'crashed' || last?.kind === 'paused' ? last.kind : 'up';
   }
 

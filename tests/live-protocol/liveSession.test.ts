@@ -163,7 +163,7 @@ describe('LiveSession', () => {
     const session = createSession();
     const bet = { ask: 'q', place: 0 };
     const taken = Array.from({ length: 40 }, () => session.updateParticipant('a', { bet }, 0)).filter(Boolean);
-    expect(taken).toHaveLength(LIVE_LIMITS.burst);
+    expect(taken).toHaveLength(LIVE_LIMITS.rateLimitBurst);
     expect(session.updateParticipant('b', { bet }, 0)).toBeDefined();
     expect(session.updateParticipant('a', { bet }, 1000)).toBeDefined();
     // A clock that jumps back costs no tokens.
@@ -228,7 +228,7 @@ describe('LiveSession', () => {
   test('rejects participants when full, and evicts those who have left', () => {
     const session = createSession();
     const leave = Array.from(
-      { length: LIVE_LIMITS.people },
+      { length: LIVE_LIMITS.maxParticipants },
       (_, id) => session.subscribe(createListener(), `${id}`, 0)!,
     );
     expect(session.subscribe(createListener(), 'one more', 0)).toBeUndefined();

@@ -187,7 +187,7 @@ test('parses a database queue’s job table', () => {
   ].join('\n');
   expect(formatAttempts(parseOrThrow(file))).toEqual(['1 {web-1} 1000+1000 done', '2 {web-1} 2100+0 unknown']);
   expect(parseOrThrow(file).jobs).toHaveLength(3);
-  expect(readLog(file)).toMatchObject({ odd: [] });
+  expect(readLog(file)).toMatchObject({ warnings: [] });
 });
 
 test.each([
@@ -218,7 +218,7 @@ test('a job table with some running jobs is not mistaken for an event log', () =
 describe('reports anomalies', () => {
   const getWarnings = (text: string) => {
     const reading = readLog(text);
-    return reading.ok ? reading.odd.join(' ') : reading.problem.sentence;
+    return reading.ok ? reading.warnings.join(' ') : reading.problem.sentence;
   };
   const at = (time: string) => `2026-12-23 ${time}`;
 

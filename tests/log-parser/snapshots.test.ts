@@ -7,7 +7,7 @@ function read(...lines: readonly string[]) {
   const attempts = reading.log.jobs.flatMap(({ name, attempts }) =>
     attempts.map((one) => `${name} ${one.startMs}+${one.workMs} ${one.end}`),
   );
-  return { attempts, odd: reading.odd, log: reading.log };
+  return { attempts, warnings: reading.warnings, log: reading.log };
 }
 
 const HEAD = 'id,state,created_on,started_on,completed_on';
@@ -15,7 +15,7 @@ const row = (id: string, state: string, ...seconds: readonly string[]) =>
   [id, state, ...seconds.map((second) => second && `2026-12-23 10:${second}+00`)].join(',');
 
 test('merges repeated exports of a table into one entry per attempt', () => {
-  const { attempts, odd } = read(
+  const { attempts, warnings } = read(
     HEAD,
     row('a', 'completed', '00:10', '00:10', '00:12'),
     row('b', 'retry', '00:20', '00:21', ''),
@@ -34,8 +34,8 @@ test('merges repeated exports of a table into one entry per attempt', () => {
     'c 49000+4000 done',
     'd 53000+1000 done',
   ]);
-  expect(odd).toContain('1 row is a repeat. We leave it out.');
-  expect(odd).toContain('1 attempt has no end. We take the usual time.');
+  expect(warnings).toContain('1 row is a repeat. We leave it out.');
+  expect(warnings).toContain('1 attempt has no end. We take the usual time.');
 });
 
 test('a running attempt has failed if a later export shows the next one', () => {
@@ -72,9 +72,16 @@ test('drops jobs that were unfinished at a gap in the export, with a warning', (
   const before = Array.from({ length: 100 }, (_, second) => done(second));
   const after = Array.from({ length: 100 }, (_, second) => done(400 + second));
   const open = [`97b,active,${at(97)},${at(98)},`, `98b,active,${at(98)},${at(99)},`, `99b,created,${at(99)},,`];
-  const { log, odd } = read(HEAD, ...before, ...open, HEAD, `97b,completed,${at(97)},${at(98)},${at(100)}`, ...after);
+  const { log, warnings } = read(
+    HEAD,
+    ...before,
+    ...open,
+    HEAD,
+    `97b,completed,${at(97)},${at(98)},${at(100)}`,
+    ...after,
+  );
   expect(log.jobs).toHaveLength(201);
-  expect(odd).toContain(
+  expect(warnings).toContain(
     'The file has a gap of 5 min, as if the export hadn’t run. We leave out 2 jobs whose end nobody saw.',
   );
 });

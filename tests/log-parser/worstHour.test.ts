@@ -21,7 +21,7 @@ function createDayLog(rushMinutes: number) {
     });
   }
   const outage = { fromMs: 205 * MINUTE, toMs: 206 * MINUTE, failureRate: 1, failAfterMs: 60 };
-  const lost = { worker: 1, atMs: 10 * MINUTE, backMs: 11 * MINUTE };
+  const lost = { worker: 1, atMs: 10 * MINUTE, restartMs: 11 * MINUTE };
   return {
     jobs,
     workers: ['a', 'b'],

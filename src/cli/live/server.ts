@@ -84,7 +84,10 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     }
     if (verb === 'lead' && role !== 'wall') return sendError(response, 403, 'Only the trainer can lead.');
     if (verb === 'steer' && role !== 'notes') return sendError(response, 403, 'Only the trainer’s phone can do that.');
-    const text = await readRequestBody(request, role === 'wall' ? LIVE_LIMITS.lead : LIVE_LIMITS.say);
+    const text = await readRequestBody(
+      request,
+      role === 'wall' ? LIVE_LIMITS.maxPresenterMessageLength : LIVE_LIMITS.maxParticipantMessageLength,
+    );
     if (text === undefined) return sendError(response, 413, 'That is too long.');
     if (verb === 'lead') return handlePresenterUpdate(session, response, text);
     if (verb === 'say') return handleParticipantUpdate(session, response, getKeyFingerprint(key), text);

@@ -77,7 +77,7 @@ export default function LogImportDialog({ given, onClose, onOpened }: LogImportD
       }
     >
       {parsed.ok && log ? (
-        <LogSummary log={log} odd={parsed.odd} isExcerpt={log !== parsed.log} />
+        <LogSummary log={log} odd={parsed.warnings} isExcerpt={log !== parsed.log} />
       ) : (
         !parsed.ok && (
           <div className={styles.problem} role="alert">

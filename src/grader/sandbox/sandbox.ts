@@ -69,7 +69,7 @@ async function openSandbox(
       return run();
     } catch (error) {
       if (error instanceof RuleCodeError) throw error;
-      throw toRuleCodeError(error, { isEndless: polls > MAX_INTERRUPT_POLLS, code, rule });
+      throw toRuleCodeError(error, { hasExceededStepLimit: polls > MAX_INTERRUPT_POLLS, code, rule });
     }
   }
 
@@ -159,12 +159,12 @@ const ENGINE_ERROR_MESSAGES: { readonly [message: string]: string } = {
   'string too long': 'this needs too much memory.',
 };
 
-type ErrorContext = { readonly isEndless: boolean; readonly code: string; readonly rule: string };
+type ErrorContext = { readonly hasExceededStepLimit: boolean; readonly code: string; readonly rule: string };
 
-function toRuleCodeError(error: unknown, { isEndless, code, rule }: ErrorContext): RuleCodeError {
+function toRuleCodeError(error: unknown, { hasExceededStepLimit, code, rule }: ErrorContext): RuleCodeError {
   const { message, stack } = error as Error;
   const line = Number(new RegExp(`${RULE_FILE}:(\\d+)`).exec(String(stack))?.[1]) || undefined;
-  if (isEndless) {
+  if (hasExceededStepLimit) {
     // QuickJS reports an empty loop at the first line of its function, which would mislead.
     const first = code.split('\n').findIndex((text) => text.includes(`function ${rule}`)) + 1;
     return new RuleCodeError('This never ends.', line === first ? undefined : line);

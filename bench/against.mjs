@@ -7,7 +7,7 @@ import { median, ROOT, startSide, withCommit } from './sides.mjs';
 const PROGRAM = 'bench/answers.ts';
 
 /**
- * @typedef {{ preset: string, world: string, seed: number }} Listed
+ * @typedef {{ preset: string, world: string, seed: number }} ListedPreset
  * @typedef {import('./answers.ts').Answer} Answer
  */
 
@@ -21,7 +21,7 @@ export async function benchAgainst([revision = 'HEAD', ...options]) {
   return withCommit(revision, async (before, folder) => {
     const old = await startSide(before, PROGRAM, join(folder, 'before.mjs'));
     const now = await startSide(ROOT, PROGRAM, join(folder, 'now.mjs'));
-    const listed = /** @type {Listed[]} */ (await now.ask('which'));
+    const listed = /** @type {ListedPreset[]} */ (await now.ask('which'));
     const presets = listed.filter(({ preset }) => only === '' || preset === only);
 
     /** @type {Map<string, number[]>} */

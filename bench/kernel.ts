@@ -25,7 +25,7 @@ export const BUSY_QUEUE_PARAMETERS = {
 const SECONDS = 1_000;
 
 /** What observes the run: nothing, a trace recorder, or the recorder plus all checkers and metrics. */
-type Observers = 'nobody' | 'trace' | 'everybody';
+type Observers = 'none' | 'trace' | 'all';
 
 const WORK_QUEUE: MeasuredRun = {
   label: 'work-queue, 8 workers',
@@ -59,8 +59,8 @@ function run(
     parameters,
     seed: 7,
     script,
-    ...(observers === 'nobody' ? {} : { onEntry: (entry) => entries.push(entry) }),
-    ...(observers === 'everybody' ? { folds } : {}),
+    ...(observers === 'none' ? {} : { onEntry: (entry) => entries.push(entry) }),
+    ...(observers === 'all' ? { folds } : {}),
   });
   const start = performance.now();
   simulation.runUntil(secondsToMicros(seconds));
@@ -69,7 +69,7 @@ function run(
 
 /** Compares the kernel's events per second with the bare cost of the same transitions. Best of several runs. */
 function benchRun(workload: MeasuredRun, folds: readonly Fold[]): void {
-  const { events } = run(workload, folds, 'everybody');
+  const { events } = run(workload, folds, 'all');
   const bare = measureMachines(workload);
   const best = (observers: Observers) =>
     Math.min(...Array.from({ length: 5 }, () => run(workload, folds, observers).seconds));
@@ -82,9 +82,9 @@ function benchRun(workload: MeasuredRun, folds: readonly Fold[]): void {
     `kernel · ${workload.label}, ${workload.seconds} simulated seconds, ${events.toLocaleString('en')} events`,
   );
   printMachines("the machines' transitions alone", bare);
-  printRow('the kernel, nobody listening', best('nobody'), '');
+  printRow('the kernel, nobody listening', best('none'), '');
   printRow('the kernel, recording', best('trace'), ' (aim ≥ 0.5)');
-  printRow('and all promises and measures', best('everybody'), '');
+  printRow('and all promises and measures', best('all'), '');
 }
 
 /** Benchmarks the worlds. Ratios are relative to XState alone performing the same transitions. */

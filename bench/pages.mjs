@@ -50,34 +50,34 @@ const FRAME_EVENT_NAMES = new Set([
 ]);
 
 /**
- * @typedef {{ name: string, ph: string, ts: number, dur: number, tdur?: number, pid: number, tid: number, args?: { data?: { type?: string } } }} Traced
- * @param {Traced} event
+ * @typedef {{ name: string, ph: string, ts: number, dur: number, tdur?: number, pid: number, tid: number, args?: { data?: { type?: string } } }} TraceEvent
+ * @param {TraceEvent} event
  */
 export const getCpuMs = ({ dur, tdur = dur }) => tdur / 1_000;
 
 /**
  * Main-thread CPU milliseconds per frame, from one animation frame to the next.
- * @param {Traced[]} events
+ * @param {TraceEvent[]} events
  */
 export function getCpuMsPerFrame(events) {
-  const done = events
+  const frameEvents = events
     .filter((event) => event.ph === 'X' && FRAME_EVENT_NAMES.has(event.name))
     .sort((a, b) => a.ts - b.ts);
   /** @type {number[]} */
   const work = [];
-  let endOfLast = 0;
-  for (const event of done) {
+  let previousEnd = 0;
+  for (const event of frameEvents) {
     // Skip events nested in one that was already counted.
-    if (event.ts < endOfLast) continue;
-    endOfLast = event.ts + event.dur;
-    const isNew = event.name === 'FireAnimationFrame';
-    if (!isNew && work.length === 0) continue;
-    work.push((isNew ? 0 : (work.pop() ?? 0)) + getCpuMs(event));
+    if (event.ts < previousEnd) continue;
+    previousEnd = event.ts + event.dur;
+    const startsFrame = event.name === 'FireAnimationFrame';
+    if (!startsFrame && work.length === 0) continue;
+    work.push((startsFrame ? 0 : (work.pop() ?? 0)) + getCpuMs(event));
   }
   return work;
 }
 
-/** @param {Buffer} trace @returns {Traced[]} */
+/** @param {Buffer} trace @returns {TraceEvent[]} */
 export const parseTraceEvents = (trace) => JSON.parse(trace.toString()).traceEvents;
 
 /** @param {readonly number[]} numbers */

@@ -72,7 +72,7 @@ async function measureTaps(browser, url) {
   return work;
 }
 
-/** @param {import('./pages.mjs').Traced[]} events */
+/** @param {import('./pages.mjs').TraceEvent[]} events */
 function getTapCpuMs(events) {
   const sorted = events.filter(({ ph }) => ph === 'X').sort((a, b) => a.ts - b.ts);
   const [up, click] = ['pointerup', 'click'].map((type) => sorted.find(({ args }) => args?.data?.type === type));

@@ -9,10 +9,10 @@ export type ResourceUsage = { readonly cpuMs: number; readonly memoryMB: number 
 
 /** Runs a live server in this process, and replies to each IPC message with its resource use. */
 export async function runBenchServer(): Promise<void> {
-  const page = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-  writeFileSync(join(page, 'index.html'), '<html lang="en"></html>');
-  const listening = await listen(createLiveServer({ page, addresses: ['http://127.0.0.1/'] }), 0, '127.0.0.1');
-  rmSync(page, { recursive: true });
+  const pageFolder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  writeFileSync(join(pageFolder, 'index.html'), '<html lang="en"></html>');
+  const listening = await listen(createLiveServer({ pageFolder, addresses: ['http://127.0.0.1/'] }), 0, '127.0.0.1');
+  rmSync(pageFolder, { recursive: true });
   if (!listening.ok) throw new Error(listening.problem.sentence);
   process.on('message', () => {
     const { user, system } = process.cpuUsage();

@@ -7,22 +7,22 @@ import { catalogue } from '../src/worlds/released.ts';
 
 const ROUNDS = 3;
 
-type Timings = { readonly alone: number; readonly together: number };
+type Timings = { readonly serialSeconds: number; readonly parallelSeconds: number };
 
 async function measureSweep(scenario: Scenario, seedCount: number, workerUrl: URL): Promise<Timings> {
   const plan = planSweep(scenario, catalogue, { seeds: { first: 1, last: seedCount } });
   if (!plan.ok) throw new Error(plan.problem.sentence);
-  const seconds = async (createWorker: Parameters<typeof runSweep>[1]['createWorker'], workerCount: number) => {
+  const timeSweep = async (createWorker: Parameters<typeof runSweep>[1]['createWorker'], workerCount: number) => {
     const start = performance.now();
     await runSweep(plan.value, { createWorker, workerCount, onLine: () => {} });
     return (performance.now() - start) / 1_000;
   };
-  const alone = await seconds(() => createNodeWorker(workerUrl), 1);
-  const together = await seconds(
+  const serialSeconds = await timeSweep(() => createNodeWorker(workerUrl), 1);
+  const parallelSeconds = await timeSweep(
     nodeWorkers(() => workerUrl),
     availableParallelism(),
   );
-  return { alone, together };
+  return { serialSeconds, parallelSeconds };
 }
 
 /** Prints the round with the best ratio, since other load on the machine may slow either measurement. */
@@ -30,12 +30,13 @@ async function printBestRound(label: string, scenario: Scenario, seedCount: numb
   let best: Timings | undefined;
   for (let round = 0; round < ROUNDS; round++) {
     const next = await measureSweep(scenario, seedCount, workerUrl);
-    if (best === undefined || next.alone / next.together > best.alone / best.together) best = next;
+    if (best === undefined || next.serialSeconds / next.parallelSeconds > best.serialSeconds / best.parallelSeconds)
+      best = next;
   }
-  const { alone, together } = best!;
-  const times = (alone / together).toFixed(2);
+  const { serialSeconds, parallelSeconds } = best!;
+  const speedup = (serialSeconds / parallelSeconds).toFixed(2);
   console.log(
-    `  ${label.padEnd(33)} ${alone.toFixed(2)} s in one thread · ${together.toFixed(2)} s over all · ${times} times as fast`,
+    `  ${label.padEnd(33)} ${serialSeconds.toFixed(2)} s in one thread · ${parallelSeconds.toFixed(2)} s over all · ${speedup} times as fast`,
   );
 }
 

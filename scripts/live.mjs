@@ -4,7 +4,7 @@ import { buildPage, PAGE } from './build.mjs';
 import { bundleAndRun } from './bundle.mjs';
 
 await bundleAndRun('src/cli/live/main.ts', {
-  page: PAGE,
+  pageFolder: PAGE,
   build() {
     console.log('Building the page …');
     buildPage();

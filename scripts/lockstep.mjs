@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { main as lead } from '../src/cli/live/main.ts';
+import { main as live } from '../src/cli/live/main.ts';
 import { main as openPage } from '../src/cli/live/page.ts';
 import { toSiteBaseUrl } from '../src/cli/live/site.ts';
 import { main as watch } from '../src/cli/live/watch.ts';
@@ -13,14 +13,14 @@ import { exitOnBrokenPipe } from './quietEnd.mjs';
 /** @param {string} file as seen from the bundled command */
 const resolveUrl = (file) => new URL(file, import.meta.url);
 const { homepage } = JSON.parse(readFileSync(resolveUrl('../package.json'), 'utf8'));
-const page = fileURLToPath(resolveUrl('../dist'));
+const pageFolder = fileURLToPath(resolveUrl('../dist'));
 
 /** @param {string[]} args */
 function dispatch(args) {
   const [name] = args;
-  if (name === undefined || name.startsWith('--')) return openPage(args, { page, homepage });
-  if (name === 'live') return lead(args.slice(1), { page, homepage, commandPrefix: 'lockstep live' });
-  if (name === 'watch') return watch(args.slice(1), { page, homepage, commandPrefix: 'lockstep watch' });
+  if (name === undefined || name.startsWith('--')) return openPage(args, { pageFolder, homepage });
+  if (name === 'live') return live(args.slice(1), { pageFolder, homepage, commandPrefix: 'lockstep live' });
+  if (name === 'watch') return watch(args.slice(1), { pageFolder, homepage, commandPrefix: 'lockstep watch' });
   return run(args, {
     commandPrefix: 'lockstep',
     externalCommands: [
@@ -37,7 +37,7 @@ function dispatch(args) {
       engineUrl: resolveUrl('quickjs.wasm'),
       csharpUrl: resolveUrl('csharp/'),
       folder: process.cwd(),
-      page: toSiteBaseUrl(homepage) ?? 'http://localhost:4321/',
+      pageUrl: toSiteBaseUrl(homepage) ?? 'http://localhost:4321/',
     },
   });
 }

@@ -9,12 +9,12 @@ import type { Preview } from './previews.ts';
 
 /* The page in which `previews.mjs` renders the preview images. */
 
-export type PreviewPage = typeof globalThis & { photograph: typeof photograph };
+export type PreviewPage = typeof globalThis & { renderPreviewImage: typeof renderPreviewImage };
 
 const presetOf = (id: string | undefined) => catalogue.presets.find(({ preset }) => preset === id);
 
 /** Renders a preset at a given time as a base64 PNG. */
-async function photograph(moment: Pick<Preview, 'preset' | 'atMs'> & Size): Promise<string> {
+async function renderPreviewImage(moment: Pick<Preview, 'preset' | 'atMs'> & Size): Promise<string> {
   const { preset, atMs, width, height } = moment;
   const scenario = presetOf(preset)!;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
@@ -24,4 +24,4 @@ async function photograph(moment: Pick<Preview, 'preset' | 'atMs'> & Size): Prom
   return film.canvas.toDataURL('image/png').replace(/^.*,/, '');
 }
 
-Object.assign(globalThis, { photograph });
+Object.assign(globalThis, { renderPreviewImage });

@@ -63,7 +63,7 @@ await page.goto(`http://127.0.0.1:${port}/previewPage.html`);
 for (const scenario of selected) {
   const previewData = createPreview(scenario);
   const picture = await page.evaluate(
-    (moment) => /** @type {import('./previewPage.ts').PreviewPage} */ (globalThis).photograph(moment),
+    (moment) => /** @type {import('./previewPage.ts').PreviewPage} */ (globalThis).renderPreviewImage(moment),
     { ...previewData, width: WIDTH, height: HEIGHT },
   );
   const pageFolder = join(SITE, 's', previewData.id);

@@ -7,14 +7,14 @@ import { workerData } from 'node:worker_threads';
 /** A program should exit when its stdin closes. Otherwise it is killed after this long. */
 const EXIT_TIMEOUT_MS = 1_000;
 
-/** @type {{ command: string | [string, ...string[]], folder: string, port: import('node:worker_threads').MessagePort, bell: Int32Array }} */
-const { command, folder, port, bell } = workerData;
+/** @type {{ command: string | [string, ...string[]], folder: string, port: import('node:worker_threads').MessagePort, messageCounter: Int32Array }} */
+const { command, folder, port, messageCounter } = workerData;
 
-/** @param {{ line: string } | { ended: string }} news */
-function notify(news) {
-  port.postMessage(news);
-  Atomics.add(bell, 0, 1);
-  Atomics.notify(bell, 0);
+/** @param {{ line: string } | { ended: string }} message */
+function notify(message) {
+  port.postMessage(message);
+  Atomics.add(messageCounter, 0, 1);
+  Atomics.notify(messageCounter, 0);
 }
 
 const shell = typeof command === 'string';

@@ -5,7 +5,7 @@ import { buildPage, PAGE } from './build.mjs';
 import { bundleAndRun } from './bundle.mjs';
 
 await bundleAndRun('src/cli/live/watch.ts', {
-  page: PAGE,
+  pageFolder: PAGE,
   build() {
     console.log('Building the page …');
     buildPage();

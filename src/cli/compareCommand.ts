@@ -36,12 +36,15 @@ export const compareCommand: CliCommand = {
         ...runs.map(({ promises }) => formatVerdict(promises.find((one) => one.id === id)!)),
       ]),
     ];
-    await write(context.stdout, `${columns.map(({ about }) => `${about}\n`).join('')}\n${formatTable(rows)}`);
+    await write(
+      context.stdout,
+      `${columns.map(({ description }) => `${description}\n`).join('')}\n${formatTable(rows)}`,
+    );
     return accept(0);
   },
 };
 
-type Column = { readonly label: string; readonly about: string; readonly scenario: Scenario };
+type Column = { readonly label: string; readonly description: string; readonly scenario: Scenario };
 
 async function loadColumns(context: CommandContext): Promise<Checked<{ world: World; columns: readonly Column[] }>> {
   const { operands } = context.args;
@@ -57,7 +60,7 @@ async function loadColumns(context: CommandContext): Promise<Checked<{ world: Wo
   const [{ scenario, world }, other] = loaded as [(typeof loaded)[0], (typeof loaded)[0] | undefined];
   const column = (label: string, one: Scenario): Column => ({
     label,
-    about: `${label} · ${world.title} · seed ${one.seed} · ${one.untilMs / 1000} s`,
+    description: `${label} · ${world.title} · seed ${one.seed} · ${one.untilMs / 1000} s`,
     scenario: one,
   });
   if (other !== undefined) {

@@ -25,7 +25,7 @@ export type RuleHost = Omit<ProgramOptions, 'onLog' | 'earlyExitMessage'> & {
   /** `docs/csharp/` */
   readonly csharpUrl: URL;
   /** Base URL of generated links, unless `--base` overrides it. */
-  readonly page?: string;
+  readonly pageUrl?: string;
 };
 
 /** What a command receives: its parsed arguments, the catalogue and the standard streams. */

@@ -57,7 +57,7 @@ export const exerciseCommand: CliCommand = {
       return refuse('--watch', '--watch needs a file, such as my-rule.ts');
     const runs = parseIntegerOption('--runs', values.get('--runs') ?? '100', 1, MAX_RUNS);
     if (!runs.ok) return runs;
-    const base = parseBaseUrl(values.get('--base') ?? context.ruleHost?.page ?? DEV_SERVER_URL);
+    const base = parseBaseUrl(values.get('--base') ?? context.ruleHost?.pageUrl ?? DEV_SERVER_URL);
     if (!base.ok) return base;
     if (context.ruleHost === undefined) throw new Error('there is nothing to run a rule in: expected ruleHost');
     const attempt = { exercise, runs: runs.value, base: base.value, context, host: context.ruleHost };

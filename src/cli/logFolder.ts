@@ -11,8 +11,8 @@ const TAIL_BYTES = 100;
 /** Hidden and tool-generated folders. */
 const IGNORED_FOLDERS = /^(?:\..*|node_modules|obj)$/;
 
-type FileInfo = { readonly path: string; readonly sizeBytes: number; readonly changedMs: number };
-type KnownFile = FileInfo & { readonly sinceMs: number; readonly isReported: boolean };
+type FileInfo = { readonly path: string; readonly sizeBytes: number; readonly mtimeMs: number };
+type KnownFile = FileInfo & { readonly unchangedSinceMs: number; readonly isReported: boolean };
 
 /** Detects new and changed logs in a folder tree. It has no timer: the caller polls `scan`. */
 export class LogFolder {
@@ -33,20 +33,20 @@ export class LogFolder {
     if (found === undefined) return undefined;
     const files = found.map((file): KnownFile => {
       const known = this.#files?.get(file.path);
-      const isSame = known?.sizeBytes === file.sizeBytes && known.changedMs === file.changedMs;
-      const sinceMs = this.#files === undefined ? Math.min(nowMs, file.changedMs) : nowMs;
-      return isSame ? known : { ...file, sinceMs, isReported: false };
+      const isUnchanged = known?.sizeBytes === file.sizeBytes && known.mtimeMs === file.mtimeMs;
+      const unchangedSinceMs = this.#files === undefined ? Math.min(nowMs, file.mtimeMs) : nowMs;
+      return isUnchanged ? known : { ...file, unchangedSinceMs, isReported: false };
     });
     const completed = files.filter((file) => !file.isReported && isComplete(file, nowMs));
     this.#files = new Map(
       files.map((file) => [file.path, { ...file, isReported: file.isReported || completed.includes(file) }]),
     );
-    return completed.sort((a, b) => a.changedMs - b.changedMs).map(({ path }) => path);
+    return completed.sort((a, b) => a.mtimeMs - b.mtimeMs).map(({ path }) => path);
   }
 }
 
-function isComplete({ path, sizeBytes, sinceMs }: KnownFile, nowMs: number): boolean {
-  return nowMs - sinceMs >= LOG_SETTLE_MS || LAST_LINE.test(readTail(path, sizeBytes));
+function isComplete({ path, sizeBytes, unchangedSinceMs }: KnownFile, nowMs: number): boolean {
+  return nowMs - unchangedSinceMs >= LOG_SETTLE_MS || LAST_LINE.test(readTail(path, sizeBytes));
 }
 
 function readTail(path: string, sizeBytes: number): string {
@@ -77,6 +77,6 @@ function listLogFiles(folder: string): FileInfo[] | undefined {
     if (!entry.isFile() || !(hasLogExtension(entry.name) || entry.name.endsWith('.json'))) return [];
     const stats = statSync(path, { throwIfNoEntry: false });
     // Skip empty files: their writer has only just opened them.
-    return stats === undefined || stats.size === 0 ? [] : [{ path, sizeBytes: stats.size, changedMs: stats.mtimeMs }];
+    return stats === undefined || stats.size === 0 ? [] : [{ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs }];
   });
 }

@@ -4,9 +4,9 @@ import type { Json } from '../simulation/kernel/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
 /** Timeouts for a program's answers. The first is longer because it includes compilation. */
-export type ProgramTimeouts = { readonly firstMs: number; readonly nextMs: number };
+export type ProgramTimeouts = { readonly firstAnswerMs: number; readonly laterAnswerMs: number };
 
-const DEFAULT_TIMEOUTS: ProgramTimeouts = { firstMs: 60_000, nextMs: 5_000 };
+const DEFAULT_TIMEOUTS: ProgramTimeouts = { firstAnswerMs: 60_000, laterAnswerMs: 5_000 };
 /** How long to wait for an answer after a line of other output, before warning the user. */
 const NO_ANSWER_WARNING_MS = 1_000;
 
@@ -40,10 +40,13 @@ export function startProgram(
   { threadUrl, folder, timeouts = DEFAULT_TIMEOUTS, earlyExitMessage, onLog }: ProgramOptions,
 ): LearnerProgram {
   const { port1: port, port2 } = new MessageChannel();
-  const bell = new Int32Array(new SharedArrayBuffer(4));
-  const thread = new Worker(threadUrl, { workerData: { command, folder, port: port2, bell }, transferList: [port2] });
+  const messageCounter = new Int32Array(new SharedArrayBuffer(4));
+  const thread = new Worker(threadUrl, {
+    workerData: { command, folder, port: port2, messageCounter },
+    transferList: [port2],
+  });
   const exited = new Promise<void>((resolve) => thread.once('exit', () => resolve()));
-  let timeoutMs = timeouts.firstMs;
+  let timeoutMs = timeouts.firstAnswerMs;
   let hasAnswered = false;
   const helpers = words.flatMap(({ word, code }) => (code === undefined ? [] : [word.replace(/\(.*/, '')]));
   /** Matches an answer that was printed as plain text instead of JSON. */
@@ -51,12 +54,12 @@ export function startProgram(
 
   function receive(deadline: number): ThreadMessage | undefined {
     for (;;) {
-      const signalCount = Atomics.load(bell, 0);
+      const signalCount = Atomics.load(messageCounter, 0);
       const received = receiveMessageOnPort(port);
       if (received !== undefined) return received.message;
       const remainingMs = deadline - performance.now();
       if (remainingMs <= 0) return undefined;
-      Atomics.wait(bell, 0, signalCount, remainingMs);
+      Atomics.wait(messageCounter, 0, signalCount, remainingMs);
     }
   }
 
@@ -87,7 +90,7 @@ export function startProgram(
           throw new RuleCodeError(`Your program has ended (${received.ended}) instead of answering ${request}`);
         const line = received.line.replace(/^\uFEFF/, '');
         if (line.startsWith('{')) {
-          timeoutMs = timeouts.nextMs;
+          timeoutMs = timeouts.laterAnswerMs;
           hasAnswered = true;
           return parseDecision(line, refuse);
         }

@@ -26,7 +26,7 @@ const ruleHost: RuleHost = {
   engineUrl: new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url),
   csharpUrl: new URL('../../docs/csharp/', import.meta.url),
   folder,
-  timeouts: { firstMs: HOUR_MS, nextMs: HOUR_MS },
+  timeouts: { firstAnswerMs: HOUR_MS, laterAnswerMs: HOUR_MS },
 };
 
 /**
@@ -273,7 +273,7 @@ it.each([
     /^Same question, other answer \(50 of 50\)\. Take time and chance from the question, and keep nothing between two questions\.\n$/,
   ],
 ])('prints a one-line error for a program that %s', async (_, handler, message) => {
-  const timeouts = handler.includes('count === 1') ? { firstMs: HOUR_MS, nextMs: 1 } : undefined;
+  const timeouts = handler.includes('count === 1') ? { firstAnswerMs: HOUR_MS, laterAnswerMs: 1 } : undefined;
   const line = [afterFailure.id, '--runs', '3', '--exec', program(handler)];
   expect(await exercise(line, timeouts)).toEqual({ status: 2, stdout: '', stderr: expect.stringMatching(message) });
 });

@@ -18,8 +18,12 @@ const ADDRESSES = ['http://192.168.1.20:4321', 'http://127.0.0.1:1'];
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('live', async ({}, { onCleanup }) => {
-  const { page, remove } = createStubPage();
-  const { server, port } = await startTestLiveServer({ page, addresses: ADDRESSES, publicHost: 'workshop.example' });
+  const { pageFolder, remove } = createStubPage();
+  const { server, port } = await startTestLiveServer({
+    pageFolder,
+    addresses: ADDRESSES,
+    publicHost: 'workshop.example',
+  });
   onCleanup(async () => {
     await killLiveServer(server);
     remove();

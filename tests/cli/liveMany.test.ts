@@ -15,8 +15,8 @@ const SITE = 'https://workshop.example/';
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('host', async ({}, { onCleanup }) => {
-  const { page, remove } = createStubPage();
-  const options = { page, secret: undefined, addresses: [SITE], publicHost: 'workshop.example', site: SITE };
+  const { pageFolder, remove } = createStubPage();
+  const options = { pageFolder, secret: undefined, addresses: [SITE], publicHost: 'workshop.example', site: SITE };
   let { server, port } = await startTestLiveServer(options);
   onCleanup(async () => {
     await killLiveServer(server);
@@ -62,7 +62,7 @@ test('each presenter gets a session URL that participants can join', async ({ ho
   expect((await host.ask(`/${mine.name}`)).text).toBe(page);
   // Phone keyboards capitalise the first letter, and links to a run add a trailing slash.
   expect((await host.ask(`/${mine.name.toUpperCase()}`)).text).toBe(page);
-  expect(await host.ask(`/${mine.name}/`)).toMatchObject({ status: 303, to: `../${mine.name}` });
+  expect(await host.ask(`/${mine.name}/`)).toMatchObject({ status: 303, location: `../${mine.name}` });
   expect(parseUpdate(await host.listen(mine.name)).clock).toEqual(clock);
 });
 
@@ -110,7 +110,7 @@ test.each([
   [['--many', '--url', 'workshop.example'], '--url is "workshop.example"'],
 ])('live %j is rejected: %s', async (args, message) => {
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  expect(await main(args, { page: '', commandPrefix: 'live' })).toBe(2);
+  expect(await main(args, { pageFolder: '', commandPrefix: 'live' })).toBe(2);
   expect(written.mock.lastCall?.[0]).toContain(message);
   written.mockRestore();
 });

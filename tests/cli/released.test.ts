@@ -28,7 +28,7 @@ describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers 
     onTestFinished(() => stdout.mockRestore());
     // Unknown options are refused before `--help` is handled, and `--help` returns before anything listens.
     const main = SERVERS[command as keyof typeof SERVERS];
-    expect(await main([...args, '--help'], { page: '', commandPrefix: command! })).toBe(0);
+    expect(await main([...args, '--help'], { pageFolder: '', commandPrefix: command! })).toBe(0);
   });
 
   test.each(Object.entries(exercises))('%s still asks with the same fields', (id, { question }) => {

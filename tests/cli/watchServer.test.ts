@@ -6,8 +6,8 @@ import { createHttpClient, createStubPage, killLiveServer } from '../support/liv
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
 const test = base.extend('watch', async ({}, { onCleanup }) => {
-  const { page, remove } = createStubPage();
-  const { server, show } = createWatchServer({ page, site: '', keepJobNames: false });
+  const { pageFolder, remove } = createStubPage();
+  const { server, publishLog } = createWatchServer({ pageFolder, site: '', keepJobNames: false });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   onCleanup(async () => {
@@ -18,21 +18,21 @@ const test = base.extend('watch', async ({}, { onCleanup }) => {
   return {
     ask: createHttpClient(port),
     port,
-    show: (text: string) => show({ name: 'run.jsonl', bytes: Buffer.from(text) }),
+    publishLog: (text: string) => publishLog({ name: 'run.jsonl', bytes: Buffer.from(text) }),
   };
 });
 
-test('marks the page as watching a folder, and serves the latest log', async ({ watch: { ask, show } }) => {
+test('marks the page as watching a folder, and serves the latest log', async ({ watch: { ask, publishLog } }) => {
   expect((await ask('/')).text).toBe('<!doctype html><html data-live="folder" data-site="" lang="en"></html>');
   expect((await ask('/watch/log')).status).toBe(204);
-  show('first');
-  show('second');
+  publishLog('first');
+  publishLog('second');
   expect(await ask('/watch/log')).toMatchObject({ status: 200, text: 'second' });
   expect(await ask('/watch/log?had=1')).toMatchObject({ status: 200, text: 'second' });
 });
 
-test('does not serve logs to other origins', async ({ watch: { ask, port, show } }) => {
-  show('secret');
+test('does not serve logs to other origins', async ({ watch: { ask, port, publishLog } }) => {
+  publishLog('secret');
   const askAs = async (headers: Record<string, string>) => (await ask('/watch/log', { headers })).status;
   expect(await askAs({ origin: `http://127.0.0.1:${port}` })).toBe(200);
   expect(await askAs({ origin: 'https://stranger.example' })).toBe(403);

@@ -113,7 +113,7 @@ describe('under random faults', () => {
   const kindCounts = new Map<string, number>();
 
   it.each(seeds)('run %i: the tracker reports the same losses as the oracle, at the same times', (seed) => {
-    const { run, searcher: oracle } = runWithOracle(createChaosScenario(seed, { wipes: seed % 4 === 0 }));
+    const { run, searcher: oracle } = runWithOracle(createChaosScenario(seed, { wipeDisks: seed % 4 === 0 }));
     const tracker = run.simulation.foldState<WorkTracker>('noJobLost');
     const reported = tracker.losses.map(({ itemId, atMicros }) => ({ itemId, atMs: atMicros / 1_000 }));
     expect(sortLosses(reported)).toEqual(sortLosses(oracle.losses));

@@ -4,12 +4,11 @@ import type { AddressInfo } from 'node:net';
 
 /** A loopback proxy that injects network faults between a page and its server. */
 export type FaultyProxy = {
-  /** The proxy's URL. */
-  readonly address: string;
-  /** Closes all connections and rejects new ones until `mend` is called. */
+  readonly url: string;
+  /** Closes all connections and rejects new ones until `restore` is called. */
   readonly cut: () => void;
-  readonly mend: () => void;
-  readonly end: () => Promise<void>;
+  readonly restore: () => void;
+  readonly close: () => Promise<void>;
 };
 
 export type ProxyFaults = {
@@ -17,7 +16,7 @@ export type ProxyFaults = {
   readonly delayMs?: number;
   /** Buffers each response until it has ended, as some tunnels and virus scanners do. */
   readonly bufferResponses?: boolean;
-  /** Requests for matching paths fail until `mend` is called. */
+  /** Requests for matching paths fail until `restore` is called. */
   readonly failingPaths?: RegExp;
 };
 
@@ -26,7 +25,7 @@ function createForwarder(response: ServerResponse, delayMs: number, bufferRespon
   const buffered: Buffer[] = [];
   const later = (pass: () => void) => setTimeout(() => !response.destroyed && pass(), delayMs);
   return {
-    part: (part: Buffer) => void (bufferResponses ? buffered.push(part) : later(() => response.write(part))),
+    write: (chunk: Buffer) => void (bufferResponses ? buffered.push(chunk) : later(() => response.write(chunk))),
     end: () => later(() => response.end(Buffer.concat(buffered))),
   };
 }
@@ -36,17 +35,17 @@ export async function startFaultyProxy(
   { delayMs = 0, bufferResponses = false, failingPaths }: ProxyFaults = {},
 ): Promise<FaultyProxy> {
   let isCut = false;
-  let isMended = false;
+  let isRestored = false;
   const proxy = createServer((incoming, response) => {
     const { method, url: path = '', headers } = incoming;
-    if (isCut || (!isMended && failingPaths?.test(path))) return void incoming.destroy();
+    if (isCut || (!isRestored && failingPaths?.test(path))) return void incoming.destroy();
     const upstream = request({ host: '127.0.0.1', port, agent: false, method, path, headers }, (upstreamResponse) => {
-      const { part, end } = createForwarder(response, delayMs, bufferResponses);
+      const { write, end } = createForwarder(response, delayMs, bufferResponses);
       const { 'transfer-encoding': _, ...passed } = upstreamResponse.headers;
       const begin = () => response.writeHead(upstreamResponse.statusCode!, passed);
       if (bufferResponses) upstreamResponse.on('end', begin);
       else begin().flushHeaders();
-      upstreamResponse.on('data', part);
+      upstreamResponse.on('data', write);
       upstreamResponse.on('end', end);
       upstreamResponse.on('error', () => response.destroy());
     });
@@ -57,16 +56,16 @@ export async function startFaultyProxy(
   proxy.listen(0, '127.0.0.1');
   await once(proxy, 'listening');
   return {
-    address: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+    url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
     cut() {
       isCut = true;
       proxy.closeAllConnections();
     },
-    mend() {
+    restore() {
       isCut = false;
-      isMended = true;
+      isRestored = true;
     },
-    async end() {
+    async close() {
       const isClosed = once(proxy, 'close');
       proxy.close();
       proxy.closeAllConnections();

@@ -24,7 +24,7 @@ import type {
 } from '../../src/simulation/kernel/types.ts';
 
 /** The events that a stub process has received, and the time of each on its own clock. */
-export type StubProcessState = { readonly heard: readonly string[]; readonly ownMs: readonly number[] };
+export type StubProcessState = { readonly received: readonly string[]; readonly localTimesMs: readonly number[] };
 
 /** The effects with which a stub process responds to an event. */
 export type Reaction = (event: ProcessEvent, env: Env, state: StubProcessState) => readonly Effect[];
@@ -58,16 +58,19 @@ function describeEvent(event: ProcessEvent): string {
  */
 export function stubProcess(options: StubProcessOptions = {}): Process {
   const process: Process<StubProcessState> = {
-    boot: (disk, env) => ({ state: { heard: [], ownMs: [] }, effects: options.onBoot?.(disk, env) ?? [] }),
+    boot: (disk, env) => ({ state: { received: [], localTimesMs: [] }, effects: options.onBoot?.(disk, env) ?? [] }),
     handle(state, event, env): Outcome<StubProcessState, unknown> {
-      const next = { heard: [...state.heard, describeEvent(event)], ownMs: [...state.ownMs, env.nowMicros / 1000] };
+      const next = {
+        received: [...state.received, describeEvent(event)],
+        localTimesMs: [...state.localTimesMs, env.nowMicros / 1000],
+      };
       const commanded =
         event.type === 'commanded' ? (event.command.effects as readonly Effect[] | undefined) : undefined;
       return { state: next, effects: [...(commanded ?? []), ...(options.on?.(event, env, next) ?? [])] };
     },
     stateName: (state) => options.stateName?.(state) ?? 'present',
     getData: (state) => state,
-    inspect: (state) => ({ heard: state.heard }),
+    inspect: (state) => ({ received: state.received }),
     hearsDiskSynced: options.hearsDiskSynced,
   };
   return process as Process;
@@ -90,7 +93,7 @@ export type KernelHarnessOptions = {
   readonly start?: { readonly [address: string]: Json };
   readonly roles?: { readonly [role: string]: KernelWorld['resolveRole'] };
   /** The addresses that are notified when a parameter changes. */
-  readonly hearers?: { readonly [parameter: string]: readonly string[] };
+  readonly parameterSubscribers?: { readonly [parameter: string]: readonly string[] };
   /** Whether a process exists under these parameters. By default all of `cast` do. */
   readonly present?: (address: Address, parameters: Parameters) => boolean;
 };
@@ -121,7 +124,7 @@ function createWorld(options: KernelHarnessOptions): KernelWorld {
     diskSyncMicros: (_address, parameters) =>
       msToMicros((parameters.diskSyncMs as number | undefined) ?? options.diskSyncMs ?? 0),
     startDisks: (start) => new Map(Object.entries(start as { readonly [address: string]: Json })),
-    parameterSubscribers: (name) => options.hearers?.[name] ?? [],
+    parameterSubscribers: (name) => options.parameterSubscribers?.[name] ?? [],
     resolveRole: (role, view, random) => options.roles?.[role]?.(role, view, random),
     perform: (command) =>
       command.do === 'tell'
@@ -248,7 +251,7 @@ export class KernelHarness {
   }
   /** The events that a stub process has received since it booted. */
   receivedEvents(address: Address): readonly string[] {
-    return (this.getProcess(address).data as StubProcessState).heard;
+    return (this.getProcess(address).data as StubProcessState).received;
   }
   disk(address: Address): unknown {
     return this.getProcess(address).disk;

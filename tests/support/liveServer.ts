@@ -11,7 +11,7 @@ export const PARTICIPANT_KEY = 'the-key-of-some-phone';
 
 /** Starts a live server on loopback, on a free port unless one is given. */
 export async function startTestLiveServer(
-  options: Pick<LiveServerOptions, 'page'> & Partial<LiveServerOptions>,
+  options: Pick<LiveServerOptions, 'pageFolder'> & Partial<LiveServerOptions>,
   port = 0,
 ) {
   const server = createLiveServer({ secret: SECRET, addresses: [], ...options });
@@ -34,7 +34,11 @@ type TestRequest = {
   readonly body?: unknown;
 };
 
-type TestResponse = { readonly status: number | undefined; readonly text: string; readonly to?: string | undefined };
+type TestResponse = {
+  readonly status: number | undefined;
+  readonly text: string;
+  readonly location?: string | undefined;
+};
 
 /** Creates an HTTP client for the test server on loopback. A streaming response is read up to its first update. */
 export const createHttpClient =
@@ -51,7 +55,7 @@ export const createHttpClient =
       };
       const clientRequest = request(options, (response) => {
         let text = '';
-        const finish = () => resolve({ status: response.statusCode, text, to: response.headers.location });
+        const finish = () => resolve({ status: response.statusCode, text, location: response.headers.location });
         response.setEncoding('utf8');
         response.on('data', (chunk: string) => {
           text += chunk;
@@ -69,11 +73,11 @@ export const createHttpClient =
 /** Creates the smallest folder that the server accepts as a built page, next to a file that it must not serve. */
 export function createStubPage() {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
-  const page = join(folder, 'page');
-  mkdirSync(page);
+  const pageFolder = join(folder, 'page');
+  mkdirSync(pageFolder);
   writeFileSync(join(folder, 'secret.txt'), 'not for the page');
-  writeFileSync(join(page, 'index.html'), '<!doctype html><html lang="en"></html>');
-  writeFileSync(join(page, 'offline.js'), '');
-  writeFileSync(join(page, 'file.js'), 'here');
-  return { page, remove: () => rmSync(folder, { recursive: true }) };
+  writeFileSync(join(pageFolder, 'index.html'), '<!doctype html><html lang="en"></html>');
+  writeFileSync(join(pageFolder, 'offline.js'), '');
+  writeFileSync(join(pageFolder, 'file.js'), 'here');
+  return { pageFolder, remove: () => rmSync(folder, { recursive: true }) };
 }

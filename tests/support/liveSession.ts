@@ -33,9 +33,9 @@ export async function expectSameRun(presenter: Page, participants: readonly Page
 
 export const liveTest = test
   /** Overrides for the server's options. */
-  .extend('served', (): Partial<LiveServerOptions> => ({}))
-  .extend('room', async ({ browser, served }, { onCleanup }): Promise<LiveSessionFixture> => {
-    const options = { page: inject('pageFolder'), ...served };
+  .extend('serverOptions', (): Partial<LiveServerOptions> => ({}))
+  .extend('room', async ({ browser, serverOptions }, { onCleanup }): Promise<LiveSessionFixture> => {
+    const options = { pageFolder: inject('pageFolder'), ...serverOptions };
     let { server, port }: { server: Server | undefined; port: number } = await startTestLiveServer(options);
     const pages: Page[] = [];
     const faults: string[] = [];

@@ -5,10 +5,15 @@ import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/co
 import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 
 /**
- * A random user action. `at` is its time, as a fraction of the viewed part of the run. `pick` selects the target and
- * `much` the magnitude.
+ * A random user action. `at` is its time, as a fraction of the viewed part of the run. `pick` selects the target, and
+ * `magnitude` the size of the change. All three are in [0, 1).
  */
-export type RandomAction = { readonly verb: string; readonly at: number; readonly pick: number; readonly much: number };
+export type RandomAction = {
+  readonly verb: string;
+  readonly at: number;
+  readonly pick: number;
+  readonly magnitude: number;
+};
 
 const VERBS = ['crash', 'crash', 'restart', 'pause', 'resume', 'cutOff', 'cutOff', 'heal', 'cut', 'wipeDisk', 'press'];
 
@@ -18,8 +23,7 @@ const fractions = fc.noBias(fc.integer({ min: 0, max: 9_999 })).map((share) => s
 /** A scenario, the user's actions on it, and the time at which the user asks "Why?". */
 export type UserStory = {
   readonly scenario: Scenario;
-  /** The user actions. */
-  readonly deeds: readonly RandomAction[];
+  readonly actions: readonly RandomAction[];
   /** The fraction of the run that has played when the question is asked. */
   readonly asked: number;
 };
@@ -29,8 +33,13 @@ export const arbitraryUserStory = (presets: readonly Scenario[]): fc.Arbitrary<U
     scenario: fc
       .tuple(fc.constantFrom(...presets), fc.integer({ min: 1, max: 1_000 }))
       .map(([preset, seed]) => ({ ...getSideScenario(preset, 'first'), compare: undefined, rule: undefined, seed })),
-    deeds: fc.array(
-      fc.record({ verb: fc.constantFrom(...VERBS, 'set', 'set'), at: fractions, pick: fractions, much: fractions }),
+    actions: fc.array(
+      fc.record({
+        verb: fc.constantFrom(...VERBS, 'set', 'set'),
+        at: fractions,
+        pick: fractions,
+        magnitude: fractions,
+      }),
       { minLength: 1, maxLength: 6, size: 'max' },
     ),
     asked: fractions.map((share) => 0.2 + 0.8 * share),
@@ -39,7 +48,7 @@ export const arbitraryUserStory = (presets: readonly Scenario[]): fc.Arbitrary<U
 /**
  * Plays the actions, resolving each against the state at its time. Returns the scenario with them added to its script.
  */
-export function playUserStory({ scenario, deeds: actions, asked }: UserStory, world: World): Scenario {
+export function playUserStory({ scenario, actions, asked }: UserStory, world: World): Scenario {
   const simulation = startRun(scenario, world);
   const startMicros = (scenario.opensAtMs ?? 0) * 1_000;
   let script: readonly ScenarioEntry[] = scenario.script;
@@ -56,7 +65,11 @@ export function playUserStory({ scenario, deeds: actions, asked }: UserStory, wo
   return { ...scenario, script };
 }
 
-function toCommand({ verb, pick, much: position }: RandomAction, world: World, view: WorldView): Command | undefined {
+function toCommand(
+  { verb, pick, magnitude: position }: RandomAction,
+  world: World,
+  view: WorldView,
+): Command | undefined {
   const pickFrom = <T>(all: readonly T[]): T | undefined => all[Math.floor(pick * all.length)];
   const withStatus = (status: string) => view.addresses().filter((one) => view.process(one)?.status === status);
   const commandFor = (target: string | undefined, more: Partial<Command> = {}): Command | undefined =>

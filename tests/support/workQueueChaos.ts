@@ -15,14 +15,14 @@ export type ChaosOptions = {
   /** Parameters that override the random ones. */
   readonly fixed?: Record<string, unknown>;
   /** Also wipe the disks of crashed processes. */
-  readonly wipes?: boolean;
+  readonly wipeDisks?: boolean;
   readonly actions?: number;
 };
 
 /** Generates a run's parameters and about twenty actions. These draws are independent of the run's own. */
 export function createChaosScenario(
   seed: number,
-  { fixed = {}, wipes = false, actions = 22 }: ChaosOptions = {},
+  { fixed = {}, wipeDisks = false, actions = 22 }: ChaosOptions = {},
 ): ChaosScenario {
   let counter = 0;
   const random = () => draw(seed, 'chaos', counter++);
@@ -91,7 +91,7 @@ export function createChaosScenario(
         script.push({ atMs, do: 'crash', target: addresses.includes(target) ? target : 'busy-worker' });
         if (!addresses.includes(target)) break;
         // A producer with a wiped disk would reuse job ids, making different jobs indistinguishable.
-        if (wipes && target !== 'producer-1' && random() < 0.6)
+        if (wipeDisks && target !== 'producer-1' && random() < 0.6)
           script.push({ atMs: atMs + 30, do: 'wipeDisk', target });
         if (random() < 0.8) script.push({ atMs: atMs + pick(20, 300, 1_500), do: 'restart', target });
         break;

@@ -48,21 +48,21 @@ describe('leaderless time, over all crash times', () => {
 });
 
 describe('the lesson’s claims about retries and autoscaling', () => {
-  const runOf = (id: string, side: SideName, deeds: readonly ScenarioEntry[] = []) => {
+  const runOf = (id: string, side: SideName, userActions: readonly ScenarioEntry[] = []) => {
     const { parameters, script, seed } = getSideScenario(library.find(({ preset }) => preset === id)!, side);
-    return new DistributionRun(parameters, [...script, ...deeds], seed);
+    return new DistributionRun(parameters, [...script, ...userActions], seed);
   };
 
   /** Photos served in time during the last of three minutes. */
-  const inTimeLater = (deeds: readonly ScenarioEntry[]) => {
-    const run = runOf('slow-spell', 'second', deeds);
+  const inTimeLater = (userActions: readonly ScenarioEntry[]) => {
+    const run = runOf('slow-spell', 'second', userActions);
     const before = run.runUntil(120_000).metric('inTime')!;
     return run.runUntil(180_000).metric('inTime')! - before;
   };
 
   test('the questions on overload and on a slow worker match the counts after 20 seconds', () => {
-    const figure = (preset: string, side: SideName, id: string, deeds: readonly ScenarioEntry[] = []) =>
-      runOf(preset, side, deeds).runUntil(20_000).metric(id)!;
+    const figure = (preset: string, side: SideName, id: string, userActions: readonly ScenarioEntry[] = []) =>
+      runOf(preset, side, userActions).runUntil(20_000).metric(id)!;
     const rush = 'more-than-they-can-do';
     expect([figure(rush, 'second', 'refused'), figure(rush, 'first', 'gaveUp')]).toEqual([16, 29]);
     const inTimeWith = (limit: number) => figure(rush, 'second', 'inTime', [set(0, 'openJobsLimit', limit)]);

@@ -22,7 +22,7 @@ const HELP = `Lockstep shows what happens behind cloud services when many comput
 /** Serves the built page on localhost until terminated. Returns an exit status if it did not start. */
 export async function main(
   argv: readonly string[],
-  { page, homepage }: { readonly page: string; readonly homepage?: string },
+  { pageFolder, homepage }: { readonly pageFolder: string; readonly homepage?: string },
 ): Promise<number | undefined> {
   const fail = (message: string) => {
     process.stderr.write(`${message}\n`);
@@ -40,8 +40,8 @@ export async function main(
   if (!port.ok) return fail(port.problem.sentence);
 
   const site = toSiteBaseUrl(homepage) ?? '';
-  const index = readFileSync(join(page, 'index.html'), 'utf8').replace('<html ', `<html data-site="${site}" `);
-  const files = sirv(page, { etag: true, gzip: true });
+  const index = readFileSync(join(pageFolder, 'index.html'), 'utf8').replace('<html ', `<html data-site="${site}" `);
+  const files = sirv(pageFolder, { etag: true, gzip: true });
   const server = createServer((request, response) => {
     if (/^\/(index\.html)?(\?|$)/.test(request.url ?? ''))
       response.setHeader('Content-Type', 'text/html; charset=utf-8').end(index);

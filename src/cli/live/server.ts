@@ -19,8 +19,7 @@ import { streamUpdates } from './updateStream.ts';
 const TICK_INTERVAL_MS = 200;
 
 export type LiveServerOptions = {
-  /** Folder of the built page. */
-  readonly page: string;
+  readonly pageFolder: string;
   /** The presenter's secret for a single-session server. Without it, each presenter creates their own session. */
   readonly secret?: string | undefined;
   /** Join URLs, the most likely first. On a multi-session server, the session's name is appended. */
@@ -32,13 +31,13 @@ export type LiveServerOptions = {
 };
 
 /** Serves the page and relays messages between the presenter and the participants. */
-export function createLiveServer({ page, secret, addresses, publicHost, site = '' }: LiveServerOptions): Server {
+export function createLiveServer({ pageFolder, secret, addresses, publicHost, site = '' }: LiveServerOptions): Server {
   const singleSessionName = secret === undefined ? undefined : deriveSessionName(secret);
   const sessions = new LiveSessionRegistry();
   const handleFile =
     singleSessionName === undefined
-      ? createMultiSessionFileHandler(page, site, () => sessions.hasCapacity())
-      : createSingleSessionFileHandler(page, site, singleSessionName);
+      ? createMultiSessionFileHandler(pageFolder, site, () => sessions.hasCapacity())
+      : createSingleSessionFileHandler(pageFolder, site, singleSessionName);
   let joinUrls = addresses;
   let hasFirstParticipant = false;
 
@@ -74,12 +73,12 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
       return sendError(response, 503, role === 'wall' ? SERVER_FULL_MESSAGE : 'Its wall is not here now.');
     if (verb === 'news') {
       if (role !== 'wall' && !hasFirstParticipant) promoteWorkingUrl(session, headers.host!);
-      const isKnown = () => sessions.find(name) === session;
+      const isSessionActive = () => sessions.find(name) === session;
       return streamUpdates(session, request, response, {
         role,
         id: getKeyFingerprint(key),
         query: searchParams,
-        isKnown,
+        isSessionActive,
       });
     }
     if (verb === 'lead' && role !== 'wall') return sendError(response, 403, 'Only the trainer can lead.');

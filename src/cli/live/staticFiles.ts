@@ -11,17 +11,17 @@ export const SERVER_FULL_MESSAGE = 'All places for workshops are taken. Try agai
 type FileHandler = (path: string, request: IncomingMessage, response: ServerResponse) => void;
 
 /** Serves the built page. If it should join a live session, the session's name is injected into `index.html`. */
-export function createPageHandlers(page: string, site: string) {
-  const index = readFileSync(join(page, 'index.html'), 'utf8');
-  const files = sirv(page, { etag: true, gzip: true });
+export function createPageHandlers(pageFolder: string, site: string) {
+  const index = readFileSync(join(pageFolder, 'index.html'), 'utf8');
+  const files = sirv(pageFolder, { etag: true, gzip: true });
   return {
-    answerIndex(response: ServerResponse, name?: string): void {
+    serveIndex(response: ServerResponse, name?: string): void {
       const attributes = `${name === undefined ? '' : `data-live="${name}" `}data-site="${site}"`;
       response
         .writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-cache' })
         .end(index.replace('<html ', `<html ${attributes} `));
     },
-    answerOther(path: string, request: IncomingMessage, response: ServerResponse): void {
+    serveFile(path: string, request: IncomingMessage, response: ServerResponse): void {
       const sendNotFound = () => sendError(response, 404, 'There is no such file.');
       // No service worker, because another laptop may have this IP address tomorrow.
       if (path === '/offline.js') return sendNotFound();
@@ -33,30 +33,34 @@ export function createPageHandlers(page: string, site: string) {
 export const isIndexPath = (path: string) => path === '/' || path === '/index.html';
 
 /** File handler for a presenter's laptop, whose page joins the only live session. */
-export function createSingleSessionFileHandler(page: string, site: string, name: string): FileHandler {
-  const { answerIndex, answerOther } = createPageHandlers(page, site);
+export function createSingleSessionFileHandler(pageFolder: string, site: string, name: string): FileHandler {
+  const { serveIndex, serveFile } = createPageHandlers(pageFolder, site);
   return (path, request, response) =>
-    isIndexPath(path) ? answerIndex(response, name) : answerOther(path, request, response);
+    isIndexPath(path) ? serveIndex(response, name) : serveFile(path, request, response);
 }
 
 /**
  * File handler for a shared host, where each live session's URL ends with its name. `/lead` redirects to a new URL with
  * the presenter's secret in the fragment; the server stores neither. The page at `/` joins no session.
  */
-export function createMultiSessionFileHandler(page: string, site: string, hasCapacity: () => boolean): FileHandler {
-  const { answerIndex, answerOther } = createPageHandlers(page, site);
+export function createMultiSessionFileHandler(
+  pageFolder: string,
+  site: string,
+  hasCapacity: () => boolean,
+): FileHandler {
+  const { serveIndex, serveFile } = createPageHandlers(pageFolder, site);
   const redirect = (response: ServerResponse, to: string) =>
     response.writeHead(303, { Location: to, 'Cache-Control': 'no-store' }).end();
   return (path, request, response) => {
-    if (isIndexPath(path)) return answerIndex(response);
+    if (isIndexPath(path)) return serveIndex(response);
     if (path === '/lead') {
       if (!hasCapacity()) return sendError(response, 503, SERVER_FULL_MESSAGE);
       const secret = randomBytes(16).toString('base64url');
       return redirect(response, `./${deriveSessionName(secret)}#lead=${secret}`);
     }
     const [, name, slash] = /^\/([0-9a-z]{12})(\/?)$/.exec(path.toLowerCase()) ?? [];
-    if (name === undefined) return answerOther(path, request, response);
+    if (name === undefined) return serveFile(path, request, response);
     if (slash) return redirect(response, `../${name}`);
-    answerIndex(response, name);
+    serveIndex(response, name);
   };
 }

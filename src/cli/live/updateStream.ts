@@ -12,7 +12,7 @@ type StreamOptions = {
   readonly id: string;
   readonly query: URLSearchParams;
   /** Returns false once the server has dropped the session. The stream then ends, so that the client reconnects. */
-  readonly isKnown: () => boolean;
+  readonly isSessionActive: () => boolean;
 };
 
 /** Streams a live session's updates as NDJSON. */
@@ -20,7 +20,7 @@ export function streamUpdates(
   session: LiveSession,
   request: IncomingMessage,
   response: ServerResponse,
-  { role, id, query, isKnown }: StreamOptions,
+  { role, id, query, isSessionActive }: StreamOptions,
 ): void {
   const isLongPoll = query.has('one');
   const listener: Listener = {
@@ -47,7 +47,7 @@ export function streamUpdates(
     return;
   }
   const heartbeat = setInterval(() => {
-    if (!isKnown()) response.end();
+    if (!isSessionActive()) response.end();
     else if (!isLongPoll && !response.writableNeedDrain) response.write('\n');
   }, HEARTBEAT_INTERVAL_MS);
   const timeout = setTimeout(

@@ -25,8 +25,7 @@ const POLL_INTERVAL_MS = 300;
 const POLL_BACKOFF_FACTOR = 10;
 
 export type WatchCommandEnvironment = {
-  /** Folder of the built page. */
-  readonly page: string;
+  readonly pageFolder: string;
   /** Builds the page if it is missing. */
   readonly build?: () => void;
   /** The command as users type it, for the help text. */
@@ -39,7 +38,7 @@ export type WatchCommandEnvironment = {
 
 /** Watches a folder and plays each new log, until terminated. Returns an exit status if it did not start. */
 export async function main(argv: readonly string[], environment: WatchCommandEnvironment): Promise<number | undefined> {
-  const { page, build, commandPrefix, homepage, folder: cwd = process.cwd() } = environment;
+  const { pageFolder, build, commandPrefix, homepage, folder: cwd = process.cwd() } = environment;
   const fail = (sentence: string) => {
     process.stderr.write(`${sentence}\n`);
     return EXIT_BAD_INPUT;
@@ -62,8 +61,8 @@ export async function main(argv: readonly string[], environment: WatchCommandEnv
   if (existingFiles === undefined) return fail(`${JSON.stringify(name)} is no folder that can be read`);
 
   build?.();
-  const { server, show } = createWatchServer({
-    page,
+  const { server, publishLog } = createWatchServer({
+    pageFolder,
     site: toSiteBaseUrl(homepage) ?? '',
     keepJobNames: flags.has('--keep-names'),
   });
@@ -74,7 +73,7 @@ export async function main(argv: readonly string[], environment: WatchCommandEnv
 
   const report = (file: string, { log, sentence }: LogFileResult) => {
     if (sentence !== undefined) process.stdout.write(`${relative(path, file)}: ${sentence}\n`);
-    if (log !== undefined) show(log);
+    if (log !== undefined) publishLog(log);
   };
   reportLatest(existingFiles, report);
   openInBrowser(url, () => {});

@@ -6,8 +6,7 @@ import { createPageHandlers, isIndexPath } from './staticFiles.ts';
 const LONG_POLL_TIMEOUT_MS = 25_000;
 
 export type WatchOptions = {
-  /** Folder of the built page. */
-  readonly page: string;
+  readonly pageFolder: string;
   /** URL of the published site, or an empty string if there is none. */
   readonly site: string;
   /** Whether the page may put job names in its URL. */
@@ -17,12 +16,12 @@ export type WatchOptions = {
 export type WatchServer = {
   readonly server: Server;
   /** Sends a log to all open pages, and to any opened before the next log. */
-  readonly show: (log: { readonly name: string; readonly bytes: Uint8Array }) => void;
+  readonly publishLog: (log: { readonly name: string; readonly bytes: Uint8Array }) => void;
 };
 
 /** Serves the page, and the latest log to same-origin requests only. */
-export function createWatchServer({ page, site, keepJobNames }: WatchOptions): WatchServer {
-  const { answerIndex, answerOther } = createPageHandlers(page, site);
+export function createWatchServer({ pageFolder, site, keepJobNames }: WatchOptions): WatchServer {
+  const { serveIndex, serveFile } = createPageHandlers(pageFolder, site);
   const waiting = new Set<() => void>();
   // Start from the clock, so that versions don't repeat for a page that stays open across a restart.
   let version = Date.now();
@@ -56,8 +55,8 @@ export function createWatchServer({ page, site, keepJobNames }: WatchOptions): W
     if (!isAllowedHost(headers.host, undefined))
       return sendError(response, 421, 'This server is not known by that name.');
     const [path = '', query] = url.split('?');
-    if (isIndexPath(path)) return answerIndex(response, keepJobNames ? 'folder-with-names' : 'folder');
-    if (path !== '/watch/log') return answerOther(path, request, response);
+    if (isIndexPath(path)) return serveIndex(response, keepJobNames ? 'folder-with-names' : 'folder');
+    if (path !== '/watch/log') return serveFile(path, request, response);
     if (getRequestKey(headers, undefined) === undefined)
       return sendError(response, 403, 'Only the page of this server may ask.');
     if (method !== 'GET') return sendError(response, 405, 'Expected GET.');
@@ -65,7 +64,7 @@ export function createWatchServer({ page, site, keepJobNames }: WatchOptions): W
   });
   return {
     server,
-    show(log) {
+    publishLog(log) {
       latest = log;
       version++;
       for (const respond of [...waiting]) respond();

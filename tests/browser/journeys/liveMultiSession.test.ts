@@ -3,7 +3,7 @@ import { button, expect, LAPTOP, waitUntilPlayable } from '../../support/journey
 import { expectSameRun, liveTest } from '../../support/liveSession.ts';
 
 const HOST = 'http://workshop.example/';
-const test = liveTest.extend('served', { secret: undefined, addresses: [HOST], site: HOST });
+const test = liveTest.extend('serverOptions', { secret: undefined, addresses: [HOST], site: HOST });
 
 test('each session on a shared host has its own participants, even after a server restart', async ({ room }) => {
   const presenters = [await room.open('/lead', LAPTOP), await room.open('/lead', LAPTOP)];

@@ -24,7 +24,7 @@ async function freeze(page: Page): Promise<() => Promise<void>> {
 const test = liveTest.extend('connect', async ({ room }, { onCleanup }) => {
   const networks: FaultyProxy[] = [];
   onCleanup(async () => {
-    await Promise.all(networks.map(({ end }) => end()));
+    await Promise.all(networks.map(({ close }) => close()));
   });
   return async (faults?: ProxyFaults) => {
     const network = await startFaultyProxy(room.port, faults);
@@ -39,8 +39,8 @@ test('presenter and participants show the same run despite network faults', asyn
     await connect({ bufferResponses: true }),
     await connect(),
   ];
-  const presenter = await room.open(`${slow.address}/#lead=${SECRET}`, LAPTOP);
-  const phones = [await room.open(held.address), await room.open(cut.address), await room.openParticipant()];
+  const presenter = await room.open(`${slow.url}/#lead=${SECRET}`, LAPTOP);
+  const phones = [await room.open(held.url), await room.open(cut.url), await room.openParticipant()];
   await presenter.getByRole('dialog').getByText('3 here').waitFor();
   await presenter.keyboard.press('Escape');
   await presenter.evaluate(() => {
@@ -65,7 +65,7 @@ test('presenter and participants show the same run despite network faults', asyn
   await killWorkerAt(600);
   await expectSameRun(presenter, [phones[0]!]);
   await phones[1]!.getByText('No connection to the wall.').waitFor();
-  cut.mend();
+  cut.restore();
   await wake();
   await expectSameRun(presenter, phones);
 
@@ -78,7 +78,7 @@ test('presenter and participants show the same run despite network faults', asyn
 test('a participant recovers automatically from a failed chunk load', async ({ room, connect }) => {
   const network = await connect({ failingPaths: /replicated-queue/ });
   const presenter = await room.openPresenter();
-  const phone = await room.open(network.address);
+  const phone = await room.open(network.url);
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
   await presenter.keyboard.press('Escape');
   const isLost = phone.waitForEvent('requestfailed', (request) => request.url().includes('replicated-queue'));
@@ -87,17 +87,17 @@ test('a participant recovers automatically from a failed chunk load', async ({ r
   });
   await isLost;
   await phone.getByText('Look at the wall.').waitFor();
-  network.mend();
+  network.restore();
   await waitUntilPlayable(presenter);
   await expectSameRun(presenter, [phone]);
 });
 
 test('a presenter whose first join failed still takes control, and hides its secret', async ({ room, connect }) => {
   const network = await connect({ failingPaths: /assets\/live-[\w-]{8}\.js/ });
-  const presenter = await room.open(`${network.address}/#lead=${SECRET}`, LAPTOP);
+  const presenter = await room.open(`${network.url}/#lead=${SECRET}`, LAPTOP);
   await presenter.waitForEvent('load');
   expect(presenter.url()).not.toContain(SECRET);
-  network.mend();
+  network.restore();
   await room.openParticipant();
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
   expect(await presenter.evaluate(() => JSON.stringify([location.href, history.state]))).not.toContain(SECRET);

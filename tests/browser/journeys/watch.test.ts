@@ -19,7 +19,7 @@ const SAMPLES = join(ROOT, 'tests/cases/own');
 
 /** Script that starts the command with the page built for the journeys. */
 const START_SCRIPT = `import { bundleAndRun } from './scripts/bundle.mjs';
-await bundleAndRun('src/cli/live/watch.ts', { page: ${JSON.stringify(inject('pageFolder'))}, commandPrefix: 'watch' });`;
+await bundleAndRun('src/cli/live/watch.ts', { pageFolder: ${JSON.stringify(inject('pageFolder'))}, commandPrefix: 'watch' });`;
 
 const test = visit.extend('watch', async ({ browser }, { onCleanup }) => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-watched-'));

@@ -23,7 +23,7 @@ import {
 
 /** The process's clock reading at its last event, in milliseconds. */
 const lastClockReadingMs = (world: ReturnType<typeof createKernelHarness>, address: string) =>
-  (world.getProcess(address).data as StubProcessState).ownMs.at(-1);
+  (world.getProcess(address).data as StubProcessState).localTimesMs.at(-1);
 
 /** Local clock = offset + rate × (true time − anchor). */
 describe('skew', () => {

@@ -423,7 +423,7 @@ describe('set', () => {
   const options = () => ({
     cast: fourNodes(),
     parameters: { rate: 1, latencyMs: 10 },
-    hearers: { rate: ['node'] },
+    parameterSubscribers: { rate: ['node'] },
   });
 
   it('changes the parameter, and notifies subscribed kinds in natural order', () => {

@@ -62,7 +62,7 @@ describe('a crashed process', () => {
   });
 
   it('receives no commands or parameter changes, and the command reports why', () => {
-    const world = createKernelHarness({ cast: { a: stubProcess() }, hearers: { rate: ['a'] } })
+    const world = createKernelHarness({ cast: { a: stubProcess() }, parameterSubscribers: { rate: ['a'] } })
       .crash('a')
       .tell('a', note('never'))
       .set('rate', 5)
@@ -108,7 +108,7 @@ describe('a paused process', () => {
     const world = createKernelHarness({
       cast: { a: stubProcess(), b: stubProcess() },
       latency: { kind: 'constant', micros: ms(10) },
-      hearers: { rate: ['b'] },
+      parameterSubscribers: { rate: ['b'] },
     })
       .tell('b', timer('early', 3), timer('late', 30), timer('tied', 10), timer('beyond', 90))
       .tell('a', send('b', 'hello'))
@@ -203,7 +203,7 @@ describe('a paused process', () => {
       .runFor(300)
       .resume('a')
       .runFor(1);
-    expect((world.getProcess('a').data as { ownMs: number[] }).ownMs.at(-1)).toBe(300);
+    expect((world.getProcess('a').data as { localTimesMs: number[] }).localTimesMs.at(-1)).toBe(300);
   });
 });
 

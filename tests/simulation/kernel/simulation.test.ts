@@ -109,7 +109,13 @@ describe('the trace', () => {
       start: 0,
       step(count, entry, view) {
         const { status, data, disk, pausedUntilMicros } = view.process(entry.address)!;
-        seen.push([entry.kind, status, (data as StubProcessState | undefined)?.heard.length, disk, pausedUntilMicros]);
+        seen.push([
+          entry.kind,
+          status,
+          (data as StubProcessState | undefined)?.received.length,
+          disk,
+          pausedUntilMicros,
+        ]);
         return (count as number) + 1;
       },
     };
@@ -131,7 +137,7 @@ describe('the trace', () => {
   });
 
   it('records the new and previous state once for each change', () => {
-    const a = stubProcess({ stateName: ({ heard }) => (heard.length < 2 ? 'young' : 'old') });
+    const a = stubProcess({ stateName: ({ received }) => (received.length < 2 ? 'young' : 'old') });
     const world = createKernelHarness({ cast: { a } }).tell('a').tell('a').tell('a').runFor(1);
     expect(world.trace('stateEntered').map(({ state, from }) => [state, from])).toEqual([
       ['young', ''],

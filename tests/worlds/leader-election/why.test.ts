@@ -139,11 +139,11 @@ test('a job that was only on a wiped disk is lost', () => {
 
 test('the lock service has nobody to grant the lock to while all coordinators are down or paused', () => {
   const scenario = scenarioOf('lock-delay');
-  const deeds = [
+  const userActions = [
     { atMs: 8_600, do: 'stop', target: 'coordinator-2' },
     { atMs: 14_500, do: 'pause', target: 'coordinator-3' },
   ] as Scenario['script'];
-  const changed = { ...scenario, untilMs: 24_000, script: [...scenario.script, ...deeds] };
+  const changed = { ...scenario, untilMs: 24_000, script: [...scenario.script, ...userActions] };
   const { text } = ask(changed, { kind: 'address', id: 'lock-service' }, 23_000);
   expect(text).toContain('are all down or paused');
 });

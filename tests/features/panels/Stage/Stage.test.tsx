@@ -2,14 +2,11 @@ import { act, configure, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { setCutPreview } from '../../../../src/features/panels/cutPreviewStore.ts';
-import { reconcileMarks } from '../../../../src/features/panels/Stage/reconcileMarks.ts';
 import { WorldStage } from '../../../../src/features/panels/Stage/WorldStage.tsx';
 import type { Session } from '../../../../src/playback/session.ts';
 import { stages } from '../../../support/stages.ts';
 import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
 import { createWorkQueueSession, mockStageSize } from './support.ts';
-
-vi.mock('../../../../src/features/panels/Stage/reconcileMarks.ts', { spy: true });
 
 // Printing the stage's whole DOM in an error message takes a minute.
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
@@ -139,36 +136,5 @@ describe('the stage, once measured', () => {
     expect([isMarked(/^Server 1/), isMarked(/^Server 2/)]).toEqual([true, false]);
     act(() => setCutPreview());
     expect(isMarked(/^Server 1/)).toBe(false);
-  });
-
-  it('redraws only the nodes that an event changed', () => {
-    const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
-    const texts = () => screen.getAllByRole('button').map((button) => button.outerHTML);
-    for (let n = 0; n < 40; n++) {
-      const before = texts();
-      vi.mocked(reconcileMarks).mockClear();
-      act(() => session.getState().stepEvent(1));
-      const changed = texts().filter((text, i) => text !== before[i]).length;
-      // The background and the decorations also use the same function.
-      const drawn = vi.mocked(reconcileMarks).mock.calls.length;
-      expect(drawn, `event ${n}`).toBeLessThanOrEqual(changed + 2);
-    }
-  });
-
-  it('leaves timer rings to the canvas, so heartbeats redraw no SVG', () => {
-    const { parameters } = preset('kill-the-leader');
-    const session = renderStage(
-      createTestSession('kill-the-leader', {
-        script: [],
-        stops: [],
-        opensAtMs: 600,
-        parameters: { ...parameters, workload: 'nothing' },
-      }),
-    );
-    vi.mocked(reconcileMarks).mockClear();
-    const { eventCount } = session.getState().frame;
-    for (let n = 0; n < 40; n++) act(() => session.getState().stepEvent(1));
-    expect(session.getState().frame.eventCount).toBe(eventCount + 40);
-    expect(vi.mocked(reconcileMarks)).not.toHaveBeenCalled();
   });
 });

@@ -20,7 +20,7 @@ export default function AllScenarios() {
       />
       {results ? (
         <>
-          <p className={styles.found}>
+          <p className={styles.resultCount}>
             <span role="status">{describeResults(results)}</span>{' '}
             {(results.missing !== undefined || results.entries.length === 0) && (
               <a href={to.limits}>What this does not model</a>
@@ -52,7 +52,7 @@ function Entries({ entries }: { readonly entries: readonly ScenarioIndexEntry[] 
       {entries.map(({ question, scenarios }) => (
         <li key={scenarios[0]!.preset}>
           {question}
-          <ul className={styles.several}>
+          <ul className={styles.variants}>
             {scenarios.map(({ preset, title }) => (
               <li key={preset}>
                 <a href={to.play(preset)}>{title}</a>

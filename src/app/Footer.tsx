@@ -22,7 +22,7 @@ export function Footer() {
           </li>
         </ul>
       )}
-      <p className={styles.words}>Public domain (CC0). No accounts, no cookies, no tracking.</p>
+      <p>Public domain (CC0). No accounts, no cookies, no tracking.</p>
       <div className={styles.status}>
         <StatusLine>{message}</StatusLine>
         {action && (

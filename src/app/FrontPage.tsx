@@ -47,10 +47,10 @@ const PAGES = [
 export default function FrontPage() {
   const [isQrOpen, setQrOpen] = useState(false);
   return (
-    <div className={styles.door}>
+    <div className={styles.page}>
       <section className={styles.hero}>
-        <div className={styles.words}>
-          <h1 className={styles.sentence}>Watch work get lost. Then find out why.</h1>
+        <div className={styles.heroText}>
+          <h1 className={styles.tagline}>Watch work get lost. Then find out why.</h1>
           <p className={styles.lead}>
             Lockstep is a playground for distributed systems. Jobs flow from a queue to the workers. You break
             something, rewind, find out why, and share the link. No experience needed.
@@ -61,7 +61,7 @@ export default function FrontPage() {
               size="large"
               icon={<PlayIcon size={20} />}
               href={to.play('naive')}
-              onClick={autoplayRequest.ask}
+              onClick={autoplayRequest.set}
             >
               Start: watch jobs get lost
             </LinkButton>
@@ -80,14 +80,14 @@ export default function FrontPage() {
         <div className={styles.groups}>
           <section>
             <h3>Who gets the next job?</h3>
-            <p className={styles.about}>You do: 24 jobs, some of them big, and one slow worker.</p>
+            <p className={styles.description}>You do: 24 jobs, some of them big, and one slow worker.</p>
             <LinkButton kind="primary" icon={<PlayIcon />} href={to.play('be-the-dispatcher')}>
               Play: be the dispatcher
             </LinkButton>
           </section>
           <section>
             <h3>What did your queue do?</h3>
-            <p className={styles.about}>
+            <p className={styles.description}>
               Its log plays here, and never leaves your browser. <a href={to.play('your-queue')}>An example</a>
             </p>
             <LogPicker />
@@ -96,10 +96,10 @@ export default function FrontPage() {
             <section key={title} className={questions.length > 3 ? styles.wide : undefined}>
               <h3>{title}</h3>
               <ul>
-                {questions.map(({ preset, asks }) => (
+                {questions.map(({ preset, text }) => (
                   <li key={preset}>
-                    <a className={styles.ask} href={to.play(preset)}>
-                      {asks}
+                    <a className={styles.questionLink} href={to.play(preset)}>
+                      {text}
                     </a>
                   </li>
                 ))}
@@ -119,7 +119,7 @@ export default function FrontPage() {
               <a className={styles.card} href={to.lesson(lesson)}>
                 <span className={styles.number}>{number}</span>
                 <h3 className={styles.cardTitle}>{title}</h3>
-                <p className={styles.about}>{about}</p>
+                <p className={styles.description}>{about}</p>
                 <p className={styles.state}>
                   Open <ChevronRightIcon size={14} />
                 </p>
@@ -155,7 +155,7 @@ export default function FrontPage() {
           {PAGES.map((page) => (
             <li key={page.href}>
               <a href={page.href}>{page.title}</a>
-              <p className={styles.about}>{page.about}</p>
+              <p className={styles.description}>{page.about}</p>
             </li>
           ))}
         </ul>

@@ -21,9 +21,9 @@ export function FrontPageQrDialog({ onClose }: { readonly onClose: () => void })
   };
   return (
     <Dialog title="Open Lockstep on your phone" size="small" onClose={onClose}>
-      <div className={styles.sheet}>
+      <div className={styles.content}>
         <QrCode text={url} label={`QR code of ${url}`} />
-        <p className={styles.address}>{url}</p>
+        <p className={styles.url}>{url}</p>
         <p className={styles.hint}>
           {isLocal
             ? 'This address works on this computer only. Phones can open the page if you start it with “npm run live”, or with “npx lockstep live” where it is installed.'

@@ -17,7 +17,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { message } = usePreloadStatus();
   return (
     <Dialog title="Help and keys" onClose={onClose}>
-      <p className={styles.about}>
+      <p className={styles.description}>
         Lockstep simulates a small distributed system. Press Play, break something, rewind, and find out why. The same
         link always replays the same run.
       </p>
@@ -36,7 +36,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           </dl>
         </section>
       ))}
-      {message && <p className={styles.about}>{message}</p>}
+      {message && <p className={styles.description}>{message}</p>}
     </Dialog>
   );
 }

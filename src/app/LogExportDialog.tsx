@@ -17,7 +17,7 @@ export function LogExportDialog({ onClose }: { readonly onClose: () => void }) {
     );
   return (
     <Dialog title="How do I get such a log?" onClose={onClose}>
-      <div className={styles.sheet}>
+      <div className={styles.content}>
         <Select
           label="Your queue"
           value={system}

@@ -13,7 +13,7 @@ export type ScenarioIndexEntry = {
   readonly question: string;
   readonly scenarios: readonly { readonly preset: string; readonly title: string }[];
   /** Search keywords that don't already appear in the question or the titles. */
-  readonly words: string;
+  readonly keywords: string;
 };
 
 export type WorldScenarioIndex = { readonly title: string; readonly entries: readonly ScenarioIndexEntry[] };
@@ -35,7 +35,7 @@ function createEntry(scenarios: readonly Scenario[]): ScenarioIndexEntry {
   return {
     question,
     scenarios: scenarios.map(({ preset = '', title }) => ({ preset, title })),
-    words: [...words].filter((word) => word.length > 2 && !visibleWords.has(word)).join(' '),
+    keywords: [...words].filter((word) => word.length > 2 && !visibleWords.has(word)).join(' '),
   };
 }
 

@@ -9,13 +9,13 @@ export type Clip = {
   readonly height: number;
   readonly fromMicros: number;
   readonly toMicros: number;
-  /** The static background, drawn under every keyframe. */
-  readonly ground: readonly MarkId[];
-  /** The keyframes, in time order. */
-  readonly shots: readonly Keyframe[];
+  /** Static marks, drawn under every keyframe. */
+  readonly background: readonly MarkId[];
+  /** In time order. */
+  readonly keyframes: readonly Keyframe[];
   readonly gauges: readonly ClipGauge[];
   /** The sprites that move between processes. */
-  readonly travellers: readonly ClipSprite[];
+  readonly sprites: readonly ClipSprite[];
 };
 
 /** An index into the deduplicated table of marks. */
@@ -36,16 +36,16 @@ type ClipSprite = {
 };
 
 /** Returns the last keyframe at or before `atMicros`. */
-export const getKeyframeAt = ({ shots }: Clip, atMicros: number): Keyframe =>
-  shots.findLast((keyframe) => keyframe.atMicros <= atMicros) ?? shots[0]!;
+export const getKeyframeAt = ({ keyframes }: Clip, atMicros: number): Keyframe =>
+  keyframes.findLast((keyframe) => keyframe.atMicros <= atMicros) ?? keyframes[0]!;
 
 /** Returns the gauges that are visible at `atMicros`. */
 export const getClipGaugesAt = ({ gauges }: Clip, atMicros: number): readonly ClipGauge[] =>
   gauges.filter(({ fromMicros, untilMicros }) => fromMicros <= atMicros && atMicros < untilMicros);
 
 /** Returns the sprites in flight at `atMicros`, with interpolated positions. */
-export function getClipSpritesAt({ travellers }: Clip, atMicros: number) {
-  return travellers
+export function getClipSpritesAt({ sprites }: Clip, atMicros: number) {
+  return sprites
     .filter(({ startMicros, endMicros }) => startMicros <= atMicros && atMicros < endMicros)
     .map(({ startMicros, endMicros, points, marks }) => {
       const position = ((atMicros - startMicros) / (endMicros - startMicros)) * (points.length - 1);

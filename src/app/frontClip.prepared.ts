@@ -42,28 +42,27 @@ const frames = Array.from({ length: MAX_DURATION_MICROS / STEP_MICROS }, (_, ste
 
 function renderClip(width: number, height: number): Clip {
   const viewport = { size: { width, height }, unit: 1, insets: { top: 0, bottom: 0 } };
-  const shots: { atMicros: number; marks: readonly MarkId[] }[] = [];
+  const keyframes: { atMicros: number; marks: readonly MarkId[] }[] = [];
   const gauges = new Map<string, Gauge & { readonly fromMicros: number; readonly untilMicros: number }>();
-  const travellers = new Map<string, Sprite>();
-  let ground: readonly Mark[] = [];
+  const sprites = new Map<string, Sprite>();
+  let background: readonly Mark[] = [];
   for (const frame of frames) {
     const { view, atMicros } = frame;
     const options: SceneOptions = { drops: [], fold: (id) => frame.fold(id) };
-    const plan = layoutScene(withoutFloor, view, options, viewport);
-    const picture = buildScene(withoutFloor, plan, view, atMicros, options);
-    ground = picture.ground;
-    const shown = picture.nodes.map((node) => internMark({ tag: 'g', attributes: {}, marks: node.marks }));
-    if (String(shown) !== String(shots.at(-1)?.marks)) shots.push({ atMicros, marks: shown });
-    for (const node of picture.nodes)
+    const layout = layoutScene(withoutFloor, view, options, viewport);
+    const scene = buildScene(withoutFloor, layout, view, atMicros, options);
+    background = scene.ground;
+    const shown = scene.nodes.map((node) => internMark({ tag: 'g', attributes: {}, marks: node.marks }));
+    if (String(shown) !== String(keyframes.at(-1)?.marks)) keyframes.push({ atMicros, marks: shown });
+    for (const node of scene.nodes)
       for (const gauge of node.gauges) {
         const key = `${node.address} ${gauge.startMicros} ${gauge.endMicros}`;
         const fromMicros = gauges.get(key)?.fromMicros ?? atMicros;
         gauges.set(key, { ...gauge, fromMicros, untilMicros: atMicros + STEP_MICROS });
       }
-    for (const traveller of picture.sprites)
-      if (traveller.appearance.isMinor !== true) travellers.set(traveller.key, traveller);
+    for (const sprite of scene.sprites) if (sprite.appearance.isMinor !== true) sprites.set(sprite.key, sprite);
   }
-  const photos = [...travellers.values()];
+  const photos = [...sprites.values()];
   const isIdle = (atMicros: number) =>
     photos.every(({ startMicros, endMicros }) => atMicros <= startMicros || atMicros >= endMicros);
   return {
@@ -72,10 +71,10 @@ function renderClip(width: number, height: number): Clip {
     fromMicros: FROM_MICROS,
     // End on a frame with no photo in flight.
     toMicros: frames.findLast(({ atMicros }) => isIdle(atMicros))!.atMicros,
-    ground: ground.map(internMark),
-    shots,
+    background: background.map(internMark),
+    keyframes,
     gauges: [...gauges.values()],
-    travellers: photos.map(({ appearance, points, startMicros, endMicros }) => ({
+    sprites: photos.map(({ appearance, points, startMicros, endMicros }) => ({
       startMicros,
       endMicros,
       points: points

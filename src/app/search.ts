@@ -22,8 +22,8 @@ function createWordMatcher(text: string): (word: string) => boolean {
     words.some((candidate) => candidate.startsWith(stem(word))) || (word.length > 5 && joined.includes(word));
 }
 
-const getSearchText = ({ question, scenarios, words }: ScenarioIndexEntry): string =>
-  [question, ...scenarios.map(({ title }) => title), words].join(' ');
+const getSearchText = ({ question, scenarios, keywords }: ScenarioIndexEntry): string =>
+  [question, ...scenarios.map(({ title }) => title), keywords].join(' ');
 
 /**
  * Scores a synonym against the query: the number of matched words if the query contains the whole synonym or is a

@@ -5,7 +5,7 @@ let isRequested = false;
  * an unanswered question.
  */
 export const autoplayRequest = {
-  ask(): void {
+  set(): void {
     isRequested = true;
   },
   /** Returns whether autoplay was requested, and clears the request. */

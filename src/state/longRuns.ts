@@ -17,8 +17,8 @@ export const longRuns = {
     const presets = worldIndex.find(({ world }) => world === scenario.world)?.presets ?? [];
     location.hash = `#/play?s=${scenario.preset ?? presets[0]}`;
   },
-  onItsWay: (): Scenario | undefined => pending,
-  arrived(): void {
+  getPending: (): Scenario | undefined => pending,
+  clearPending(): void {
     pending = undefined;
   },
   /** Registers the playground's handler. Returns a function that unregisters it. */

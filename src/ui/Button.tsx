@@ -28,7 +28,7 @@ export function Button({
       className={cx(styles.button, children === undefined && styles.icon, styles[kind], styles[size], className)}
     >
       {icon}
-      {children !== undefined && <span className={styles.words}>{children}</span>}
+      {children !== undefined && <span className={styles.label}>{children}</span>}
     </button>
   );
 }
@@ -46,7 +46,7 @@ export function LinkButton({
   return (
     <a {...rest} className={cx(styles.button, styles[kind], styles[size], className)}>
       {icon}
-      <span className={styles.words}>{children}</span>
+      <span className={styles.label}>{children}</span>
     </a>
   );
 }

@@ -10,7 +10,7 @@ export type CheckboxProps = {
 
 export function Checkbox({ label, checked, onChange, hideLabel }: CheckboxProps) {
   return (
-    <label className={styles.tick} title={hideLabel ? label : undefined}>
+    <label className={styles.checkbox} title={hideLabel ? label : undefined}>
       <input
         type="checkbox"
         aria-label={hideLabel ? label : undefined}

@@ -52,7 +52,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal' }: D
         if (event.target === dialog.current) onClose();
       }}
     >
-      <div className={styles.inside}>
+      <div className={styles.content}>
         <header className={styles.head}>
           <h2 id={headingId} className={styles.title}>
             {title}

@@ -4,7 +4,6 @@ type Props = {
   readonly children: ReactNode;
   /** Rendered in place of the children after an error. `retry` renders them again. */
   readonly fallback: (error: Error, retry: () => void) => ReactNode;
-  readonly onRetry?: () => void;
 };
 
 /** A React error boundary with retry. */
@@ -16,7 +15,6 @@ export class ErrorBoundary extends Component<Props, { readonly error?: Error }> 
   }
 
   retry = () => {
-    this.props.onRetry?.();
     this.setState({ error: undefined });
   };
 

@@ -16,7 +16,7 @@ export function ErrorMessage({
   readonly details?: string;
 }) {
   return (
-    <div className={styles.trouble} role="alert">
+    <div className={styles.error} role="alert">
       <p className={styles.title}>
         <WarningIcon size={20} />
         {title}

@@ -107,7 +107,7 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
       )}
       {items.map((item, index) =>
         item === 'line' ? (
-          <hr key={`line-${index}`} className={styles.line} />
+          <hr key={`line-${index}`} className={styles.separator} />
         ) : (
           // biome-ignore lint/a11y/useAriaPropsSupportedByRole: aria-checked is set only where the role is menuitemradio
           <button
@@ -123,10 +123,10 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
             onClick={() => choose(item)}
           >
             <span className={styles.icon}>{item.icon}</span>
-            <span className={styles.words}>
+            <span className={styles.text}>
               <span id={`${id}-${item.id}`}>{item.label}</span>
               {(item.disabledReason ?? item.sentence) && (
-                <span id={`${id}-${item.id}-about`} className={styles.sentence}>
+                <span id={`${id}-${item.id}-about`} className={styles.description}>
                   {item.disabledReason ?? item.sentence}
                 </span>
               )}

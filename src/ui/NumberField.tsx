@@ -62,7 +62,7 @@ export function NumberField({
           {label}
         </label>
       )}
-      <span className={cx(styles.box, isInvalid && styles.wrong)}>
+      <span className={cx(styles.box, isInvalid && styles.invalid)}>
         <input
           id={id}
           className={styles.input}

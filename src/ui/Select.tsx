@@ -36,7 +36,7 @@ export function Select<Value extends string>({
   const id = useId();
   const helpText = options.find((option) => option.value === value)?.sentence ?? description;
   return (
-    <div className={cx(styles.select, hideLabel && styles.bare)}>
+    <div className={cx(styles.select, hideLabel && styles.labelHidden)}>
       <label className={hideLabel ? hidden.hidden : styles.label} htmlFor={id}>
         {label}
       </label>
@@ -69,7 +69,7 @@ export function Select<Value extends string>({
         <ChevronDownIcon size={14} />
       </span>
       {helpText && (
-        <p id={`${id}-about`} className={styles.about}>
+        <p id={`${id}-about`} className={styles.description}>
           {helpText}
         </p>
       )}

@@ -183,7 +183,7 @@ export function Slider({
           )}
         </label>
         {(words?.[shown] || !Field) && (
-          <span className={styles.word} aria-hidden="true">
+          <span className={styles.valueLabel} aria-hidden="true">
             {valueText}
           </span>
         )}
@@ -207,7 +207,7 @@ export function Slider({
       </div>
       {track}
       {description && (
-        <p id={`${id}-about`} className={styles.about}>
+        <p id={`${id}-about`} className={styles.description}>
           {description}
         </p>
       )}

@@ -32,16 +32,16 @@ export function StatusIndicator({
   const content = (
     <>
       <StatusIcon state={state} />
-      <span className={styles.words}>
+      <span className={styles.text}>
         <span className={styles.label}>{label}</span>{' '}
         <span className={cx(styles.state, compact && styles.compact)}>{STATE_LABELS[state]}</span>{' '}
         {detail && <span className={styles.detail}>{detail}</span>}
       </span>
     </>
   );
-  const className = cx(styles.lamp, styles[state]);
+  const className = cx(styles.indicator, styles[state]);
   return onPress ? (
-    <button type="button" className={cx(className, styles.press)} onClick={onPress}>
+    <button type="button" className={cx(className, styles.clickable)} onClick={onPress}>
       {content}
     </button>
   ) : (
@@ -52,7 +52,7 @@ export function StatusIndicator({
 /** The icon alone: a disc with a check mark, an octagon with a cross, a half-filled ring or a dashed ring. */
 export function StatusIcon({ state }: { readonly state: IndicatorState }) {
   return (
-    <svg className={cx(styles.glyph, styles[state])} viewBox="0 0 20 20" aria-hidden="true" focusable="false">
+    <svg className={cx(styles.icon, styles[state])} viewBox="0 0 20 20" aria-hidden="true" focusable="false">
       {state === 'kept' && (
         <>
           <circle cx="10" cy="10" r="8" fill="currentColor" />

@@ -28,7 +28,7 @@ export function Switch({ label, checked, onChange, description, disabled }: Swit
         />
       </label>
       {description && (
-        <p id={id} className={styles.about}>
+        <p id={id} className={styles.description}>
           {description}
         </p>
       )}

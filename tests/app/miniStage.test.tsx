@@ -60,6 +60,6 @@ it.each([
   expect(film.toMicros - film.fromMicros).toBeLessThan(5_000_000);
   expect(getClipSpritesAt(film, film.toMicros)).toEqual([]);
   expect(getClipSpritesAt(film, film.fromMicros + 50_000)).toHaveLength(1);
-  const shown = [...film.ground, ...[...film.shots, ...film.travellers].flatMap(({ marks }) => marks)];
+  const shown = [...film.background, ...[...film.keyframes, ...film.sprites].flatMap(({ marks }) => marks)];
   expect(shown.filter((id) => marks[id] === undefined)).toEqual([]);
 });

@@ -23,7 +23,7 @@ import { useKeyboardShortcuts } from '../playground/useKeyboardShortcuts.ts';
 import styles from './EmbedLayout.module.css';
 import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
 
-const Sides = lazyComponent<ComparisonViewProps>(
+const ComparisonView = lazyComponent<ComparisonViewProps>(
   'both stages',
   () => import('../playground/compare/ComparisonView.tsx'),
 );
@@ -86,20 +86,25 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
 
   return (
     <CanRevealAnswersContext value={neverRevealAnswers}>
-      <div className={styles.room} style={{ '--unit': unit } as CSSProperties}>
+      <div className={styles.layout} style={{ '--unit': unit } as CSSProperties}>
         <div className={cx(styles.stage, second && styles.sides)}>
           <PanelBoundary name="the stage">
             {second === undefined ? (
               <StageComponent insets={insets} onShow={setSceneController} />
             ) : (
-              <Sides second={second} isPhone={isSmall} chosen={selectedSide} onChoose={setSelectedSide} />
+              <ComparisonView
+                second={second}
+                isPhone={isSmall}
+                selectedSide={selectedSide}
+                onSelectSide={setSelectedSide}
+              />
             )}
           </PanelBoundary>
           <div className={styles.layer}>
             <div className={styles.caption}>
               {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
             </div>
-            {whyQuery && <Why asked={whyQuery} sceneController={sceneController} isSheet={isSmall} onOpen={onOpen} />}
+            {whyQuery && <Why query={whyQuery} sceneController={sceneController} isSheet={isSmall} onOpen={onOpen} />}
           </div>
         </div>
         <div className={cx(styles.actions, isSmall && styles.small)}>

@@ -33,12 +33,12 @@ export default function CSharpPage() {
         <h2 id="own-rule" className={page.heading}>
           Write a rule in C#
         </h2>
-        <p className={styles.words}>
+        <p className={styles.prose}>
           You write one method, and the workers on the stage follow it. With Node and .NET 10 or 11, in a copy of
           Lockstep:
         </p>
         <pre className={styles.code}>{formatExerciseCommand('after-failure')}</pre>
-        <p className={styles.words}>
+        <p className={styles.prose}>
           The command writes the file, and tries it each time you save it. You see in how many of 100 runs your rule
           holds, and get a link to watch the first run that fails.
         </p>
@@ -47,9 +47,9 @@ export default function CSharpPage() {
         <h2 id="interfaces" className={page.heading}>
           Your interfaces, and ours
         </h2>
-        <p className={styles.words}>
-          Our exercises use the names of the series. <mark className={styles.own}>Marked members</mark> are Lockstep’s
-          own: they hold what a rule needs.
+        <p className={styles.prose}>
+          Our exercises use the names of the series. <mark className={styles.addedMember}>Marked members</mark> are
+          Lockstep’s own: they hold what a rule needs.
         </p>
       </section>
       {csharpInterfaces.map((item) => (
@@ -60,7 +60,7 @@ export default function CSharpPage() {
 }
 
 function InterfaceComparison({ name, series, is, here, file, preset, exercises }: CSharpInterface) {
-  const { csharp = '', ours = '' } = csharpCode[name] ?? {};
+  const { csharp = '', typescript = '' } = csharpCode[name] ?? {};
   return (
     <section aria-labelledby={name}>
       <div className={styles.head}>
@@ -76,12 +76,12 @@ function InterfaceComparison({ name, series, is, here, file, preset, exercises }
           See it on the stage
         </LinkButton>
       </div>
-      <p className={styles.words}>
+      <p className={styles.prose}>
         {is} {here}
       </p>
-      <div className={styles.both}>
+      <div className={styles.sideBySide}>
         <figure>
-          <figcaption className={page.soft}>In the series</figcaption>
+          <figcaption className={page.muted}>In the series</figcaption>
           <pre className={styles.code}>
             {series.length === 0
               ? 'The series has no such interface.'
@@ -89,7 +89,7 @@ function InterfaceComparison({ name, series, is, here, file, preset, exercises }
           </pre>
         </figure>
         <figure>
-          <figcaption className={page.soft}>In our exercises</figcaption>
+          <figcaption className={page.muted}>In our exercises</figcaption>
           <pre className={styles.code}>
             {getCodeLines(csharp).map((line, index) => (
               <Fragment key={index}>
@@ -103,10 +103,10 @@ function InterfaceComparison({ name, series, is, here, file, preset, exercises }
       <details className={styles.more}>
         <summary>Its exercises, and the code of the simulation</summary>
         <pre className={styles.code}>{exercises.map(formatExerciseCommand).join('\n')}</pre>
-        <p className={page.soft}>
+        <p className={page.muted}>
           TypeScript, in <code>src/{file}</code>
         </p>
-        <pre className={styles.code}>{ours}</pre>
+        <pre className={styles.code}>{typescript}</pre>
       </details>
     </section>
   );
@@ -123,7 +123,7 @@ function Line({ text, series }: { readonly text: string; readonly series: readon
   return (
     <>
       {'    '}
-      <mark className={styles.own}>{text.trimStart()}</mark>
+      <mark className={styles.addedMember}>{text.trimStart()}</mark>
     </>
   );
 }

@@ -35,15 +35,19 @@ export default function CloudPage() {
                 <th scope="row" className={styles.area}>
                   {row.area}
                   {row.preset && (
-                    <a className={styles.see} href={`#/play?s=${row.preset}`} aria-label={`See it run: ${row.area}`}>
+                    <a
+                      className={styles.runLink}
+                      href={`#/play?s=${row.preset}`}
+                      aria-label={`See it run: ${row.area}`}
+                    >
                       See it run
                     </a>
                   )}
                 </th>
-                <Services head="AWS" names={row.aws} />
-                <Services head="Azure" names={row.azure} />
-                <Services head="Google" names={row.google} />
-                <td className={cx(page.soft, styles.ends)}>
+                <Services provider="AWS" names={row.aws} />
+                <Services provider="Azure" names={row.azure} />
+                <Services provider="Google" names={row.google} />
+                <td className={cx(page.muted, styles.differences)}>
                   <p>{row.ends}</p>
                   <p className={styles.source}>{row.source}</p>
                 </td>
@@ -69,7 +73,11 @@ export default function CloudPage() {
               <tr key={rule.system}>
                 <th scope="row" className={styles.area}>
                   {rule.system}
-                  <a className={styles.see} href={`#/play?s=${rule.preset}`} aria-label={`See it run: ${rule.system}`}>
+                  <a
+                    className={styles.runLink}
+                    href={`#/play?s=${rule.preset}`}
+                    aria-label={`See it run: ${rule.system}`}
+                  >
                     See it run
                   </a>
                 </th>
@@ -77,7 +85,7 @@ export default function CloudPage() {
                   <p>{rule.byDefault}</p>
                   <p className={styles.source}>{rule.source}</p>
                 </td>
-                <td className={cx(page.soft, styles.ends)}>{rule.ends}</td>
+                <td className={cx(page.muted, styles.differences)}>{rule.ends}</td>
               </tr>
             ))}
           </tbody>
@@ -95,7 +103,7 @@ export default function CloudPage() {
                 <th key={service} scope="col">
                   {service}
                   <a
-                    className={styles.see}
+                    className={styles.runLink}
                     href={`#/play?s=${getServicePreset(service)}`}
                     aria-label={`See ${service} run with its defaults`}
                   >
@@ -136,9 +144,9 @@ export default function CloudPage() {
 const getServicePreset = (service: CloudFact['service']) =>
   cloudFacts.find((fact) => fact.service === service)?.preset ?? '';
 
-function Services({ head, names }: { readonly head: string; readonly names: readonly string[] }) {
+function Services({ provider, names }: { readonly provider: string; readonly names: readonly string[] }) {
   return (
-    <td data-head={head}>
+    <td data-head={provider}>
       <ul>
         {names.map((name) => (
           <li key={name}>{name}</li>

@@ -47,7 +47,7 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
         <h2 id="words" className={page.heading}>
           Words
         </h2>
-        <dl className={styles.words}>
+        <dl className={styles.glossary}>
           {glossary.map(({ term, means }) => (
             <div key={term}>
               <dt>{term}</dt>
@@ -74,7 +74,7 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
               <section
                 key={entry.id}
                 id={toElementId(entry.id)}
-                className={cx(styles.entry, entry.id === concept && styles.marked)}
+                className={cx(styles.entry, entry.id === concept && styles.highlighted)}
                 aria-labelledby={`${toElementId(entry.id)}-name`}
                 tabIndex={-1}
               >
@@ -91,18 +91,18 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
                       <PlayIcon size={14} /> See it run
                     </a>
                   ) : (
-                    <span className={page.soft}>No scenario yet</span>
+                    <span className={page.muted}>No scenario yet</span>
                   )}
                 </div>
                 <div className={styles.body}>
-                  <p className={styles.what}>{entry.what}</p>
+                  <p className={styles.definition}>{entry.what}</p>
                   <dl className={styles.facts}>
                     <Fact name={group.when} text={entry.when} />
                     <Fact name={group.whenNot} text={entry.whenNot} />
                     <Fact name="What it costs" text={entry.costs} />
                   </dl>
                   {entry.related && entry.related.length > 0 && (
-                    <p className={page.soft}>
+                    <p className={page.muted}>
                       See also{' '}
                       {entry.related.map((id, i) => (
                         <span key={id}>

@@ -19,7 +19,7 @@ export default function ReadingPage() {
               <a href={entry.url} rel="noreferrer" className={styles.title}>
                 {entry.title}
               </a>
-              {entry.by && <p className={page.soft}>{entry.by}</p>}
+              {entry.by && <p className={page.muted}>{entry.by}</p>}
             </div>
             <p>{entry.why}</p>
           </li>

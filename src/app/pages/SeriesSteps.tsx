@@ -50,7 +50,7 @@ function Step({
     <li className={styles.step}>
       <div>
         <h3 className={styles.title}>{title}</h3>
-        <div className={styles.words}>{children}</div>
+        <div className={styles.prose}>{children}</div>
       </div>
       <pre className={styles.code}>{code}</pre>
     </li>

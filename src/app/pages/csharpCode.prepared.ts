@@ -24,7 +24,7 @@ function extractDeclaration(name: string, source = ''): string {
 }
 
 /** The C# and TypeScript source, by interface name. */
-export const csharpCode: { readonly [name: string]: { readonly csharp: string; readonly ours: string } } =
+export const csharpCode: { readonly [name: string]: { readonly csharp: string; readonly typescript: string } } =
   Object.fromEntries(
     csharpInterfaces.map(({ name, csharp, types, file }) => {
       const declared = types.map((type) => extractDeclaration(type, typescriptSources[`../../${file}`]));
@@ -32,7 +32,7 @@ export const csharpCode: { readonly [name: string]: { readonly csharp: string; r
         name,
         {
           csharp: extractDeclaration(name, csharpSources[`../../../docs/csharp/${csharp}`]),
-          ours: declared.join('\n\n'),
+          typescript: declared.join('\n\n'),
         },
       ];
     }),

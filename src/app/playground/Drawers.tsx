@@ -57,18 +57,20 @@ export function Drawers({ isPhone, opened, onOpen, lesson, chipSlotRef }: Drawer
   return (
     <div
       ref={sheet}
-      className={isPhone ? cx(styles.sheet, current && (isExpanded ? styles.whole : styles.half)) : styles.beside}
+      className={
+        isPhone ? cx(styles.sheet, current && (isExpanded ? styles.expanded : styles.halfHeight)) : styles.sidebar
+      }
     >
       <nav ref={rail} className={styles.rail} aria-label="Drawers">
         {isPhone && (
           <>
-            {!current && <div ref={chipSlotRef} className={styles.line} />}
+            {!current && <div ref={chipSlotRef} className={styles.chipSlot} />}
             <button
               ref={more}
               type="button"
               // Hidden, not removed: removing the focused button would force a layout.
               hidden={current !== undefined}
-              className={cx(styles.entry, styles.more, isBroken && styles.red)}
+              className={cx(styles.entry, styles.more, isBroken && styles.violated)}
               aria-label={isBroken ? 'More: a promise is broken' : undefined}
               onClick={({ detail }) => {
                 openedByKeyboard.current = detail === 0;
@@ -86,7 +88,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, chipSlotRef }: Drawer
             <button
               key={id}
               type="button"
-              className={cx(styles.entry, hasViolation && styles.red)}
+              className={cx(styles.entry, hasViolation && styles.violated)}
               aria-expanded={id === current?.id}
               aria-label={hasViolation ? `${label}: one is broken` : undefined}
               onClick={({ detail }) => {

@@ -28,7 +28,7 @@ export type LessonColumnProps = {
   /** Called when the projected card refers to a different scenario. */
   readonly onOpenCardRun: (scenario: Scenario, stageView?: StageView) => void;
   /** Called when the lesson stage changes, to update the URL. */
-  readonly onStage: (lesson: string, stage: StageId) => void;
+  readonly onStageChange: (lesson: string, stage: StageId) => void;
 };
 
 /** Whether the projector theme is active. */
@@ -44,7 +44,7 @@ function useIsProjected(): boolean {
 }
 
 /** The lesson next to the run: its six stages with their durations, and the current stage's content. */
-export default function LessonColumn({ open, onOpen, onOpenCardRun, onStage }: LessonColumnProps) {
+export default function LessonColumn({ open, onOpen, onOpenCardRun, onStageChange }: LessonColumnProps) {
   const isProjected = useIsProjected();
   const participant = useParticipant();
   const world = useSession((state) => state.world.id);
@@ -105,7 +105,7 @@ export default function LessonColumn({ open, onOpen, onOpenCardRun, onStage }: L
   const goToStage = (next: Stage | undefined) => {
     if (next === undefined) return;
     setSelectedStage(next.id);
-    onStage(lesson.id, next.id);
+    onStageChange(lesson.id, next.id);
   };
   if (isProjected)
     return (
@@ -131,7 +131,7 @@ export default function LessonColumn({ open, onOpen, onOpenCardRun, onStage }: L
             Your lesson
           </Button>
         </header>
-        <StageNav lesson={lesson} current={stage.id} onGo={goToStage} />
+        <StageNav lesson={lesson} current={stage.id} onSelect={goToStage} />
         <article className={styles.text}>
           <h2 ref={title} tabIndex={-1} className={styles.title}>
             {stage.title}
@@ -142,7 +142,7 @@ export default function LessonColumn({ open, onOpen, onOpenCardRun, onStage }: L
             {({ stages }) => <StageCards key={stage.id} stage={stages[stage.id]} />}
           </LessonContentLoader>
         </article>
-        <nav className={styles.ways} aria-label="Previous and next stage">
+        <nav className={styles.pager} aria-label="Previous and next stage">
           {place > 0 ? (
             <Button size="small" icon={<ChevronLeftIcon />} onClick={() => goToStage(lesson.stages[place - 1])}>
               {lesson.stages[place - 1]?.title}
@@ -167,11 +167,11 @@ export default function LessonColumn({ open, onOpen, onOpenCardRun, onStage }: L
 function StageNav({
   lesson,
   current,
-  onGo,
+  onSelect,
 }: {
   readonly lesson: Lesson;
   readonly current: StageId;
-  readonly onGo: (stage: Stage) => void;
+  readonly onSelect: (stage: Stage) => void;
 }) {
   return (
     <nav aria-label="Stages">
@@ -180,10 +180,10 @@ function StageNav({
           <li key={stage.id}>
             <button
               type="button"
-              className={cx(styles.stop, stage.id === current && styles.here)}
+              className={cx(styles.step, stage.id === current && styles.current)}
               aria-current={stage.id === current ? 'step' : undefined}
               title={stage.aim}
-              onClick={() => onGo(stage)}
+              onClick={() => onSelect(stage)}
             >
               <span className={styles.number} aria-hidden="true">
                 {position + 1}

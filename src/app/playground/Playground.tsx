@@ -54,7 +54,12 @@ export default function Playground(props: PlaygroundProps) {
   return (
     <ErrorBoundary
       fallback={(error, retry) => (
-        <StartupError error={error} query={props.query} had={session.current?.getState().scenario} onLeft={retry} />
+        <StartupError
+          error={error}
+          query={props.query}
+          previousScenario={session.current?.getState().scenario}
+          onNavigate={retry}
+        />
       )}
     >
       <PlaygroundContent {...props} session={session} />
@@ -111,7 +116,7 @@ function PlaygroundContent({
 
   useLayoutEffect(() => {
     if (!visit?.opened.ok || activeSession === undefined) return;
-    longRuns.arrived();
+    longRuns.clearPending();
     const { scenario, view } = visit.opened.value;
     const { viewMicros } = visit;
     const state = activeSession.getState();
@@ -201,7 +206,7 @@ type Visit = {
 };
 
 const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
-  opened.ok ? accept({ ...opened.value, scenario: longRuns.onItsWay() ?? opened.value.scenario }) : opened;
+  opened.ok ? accept({ ...opened.value, scenario: longRuns.getPending() ?? opened.value.scenario }) : opened;
 
 /** Returns the time saved in the history entry (after a reload or Back), or else the link's. */
 function getInitialViewMicros(opened: Checked<OpenedLink>): Micros | undefined {

@@ -71,7 +71,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const root = useRef<HTMLDivElement>(null);
   const shareDialog = useRef<ShareDialogHandle>(null);
   const isPhone = useIsPhone();
-  const unit = useFontScale();
+  const fontScale = useFontScale();
   const live = useLiveSession();
   const { isFollowing, canAct } = useFollowing();
   const hasPainted = useHasPainted();
@@ -87,7 +87,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const secondSession = useSecondSession(session);
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
   const view = useStageView(secondSession === undefined && !isGame);
-  const [picture, setPicture] = useState<Pick<SceneController, 'quietPlace'>>();
+  const [sceneController, setSceneController] = useState<Pick<SceneController, 'quietPlace'>>();
   const [questionSlot, setQuestionSlot] = useState<HTMLElement | null>(null);
 
   usePlayback(session);
@@ -116,7 +116,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
       <div
         ref={root}
         className={cx(styles.layout, isPhone && styles.phone, isGame && styles.game, isScoreShown && styles.scored)}
-        style={{ '--unit': unit } as CSSProperties}
+        style={{ '--unit': fontScale } as CSSProperties}
       >
         {hasPainted && (
           <Bar
@@ -137,18 +137,18 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
             secondSession={secondSession}
             selectedSide={selectedSide}
             onSelectSide={setSelectedSide}
-            onSceneController={setPicture}
+            onSceneController={setSceneController}
           />
           {hasPainted && isGame && <GameMode {...gameProps} />}
           {hasPainted && !isGame && (
             <OnStage
               isPhone={isPhone}
               link={link}
-              sceneController={picture}
+              sceneController={sceneController}
               chipSlot={questionSlot}
               onOpen={openScenario}
               hasPicture={view.current === 'picture'}
-              isBuilding={openLesson?.stage === 'implement'}
+              isWritingRule={openLesson?.stage === 'implement'}
               startsCollapsed={introducesRunLater(openLesson) && isSameScenario(openedScenario, link.scenario)}
             />
           )}
@@ -180,7 +180,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
                         open={lesson}
                         onOpen={openFromDrawer}
                         onOpenCardRun={openPaused}
-                        onStage={goToStage}
+                        onStageChange={goToStage}
                       />
                     }
                   />

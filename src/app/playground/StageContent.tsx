@@ -13,7 +13,7 @@ import { STAGE_COMPONENTS } from './stageViews.ts';
 import { useFontScale } from './useFontScale.ts';
 import type { Mode } from './useMode.ts';
 
-const Sides = lazyComponent<ComparisonViewProps>('both stages', () => import('./compare/ComparisonView.tsx'));
+const ComparisonView = lazyComponent<ComparisonViewProps>('both stages', () => import('./compare/ComparisonView.tsx'));
 
 /** The heights of the overlay's top and bottom rows before scaling. The picture stays clear of them. */
 const ACTIONS_HEIGHT_PX = 52;
@@ -53,7 +53,7 @@ type StageContentProps = {
   readonly secondSession: Session | undefined;
   readonly selectedSide: SideName;
   readonly onSelectSide: (side: SideName) => void;
-  readonly onSceneController: (picture: Pick<SceneController, 'quietPlace'> | undefined) => void;
+  readonly onSceneController: (controller: Pick<SceneController, 'quietPlace'> | undefined) => void;
 };
 
 /** The run in its current view, or both runs of a comparison. */
@@ -66,14 +66,22 @@ export function StageContent({
   onSceneController,
 }: StageContentProps) {
   const isPhone = useIsPhone();
-  const unit = useFontScale();
+  const fontScale = useFontScale();
   const isGame = mode === 'game';
   const insets = useMemo(
-    () => (isGame ? NO_INSETS : { top: isPhone ? 0 : ACTIONS_HEIGHT_PX * unit, bottom: CAPTION_HEIGHT_PX * unit }),
-    [isGame, isPhone, unit],
+    () =>
+      isGame ? NO_INSETS : { top: isPhone ? 0 : ACTIONS_HEIGHT_PX * fontScale, bottom: CAPTION_HEIGHT_PX * fontScale },
+    [isGame, isPhone, fontScale],
   );
   if (secondSession !== undefined)
-    return <Sides second={secondSession} isPhone={isPhone} chosen={selectedSide} onChoose={onSelectSide} />;
+    return (
+      <ComparisonView
+        second={secondSession}
+        isPhone={isPhone}
+        selectedSide={selectedSide}
+        onSelectSide={onSelectSide}
+      />
+    );
   const View = STAGE_COMPONENTS[view.current];
   return (
     <PanelBoundary name="the stage">

@@ -8,26 +8,27 @@ import { queryToLink } from '../../state/queryLink.ts';
 import { getRepositoryLinks } from '../../state/repository.ts';
 import { ErrorMessage, LinkButton } from '../../ui/index.ts';
 
-/** Error boundary fallback for a run that threw on startup. Calls `onLeft` when the URL changes. */
+/** Error boundary fallback for a run that threw on startup. Calls `onNavigate` when the URL changes. */
 export function StartupError({
   error,
   query,
-  had,
-  onLeft,
+  previousScenario,
+  onNavigate,
 }: {
   readonly error: Error;
   readonly query: URLSearchParams;
   /** The previously open scenario, which the user can return to. */
-  readonly had: Scenario | undefined;
-  readonly onLeft: () => void;
+  readonly previousScenario: Scenario | undefined;
+  readonly onNavigate: () => void;
 }) {
   const failedQuery = useRef(query);
   useEffect(() => {
-    if (query !== failedQuery.current) onLeft();
-  }, [query, onLeft]);
+    if (query !== failedQuery.current) onNavigate();
+  }, [query, onNavigate]);
   const requested = openLink(queryToLink(query, parseLessonQuery(query)?.defaultPreset));
-  const isDifferentScenario = had && !(requested.ok && isSameScenario(requested.value.scenario, had));
-  const backHref = isDifferentScenario && createLink(had);
+  const isDifferentScenario =
+    previousScenario && !(requested.ok && isSameScenario(requested.value.scenario, previousScenario));
+  const backHref = isDifferentScenario && createLink(previousScenario);
   const repository = getRepositoryLinks();
   return (
     <ErrorMessage
@@ -36,7 +37,10 @@ export function StartupError({
       actions={
         <>
           {backHref && (
-            <LinkButton kind="primary" href={backHref}>{`Back to “${had.title}”, as you left it`}</LinkButton>
+            <LinkButton
+              kind="primary"
+              href={backHref}
+            >{`Back to “${previousScenario.title}”, as you left it`}</LinkButton>
           )}
           <LinkButton kind={backHref ? 'quiet' : 'primary'} href="#/">
             Go to the start page

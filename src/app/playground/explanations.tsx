@@ -25,5 +25,5 @@ export function HindsightPanel({ onOpen }: Pick<HindsightProps, 'onOpen'>) {
 /** The answer to *Why?* on a phone. Larger screens show it in the stage's overlay. */
 export function WhySheet({ onOpen }: Pick<WhyProps, 'onOpen'>) {
   const query = useWhyQuery();
-  return query && <Why asked={query} isSheet onOpen={onOpen} />;
+  return query && <Why query={query} isSheet onOpen={onOpen} />;
 }

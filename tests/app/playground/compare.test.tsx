@@ -29,7 +29,7 @@ it('switches one side’s policy at the same playback time, which removes the be
   renderWithSession(
     session,
     <>
-      <SideMenu side="second" isChosen={false} onChoose={() => {}} />
+      <SideMenu side="second" isSelected={false} onSelect={() => {}} />
       <Question />
     </>,
   );
@@ -54,7 +54,10 @@ function renderComparison(id: string, atMicros: number, other: Parameters, seed?
     viewMicros: atMicros,
   });
   const second = getComparison(session).getState().second!;
-  renderWithSession(session, <ComparisonView second={second} isPhone={false} chosen="first" onChoose={() => {}} />);
+  renderWithSession(
+    session,
+    <ComparisonView second={second} isPhone={false} selectedSide="first" onSelectSide={() => {}} />,
+  );
   act(() => finishSeek(session));
   return { session, scenario, changed, second };
 }

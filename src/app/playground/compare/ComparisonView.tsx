@@ -16,18 +16,18 @@ export type ComparisonViewProps = {
   readonly second: Session;
   readonly isPhone: boolean;
   /** The side that the drawers show. */
-  readonly chosen: SideName;
-  readonly onChoose: (side: SideName) => void;
+  readonly selectedSide: SideName;
+  readonly onSelectSide: (side: SideName) => void;
 };
 
 /** Two runs on one clock, each with its name and headline metric: side by side, or stacked on a phone. */
-export default function ComparisonView({ second, isPhone, chosen, onChoose }: ComparisonViewProps) {
+export default function ComparisonView({ second, isPhone, selectedSide, onSelectSide }: ComparisonViewProps) {
   useDivergenceNotice(second);
   return (
     <div className={cx(styles.sides, isPhone && styles.phone)}>
-      <Side side="first" chosen={chosen} onChoose={onChoose} />
+      <Side side="first" selectedSide={selectedSide} onSelectSide={onSelectSide} />
       <SessionContext value={second}>
-        <Side side="second" chosen={chosen} onChoose={onChoose} />
+        <Side side="second" selectedSide={selectedSide} onSelectSide={onSelectSide} />
       </SessionContext>
       {!isPhone && (
         <PanelBoundary name="the chart of both runs">
@@ -54,9 +54,9 @@ function useDivergenceNotice(second: Session): void {
 
 function Side({
   side,
-  chosen,
-  onChoose,
-}: Pick<ComparisonViewProps, 'chosen' | 'onChoose'> & { readonly side: SideName }): ReactNode {
+  selectedSide,
+  onSelectSide,
+}: Pick<ComparisonViewProps, 'selectedSide' | 'onSelectSide'> & { readonly side: SideName }): ReactNode {
   const session = useSessionStore();
   const label = useSession(({ scenario }) => scenario.compare?.[side].label);
   const world = useSession((state) => state.world);
@@ -67,7 +67,7 @@ function Side({
     <section className={styles.side} aria-label={label}>
       <header className={styles.head}>
         <h2 className={styles.label}>
-          <SideMenu side={side} isChosen={side === chosen} onChoose={() => onChoose(side)} />
+          <SideMenu side={side} isSelected={side === selectedSide} onSelect={() => onSelectSide(side)} />
         </h2>
         <p className={styles.number}>{isQuestionOpen ? '' : world.headline(headline, figures, true)}</p>
         <IconButton

@@ -5,13 +5,13 @@ import { MenuButton } from '../../../ui/index.ts';
 export type SideMenuProps = {
   readonly side: SideName;
   /** Whether the drawers show this side. */
-  readonly isChosen: boolean;
-  readonly onChoose: () => void;
+  readonly isSelected: boolean;
+  readonly onSelect: () => void;
   readonly className?: string | undefined;
 };
 
 /** A side's name, with a menu to change what it compares or to show it in the drawers. */
-export function SideMenu({ side, isChosen, onChoose, className }: SideMenuProps) {
+export function SideMenu({ side, isSelected, onSelect, className }: SideMenuProps) {
   const session = useSessionStore();
   const scenario = useSession((state) => state.scenario);
   const world = useSession((state) => state.world);
@@ -28,8 +28,8 @@ export function SideMenu({ side, isChosen, onChoose, className }: SideMenuProps)
           id: 'drawers',
           label: 'Show this side in the drawers',
           sentence: 'Its promises, charts and story.',
-          checked: isChosen,
-          onSelect: onChoose,
+          checked: isSelected,
+          onSelect,
         },
         ...(choice === undefined ? [] : ['line' as const]),
         ...(choice?.choices ?? []).map(({ value, label, sentence }) => ({

@@ -50,19 +50,19 @@ export const ActionRow = memo(function ActionRow({
     actions.map((item) => item.kind === 'press' && item.getCurrentLabel?.(frame.view)).join(),
   );
   // No undo during an on-call round.
-  const mayAnswer = useContext(CanRevealAnswersContext);
+  const canRevealAnswers = useContext(CanRevealAnswersContext);
   // Only the presenter can undo actions on the shared run.
   const { isFollowing } = useFollowing();
-  const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isFollowing;
+  const isUndoAllowed = useSession(({ opened }) => !isOnCall(opened) || canRevealAnswers()) && !isFollowing;
   const row = useRef<HTMLFieldSetElement>(null);
-  const short = useLabelShortening(row, scenario, labels);
+  const shortening = useLabelShortening(row, scenario, labels);
   return (
-    <fieldset ref={row} aria-label="What you can do" className={cx(styles.row, !isOnStage && styles.atThumb)}>
+    <fieldset ref={row} aria-label="What you can do" className={cx(styles.row, !isOnStage && styles.bottomBar)}>
       {actions.map((action) => (
-        <Action key={action.id} action={action} isSmall={!isOnStage} short={short} />
+        <Action key={action.id} action={action} isSmall={!isOnStage} shortening={shortening} />
       ))}
       {isRecorded && <RuleNote {...{ code, sceneController }} />}
-      {mayUndo && (
+      {isUndoAllowed && (
         <IconButton
           kind="quiet"
           label="Undo"
@@ -73,7 +73,7 @@ export const ActionRow = memo(function ActionRow({
           onClick={() => session.getState().undo()}
         />
       )}
-      {mayUndo && canRedo && (
+      {isUndoAllowed && canRedo && (
         <IconButton
           kind="quiet"
           label="Redo"
@@ -94,16 +94,16 @@ function useLabelShortening(row: RefObject<HTMLElement | null>, scenario: Scenar
   const [revision, remeasure] = useReducer((count: number) => count + 1, 0);
   const [fitted, setFitted] = useState<{
     readonly scenario: Scenario;
-    readonly look: number;
-    readonly short: LabelShortening;
+    readonly revision: number;
+    readonly shortening: LabelShortening;
   }>();
-  const short = fitted?.scenario === scenario && fitted.look === revision ? fitted.short : 'none';
+  const shortening = fitted?.scenario === scenario && fitted.revision === revision ? fitted.shortening : 'none';
   // biome-ignore lint/correctness/useExhaustiveDependencies: new labels change the width of the row, which the effect measures.
   useLayoutEffect(() => {
     const { scrollWidth, clientWidth } = row.current!;
-    if (scrollWidth > clientWidth && short !== 'all')
-      setFitted({ scenario, look: revision, short: short === 'none' ? 'others' : 'all' });
-  }, [row, scenario, revision, short, labels]);
+    if (scrollWidth > clientWidth && shortening !== 'all')
+      setFitted({ scenario, revision, shortening: shortening === 'none' ? 'others' : 'all' });
+  }, [row, scenario, revision, shortening, labels]);
   useEffect(() => {
     const { fonts } = document;
     window.addEventListener('resize', remeasure);
@@ -113,20 +113,22 @@ function useLabelShortening(row: RefObject<HTMLElement | null>, scenario: Scenar
       fonts?.removeEventListener('loadingdone', remeasure);
     };
   }, []);
-  return short;
+  return shortening;
 }
 
 function Action({
   action,
   isSmall,
-  short,
+  shortening,
 }: {
   readonly action: StageAction;
   readonly isSmall: boolean;
-  readonly short: LabelShortening;
+  readonly shortening: LabelShortening;
 }) {
   if (action.kind === 'press')
-    return <ButtonAction action={action} isShort={short === 'all' || (short === 'others' && !action.isMain)} />;
+    return (
+      <ButtonAction action={action} isShort={shortening === 'all' || (shortening === 'others' && !action.isMain)} />
+    );
   if (action.kind === 'cutOff') return <CutOffAction action={action} isSmall={isSmall} />;
   return <ParameterAction action={action} isSmall={isSmall} />;
 }
@@ -137,7 +139,7 @@ function ButtonAction({ action, isShort }: { readonly action: ButtonStageAction;
   const label = useSession(({ frame }) => action.getCurrentLabel?.(frame.view) ?? action.label);
   const isHinted = useHint(action);
   return (
-    <span className={cx(styles.press, action.isMain && styles.main)}>
+    <span className={cx(styles.buttonAction, action.isMain && styles.main)}>
       <Button
         kind={action.isMain ? 'danger' : 'quiet'}
         icon={ACTION_ICONS[action.icon]}
@@ -264,7 +266,7 @@ function SliderAction({
   return (
     <>
       <Button
-        className={styles.opener}
+        className={styles.popoverTrigger}
         aria-haspopup="dialog"
         aria-expanded={anchor !== undefined}
         onClick={({ currentTarget }) => setAnchor(anchor ? undefined : currentTarget)}

@@ -1,10 +1,10 @@
 import styles from './Question.module.css';
 
 /** An answer's number, so that an audience can vote by holding up fingers. */
-export function AnswerNumber({ at }: { readonly at: number }) {
+export function AnswerNumber({ index }: { readonly index: number }) {
   return (
-    <span className={styles.place} aria-hidden="true">
-      {at + 1}
+    <span className={styles.answerNumber} aria-hidden="true">
+      {index + 1}
     </span>
   );
 }

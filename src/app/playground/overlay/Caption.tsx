@@ -48,14 +48,14 @@ export function Caption({ link, hasPicture = true, isHidden = false }: CaptionPr
   return (
     // Don't announce every caption while the user steps through a paused run.
     <div
-      className={styles.place}
+      className={styles.container}
       role="status"
       aria-live={notice || isPlaying || line?.isAnnouncement ? 'polite' : 'off'}
     >
       {(text !== undefined || canSwapRuns) && (
         <div
           key={notice?.text ?? line?.id}
-          className={cx(styles.caption, notice && styles.notice, !isPlaying && styles.still)}
+          className={cx(styles.caption, notice && styles.notice, !isPlaying && styles.paused)}
           data-notice={notice && ''}
         >
           {text !== undefined && (
@@ -68,27 +68,27 @@ export function Caption({ link, hasPicture = true, isHidden = false }: CaptionPr
             </p>
           )}
           {about !== undefined && (
-            <button type="button" className={styles.see} onClick={() => askWhy(session, about)}>
+            <button type="button" className={styles.linkButton} onClick={() => askWhy(session, about)}>
               Why?
             </button>
           )}
           {notice?.text === PAUSED_WHILE_AWAY && (
-            <button type="button" className={styles.see} onClick={play}>
+            <button type="button" className={styles.linkButton} onClick={play}>
               Continue
             </button>
           )}
           {canSwapRuns && (
-            <button type="button" className={styles.see} onClick={swapRunA} title="Press it again to come back">
+            <button type="button" className={styles.linkButton} onClick={swapRunA} title="Press it again to come back">
               The other run
             </button>
           )}
           {canSwapRuns && !isCompared && (
-            <button type="button" className={styles.see} onClick={() => openBesideRunA(session)}>
+            <button type="button" className={styles.linkButton} onClick={() => openBesideRunA(session)}>
               Side by side
             </button>
           )}
           {notice && (
-            <button type="button" className={styles.see} aria-label="Close this notice" onClick={notice.close}>
+            <button type="button" className={styles.linkButton} aria-label="Close this notice" onClick={notice.close}>
               <CloseIcon />
             </button>
           )}

@@ -47,13 +47,13 @@ export function Outcome({
   const visibleAnswers = isAnswered ? answers.filter((answer) => answer === right || answer === chosen) : answers;
   return (
     <>
-      {isAnswered && verdict && <p className={cx(styles.outcome, chosen.right && styles.good)}>{verdict}</p>}
+      {isAnswered && verdict && <p className={cx(styles.outcome, chosen.right && styles.won)}>{verdict}</p>}
       <ul className={styles.answers}>
         {visibleAnswers.map((answer) => (
           <AnswerItem
             key={answer.text}
             answer={answer}
-            place={answers.indexOf(answer)}
+            index={answers.indexOf(answer)}
             isBet={answer === chosen}
             isAnswered={isAnswered}
           />
@@ -61,7 +61,7 @@ export function Outcome({
       </ul>
       {isAnswered ? (
         <>
-          <p className={styles.because}>{right?.because}</p>
+          <p className={styles.explanation}>{right?.because}</p>
           <RealOutage preset={preset} />
           {!isFollowing && (
             <>
@@ -84,23 +84,23 @@ export function Outcome({
 /** A read-only answer. */
 function AnswerItem({
   answer,
-  place,
+  index,
   isBet,
   isAnswered,
 }: {
   readonly answer: Answer;
-  readonly place: number;
+  readonly index: number;
   readonly isBet: boolean;
   readonly isAnswered: boolean;
 }) {
   const isRight = isAnswered && answer.right === true;
   return (
-    <li className={cx(styles.given, isBet && styles.chosen, isRight && styles.right)}>
+    <li className={cx(styles.answerResult, isBet && styles.chosen, isRight && styles.correct)}>
       {isRight && <CheckIcon size={16} label="Right:" />}
       {isAnswered && isBet && !isRight && <CrossIcon size={14} label="Wrong:" />}
-      <AnswerNumber at={place} />
+      <AnswerNumber index={index} />
       <span>{answer.text}</span>
-      {isBet && <span className={styles.yours}>your bet</span>}
+      {isBet && <span className={styles.betLabel}>your bet</span>}
     </li>
   );
 }

@@ -68,11 +68,11 @@ function QuestionPrompt({
   const isBetValid = useMemo(() => hasBet(scenario, currentScenario), [scenario, currentScenario]);
   const isBegun = useSession(hasBegun);
   const isPlaying = useSession((state) => state.playing && currentScenario.compare === undefined);
-  const hasShown = useSession((state) => isAnswerRevealed(scenario, state));
-  const [answered, setAnswered] = useState<{ readonly by: Scenario; readonly againFrom: Micros }>();
+  const isRevealed = useSession((state) => isAnswerRevealed(scenario, state));
+  const [answered, setAnswered] = useState<{ readonly scenario: Scenario; readonly replayFromMicros: Micros }>();
   // Once answered, the question stays answered even if the run is changed.
-  if (answered === undefined && isBetValid && isBegun && hasShown)
-    setAnswered({ by: currentScenario, againFrom: getReplayStartMicros(scenario, session.getState()) });
+  if (answered === undefined && isBetValid && isBegun && isRevealed)
+    setAnswered({ scenario: currentScenario, replayFromMicros: getReplayStartMicros(scenario, session.getState()) });
   const phase: Phase = answered !== undefined ? 'answered' : isBegun ? 'running' : 'asking';
 
   useEffect(() => {
@@ -81,20 +81,24 @@ function QuestionPrompt({
 
   // The card opens by itself when it has something new. A manual toggle overrides that until the phase or the scenario
   // changes.
-  const [toggle, setToggle] = useState<{ readonly of: Scenario; readonly phase: Phase; readonly isOpen: boolean }>();
+  const [toggle, setToggle] = useState<{
+    readonly scenario: Scenario;
+    readonly phase: Phase;
+    readonly isOpen: boolean;
+  }>();
   // During playback, keep the picture clear.
   const opensByDefault =
     phase === 'asking'
       ? bet === undefined && !startsCollapsed
-      : !isPhone && answered?.by === currentScenario && !isPlaying;
+      : !isPhone && answered?.scenario === currentScenario && !isPlaying;
   const [isOutcomeMounted, setOutcomeMounted] = useState(false);
   const onOutcomeShown = useCallback(() => setOutcomeMounted(true), []);
-  const [crowdedPicture, setCrowdedPicture] = useState<QuestionProps['sceneController']>();
+  const [sceneWithoutSpace, setSceneWithoutSpace] = useState<QuestionProps['sceneController']>();
   // In a comparison, the card has its own area below the stages.
   const isBelow = !isPhone && currentScenario.compare !== undefined;
-  const hasSpace = isBelow || sceneController === undefined || crowdedPicture !== sceneController;
-  const isOpen = toggle?.of === scenario && toggle.phase === phase ? toggle.isOpen : opensByDefault && hasSpace;
-  const open = (next: boolean) => setToggle({ of: scenario, phase, isOpen: next });
+  const hasSpace = isBelow || sceneController === undefined || sceneWithoutSpace !== sceneController;
+  const isOpen = toggle?.scenario === scenario && toggle.phase === phase ? toggle.isOpen : opensByDefault && hasSpace;
+  const open = (next: boolean) => setToggle({ scenario, phase, isOpen: next });
 
   const chosen = bet === undefined ? undefined : answers[bet];
   const right = answers.find((answer) => answer.right);
@@ -114,14 +118,14 @@ function QuestionPrompt({
         type="button"
         className={cx(
           styles.chip,
-          chipSlot && styles.inLine,
+          chipSlot && styles.inline,
           phase === 'asking' && chosen === undefined && styles.open,
         )}
         aria-expanded="false"
         data-next={phase === 'asking' || undefined}
         onClick={() => open(true)}
       >
-        <span className={styles.asked}>{question}</span>{' '}
+        <span className={styles.chipQuestion}>{question}</span>{' '}
         <strong className={styles.bet}>
           {phase === 'answered'
             ? (outcome ?? 'The answer')
@@ -133,7 +137,7 @@ function QuestionPrompt({
                   ? 'Place your bet'
                   : 'The question'}
         </strong>{' '}
-        {phase === 'answered' && <span className={styles.read}>Read it</span>}
+        {phase === 'answered' && <span className={styles.readPrompt}>Read it</span>}
       </button>
     );
     return (
@@ -144,7 +148,7 @@ function QuestionPrompt({
     );
   }
   // Position the card only once its content has mounted.
-  const placementPicture = phase === 'asking' || isOutcomeMounted ? sceneController : undefined;
+  const placementScene = phase === 'asking' || isOutcomeMounted ? sceneController : undefined;
   // On a phone, the answer slides up from the chip's row over the controls, leaving the picture visible.
   const isSheet = chipSlot != null && phase === 'answered';
   const card = (
@@ -152,10 +156,10 @@ function QuestionPrompt({
       key={phase}
       question={question}
       place={isSheet ? 'sheet' : isBelow ? 'below' : 'stage'}
-      isNext={phase === 'asking'}
-      sceneController={isBelow ? undefined : placementPicture}
-      isWaiting={!isPhone && !isBelow && placementPicture === undefined}
-      onCrowded={setCrowdedPicture}
+      isNextFocus={phase === 'asking'}
+      sceneController={isBelow ? undefined : placementScene}
+      isWaiting={!isPhone && !isBelow && placementScene === undefined}
+      onNoSpace={setSceneWithoutSpace}
       onClose={() => open(false)}
     >
       {phase === 'asking' && live?.role === 'presenter' ? (
@@ -163,22 +167,22 @@ function QuestionPrompt({
       ) : phase === 'asking' ? (
         <>
           <div className={styles.answers} data-answers="">
-            {answers.map((answer, place) => (
+            {answers.map((answer, index) => (
               <button
                 key={answer.text}
                 type="button"
                 className={styles.answer}
-                aria-pressed={bet === place}
-                aria-keyshortcuts={String(place + 1)}
+                aria-pressed={bet === index}
+                aria-keyshortcuts={String(index + 1)}
                 onClick={() => {
-                  setBet(place);
-                  saveBet(scenario, place);
-                  if (live?.role === 'participant') live.placeBet(scenario, place);
+                  setBet(index);
+                  saveBet(scenario, index);
+                  if (live?.role === 'participant') live.placeBet(scenario, index);
                   setToggle(undefined);
                   if (!isFollowing) deferPanelUpdates(session.getState().play);
                 }}
               >
-                <AnswerNumber at={place} />
+                <AnswerNumber index={index} />
                 {answer.text}
               </button>
             ))}
@@ -194,7 +198,7 @@ function QuestionPrompt({
           {...{ scenario, bet, hasPicture, isFollowing }}
           onReplay={() => {
             open(false);
-            session.getState().seek(answered!.againFrom);
+            session.getState().seek(answered!.replayFromMicros);
             session.getState().play();
           }}
         />
@@ -218,10 +222,10 @@ const CARD_WIDTHS_REM = [29, 27, 25, 23, 21, 19, 17, 16, 15, 14, 13, 48, 60];
 function Card({
   question,
   place,
-  isNext,
+  isNextFocus,
   sceneController,
   isWaiting,
-  onCrowded,
+  onNoSpace,
   onClose,
   children,
 }: {
@@ -229,11 +233,11 @@ function Card({
   /** On the picture, below a comparison's two stages, or over a phone's controls. */
   readonly place: 'stage' | 'below' | 'sheet';
   /** The run is waiting for an answer, so the card is the next focus target. */
-  readonly isNext: boolean;
+  readonly isNextFocus: boolean;
   readonly sceneController: QuestionProps['sceneController'];
   /** The card can't be positioned yet. */
   readonly isWaiting: boolean;
-  readonly onCrowded: (sceneController: QuestionProps['sceneController']) => void;
+  readonly onNoSpace: (sceneController: QuestionProps['sceneController']) => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
@@ -253,8 +257,8 @@ function Card({
       : '';
     // If full-height answers would overflow the free area, they share the available height.
     if (place && element.offsetHeight > place.height + 1) element.style.setProperty('--row', '1fr');
-    if (place === undefined) onCrowded(sceneController);
-  }, [sceneController, onCrowded]);
+    if (place === undefined) onNoSpace(sceneController);
+  }, [sceneController, onNoSpace]);
   useEscape(onClose);
   return (
     <section
@@ -263,7 +267,7 @@ function Card({
       data-place={place}
       aria-labelledby={id}
       tabIndex={-1}
-      data-next={isNext || undefined}
+      data-next={isNextFocus || undefined}
     >
       <div className={styles.head}>
         <h2 id={id} className={styles.question}>

@@ -45,7 +45,7 @@ function CodeNote({ code }: { readonly code: string | undefined }) {
         <>
           <pre className={styles.code}>{code.trim()}</pre>
           <p>This run was recorded. To change it, the code must run.</p>
-          <p className={styles.ways}>
+          <p className={styles.actions}>
             <Button size="small" onClick={run}>
               Run it
             </Button>

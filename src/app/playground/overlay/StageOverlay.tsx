@@ -26,7 +26,7 @@ export type StageOverlayProps = {
   /** The portal target for the question's chip on a phone, or null while there is none. */
   readonly chipSlot: HTMLElement | null;
   /** The user is writing a rule, so the question is hidden. */
-  readonly isBuilding: boolean;
+  readonly isWritingRule: boolean;
   /** The lesson introduces this run later, so the question starts collapsed. */
   readonly startsCollapsed: boolean;
 } & Pick<WhyProps, 'onOpen'>;
@@ -41,39 +41,41 @@ export const OnStage = memo(function StageOverlay({
   hasPicture,
   sceneController,
   chipSlot,
-  isBuilding,
+  isWritingRule,
   startsCollapsed,
   onOpen,
 }: StageOverlayProps) {
   const whyQuery = useWhyQuery();
   const presenter = usePresenter();
   const { canAct } = useFollowing();
-  const isWriting = useRemarkTargets() !== undefined;
+  const isEditingRemark = useRemarkTargets() !== undefined;
   // Stop editing a remark on unmount.
   useEffect(() => stopEditingRemark, []);
   const isPaused = useSession((state) => !state.playing && hasBegun(state));
   return (
     <div className={cx(styles.layer, isPhone && styles.phone)}>
       <div className={styles.top}>
-        {isWriting ? (
+        {isEditingRemark ? (
           <p>
             <strong>Press whoever you mean.</strong>
             {!isPhone && ' The run will stop here and say your sentence.'}
           </p>
         ) : isPhone ? (
-          !isBuilding && <Question isPhone {...{ hasPicture, chipSlot, startsCollapsed }} />
+          !isWritingRule && <Question isPhone {...{ hasPicture, chipSlot, startsCollapsed }} />
         ) : (
           canAct && <ActionRow isOnStage sceneController={sceneController} />
         )}
         {presenter && <presenter.RecentActions />}
       </div>
       <div className={styles.bottom}>
-        {isPaused && !isPhone && !isWriting && hasPicture && <AddRemarkButton />}
-        <Caption link={link} hasPicture={hasPicture} isHidden={isWriting} />
-        {isWriting && <RemarkEditor />}
-        {!isPhone && !isBuilding && !isWriting && <Question {...{ hasPicture, sceneController, startsCollapsed }} />}
+        {isPaused && !isPhone && !isEditingRemark && hasPicture && <AddRemarkButton />}
+        <Caption link={link} hasPicture={hasPicture} isHidden={isEditingRemark} />
+        {isEditingRemark && <RemarkEditor />}
+        {!isPhone && !isWritingRule && !isEditingRemark && (
+          <Question {...{ hasPicture, sceneController, startsCollapsed }} />
+        )}
       </div>
-      {whyQuery && !isPhone && <Why asked={whyQuery} sceneController={sceneController} onOpen={onOpen} />}
+      {whyQuery && !isPhone && <Why query={whyQuery} sceneController={sceneController} onOpen={onOpen} />}
     </div>
   );
 });

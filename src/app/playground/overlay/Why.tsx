@@ -23,7 +23,7 @@ import styles from './Why.module.css';
 
 export type WhyProps = {
   /** The open *Why?* query: its subject, its loading state and its answer. */
-  readonly asked: WhyQuery;
+  readonly query: WhyQuery;
   /** The picture, used to position the card where it covers the least. */
   readonly sceneController?: Pick<SceneController, 'quietPlace'> | undefined;
   /** On a phone, the card is a bottom sheet that covers the controls instead of the stage. */
@@ -36,9 +36,9 @@ export type WhyProps = {
 const CARD_WIDTHS_REM = [27, 24, 21, 18];
 
 /** The answer to *Why?*: up to three sentences whose times are seek links, and what would have helped. */
-export function Why({ asked, sceneController, isSheet, onOpen }: WhyProps) {
-  const { about, answer, isLoading, hasFailed, scenario, side } = asked;
-  const mayAnswer = useContext(CanRevealAnswersContext);
+export function Why({ query, sceneController, isSheet, onOpen }: WhyProps) {
+  const { about, answer, isLoading, hasFailed, scenario, side } = query;
+  const canRevealAnswers = useContext(CanRevealAnswersContext);
   const id = useId();
   const card = useRef<HTMLElement>(null);
   const hasAnswer = answer !== undefined;
@@ -71,7 +71,7 @@ export function Why({ asked, sceneController, isSheet, onOpen }: WhyProps) {
       {answer && <Reasons answer={answer} isSheet={isSheet} onOpen={onOpen} />}
       {answer && about.kind === 'promise' && scenario.rule === undefined && !isRound(scenario) && (
         <div className={styles.next}>
-          {mayAnswer() && <RepairSuggestion promise={about.id} />}
+          {canRevealAnswers() && <RepairSuggestion promise={about.id} />}
           <MinimalRun scenario={scenario} side={side} promise={about.id} onOpen={onOpen} />
         </div>
       )}
@@ -166,7 +166,7 @@ function MinimalRun({ onOpen, ...request }: MinimalRunProps) {
       </Button>
     );
   return (
-    <div className={styles.took}>
+    <div className={styles.minimalRun}>
       {shrunk.words.map((text) => (
         <p key={text}>{text}</p>
       ))}
@@ -184,7 +184,7 @@ function Sentence({ text }: { readonly text: string }) {
     atMicros === undefined ? (
       part
     ) : (
-      <button key={`${atMicros} ${part}`} type="button" className={styles.moment} onClick={() => jump(atMicros)}>
+      <button key={`${atMicros} ${part}`} type="button" className={styles.timeLink} onClick={() => jump(atMicros)}>
         {part}
       </button>
     ),

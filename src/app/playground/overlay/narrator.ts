@@ -13,7 +13,7 @@ const MIN_COMPARISON_MS = 2_000;
 const MIN_READ_MS = 1_500;
 
 /** How far the replaced run had got, and its headline at that time. */
-type ReplacedRun = { readonly atMicros: number; readonly words: string };
+type ReplacedRun = { readonly atMicros: number; readonly headline: string };
 
 /**
  * Chooses the sentence to show: the run's captions, invariant violations, the reason for a pause, and both runs'
@@ -21,12 +21,12 @@ type ReplacedRun = { readonly atMicros: number; readonly words: string };
  */
 export class Narrator {
   private captions: CaptionQueue = EMPTY_CAPTION_QUEUE;
-  private before: SessionState;
+  private previousState: SessionState;
   private replacedRun: ReplacedRun | undefined;
   /** The text of the last caption taken from the track. */
   private lastCaptionText: string | undefined;
   /** Invariants whose violation has been announced, or was already visible when the scenario opened. */
-  private broken: ReadonlySet<string>;
+  private seenViolationIds: ReadonlySet<string>;
 
   constructor(
     private readonly session: Session,
@@ -35,10 +35,13 @@ export class Narrator {
     private readonly nowMs: () => number = () => performance.now(),
     private readonly track = new CaptionTrack(session, onUpdate),
   ) {
-    this.before = session.getState();
+    this.previousState = session.getState();
     // The run may have been opened at a remark.
-    this.captions = { ...EMPTY_CAPTION_QUEUE, shown: getPauseLines(this.before, { stoppedBecause: undefined })[0] };
-    this.broken = new Set(getViolations(this.before.frame).map(({ id }) => id));
+    this.captions = {
+      ...EMPTY_CAPTION_QUEUE,
+      shown: getPauseLines(this.previousState, { stoppedBecause: undefined })[0],
+    };
+    this.seenViolationIds = new Set(getViolations(this.previousState.frame).map(({ id }) => id));
   }
 
   close(): void {
@@ -48,8 +51,8 @@ export class Narrator {
   /** Reads the session's current state and returns the sentence to show. */
   update(): CaptionLine | undefined {
     const state = this.session.getState();
-    const { before } = this;
-    this.before = state;
+    const before = this.previousState;
+    this.previousState = state;
     if (state.opened !== before.opened) {
       Object.assign(this, new Narrator(this.session, undefined, this.nowMs, this.track));
       return this.selectLine(state);
@@ -119,8 +122,9 @@ export class Narrator {
 
   /** Announces each violation once, only during playback, and only if no caption explains it. */
   private getViolationLines(state: SessionState, before: SessionState): readonly CaptionLine[] {
-    const newViolations = getViolations(state.frame).filter(({ id }) => !this.broken.has(id));
-    if (newViolations.length > 0) this.broken = new Set([...this.broken, ...newViolations.map(({ id }) => id)]);
+    const newViolations = getViolations(state.frame).filter(({ id }) => !this.seenViolationIds.has(id));
+    if (newViolations.length > 0)
+      this.seenViolationIds = new Set([...this.seenViolationIds, ...newViolations.map(({ id }) => id)]);
     // Seeking past a violation doesn't announce it.
     if (!state.playing && !before.playing) return [];
     const side = getFirstSideLabel(state);
@@ -140,17 +144,19 @@ export class Narrator {
       const { atMicros } = before.frontier;
       const isLong = atMicros - state.viewMicros >= MIN_COMPARISON_MS * 1_000 * state.speed;
       this.replacedRun =
-        state.runA !== undefined && isLong ? { atMicros, words: formatOutcome(before, before.frontier) } : undefined;
+        state.runA !== undefined && isLong ? { atMicros, headline: formatOutcome(before, before.frontier) } : undefined;
     }
-    const { replacedRun: left } = this;
-    if (left === undefined || state.viewMicros < left.atMicros) return [];
+    const { replacedRun } = this;
+    if (replacedRun === undefined || state.viewMicros < replacedRun.atMicros) return [];
     this.replacedRun = undefined;
-    const now = formatOutcome(state, state.frame);
+    const headline = formatOutcome(state, state.frame);
     // The sentence stays up while the run continues, so it includes its time.
-    const at = `At ${formatDuration(Math.round(left.atMicros / 100_000) * 100_000)}`;
+    const at = `At ${formatDuration(Math.round(replacedRun.atMicros / 100_000) * 100_000)}`;
     const text =
-      now === left.words ? `${at}, both runs: ${now}.` : `${at}, this run: ${now}. The other run: ${left.words}.`;
-    return [{ id: `both ${left.atMicros}`, text, isAnnouncement: true }];
+      headline === replacedRun.headline
+        ? `${at}, both runs: ${headline}.`
+        : `${at}, this run: ${headline}. The other run: ${replacedRun.headline}.`;
+    return [{ id: `both ${replacedRun.atMicros}`, text, isAnnouncement: true }];
   }
 }
 

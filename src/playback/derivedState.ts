@@ -25,7 +25,7 @@ export type DerivedState = Pick<
   | 'opened'
   | 'scenario'
   | 'marks'
-  | 'offMarks'
+  | 'disabledMarks'
   | 'stops'
   | 'viewMicros'
   | 'frontierMicros'
@@ -76,7 +76,7 @@ export class DerivedStateCache {
       opened,
       scenario: current.scenario,
       marks: this.marks(current, frontier, before),
-      offMarks: before?.offMarks ?? createDisabledMarks(current),
+      disabledMarks: before?.disabledMarks ?? createDisabledMarks(current),
       stops: before?.stops ?? getValidStops(current.scenario, preset),
       viewMicros,
       frontierMicros: history.frontierMicros,
@@ -95,7 +95,7 @@ export class DerivedStateCache {
     const isStale = forceRefresh || this.metricsAgeMs >= METRICS_INTERVAL_MS;
     if (isStale) this.metricsAgeMs = 0;
     const refresh = (frame: RunFrame | undefined, runView: RunView): RunFrame => {
-      const isSame = frame !== undefined && frame.moment === runView && frame.eventCount === runView.eventCount;
+      const isSame = frame !== undefined && frame.runView === runView && frame.eventCount === runView.eventCount;
       return isSame && !(isStale && frame.atMicros !== runView.nowMicros) ? frame : createFrame(recording, runView);
     };
     const frontier = refresh(this.frontier, recording.history.frontier);

@@ -32,7 +32,7 @@ type EditActions = Pick<
   | 'write'
   | 'changeSide'
   | 'removeEntry'
-  | 'putEntryBack'
+  | 'enableEntry'
   | 'editEntry'
 >;
 
@@ -175,7 +175,7 @@ export function createEditActions(core: SessionCore): EditActions {
       if (entry !== undefined) applyEntryEdit(entry, withEntryDisabled(recording.current, index));
     },
 
-    putEntryBack(place) {
+    enableEntry(place) {
       const one = recording.current.off.find((off) => off.place === place);
       if (one !== undefined) applyEntryEdit(one.entry, withEntryEnabled(recording.current, place));
     },

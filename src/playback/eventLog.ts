@@ -3,7 +3,7 @@ import type { EventLogRow, SessionActions } from './types.ts';
 
 /** The described trace entries of a run up to its frontier, in order. */
 export class EventLog {
-  private readonly all: EventLogRow[] = [];
+  private readonly allRows: EventLogRow[] = [];
   /** Index by job, because the stage queries the selected job's rows on every frame. */
   private readonly rowsByItem = new Map<number | undefined, EventLogRow[]>();
 
@@ -12,11 +12,12 @@ export class EventLog {
     const itemRows = this.rowsByItem.get(itemId) ?? [];
     this.rowsByItem.set(itemId, itemRows);
     itemRows.push(row);
-    this.all.push(row);
+    this.allRows.push(row);
   }
 
   truncateAfter(lastId: number): void {
-    while ((this.all.at(-1)?.entry.id ?? 0) > lastId) this.rowsByItem.get(this.all.pop()!.sentence.itemId)!.pop();
+    while ((this.allRows.at(-1)?.entry.id ?? 0) > lastId)
+      this.rowsByItem.get(this.allRows.pop()!.sentence.itemId)!.pop();
   }
 
   /** The rows that match the filter, up to the entry `lastId`. */
@@ -29,7 +30,7 @@ export class EventLog {
     }: Parameters<SessionActions['tell']>[0],
     lastId: number,
   ): readonly EventLogRow[] {
-    const rows = itemId === undefined ? this.all : (this.rowsByItem.get(itemId) ?? []);
+    const rows = itemId === undefined ? this.allRows : (this.rowsByItem.get(itemId) ?? []);
     const matches: EventLogRow[] = [];
     for (let index = rows.length - 1; index >= 0 && matches.length < last; index--) {
       const { entry } = rows[index]!;

@@ -18,7 +18,7 @@ export type ResolvedCommand = IssuedCommand & { readonly address: Address };
 type CommandLog = {
   readonly last: (IssuedCommand & { readonly id: number }) | undefined;
   readonly missed: readonly MissedCommand[];
-  readonly hit: readonly ResolvedCommand[];
+  readonly resolved: readonly ResolvedCommand[];
 };
 
 const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
@@ -34,7 +34,7 @@ const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
     'slowed',
     'diskWiped',
   ],
-  start: { last: undefined, missed: [], hit: [] },
+  start: { last: undefined, missed: [], resolved: [] },
   step(state, { id, kind, atMicros, address, causeId, data }) {
     if (kind === 'commandGiven') return { ...state, last: { id, atMicros, command: data.command } };
     const { last } = state;
@@ -42,7 +42,9 @@ const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
     const { command } = last;
     if (kind === 'commandMissed')
       return { ...state, missed: [...state.missed, { atMicros, command, reason: data.reason }] };
-    return command.target === address ? state : { ...state, hit: [...state.hit, { atMicros, command, address }] };
+    return command.target === address
+      ? state
+      : { ...state, resolved: [...state.resolved, { atMicros, command, address }] };
   },
 };
 
@@ -76,7 +78,7 @@ export function getMissedCommands(frame: Frame): readonly MissedCommand[] {
 }
 
 export function getResolvedCommands(frame: Frame): readonly ResolvedCommand[] {
-  return frame.fold<CommandLog>(commandsFold.id).hit;
+  return frame.fold<CommandLog>(commandsFold.id).resolved;
 }
 
 /** The notice for a command that had no target. In a comparison it names the side. */

@@ -73,18 +73,18 @@ export type Follower = {
 export function followPresenter(session: Session, comparison: Comparison, nowMs: () => number): Follower {
   const { playable } = comparison;
   const clock = new PresenterClock();
-  let run = session.present();
+  let run = session.getEditableScenario();
   let lastAnchor: PlaybackAnchor | undefined;
 
-  const leader = {
-    present: () => run,
+  const presenter = {
+    getEditableScenario: () => run,
     getState() {
       const { viewMicros, untilMicros } = session.getState();
       return { viewMicros: Math.min(clock.at(nowMs()) ?? viewMicros, untilMicros), playing: clock.isMoving };
     },
     getTargetEventCount: () => clock.event,
   };
-  const move = (wallMs: number, withinMs: number) => session.follow(leader, withinMs, wallMs);
+  const move = (wallMs: number, withinMs: number) => session.follow(presenter, withinMs, wallMs);
   const advance = (wallMs: number) => {
     const second = comparison.getState().second?.getState();
     // The second side may still be seeking after the first has arrived.

@@ -20,15 +20,15 @@ export class RunFrame implements Frame {
   private cachedInvariants: readonly InvariantStatus[] | undefined;
 
   constructor(
-    readonly moment: RunView,
+    readonly runView: RunView,
     private readonly world: World,
     foldIds: readonly string[],
   ) {
-    this.atMicros = moment.nowMicros;
-    this.eventCount = moment.eventCount;
-    this.entryCount = moment.entryCount;
-    this.view = moment.view;
-    this.states = new Map(foldIds.map((id) => [id, moment.foldState(id)]));
+    this.atMicros = runView.nowMicros;
+    this.eventCount = runView.eventCount;
+    this.entryCount = runView.entryCount;
+    this.view = runView.view;
+    this.states = new Map(foldIds.map((id) => [id, runView.foldState(id)]));
   }
 
   get figures(): ReadonlyMap<string, MetricValue> {
@@ -43,12 +43,12 @@ export class RunFrame implements Frame {
   }
 
   get promises(): readonly InvariantStatus[] {
-    const ending = { atMicros: this.atMicros, view: this.view };
+    const endState = { atMicros: this.atMicros, view: this.view };
     this.cachedInvariants ??= this.world.checkers.map((checker) => ({
       id: checker.id,
       title: checker.title,
       sentence: checker.sentence,
-      verdict: toDisplayVerdict(this.world, checker.verdict(this.states.get(checker.id), ending)),
+      verdict: toDisplayVerdict(this.world, checker.verdict(this.states.get(checker.id), endState)),
     }));
     return this.cachedInvariants;
   }

@@ -50,8 +50,8 @@ export class Playhead {
 
   /** See `DerivedStateCache.compute` for `forceRefresh`. */
   deriveState(forceRefresh: boolean): DerivedState {
-    const { recording, micros, runView: moment } = this;
-    return this.derivedState.compute({ recording, viewMicros: micros, run: moment }, forceRefresh);
+    const { recording, micros, runView } = this;
+    return this.derivedState.compute({ recording, viewMicros: micros, run: runView }, forceRefresh);
   }
 
   rewind(): void {

@@ -81,7 +81,7 @@ export class Recording {
       start: scenario.start,
       decider: getRecordedDecider(scenario),
       folds,
-      tell: world.describeEntry,
+      describeEntry: world.describeEntry,
       now: this.now,
       hash: this.options.hash,
     });

@@ -10,7 +10,7 @@ export type RemoteControl = {
   onPerform(command: Command): void;
   /** Replaces `setParameter`. */
   onSetParameter(name: string, value: Json): void;
-  /** Replaces `play` and `goOn`, which also run as a side effect of other user actions. */
+  /** Replaces `play` and `extendRun`, which also run as a side effect of other user actions. */
   onPlay(): void;
   /** Replaces every other action that would move or change the run. */
   onBlocked(): void;
@@ -40,7 +40,7 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
     perform: guard(local.perform, (remote, [command]) => remote.onPerform(command)),
     setParameter: guard(local.setParameter, (remote, [name, value]) => remote.onSetParameter(name, value)),
     play: guard(local.play, (remote) => remote.onPlay()),
-    goOn: guard(local.goOn, (remote) => remote.onPlay()),
+    extendRun: guard(local.extendRun, (remote) => remote.onPlay()),
     pause: guard(local.pause),
     seek: guard(local.seek),
     lookAt: guard(local.lookAt),
@@ -48,12 +48,12 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
     stepMicros: guard(local.stepMicros),
     setSpeed: guard(local.setSpeed),
     restart: guard(local.restart),
-    goLive: guard(local.goLive),
+    seekToFrontier: guard(local.seekToFrontier),
     setSeed: guard(local.setSeed),
     setRule: guard(local.setRule),
     changeSide: guard(local.changeSide),
     removeEntry: guard(local.removeEntry),
-    putEntryBack: guard(local.putEntryBack),
+    enableEntry: guard(local.enableEntry),
     editEntry: guard(local.editEntry),
     undo: guard(local.undo),
     redo: guard(local.redo),

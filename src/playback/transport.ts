@@ -17,8 +17,8 @@ type TransportActions = Pick<
   | 'stepMicros'
   | 'setSpeed'
   | 'restart'
-  | 'goLive'
-  | 'goOn'
+  | 'seekToFrontier'
+  | 'extendRun'
   | 'advance'
 >;
 
@@ -81,11 +81,11 @@ export function createTransportActions(core: SessionCore): TransportActions {
       core.seek({ toMicros: recording.openingMicros }, { playing: false, notice: undefined });
     },
 
-    goLive() {
+    seekToFrontier() {
       core.seek({ toMicros: recording.history.frontierMicros });
     },
 
-    goOn() {
+    extendRun() {
       const { current, opened } = recording;
       const { scenario } = current;
       const untilMs = Math.min(getMaxRunMs(scenario.untilMs), scenario.untilMs + opened.untilMs);

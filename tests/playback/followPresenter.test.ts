@@ -80,7 +80,7 @@ describe('a session that follows the presenter', () => {
     const sendUpdate = () => {
       const { viewMicros, playing, speed } = wall.getState();
       const event = wall.getViewEventCount();
-      follower.update(wall.present(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
+      follower.update(wall.getEditableScenario(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
     };
     /** Advances both sessions. The participant gets only one in `every` anchors. */
     const pass = (ms: number, every: number) => {

@@ -28,7 +28,7 @@ describe('a remote-controlled session', () => {
     actions.perform(CRASH);
     actions.setParameter('paceMs', 9);
     actions.play();
-    actions.goOn();
+    actions.extendRun();
     expect(remote.onPerform.mock.calls).toEqual([[CRASH]]);
     expect(remote.onSetParameter.mock.calls).toEqual([['paceMs', 9]]);
     expect(remote.onPlay).toHaveBeenCalledTimes(2);

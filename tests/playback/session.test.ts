@@ -79,7 +79,7 @@ describe('a session’s run', () => {
       fc.record({ what: fc.constant('remove' as const), index: fc.nat(5) }),
       fc.record({ what: fc.constant('edit' as const), index: fc.nat(5), command }),
       fc.record({ what: fc.constant('parameter' as const), value: fc.integer({ min: 1, max: 5 }) }),
-      fc.record({ what: fc.constantFrom('swap', 'restart', 'live', 'goOn') }),
+      fc.record({ what: fc.constantFrom('swap', 'restart', 'live', 'extendRun') }),
     );
     let brinks = 0;
     fc.assert(
@@ -112,8 +112,8 @@ describe('a session’s run', () => {
           } else if (move.what === 'parameter') state(session).setParameter('nodes', (move as { value: number }).value);
           else if (move.what === 'swap') state(session).swapRunA();
           else if (move.what === 'restart') state(session).restart();
-          else if (move.what === 'goOn') state(session).goOn();
-          else state(session).goLive();
+          else if (move.what === 'extendRun') state(session).extendRun();
+          else state(session).seekToFrontier();
           if (!state(session).playing) state(session).play();
         }
         const { frame, viewMicros, scenario } = state(session);
@@ -363,18 +363,18 @@ describe('removing and editing an entry', () => {
     state(session).seek(80_000);
     for (const index of [2, 0, 0]) state(session).removeEntry(index);
     expect(state(session).scenario.script).toEqual([script[3]]);
-    expect(state(session).offMarks.map(({ command }) => command.hops)).toEqual([0, 1, 2]);
+    expect(state(session).disabledMarks.map(({ command }) => command.hops)).toEqual([0, 1, 2]);
     state(session).seek(20_000);
     state(session).perform(CRASH);
     const own = state(session).scenario.script[0]!;
     for (const hops of [1, 2, 0]) {
-      state(session).putEntryBack(state(session).offMarks.find(({ command }) => command.hops === hops)!.place);
+      state(session).enableEntry(state(session).disabledMarks.find(({ command }) => command.hops === hops)!.place);
       expectExportMatches(session);
     }
     expect(state(session).scenario.script).toEqual([own, ...script]);
     expect(state(session).marks.map((mark) => mark.own)).toEqual([true, false, false, false, false]);
     state(session).undo();
-    expect(state(session).offMarks).toHaveLength(1);
+    expect(state(session).disabledMarks).toHaveLength(1);
   });
 
   it('saves no Run A if the entry had not run yet', () => {
@@ -472,7 +472,7 @@ describe('playing', () => {
   it('extending the run changes the scenario, up to one hour', () => {
     const session = createTokenSession();
     state(session).seek(400_000);
-    state(session).goOn();
+    state(session).extendRun();
     expect(state(session).scenario.untilMs).toBe(800);
     expect(state(session).playing).toBe(true);
     playThrough(session, () => 16);
@@ -481,7 +481,7 @@ describe('playing', () => {
       untilMs: 3_599_999,
       parameters: { nodes: 1, paceMs: 1000, latencyMs: 0, lossProbability: 0 },
     });
-    state(long).goOn();
+    state(long).extendRun();
     expect(state(long).scenario.untilMs).toBe(3_600_000);
   });
 

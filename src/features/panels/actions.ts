@@ -19,15 +19,15 @@ export function performAndPlay(session: Session, command: Command): void {
 
 /** Performs a command at the playhead, for menus. A paused run stays paused; a finished one is extended. */
 export function performAtPlayhead(session: Session, command: Command): void {
-  const { viewMicros, untilMicros, goOn } = session.getState();
-  if (viewMicros >= untilMicros) goOn();
+  const { viewMicros, untilMicros, extendRun } = session.getState();
+  if (viewMicros >= untilMicros) extendRun();
   session.getState().perform(command);
 }
 
 /** Call this before performing an action, because `play()` clears the session's notice. */
 export function ensurePlaying(session: Session): void {
-  const { viewMicros, untilMicros, playing, goOn, play } = session.getState();
-  if (viewMicros >= untilMicros) goOn();
+  const { viewMicros, untilMicros, playing, extendRun, play } = session.getState();
+  if (viewMicros >= untilMicros) extendRun();
   else if (!playing) play();
 }
 

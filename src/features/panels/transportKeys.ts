@@ -47,7 +47,7 @@ export function runTransportShortcut(session: Session, id: ShortcutId): boolean 
       state.redo();
       return true;
     case 'live':
-      state.goLive();
+      state.seekToFrontier();
       return true;
     default:
       return false;

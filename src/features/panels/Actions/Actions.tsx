@@ -11,28 +11,28 @@ export function Actions() {
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const marks = useSession((state) => state.marks);
-  const offMarks = useSession((state) => state.offMarks);
+  const disabledMarks = useSession((state) => state.disabledMarks);
   const { view } = useFrame();
   const all: (Mark | DisabledMark)[] = [...marks];
-  for (const offMark of offMarks) all.splice(offMark.place, 0, offMark);
+  for (const disabledMark of disabledMarks) all.splice(disabledMark.place, 0, disabledMark);
   const moments = all.map((mark, key) => {
     const { atMicros, command, own } = mark;
     const description = formatCommand(command, world);
     const isOn = 'index' in mark;
-    const { removeEntry, putEntryBack } = session.getState();
+    const { removeEntry, enableEntry } = session.getState();
     return {
       key,
       own,
       atMicros,
       text: isOn && mark.missed ? `${description}: no effect` : description,
       level: 'action' as const,
-      isOff: !isOn,
+      isDisabled: !isOn,
       before: (
         <Checkbox
           label={`${description} at ${formatTime(atMicros)}`}
           hideLabel
           checked={isOn}
-          onChange={() => (isOn ? removeEntry(mark.index) : putEntryBack(mark.place))}
+          onChange={() => (isOn ? removeEntry(mark.index) : enableEntry(mark.place))}
         />
       ),
     };

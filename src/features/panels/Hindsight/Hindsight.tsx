@@ -6,8 +6,8 @@ import { WeakSpotResults } from './WeakSpotResults.tsx';
 /** Shows the answer to a question about the whole run. */
 export default function Hindsight({ asked: query, ...props }: HindsightProps & { readonly asked: HindsightQuery }) {
   return query.question === 'saved' ? (
-    <RepairResults asked={query} {...props} />
+    <RepairResults query={query} {...props} />
   ) : (
-    <WeakSpotResults asked={query} {...props} />
+    <WeakSpotResults query={query} {...props} />
   );
 }

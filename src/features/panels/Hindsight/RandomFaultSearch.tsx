@@ -12,7 +12,7 @@ import styles from './Hindsight.module.css';
 const BATCH_SIZE = 300;
 
 type Search = {
-  readonly tried: number;
+  readonly runCount: number;
   readonly state: 'trying' | 'over' | 'failed';
   readonly found?: ShrunkRun;
 };
@@ -32,21 +32,21 @@ export function RandomFaultSearch({ run, onOpen }: RandomFaultSearchProps) {
   useEffect(() => () => cancel.current(), []);
 
   const trySeed = (seed: number) => {
-    setSearch({ tried: seed - 1, state: 'trying' });
+    setSearch({ runCount: seed - 1, state: 'trying' });
     const holdingIds = invariants.flatMap(({ id, verdict }) => (verdict.kind === 'broken' ? [] : [id]));
     cancel.current = requestAnalysis({ kind: 'attack', scenario: run, promises: holdingIds, mix, seed }, (message) => {
       cancel.current();
-      if (message.kind !== 'attacked') setSearch({ tried: seed - 1, state: 'failed' });
-      else if (message.short) setSearch({ tried: seed, state: 'over', found: message.short });
-      else if (seed % BATCH_SIZE === 0) setSearch({ tried: seed, state: 'over' });
+      if (message.kind !== 'attacked') setSearch({ runCount: seed - 1, state: 'failed' });
+      else if (message.short) setSearch({ runCount: seed, state: 'over', found: message.short });
+      else if (seed % BATCH_SIZE === 0) setSearch({ runCount: seed, state: 'over' });
       else trySeed(seed + 1);
     });
   };
 
   if (search?.state === 'trying')
     return (
-      <div className={styles.several}>
-        <p role="status">{search.tried === 0 ? 'Trying …' : `${search.tried} runs tried …`}</p>
+      <div className={styles.randomSearch}>
+        <p role="status">{search.runCount === 0 ? 'Trying …' : `${search.runCount} runs tried …`}</p>
         <Button
           size="small"
           onClick={() => {
@@ -61,21 +61,23 @@ export function RandomFaultSearch({ run, onOpen }: RandomFaultSearchProps) {
   const found = search?.found;
   if (found)
     return (
-      <div className={styles.several}>
-        <p role="status">{`Run ${search.tried} breaks a promise: ${found.words.join(' ')}`}</p>
+      <div className={styles.randomSearch}>
+        <p role="status">{`Run ${search.runCount} breaks a promise: ${found.words.join(' ')}`}</p>
         <Button size="small" onClick={() => onOpen(found.scenario)}>
           Watch the short run
         </Button>
       </div>
     );
   return (
-    <div className={styles.several}>
+    <div className={styles.randomSearch}>
       {search && (
         <p role="status">
-          {search.state === 'failed' ? 'The search ended with an error.' : describeFruitlessSearch(search.tried, mix)}
+          {search.state === 'failed'
+            ? 'The search ended with an error.'
+            : describeFruitlessSearch(search.runCount, mix)}
         </p>
       )}
-      <Button size="small" onClick={() => trySeed((search?.tried ?? 0) + 1)}>
+      <Button size="small" onClick={() => trySeed((search?.runCount ?? 0) + 1)}>
         {search ? 'Try more runs' : 'Try several faults at once'}
       </Button>
     </div>

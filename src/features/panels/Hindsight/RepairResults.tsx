@@ -19,7 +19,7 @@ const LATE_BAND_THRESHOLD = 0.55;
  * "What would have saved it?": a row per fix, with a band for the period in which it works. Clicking a row compares
  * both runs.
  */
-export function RepairResults({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: RepairQuery }) {
+export function RepairResults({ query, isSheet, onOpen }: HindsightProps & { readonly query: RepairQuery }) {
   const { rows, state, run, title, breaksMicros, tried: attempt } = query;
   const world = useSession((session) => session.world);
   const untilMicros = useSession((session) => session.untilMicros);
@@ -75,7 +75,7 @@ function FixRow({
   const band = { '--from': toFraction(fromMicros), '--until': toFraction(untilMicros) } as CSSProperties;
   return (
     <button type="button" className={styles.row} title="See both runs side by side" onClick={onPress}>
-      <span className={styles.words}>{words}</span>
+      <span className={styles.rowLabel}>{words}</span>
       <span className={styles.track}>
         <span className={styles.band} style={band} aria-hidden="true" />
         {own && (

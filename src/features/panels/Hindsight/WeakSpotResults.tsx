@@ -23,7 +23,7 @@ const LEAD_IN_MICROS = 500_000;
  * "Where is it weak?": a strip per process, red where a single fault breaks an invariant. Clicking a red period plays
  * that run.
  */
-export function WeakSpotResults({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
+export function WeakSpotResults({ query, isSheet, onOpen }: HindsightProps & { readonly query: WeakSpotQuery }) {
   const { fault, strips, state, run } = query;
   const session = useSessionStore();
   const untilMicros = useSession(({ untilMicros }) => untilMicros);
@@ -46,7 +46,7 @@ export function WeakSpotResults({ asked: query, isSheet, onOpen }: HindsightProp
       <ul>
         {strips.map((strip) => (
           <li key={strip.name} className={styles.strip}>
-            <span className={styles.words}>{strip.name}</span>
+            <span className={styles.rowLabel}>{strip.name}</span>
             <span className={styles.weak}>
               {strip.stretches.map((period) => (
                 <VulnerablePeriodButton

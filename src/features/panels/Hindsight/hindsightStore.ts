@@ -12,6 +12,7 @@ type BaseQuery = {
   /** The scenario at the time of the question. In a comparison, `run` is the side that was asked about. */
   readonly scenario: Scenario;
   readonly run: Scenario;
+  /** The search is running, has finished, or has failed. */
   readonly state: 'looking' | 'over' | 'failed';
   /** The answer is being prefetched: the user has not asked yet. */
   readonly isAhead: boolean;

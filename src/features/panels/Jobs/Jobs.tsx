@@ -58,7 +58,7 @@ function Job({ job, atMicros }: { readonly job: ListedJob; readonly atMicros: nu
     <li className={styles.job} data-alone={hasDetails}>
       <ItemChip id={id} poison={isPoison} />
       {hasDetails && (
-        <span className={styles.words}>
+        <span className={styles.details}>
           {/* "went to" makes it clear that "back in" refers to the job, not the worker. */}
           {who !== undefined && remainingMicros !== undefined && 'went to '}
           {who !== undefined && <AddressChip address={who} />}

@@ -99,13 +99,13 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
         <h2 id={heading}>Who said what to whom, and when?</h2>
         <p role="status">{announcement}</p>
       </VisuallyHidden>
-      <i ref={ruler} className={styles.measure} aria-hidden="true" />
+      <i ref={ruler} className={styles.ruler} aria-hidden="true" />
       {[picture, now, chain].map((ref, k) => (
         // biome-ignore lint/a11y/noAriaHiddenOnFocusable: a picture, it takes no focus
         <canvas key={k} ref={ref} className={styles.canvas} style={viewport?.size} aria-hidden="true" />
       ))}
       <span ref={probe} className={styles.probe} aria-hidden="true" />
-      {tip ? <Tooltip {...tip} /> : announcement && <CursorTooltip diagram={diagram!} words={announcement} />}
+      {tip ? <Tooltip {...tip} /> : announcement && <CursorTooltip diagram={diagram!} text={announcement} />}
       {viewport && <Legend ref={legend} world={world} bottom={viewport.insets.bottom} />}
       {diagram && <ChainList diagram={diagram} world={world} />}
     </section>
@@ -113,18 +113,18 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
 }
 
 /** A tooltip below a point of the diagram. */
-const Tooltip = ({ words, at }: TooltipState) => (
+const Tooltip = ({ text, at }: TooltipState) => (
   <p className={styles.tip} aria-hidden="true" style={{ '--x': `${at.x}px`, top: at.y } as CSSProperties}>
-    {words}
+    {text}
   </p>
 );
 
 /** The tooltip of the keyboard cursor. It follows when the diagram pans or zooms. */
-function CursorTooltip({ diagram, words }: { readonly diagram: DiagramController; readonly words: string }) {
+function CursorTooltip({ diagram, text }: { readonly diagram: DiagramController; readonly text: string }) {
   useVisibleRangeStore((state) => state.range);
   const stop = diagram.getCursor();
   const at = stop && diagram.getPoint(stop.address, stop.atMicros);
-  return at && <Tooltip words={words} at={at} />;
+  return at && <Tooltip text={text} at={at} />;
 }
 
 const useCanvasRef = () => useRef<HTMLCanvasElement>(null);

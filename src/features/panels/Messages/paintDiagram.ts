@@ -174,11 +174,11 @@ export function paintDiagram(
 export function getAxisTicks(
   lanes: LaneLayout,
   window: TimeWindow,
-): readonly { readonly along: number; readonly words: string }[] {
+): readonly { readonly along: number; readonly label: string }[] {
   const { start, end, axis, unit } = lanes;
   const { at } = createTimeScale(lanes, window);
   return getTimeTicks(window, (end - start) / (TICK_SPACING[axis] * unit))
-    .map(({ atMicros, words }) => ({ along: at(atMicros), words }))
+    .map(({ atMicros, words }) => ({ along: at(atMicros), label: words }))
     .filter(({ along }) => along >= start && along <= end);
 }
 

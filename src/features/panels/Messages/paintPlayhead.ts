@@ -99,7 +99,7 @@ function paintTickLabels(painter: LanePainter, window: TimeWindow, clock: Span |
   const px = Math.max(isHorizontal ? 14 : 12, 13 * unit);
   painter.font(px, 450, true);
   ctx.textAlign = isHorizontal ? 'center' : 'right';
-  for (const { along, words: label } of getAxisTicks(lanes, window)) {
+  for (const { along, label } of getAxisTicks(lanes, window)) {
     const half = (isHorizontal ? estimateNumberWidth(label, px) : px) / 2 + 3 * unit;
     if (clock !== undefined && along + half > clock.from && along - half < clock.to) continue;
     if (!isHorizontal) painter.text(label, lanes.top - 8 * unit, along, 'var(--ink-soft)');

@@ -15,7 +15,7 @@ const DRAG_THRESHOLD_PX = 5;
 /** The zoom factor per pixel of wheel movement. */
 const ZOOM_PER_PX = 1.0016;
 
-export type TooltipState = { readonly words: string; readonly at: Point };
+export type TooltipState = { readonly text: string; readonly at: Point };
 
 type PointerPosition = { x: number; y: number };
 
@@ -76,8 +76,8 @@ export function useGestures(
     cancelTooltip.current();
     if (hit?.kind !== 'entry') return setTip(undefined);
     cancelTooltip.current = diagram!.loadEntries([hit.id], ([entry]) => {
-      const words = entry && describeDiagramEntry(session, world, diagram!.getSegments(), entry);
-      setTip(words ? { words, at } : undefined);
+      const text = entry && describeDiagramEntry(session, world, diagram!.getSegments(), entry);
+      setTip(text ? { text, at } : undefined);
     });
   };
 

@@ -118,16 +118,16 @@ export function Operations() {
             )}
       </p>
       <Legend>
-        {OUTCOME_LEGEND.map(({ look, words }) => (
+        {OUTCOME_LEGEND.map(({ status, label }) => (
           <LegendItem
-            key={look}
+            key={status}
             mark={
-              <span className={styles.swatch} data-look={look}>
-                {OUTCOME_SYMBOLS[look]}
+              <span className={styles.swatch} data-look={status}>
+                {OUTCOME_SYMBOLS[status]}
               </span>
             }
           >
-            {words}
+            {label}
           </LegendItem>
         ))}
         <LegendItem mark={<span className={styles.tickMark} />}>sent again</LegendItem>

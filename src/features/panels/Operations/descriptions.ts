@@ -12,11 +12,11 @@ export const OUTCOME_SYMBOLS: { readonly [status in OperationStatus]: string } =
   open: '…',
 };
 
-export const OUTCOME_LEGEND: readonly { readonly look: OperationStatus; readonly words: string }[] = [
-  { look: 'ok', words: 'done' },
-  { look: 'refused', words: 'failed: it did not happen' },
-  { look: 'unknown', words: 'unknown: it may have happened' },
-  { look: 'open', words: 'no answer yet' },
+export const OUTCOME_LEGEND: readonly { readonly status: OperationStatus; readonly label: string }[] = [
+  { status: 'ok', label: 'done' },
+  { status: 'refused', label: 'failed: it did not happen' },
+  { status: 'unknown', label: 'unknown: it may have happened' },
+  { status: 'open', label: 'no answer yet' },
 ];
 
 const UNKNOWN_OUTCOME_REASONS: Readonly<Record<NonNullable<OperationEnd['because']>, string>> = {
@@ -29,7 +29,7 @@ const UNKNOWN_OUTCOME_REASONS: Readonly<Record<NonNullable<OperationEnd['because
 /** Describes an operation as its client knows it at the playhead. */
 export function describeClientOperation(
   record: ClientOperation,
-  look: OperationStatus,
+  status: OperationStatus,
   clientName: string,
   viewMicros: Micros,
 ): string {
@@ -37,18 +37,18 @@ export function describeClientOperation(
   const retries = record.retries.filter(({ atMicros }) => atMicros <= viewMicros).length;
   const retryNote = retries === 0 ? '' : `, sent again ${retries === 1 ? 'once' : `${retries} times`}`;
   const prefix = `${clientName}, request ${number}: ${formatOperation(operation)}. Called at ${formatTime(invokedMicros)}${retryNote}; `;
-  if (look === 'open' || end === undefined) {
+  if (status === 'open' || end === undefined) {
     return `${prefix}no answer yet, after ${formatDuration(viewMicros - invokedMicros)}.`;
   }
   const after = formatDuration(end.atMicros - invokedMicros);
-  if (look === 'ok') return `${prefix}done after ${after}${formatResult(end.result)}.`;
-  if (look === 'refused') return `${prefix}refused after ${after}: it did not happen.`;
+  if (status === 'ok') return `${prefix}done after ${after}${formatResult(end.result)}.`;
+  if (status === 'refused') return `${prefix}refused after ${after}: it did not happen.`;
   return `${prefix}given up after ${after}: ${end.because && UNKNOWN_OUTCOME_REASONS[end.because]}. It may have happened.`;
 }
 
 /** A label short enough for a bar: "write x = 4", "read x → 4". */
-export function formatOperationLabel({ operation, end }: ClientOperation, look: OperationStatus): string {
-  if (operation.op === 'read' && look === 'ok' && end?.result !== undefined && 'value' in end.result) {
+export function formatOperationLabel({ operation, end }: ClientOperation, status: OperationStatus): string {
+  if (operation.op === 'read' && status === 'ok' && end?.result !== undefined && 'value' in end.result) {
     return `${formatOperation(operation)} → ${end.result.value ?? 'not set'}`;
   }
   return formatOperation(operation);

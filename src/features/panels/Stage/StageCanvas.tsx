@@ -113,10 +113,10 @@ function useCanvas(
       updateSvg: controller.renew,
       clearCanvas() {
         paintedScene = undefined;
-        client.dropFigures();
+        client.clearShapes();
       },
     });
-    controller.leaveFigures(handoff.isOnCanvas);
+    controller.setShapesOnCanvasGetter(handoff.isOnCanvas);
     const draw = () => {
       const { viewMicros, playing, speed, opened: currentOpened } = session.getState();
       if (currentOpened !== opened) {
@@ -126,7 +126,7 @@ function useCanvas(
         client.clear();
       }
       // The world has changed, and this stage is about to be replaced.
-      if (!controller.isHere()) return;
+      if (!controller.isCurrentWorld()) return;
       handoff.setCanvasEnabled(playing && renderer.isReady());
       controller.renew();
       const scene = controller.picture();
@@ -138,19 +138,17 @@ function useCanvas(
       if (handoff.isOnCanvas() && paintedScene !== scene) {
         paintedScene = scene;
         const animatesCards = speed <= MAX_ANIMATED_SPEED && scene.nodes.length <= MAX_ANIMATED_NODES;
-        handoff.onSent(
-          client.paintFigures(prefersReducedMotion || !playing ? 'none' : animatesCards ? 'all' : 'nodes'),
-        );
+        handoff.onSent(client.paintShapes(prefersReducedMotion || !playing ? 'none' : animatesCards ? 'all' : 'nodes'));
       }
       client.ask(highlightedId.current);
       if (moves?.isOver()) moves = undefined;
       if (pulsesEndMs !== undefined && performance.now() >= pulsesEndMs) {
         pulsesEndMs = undefined;
-        renderer.tell({ is: 'noPulses' });
+        renderer.send({ is: 'noPulses' });
       }
       client.draw({
         viewMicros,
-        inSteps: prefersReducedMotion && playing,
+        isStepped: prefersReducedMotion && playing,
         isMoving: playing,
         areNodesMoving: moves !== undefined,
       });
@@ -166,11 +164,11 @@ function useCanvas(
       const pulses = findPulses(before.nodes, after.nodes);
       if (pulses.length === 0) return;
       pulsesEndMs = performance.now() + PULSE_MS;
-      renderer.tell({ is: 'pulses', pulses });
+      renderer.send({ is: 'pulses', pulses });
     };
     const redrawAll = () => {
       clearStyleCache();
-      client.drawAnew();
+      client.resendAll();
       paintedScene = undefined;
       draw();
     };
@@ -206,7 +204,7 @@ function useCanvas(
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe();
       if (frame !== undefined) cancelAnimationFrame(frame);
-      renderer.tell({ is: 'noPulses' });
+      renderer.send({ is: 'noPulses' });
       handoff.abandon();
     };
   }, [session, controller, host, probe, prefersReducedMotion]);

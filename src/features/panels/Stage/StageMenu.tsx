@@ -63,7 +63,7 @@ function NodeActionsMenu({ target: { address }, controller, getAnchor, onOpen, o
       jobId={node.jobId}
       anchor={anchor}
       onAction={perform}
-      onOpenLinks={controller.peersOf(address).length > 0 ? () => onOpen({ kind: 'links', address }) : undefined}
+      onOpenLinks={controller.getPeers(address).length > 0 ? () => onOpen({ kind: 'links', address }) : undefined}
       onWhy={() => askWhy(session, { kind: 'address', id: address })}
       onInspect={() => {
         select({ kind: 'address', id: address });
@@ -83,7 +83,7 @@ function PeersMenu({ target: { address }, controller, getAnchor, onOpen, onClose
   const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
   const cuts = view.rules().filter((rule) => rule.kind === 'cut');
-  const items = controller.peersOf(address).map((to): MenuItem => {
+  const items = controller.getPeers(address).map((to): MenuItem => {
     const name = withDisplayNames(world, to);
     const cut = cuts.find((one) => [one.from, one.to].includes(address) && [one.from, one.to].includes(to));
     if (cut === undefined)

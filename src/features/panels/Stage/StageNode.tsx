@@ -37,7 +37,7 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
       tabIndex={isTabStop ? 0 : -1}
       aria-haspopup="menu"
       data-address={address}
-      className={cx(styles.node, isHighlighted && styles.meant)}
+      className={cx(styles.node, isHighlighted && styles.highlighted)}
       onKeyDown={(event) => onKey(event, address)}
       onFocus={({ currentTarget }) => {
         // If the focus came from a mouse click, Space still toggles playback.
@@ -61,7 +61,7 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
       />
       {isCutOff && (
         <rect
-          className={styles.apart}
+          className={styles.cutOff}
           x={body.x - outset}
           y={body.y - outset}
           width={body.width + 2 * outset}

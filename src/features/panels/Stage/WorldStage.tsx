@@ -38,7 +38,7 @@ export function WorldStage({ world, insets = NO_INSETS, onShow }: StageProps & {
       <VisuallyHidden>
         <h2 id={heading}>Who is doing what?</h2>
       </VisuallyHidden>
-      <i ref={ruler} className={styles.measure} aria-hidden="true" />
+      <i ref={ruler} className={styles.ruler} aria-hidden="true" />
       {viewport && <StageContent world={world} viewport={viewport} onShow={onShow} />}
     </section>
   );
@@ -88,7 +88,7 @@ function StageContent({
       {/* biome-ignore lint/a11y/useSemanticElements: a picture is no fieldset */}
       <svg
         ref={svg}
-        className={cx(styles.nodes, hasHighlight && styles.lit)}
+        className={cx(styles.nodes, hasHighlight && styles.hasHighlight)}
         viewBox={viewBox}
         role="group"
         aria-label="The stage. Choose a node to see what you can do to it"

@@ -36,7 +36,7 @@ export function createClipPane(
     insets: { top: TOP_INSET_PX, bottom: 0 },
   });
   const spriteCanvas = document.createElement('canvas');
-  const client = createRendererClient({ tell: createCanvasRenderer(spriteCanvas, { clock }) }, resolve, () => ratio);
+  const client = createRendererClient({ send: createCanvasRenderer(spriteCanvas, { clock }) }, resolve, () => ratio);
   let sentScene: unknown;
 
   function drawHeader(ctx: CanvasRenderingContext2D): void {
@@ -63,7 +63,7 @@ export function createClipPane(
       const scene = controller.picture();
       if (scene !== sentScene) client.adopt(scene);
       sentScene = scene;
-      client.draw({ viewMicros, inSteps: false, isMoving: playing, areNodesMoving: false });
+      client.draw({ viewMicros, isStepped: false, isMoving: playing, areNodesMoving: false });
       if (label !== undefined) drawHeader(ctx);
       ctx.translate(0, top);
       const highlighted = scene.nodes.filter(({ address }) => meant.includes(address));

@@ -19,13 +19,13 @@ import { createStampCache, type ResourceId, type Stamp, type StampSource } from 
  * are sent to it.
  */
 
-/** A sprite as sent to the renderer, with ids for its stamp (`look`) and its path (`way`). */
+/** A sprite as sent to the renderer, with ids in place of its stamp and its path. */
 export type EncodedSprite = Pick<
   Sprite,
   'kind' | 'startMicros' | 'endMicros' | 'goneMicros' | 'breaksAt' | 'asidePx' | 'opacity'
 > & {
-  readonly look: ResourceId;
-  readonly way: ResourceId;
+  readonly stampId: ResourceId;
+  readonly pathId: ResourceId;
   /** The colour of its trail; absent if it has none. */
   readonly tail?: string | undefined;
 };
@@ -48,7 +48,7 @@ export type CanvasScene = {
 export type FrameState = {
   readonly viewMicros: Micros;
   /** Reduced motion: sprites and gauges advance in discrete steps. */
-  readonly inSteps: boolean;
+  readonly isStepped: boolean;
   /** Moving sprites get subpixel positions. Paused ones snap to device pixels, to be sharp. */
   readonly isMoving: boolean;
   /** Whether nodes are animating to new positions. */
@@ -64,21 +64,21 @@ export type CanvasSceneDelta = Omit<CanvasScene, 'moving' | 'rings'> & {
 export type RendererCommand =
   /** The resolved value of a CSS colour or font. */
   | { readonly is: 'style'; readonly css: string; readonly value: string }
-  | { readonly is: 'look'; readonly id: ResourceId; readonly look: StampSource }
-  | { readonly is: 'way'; readonly id: ResourceId; readonly points: readonly Point[] }
+  | { readonly is: 'stamp'; readonly id: ResourceId; readonly source: StampSource }
+  | { readonly is: 'path'; readonly id: ResourceId; readonly points: readonly Point[] }
   | { readonly is: 'newFonts' }
   /** Evicts these stamps. */
-  | { readonly is: 'forgotten'; readonly ids: readonly ResourceId[] }
+  | { readonly is: 'evictStamps'; readonly ids: readonly ResourceId[] }
   | { readonly is: 'scene'; readonly scene: CanvasSceneDelta }
   /** A delta of the shapes. With a new `turn`, the renderer starts without any shapes. */
   | {
-      readonly is: 'figures';
+      readonly is: 'shapes';
       readonly turn: number;
       readonly changes: readonly MarkDelta[];
       readonly motion: AnimationLevel;
     }
   /** The SVG shows the shapes from now on. */
-  | { readonly is: 'noFigures' }
+  | { readonly is: 'clearShapes' }
   /** Starts these pulses. */
   | { readonly is: 'pulses'; readonly pulses: readonly Pulse[] }
   /** Ends all pulses, because no more frames will come for them. */
@@ -145,7 +145,7 @@ export function createCanvasRenderer(
     if (shapes !== undefined) drawShapes(ctx, shapes, ratio);
     // While paused, the individual messages are drawn instead of flows.
     if (!now.isMoving) flows.clear();
-    const activeFlows = flows.look(rest.flows, clock());
+    const activeFlows = flows.update(rest.flows, clock());
     for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, rest.unit, resolve);
     // Pulses, gauges and messages are hidden until all nodes have reached their new positions.
     if (now.areNodesMoving || shapes?.animator.areMoving(clock())) return;
@@ -176,13 +176,13 @@ export function createCanvasRenderer(
     now: FrameState,
     { ratio, unit }: Pick<CanvasScene, 'ratio' | 'unit'>,
   ): void {
-    const spriteWithPath = { ...item, points: paths.get(item.way)! };
-    const pose = getSpritePose(spriteWithPath, now.viewMicros, now.inSteps);
+    const spriteWithPath = { ...item, points: paths.get(item.pathId)! };
+    const pose = getSpritePose(spriteWithPath, now.viewMicros, now.isStepped);
     if (pose === undefined || pose.opacity <= 0) return;
-    if (item.tail !== undefined && (item.kind !== 'lost' || pose.share < 1))
+    if (item.tail !== undefined && (item.kind !== 'lost' || pose.fraction < 1))
       drawTail(ctx, spriteWithPath, pose, unit, resolve);
     ctx.globalAlpha = pose.opacity;
-    drawStamp(ctx, stamps.get(item.look)!, pose, now.isMoving ? undefined : ratio);
+    drawStamp(ctx, stamps.get(item.stampId)!, pose, now.isMoving ? undefined : ratio);
   }
 
   return (message) => {
@@ -190,13 +190,13 @@ export function createCanvasRenderer(
       case 'style':
         styles.set(message.css, message.value);
         return;
-      case 'look':
-        stamps.set(message.id, message.look);
+      case 'stamp':
+        stamps.set(message.id, message.source);
         return;
-      case 'way':
+      case 'path':
         paths.set(message.id, message.points);
         return;
-      case 'forgotten':
+      case 'evictStamps':
         stamps.forget(message.ids);
         return;
       case 'newFonts':
@@ -216,7 +216,7 @@ export function createCanvasRenderer(
         outlines = new Map(scene.rings.map(({ d }) => [d, oldOutlines.get(d) ?? new Path2D(d)]));
         return;
       }
-      case 'figures':
+      case 'shapes':
         if (shapes?.turn !== message.turn) {
           shapes = { turn: message.turn, animator: createShapeAnimator(), groups: [], isConfirmed: false };
           layer.forget();
@@ -224,7 +224,7 @@ export function createCanvasRenderer(
         shapes.groups = applyMarkDeltas(shapes.groups, message.changes);
         shapes.animator.set(shapes.groups, message.motion, clock());
         return;
-      case 'noFigures':
+      case 'clearShapes':
         shapes = undefined;
         if (scene !== undefined && lastFrame !== undefined) draw(ctx, scene, lastFrame);
         emit({ is: 'dropped' });
@@ -264,10 +264,10 @@ function drawGauge(
   ctx: Context2D,
   ring: Gauge,
   path: Path2D,
-  { viewMicros, inSteps }: FrameState,
+  { viewMicros, isStepped }: FrameState,
   resolve: StyleResolver,
 ): void {
-  const fraction = getGaugeFraction(ring, viewMicros, inSteps);
+  const fraction = getGaugeFraction(ring, viewMicros, isStepped);
   if (fraction <= 0) return;
   ctx.strokeStyle = resolve(ring.colour);
   ctx.lineWidth = ring.widthPx;
@@ -279,7 +279,7 @@ function drawGauge(
 function drawTail(
   ctx: Context2D,
   { kind, points, tail }: EncodedSprite & Pick<Sprite, 'points'>,
-  { share: fraction, opacity }: SpritePose,
+  { fraction, opacity }: SpritePose,
   unit: number,
   resolve: StyleResolver,
 ): void {

@@ -1,5 +1,5 @@
-import wordsFont from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
-import numbersFont from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
+import textFontUrl from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
+import monoFontUrl from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
 import { createCanvasRenderer, type RendererCommand } from './drawing.ts';
 
 /* Runs the canvas renderer off the main thread. The first message is the `OffscreenCanvas`. */
@@ -26,8 +26,8 @@ function enqueue(message: RendererCommand): void {
 async function loadFonts(): Promise<void> {
   const { fonts } = self as unknown as { readonly fonts: FontFaceSet };
   const faces = [
-    new FontFace('Inter Variable', `url(${wordsFont})`, { weight: '100 900', featureSettings: '"tnum"' }),
-    new FontFace('JetBrains Mono Variable', `url(${numbersFont})`, { weight: '100 800' }),
+    new FontFace('Inter Variable', `url(${textFontUrl})`, { weight: '100 900', featureSettings: '"tnum"' }),
+    new FontFace('JetBrains Mono Variable', `url(${monoFontUrl})`, { weight: '100 800' }),
   ];
   for (const font of faces) fonts.add(font);
   await Promise.all(faces.map((font) => font.load()));

@@ -25,7 +25,7 @@ export function createFlowTracker() {
   let lastMs: number | undefined;
   return {
     /** Takes a sample at a wall-clock time, and returns the flows to draw. */
-    look(flows: readonly EdgeFlow[], nowMs: number): readonly SmoothedFlow[] {
+    update(flows: readonly EdgeFlow[], nowMs: number): readonly SmoothedFlow[] {
       const alpha = 1 - Math.exp((lastMs === undefined ? 0 : lastMs - nowMs) / SMOOTHING_MS);
       lastMs = nowMs;
       for (const flow of flows) {

@@ -5,13 +5,13 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 const REDUCED_MOTION_STEPS = 12;
 
 /** How full a gauge is at the given time, from 0 to 1. */
-export function getGaugeFraction(gauge: Gauge, viewMicros: Micros, inSteps = false): number {
+export function getGaugeFraction(gauge: Gauge, viewMicros: Micros, isStepped = false): number {
   const { startMicros, endMicros, frozenMicros, shows } = gauge;
   const now = frozenMicros === undefined ? viewMicros : Math.min(viewMicros, frozenMicros);
   const durationMicros = endMicros - startMicros;
   const elapsed = durationMicros <= 0 ? 1 : Math.max(0, Math.min(1, (now - startMicros) / durationMicros));
   const fraction = shows === 'elapsed' ? elapsed : 1 - elapsed;
-  return inSteps ? Math.ceil(fraction * REDUCED_MOTION_STEPS) / REDUCED_MOTION_STEPS : fraction;
+  return isStepped ? Math.ceil(fraction * REDUCED_MOTION_STEPS) / REDUCED_MOTION_STEPS : fraction;
 }
 
 /** Converts a gauge to a mark, for static images. */

@@ -42,7 +42,7 @@ let lastTurn = 0;
  * returns the canvas pixels per stage pixel.
  */
 export function createRendererClient(
-  { tell: send }: Pick<RendererHandle, 'tell'>,
+  { send }: Pick<RendererHandle, 'send'>,
   resolve: StyleResolver,
   getPixelRatio = () => devicePixelRatio,
 ) {
@@ -82,13 +82,13 @@ export function createRendererClient(
     const marks = draw();
     stampIds.set(key, id);
     sendStyles(marks);
-    send({ is: 'look', id, look: { marks, halfPx, ratio } });
+    send({ is: 'stamp', id, source: { marks, halfPx, ratio } });
     return id;
   }
 
   function evictStamps(ids: ReadonlySet<ResourceId>): void {
     for (const [key, id] of stampIds) if (ids.has(id)) stampIds.delete(key);
-    send({ is: 'forgotten', ids: [...ids] });
+    send({ is: 'evictStamps', ids: [...ids] });
   }
 
   function getPathId(points: readonly Point[]): ResourceId {
@@ -96,7 +96,7 @@ export function createRendererClient(
     if (cached !== undefined) return cached;
     const id = nextId++;
     pathIds.set(points, id);
-    send({ is: 'way', id, points });
+    send({ is: 'path', id, points });
     return id;
   }
 
@@ -122,8 +122,8 @@ export function createRendererClient(
     if (tail !== undefined) sendStyle(tail);
     return {
       ...{ kind, startMicros, endMicros, goneMicros, breaksAt, asidePx, opacity },
-      way: getPathId(sprite.points),
-      look: getMessageStampId(appearance, isLost, isSelected, unit),
+      pathId: getPathId(sprite.points),
+      stampId: getMessageStampId(appearance, isLost, isSelected, unit),
       tail,
     };
   }
@@ -142,7 +142,7 @@ export function createRendererClient(
       for (let index = 0; index < list.length; index++) indexes.set(list[index]!, index);
     lastSent = {
       indexes,
-      stampIds: moving.map((item) => (typeof item === 'number' ? lastSent.stampIds[item]! : item.look)),
+      stampIds: moving.map((item) => (typeof item === 'number' ? lastSent.stampIds[item]! : item.stampId)),
     };
     if (stampIds.size <= MAX_UNUSED_STAMPS + sprites.length) return;
     const shown = new Set(lastSent.stampIds);
@@ -164,7 +164,7 @@ export function createRendererClient(
      * Sends the shapes to the renderer. Returns the turn number with which the renderer confirms that it has painted
      * them.
      */
-    paintFigures(motion: AnimationLevel): number {
+    paintShapes(motion: AnimationLevel): number {
       sentShapes ??= { turn: ++lastTurn };
       const { furniture, nodes } = currentScene!;
       const groups = [
@@ -175,12 +175,12 @@ export function createRendererClient(
       const isSame = groups.length === sentShapes.groups?.length && changes.every((item) => typeof item !== 'object');
       sentShapes.groups = groups;
       sendStyles(changes);
-      if (!isSame) send({ is: 'figures', turn: sentShapes.turn, changes, motion });
+      if (!isSame) send({ is: 'shapes', turn: sentShapes.turn, changes, motion });
       return sentShapes.turn;
     },
-    dropFigures(): void {
+    clearShapes(): void {
       sentShapes = undefined;
-      send({ is: 'noFigures' });
+      send({ is: 'clearShapes' });
     },
     /** Resets the canvas for another run or world. */
     clear(): void {
@@ -190,7 +190,7 @@ export function createRendererClient(
       send({ is: 'cleared' });
     },
     /** Resends everything: after a change of theme or fonts, or to a new renderer. */
-    drawAnew(): void {
+    resendAll(): void {
       styles.clear();
       pathIds = new WeakMap();
       sentShapes = undefined;

@@ -32,7 +32,7 @@ type SceneInputs = Pick<SessionState, 'frame' | 'selection' | 'playing' | 'speed
  * anything that depends only on time is interpolated from the current scene.
  */
 export function createSceneController(session: Session, world: SceneDescription, viewport: Viewport) {
-  let cachedLayout: { readonly key: string; readonly made: SceneLayout } | undefined;
+  let cachedLayout: { readonly key: string; readonly layout: SceneLayout } | undefined;
   let inputs: SceneInputs = session.getState();
   let scene = build(inputs);
   let areShapesOnCanvas = () => false;
@@ -59,8 +59,8 @@ export function createSceneController(session: Session, world: SceneDescription,
           : undefined,
     };
     const key = getLayoutKey(world, view, viewport);
-    if (cachedLayout?.key !== key) cachedLayout = { key, made: layoutScene(world, view, options, viewport) };
-    return buildScene(world, cachedLayout.made, view, viewMicros, options);
+    if (cachedLayout?.key !== key) cachedLayout = { key, layout: layoutScene(world, view, options, viewport) };
+    return buildScene(world, cachedLayout.layout, view, viewMicros, options);
   }
 
   /** Rebuilds the scene if its inputs changed, and updates the store. */
@@ -105,11 +105,11 @@ export function createSceneController(session: Session, world: SceneDescription,
   return {
     renew,
     /** Registers the function that reports whether the canvas draws the shapes. */
-    leaveFigures(when: () => boolean): void {
-      areShapesOnCanvas = when;
+    setShapesOnCanvasGetter(getter: () => boolean): void {
+      areShapesOnCanvas = getter;
     },
     /** Whether the session's run belongs to this stage's world. */
-    isHere: () => session.getState().scenario.world === world.id,
+    isCurrentWorld: () => session.getState().scenario.world === world.id,
     picture: () => scene,
     /** Finds a position for an overlay that covers no node, between the action buttons and the caption. */
     quietPlace(sizes: readonly Size[]): Box | undefined {
@@ -119,10 +119,10 @@ export function createSceneController(session: Session, world: SceneDescription,
       return placeOverlay(scene, { x: margin, y: insets.top, width: size.width - 2 * margin, height }, sizes);
     },
     /** The nodes that exchange messages with this one. */
-    peersOf(address: Address): readonly Address[] {
+    getPeers(address: Address): readonly Address[] {
       const { frame } = session.getState();
       const links = world.links({ view: frame.view, fold: (id) => frame.fold(id) });
-      const rings = cachedLayout!.made.groups.filter(
+      const rings = cachedLayout!.layout.groups.filter(
         ({ group: { as, members } }) => as === 'ring' && members.includes(address),
       );
       const peers = [

@@ -18,7 +18,7 @@ type AnimatedShape = {
   /** Keyed by the mark's key. */
   readonly transitions: Map<string, readonly Transition[]>;
   /** Removed cards that are still fading out. */
-  readonly gone: readonly { readonly mark: Mark; readonly fading: Transition }[];
+  readonly exiting: readonly { readonly mark: Mark; readonly fading: Transition }[];
   readonly move?: Transition | undefined;
 };
 
@@ -94,7 +94,7 @@ function updateShape(
   nowMs: number,
 ): AnimatedShape {
   if (before?.group === group) return before;
-  const base: AnimatedShape = { group, transitions: new Map(), gone: [] };
+  const base: AnimatedShape = { group, transitions: new Map(), exiting: [] };
   if (before === undefined || motion === 'none') return base;
   const start = getInverseTransform(getBody(before.group), getBody(group));
   if (start !== undefined) {
@@ -126,11 +126,11 @@ function updateShape(
     }
   }
   const removed = [...previous.values()].filter(({ attributes }) => attributes.className === 'card');
-  const gone = [
-    ...before.gone.filter(({ fading }) => isRunning(fading, nowMs)),
+  const exiting = [
+    ...before.exiting.filter(({ fading }) => isRunning(fading, nowMs)),
     ...removed.map((mark) => ({ mark, fading: fadeOut(nowMs) })),
   ];
-  return { ...base, gone, move };
+  return { ...base, exiting, move };
 }
 
 const getBody = ({ attributes: { x = 0, y = 0, width = 0, height = 0 } }: Mark) => ({
@@ -140,10 +140,13 @@ const getBody = ({ attributes: { x = 0, y = 0, width = 0, height = 0 } }: Mark) 
   height: Number(height),
 });
 
-function getMarksAt({ group: { marks = [] }, transitions, gone, move }: AnimatedShape, nowMs: number): readonly Mark[] {
+function getMarksAt(
+  { group: { marks = [] }, transitions, exiting, move }: AnimatedShape,
+  nowMs: number,
+): readonly Mark[] {
   const current = [
     ...marks.map((mark) => applyTransitions(mark, transitions.get(mark.key ?? '') ?? [], nowMs)),
-    ...gone.flatMap(({ mark, fading }) => (isRunning(fading, nowMs) ? applyTransitions(mark, [fading], nowMs) : [])),
+    ...exiting.flatMap(({ mark, fading }) => (isRunning(fading, nowMs) ? applyTransitions(mark, [fading], nowMs) : [])),
   ];
   if (move === undefined || !isRunning(move, nowMs)) return current;
   return [

@@ -7,7 +7,7 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 export type SpritePose = Point & {
   readonly opacity: number;
   /** The fraction of its path that it has travelled. */
-  readonly share: number;
+  readonly fraction: number;
 };
 
 type SpriteTiming = Pick<
@@ -21,19 +21,19 @@ const FADE_FRACTION = 0.3;
 const REDUCED_MOTION_STEPS = 4;
 
 /** Interpolates a sprite linearly along its path. Returns undefined once the sprite is gone. */
-export function getSpritePose(sprite: SpriteTiming, viewMicros: Micros, inSteps = false): SpritePose | undefined {
+export function getSpritePose(sprite: SpriteTiming, viewMicros: Micros, isStepped = false): SpritePose | undefined {
   const { startMicros, endMicros, goneMicros, breaksAt, kind, points, asidePx } = sprite;
   if (viewMicros > goneMicros) return undefined;
   const stop = breaksAt ?? 1;
   const elapsed = endMicros <= startMicros ? 1 : (viewMicros - startMicros) / (endMicros - startMicros);
   const progress = Math.max(0, Math.min(stop, elapsed));
   const hasArrived = elapsed >= stop;
-  const share =
-    inSteps && !hasArrived
+  const fraction =
+    isStepped && !hasArrived
       ? (Math.min(REDUCED_MOTION_STEPS - 1, Math.floor(progress * REDUCED_MOTION_STEPS)) + 0.5) / REDUCED_MOTION_STEPS
       : progress;
   const brokeMicros = startMicros + stop * (endMicros - startMicros);
   const fade =
     kind === 'lost' ? (goneMicros - viewMicros) / Math.max(1, (goneMicros - brokeMicros) * FADE_FRACTION) : 1;
-  return { ...pointOnEdge({ points }, share, asidePx), share, opacity: sprite.opacity * Math.min(1, fade) };
+  return { ...pointOnEdge({ points }, fraction, asidePx), fraction, opacity: sprite.opacity * Math.min(1, fade) };
 }

@@ -4,7 +4,7 @@ import type { RendererCommand, RendererEvent } from './drawing.ts';
 
 export type RendererHandle = {
   /** Sends a command to the renderer. */
-  readonly tell: (message: RendererCommand) => void;
+  readonly send: (message: RendererCommand) => void;
   /** Whether the renderer has its fonts, and so can paint shapes. */
   readonly isReady: () => boolean;
   readonly end: () => void;
@@ -71,9 +71,9 @@ export function startRenderer(
   // Messages are batched, and sent with the next frame.
   let batch: RendererCommand[] = [];
   return {
-    tell(message) {
+    send(message) {
       batch.push(message);
-      if (message.is !== 'frame' && message.is !== 'cleared' && message.is !== 'noFigures') return;
+      if (message.is !== 'frame' && message.is !== 'cleared' && message.is !== 'clearShapes') return;
       deliver?.(batch);
       batch = [];
     },

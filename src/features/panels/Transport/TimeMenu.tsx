@@ -18,9 +18,9 @@ export function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) 
       {...menu}
       items={[
         ...(isAtEnd && untilMs < getMaxRunMs(untilMs)
-          ? [{ id: 'on', label: 'Let the run continue', onSelect: state.goOn }]
+          ? [{ id: 'on', label: 'Let the run continue', onSelect: state.extendRun }]
           : []),
-        ...(isRewound ? [{ id: 'live', label: 'Go to the latest moment (L)', onSelect: state.goLive }] : []),
+        ...(isRewound ? [{ id: 'live', label: 'Go to the latest moment (L)', onSelect: state.seekToFrontier }] : []),
         { id: 'restart', label: 'Back to the start (R)', onSelect: state.restart },
         ...(canStepMoments
           ? [

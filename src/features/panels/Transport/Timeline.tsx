@@ -69,7 +69,7 @@ export function Timeline() {
   const toPercent = (micros: number) => `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`;
   return (
     <div className={styles.timeline} data-timeline="">
-      <div className={styles.lived} aria-hidden="true" style={{ width: toPercent(frontierMicros) }} />
+      <div className={styles.executed} aria-hidden="true" style={{ width: toPercent(frontierMicros) }} />
       <Bands />
       {seekTarget !== undefined && (
         <div className={styles.goal} aria-hidden="true" style={{ insetInlineStart: toPercent(seekTarget) }} />

@@ -67,7 +67,7 @@ export function TimelineMarkers() {
       {divergedMicros !== undefined && (
         <button
           type="button"
-          className={cx(styles.mark, styles.parted)}
+          className={cx(styles.mark, styles.divergence)}
           style={getPositionStyle(divergedMicros)}
           aria-label={`The two runs differ from ${formatTime(divergedMicros)} on. Go there`}
           title="From here on the two runs differ."

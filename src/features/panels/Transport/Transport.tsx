@@ -86,7 +86,7 @@ function TimeAndSpeed() {
     <MenuButton kind="plain" className={styles.time} label="Time and speed" menu={(menu) => <TimeMenu menu={menu} />}>
       <Clock />
       <span
-        className={cx(styles.speed, seekTarget !== undefined && styles.going)}
+        className={cx(styles.speed, seekTarget !== undefined && styles.seeking)}
         title={reducedSpeed === undefined ? undefined : `This device only manages ${formatSpeed(reducedSpeed)}.`}
       >
         {seekTarget === undefined

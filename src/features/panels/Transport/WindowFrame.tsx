@@ -12,8 +12,8 @@ const DRAG_THRESHOLD_PX = 4;
 
 type Drag = {
   /** What is dragged: the whole window, the playhead, or the start or end edge. */
-  readonly what: 'all' | 'head' | 'from' | 'to';
-  readonly x: number;
+  readonly handle: 'window' | 'playhead' | 'from' | 'to';
+  readonly startX: number;
   readonly fromMicros: number;
   readonly toMicros: number;
   hasMoved: boolean;
@@ -52,22 +52,23 @@ export function WindowFrame() {
     const { left, right } = frame.current!.getBoundingClientRect();
     const { clientX: x } = event;
     const edgePx = Math.min(EDGE_GRAB_PX, (right - left) / 5);
-    const headPx = Math.min(PLAYHEAD_GRAB_PX, (right - left) / 5);
-    const isAtHead = Math.abs(microsAt(x) - session.getState().viewMicros) < headPx * microsPerPx();
-    const what = x - left < edgePx ? 'from' : right - x < edgePx ? 'to' : isAtHead ? 'head' : 'all';
-    drag.current = { what, x, ...visibleRange.window, hasMoved: false };
+    const playheadPx = Math.min(PLAYHEAD_GRAB_PX, (right - left) / 5);
+    const isAtPlayhead = Math.abs(microsAt(x) - session.getState().viewMicros) < playheadPx * microsPerPx();
+    const handle = x - left < edgePx ? 'from' : right - x < edgePx ? 'to' : isAtPlayhead ? 'playhead' : 'window';
+    drag.current = { handle, startX: x, ...visibleRange.window, hasMoved: false };
   };
 
   const onMove = ({ clientX: x }: PointerEvent) => {
     const { current } = drag;
-    if (current === undefined || (!current.hasMoved && Math.abs(x - current.x) < DRAG_THRESHOLD_PX)) return;
+    if (current === undefined || (!current.hasMoved && Math.abs(x - current.startX) < DRAG_THRESHOLD_PX)) return;
     current.hasMoved = true;
-    const { what, fromMicros, toMicros } = current;
-    const deltaMicros = (x - current.x) * microsPerPx();
+    const { handle, fromMicros, toMicros } = current;
+    const deltaMicros = (x - current.startX) * microsPerPx();
     const show = getVisibleRange()!.show;
-    if (what === 'head' || (what === 'all' && toMicros - fromMicros >= untilMicros)) pauseAndSeek(microsAt(x));
-    else if (what === 'all') show(createTimeWindow(fromMicros + deltaMicros, toMicros - fromMicros, untilMicros));
-    else if (what === 'to') show(createTimeWindow(fromMicros, toMicros + deltaMicros - fromMicros, untilMicros));
+    if (handle === 'playhead' || (handle === 'window' && toMicros - fromMicros >= untilMicros))
+      pauseAndSeek(microsAt(x));
+    else if (handle === 'window') show(createTimeWindow(fromMicros + deltaMicros, toMicros - fromMicros, untilMicros));
+    else if (handle === 'to') show(createTimeWindow(fromMicros, toMicros + deltaMicros - fromMicros, untilMicros));
     else {
       const from = Math.min(Math.max(0, fromMicros + deltaMicros), toMicros);
       show(createTimeWindow(from, toMicros - from, untilMicros));

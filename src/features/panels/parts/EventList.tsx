@@ -7,12 +7,12 @@ import { useSession, useSessionStore } from '../useSession.ts';
 import styles from './EventList.module.css';
 import { usePauseAndSeek } from './usePauseAndSeek.ts';
 
-/** A timestamped sentence. `before` is rendered in front of it; `isOff` marks a disabled action. */
+/** A timestamped sentence. `before` is rendered in front of it; `isDisabled` marks a disabled action. */
 export type EventListItem = Sentence & {
   readonly key: Key;
   readonly atMicros: Micros;
   readonly before?: ReactNode;
-  readonly isOff?: boolean;
+  readonly isDisabled?: boolean;
 };
 
 export function toEventListItem({ entry, sentence }: EventLogRow): EventListItem {
@@ -29,12 +29,12 @@ export function EventList({ moments }: { readonly moments: readonly EventListIte
   const viewMicros = useSession((state) => state.frame.atMicros);
   return (
     <ol className={styles.moments}>
-      {moments.map(({ key, atMicros, text, level, itemId, before, isOff }) => (
-        <li key={key} className={cx(styles.moment, atMicros > viewMicros && styles.future, isOff && styles.off)}>
+      {moments.map(({ key, atMicros, text, level, itemId, before, isDisabled }) => (
+        <li key={key} className={cx(styles.moment, atMicros > viewMicros && styles.future, isDisabled && styles.off)}>
           {before}
           <button
             type="button"
-            className={styles.way}
+            className={styles.seekButton}
             data-level={level}
             onClick={() => {
               pauseAndSeek(atMicros);

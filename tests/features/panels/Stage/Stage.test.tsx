@@ -131,7 +131,7 @@ describe('the stage, once measured', () => {
 
   it('previews the nodes that the partition slider would cut off', () => {
     renderStage(createTestSession('kill-the-leader'));
-    const isMarked = (name: RegExp) => node(name).querySelector('[class*="apart"]') !== null;
+    const isMarked = (name: RegExp) => node(name).querySelector('[class*="cutOff"]') !== null;
     act(() => setCutPreview(['server-1', 'client-1']));
     expect([isMarked(/^Server 1/), isMarked(/^Server 2/)]).toEqual([true, false]);
     act(() => setCutPreview());

@@ -58,11 +58,11 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const NOW: FrameState = { viewMicros: 500, inSteps: false, isMoving: true, areNodesMoving: false };
+const NOW: FrameState = { viewMicros: 500, isStepped: false, isMoving: true, areNodesMoving: false };
 const SCENE: CanvasScene = { size: { width: 100, height: 100 }, unit: 1, ratio: 1, moving: [], rings: [], flows: [] };
 const CARD: EncodedSprite = {
   ...{ kind: 'message', startMicros: 0, endMicros: 1_000, goneMicros: 9_000, asidePx: 0, opacity: 1 },
-  ...{ look: 1, way: 1 },
+  ...{ stampId: 1, pathId: 1 },
 };
 
 /** Creates a renderer with one sprite image, 20 pixels wide, and one path from x = 0 to 100. */
@@ -70,9 +70,9 @@ function setUpRenderer() {
   const canvas = { width: 0, height: 0, getContext: createFakeContext };
   const hear = createCanvasRenderer(canvas as unknown as OffscreenCanvas);
   hear({ is: 'style', css: 'var(--x)', value: 'red' });
-  hear({ is: 'look', id: 1, look: { marks: [], halfPx: 10, ratio: 1 } });
+  hear({ is: 'stamp', id: 1, source: { marks: [], halfPx: 10, ratio: 1 } });
   hear({
-    is: 'way',
+    is: 'path',
     id: 1,
     points: [
       { x: 0, y: 50 },
@@ -93,7 +93,7 @@ function setUpRenderer() {
 it('positions a card by time, in steps with reduced motion', () => {
   const { show } = setUpRenderer();
   expect(show({ moving: [CARD] }, { viewMicros: 300 })).toEqual(['image 20 40']);
-  expect(show({ moving: [CARD] }, { viewMicros: 300, inSteps: true })).toEqual(['image 27.5 40']);
+  expect(show({ moving: [CARD] }, { viewMicros: 300, isStepped: true })).toEqual(['image 27.5 40']);
   expect(show({ moving: [CARD] }, { viewMicros: 9_001 })).toEqual([]);
   expect(images).toHaveLength(1);
 });
@@ -132,7 +132,7 @@ it('redraws sprite images when fonts load, and clears the canvas for another run
   drawn = [];
   hear({ is: 'frame', now: NOW });
   expect(drawn).toEqual([]);
-  hear({ is: 'forgotten', ids: [1] });
+  hear({ is: 'evictStamps', ids: [1] });
   expect(images.every(({ closed }) => closed)).toBe(true);
 });
 

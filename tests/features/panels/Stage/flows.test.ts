@@ -11,7 +11,7 @@ function sampleFlows(countAt: (ms: number) => number) {
   return Array.from({ length: 600 }, (_, frame) => {
     const ms = frame * 16;
     const count = countAt(ms);
-    return { ms, shown: flows.look(count === 0 ? [] : [flow(count)], ms) };
+    return { ms, shown: flows.update(count === 0 ? [] : [flow(count)], ms) };
   });
 }
 
@@ -38,8 +38,8 @@ describe('an edge with too many messages to draw one by one', () => {
     expect(all.find(({ ms }) => ms > 4_200)!.shown).toHaveLength(1);
     expect(all.filter(({ ms, shown }) => ms > 4_520 && shown.length > 0)).toEqual([]);
     const flows = createFlowTracker();
-    flows.look([flow(3)], 0);
+    flows.update([flow(3)], 0);
     flows.clear();
-    expect(flows.look([], 16)).toEqual([]);
+    expect(flows.update([], 16)).toEqual([]);
   });
 });

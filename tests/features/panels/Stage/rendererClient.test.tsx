@@ -14,14 +14,14 @@ afterEach(() => {
 });
 
 const VIEWPORT = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
-const NOW = { viewMicros: 0, inSteps: false, isMoving: true, areNodesMoving: false };
+const NOW = { viewMicros: 0, isStepped: false, isMoving: true, areNodesMoving: false };
 
 /** Creates a canvas for "naive" that records its messages. `take` removes and returns those of one kind. */
 function createRecordingCanvas() {
   const session = createTestSession('naive');
   const show = createSceneController(session, stage, VIEWPORT);
   let messages: RendererCommand[] = [];
-  const canvas = createRendererClient({ tell: (message) => messages.push(message) }, (css) => `resolved ${css}`);
+  const canvas = createRendererClient({ send: (message) => messages.push(message) }, (css) => `resolved ${css}`);
   return {
     canvas,
     show,
@@ -42,14 +42,14 @@ function createRecordingCanvas() {
 
 it('sends each sprite image, path and colour once, before the scene that needs it', () => {
   const { at, take, canvas, show } = createRecordingCanvas();
-  const [looks, paths, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
+  const [stampIds, paths, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
   let moving: readonly EncodedSprite[] = [];
   let rings: readonly Gauge[] = [];
   let reusedCount = 0;
   for (let ms = 0; ms < 10_000; ms += 50) {
     at(ms);
-    for (const { id } of take('look')) expect(looks.has(id) || !looks.add(id)).toBe(false);
-    for (const { id } of take('way')) expect(paths.has(id) || !paths.add(id)).toBe(false);
+    for (const { id } of take('stamp')) expect(stampIds.has(id) || !stampIds.add(id)).toBe(false);
+    for (const { id } of take('path')) expect(paths.has(id) || !paths.add(id)).toBe(false);
     for (const { css, value } of take('style')) {
       expect(styles.has(css)).toBe(false);
       expect(value).toBe(`resolved ${css}`);
@@ -62,22 +62,22 @@ it('sends each sprite image, path and colour once, before the scene that needs i
     const { sprites: travellers, nodes } = show.picture();
     expect(moving.map(({ endMicros }) => endMicros)).toEqual(travellers.map(({ endMicros }) => endMicros));
     expect(rings).toEqual(nodes.flatMap(({ gauges }) => gauges));
-    for (const { look } of moving) expect(looks).toContain(look);
-    for (const { way } of moving) expect(paths).toContain(way);
+    for (const { stampId } of moving) expect(stampIds).toContain(stampId);
+    for (const { pathId } of moving) expect(paths).toContain(pathId);
     for (const { colour } of rings) expect(styles).toContain(colour);
   }
-  expect(looks.size).toBeGreaterThan(10);
+  expect(stampIds.size).toBeGreaterThan(10);
   expect(reusedCount).toBeGreaterThan(10);
-  canvas.drawAnew();
+  canvas.resendAll();
   expect(
-    take('forgotten')
+    take('evictStamps')
       .flatMap(({ ids }) => ids)
       .sort(),
-  ).toEqual([...looks].sort());
+  ).toEqual([...stampIds].sort());
   expect(take('style').length).toBeGreaterThan(5);
   // The renderer may have been replaced, so the paths are sent again.
-  const sentPathIds = take('way').map(({ id }) => id);
-  const needed = take('scene')[0]!.scene.moving.map((one) => (one as EncodedSprite).way);
+  const sentPathIds = take('path').map(({ id }) => id);
+  const needed = take('scene')[0]!.scene.moving.map((one) => (one as EncodedSprite).pathId);
   expect(needed.length).toBeGreaterThan(0);
   expect(sentPathIds).toEqual(expect.arrayContaining(needed));
 });
@@ -88,16 +88,16 @@ it('sends only the shapes that changed, and nothing if none did', () => {
   let [deltaLength, fullLength] = [0, 0];
   for (let ms = 0; ms < 10_000; ms += 50) {
     at(ms);
-    canvas.paintFigures('all');
-    for (const { changes } of take('figures')) {
+    canvas.paintShapes('all');
+    for (const { changes } of take('shapes')) {
       groups = applyMarkDeltas(groups, structuredClone(changes));
       deltaLength += JSON.stringify(changes).length;
       fullLength += JSON.stringify(groups).length;
     }
     const { furniture, nodes } = show.picture();
     expect(groups.map(({ marks }) => marks)).toEqual([...furniture, ...nodes].map(({ marks }) => marks));
-    canvas.paintFigures('all');
-    expect(take('figures')).toEqual([]);
+    canvas.paintShapes('all');
+    expect(take('shapes')).toEqual([]);
   }
   expect(deltaLength).toBeLessThan(fullLength / 4);
 });
@@ -126,17 +126,17 @@ it('falls back to the main thread if the worker fails to start, and asks for a f
   const onAnew = vi.fn();
   const drawing = startRenderer(host, onAnew, () => {});
   const first = host.firstElementChild;
-  const cleared = { is: 'forgotten', ids: [1] } as const;
-  drawing.tell(cleared);
+  const cleared = { is: 'evictStamps', ids: [1] } as const;
+  drawing.send(cleared);
   expect(posted).toEqual([offscreen]);
-  drawing.tell({ is: 'frame', now: NOW });
+  drawing.send({ is: 'frame', now: NOW });
   expect(posted).toEqual([offscreen, [cleared, { is: 'frame', now: NOW }]]);
 
   workers[0]!.dispatchEvent(new Event('error'));
   expect(workers[0]).toHaveProperty('isOver', true);
   await vi.waitFor(() => expect(onAnew).toHaveBeenCalledOnce());
   expect(getContext).toHaveBeenCalledOnce();
-  drawing.tell({ is: 'frame', now: NOW });
+  drawing.send({ is: 'frame', now: NOW });
   expect(posted).toHaveLength(2);
   expect(host.children).toHaveLength(1);
   expect(host.firstElementChild).not.toBe(first);

@@ -17,7 +17,7 @@ const sprite: Sprite = {
 };
 
 it('moves a sprite linearly with time, or in four steps with reduced motion', () => {
-  const xAt = (micros: number, inSteps = false) => getSpritePose(sprite, micros, inSteps)?.x;
+  const xAt = (micros: number, isStepped = false) => getSpritePose(sprite, micros, isStepped)?.x;
   expect([1_000, 1_100, 1_750, 2_000, 2_500].map((micros) => xAt(micros))).toEqual([0, 10, 75, 100, 100]);
   expect([1_000, 1_100, 1_300, 1_990].map((micros) => xAt(micros, true))).toEqual([12.5, 12.5, 37.5, 87.5]);
   expect(xAt(3_001)).toBeUndefined();

@@ -105,7 +105,7 @@ const LOAD = 0.8;
 
 /** Cost of an event with 100 workers relative to 4, for the dispatch policy that scales worst. */
 function measureWorkerScaling(): number {
-  const folds = [...distribution.checkers, ...distribution.measures];
+  const folds = [...distribution.checkers, ...distribution.metrics];
   const cost = (dispatchPolicy: string, count: number) => {
     const load = { workers: count, arrivalRatePerSecond: LOAD * count, arrivals: 'poisson', itemSize: 'exponential' };
     return measureEventMs(
@@ -120,7 +120,7 @@ function measureWorkerScaling(): number {
 
 /** Cost of an event with 101 servers relative to 5. */
 function measureServerScaling(): number {
-  const folds = [...replicatedQueue.checkers, ...replicatedQueue.measures];
+  const folds = [...replicatedQueue.checkers, ...replicatedQueue.metrics];
   const cost = (count: number) =>
     measureEventMs(replicatedQueue, { ...FREQUENT_WRITE_PARAMETERS, servers: count }, folds);
   return cost(101) / cost(5);

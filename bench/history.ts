@@ -13,7 +13,7 @@ function recordHistory(): History {
     parameters: BUSY_QUEUE_PARAMETERS,
     seed: 7,
     script: [],
-    folds: [...workQueue.checkers, ...workQueue.measures],
+    folds: [...workQueue.checkers, ...workQueue.metrics],
     now: () => performance.now(),
   });
   history.advanceTo(secondsToMicros(MINUTES * 60));

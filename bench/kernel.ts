@@ -89,7 +89,7 @@ function benchRun(workload: MeasuredRun, folds: readonly Fold[]): void {
 
 /** Benchmarks the worlds. Ratios are relative to XState alone performing the same transitions. */
 export function benchKernel(): void {
-  benchRun(WORK_QUEUE, [...workQueue.checkers, ...workQueue.measures]);
-  benchRun(ELECTION, [...leaderElection.checkers, ...leaderElection.measures]);
-  benchRun(RAFT, [...replicatedQueue.checkers, ...replicatedQueue.measures]);
+  benchRun(WORK_QUEUE, [...workQueue.checkers, ...workQueue.metrics]);
+  benchRun(ELECTION, [...leaderElection.checkers, ...leaderElection.metrics]);
+  benchRun(RAFT, [...replicatedQueue.checkers, ...replicatedQueue.metrics]);
 }

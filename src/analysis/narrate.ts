@@ -36,7 +36,7 @@ function narrateRun({ scenario, world, entries, broken }: RecordedRun, speed: nu
     scenario,
     world,
     start: (onEntry: (entry: TraceEntry) => void) =>
-      startRun(scenario, { ...world, checkers: [], measures: [] }, { onEntry }),
+      startRun(scenario, { ...world, checkers: [], metrics: [] }, { onEntry }),
     losses: entries.filter(({ kind }) => kind === 'jobLost'),
     breaks: ({ id, causeId }: TraceEntry) => violatingIds.has(id) || violatingIds.has(causeId),
   };

@@ -38,7 +38,7 @@ export function recordRun(scenario: Scenario, world: World, decider?: Decider): 
       data: { itemId, because },
     }),
   );
-  const bands = world.measures.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
+  const bands = world.metrics.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
   return {
     scenario,
     world,

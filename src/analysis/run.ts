@@ -62,7 +62,7 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
     script: toKernelScript(scenario, world),
     start: scenario.start,
     decider: options.decider ?? getRecordedDecider(scenario),
-    folds: [...world.checkers, ...world.measures],
+    folds: [...world.checkers, ...world.metrics],
     ...(options.onEntry && { onEntry: options.onEntry }),
     hash: options.hash === true,
   });
@@ -101,7 +101,7 @@ export function getRunOutcome(
 
 /** All current metric values, in the order of the world's metrics. */
 export function getMetricValues(simulation: Simulation, world: World): readonly MetricValue[] {
-  return world.measures.flatMap((metric) => metric.figures(simulation.foldState(metric.id), simulation.nowMicros));
+  return world.metrics.flatMap((metric) => metric.figures(simulation.foldState(metric.id), simulation.nowMicros));
 }
 
 export function isBroken(result: { readonly promises: readonly InvariantResult[] }): boolean {

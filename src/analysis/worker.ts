@@ -109,7 +109,7 @@ export function createWorkerHandler(
         const world = getWorld(message.scenario.world);
         if (world === undefined) throw new Error(`there is no world ${message.scenario.world}`);
         const { scenario, hash, verdictsOnly } = message;
-        opened = { scenario, world: verdictsOnly ? { ...world, measures: [] } : world, hash };
+        opened = { scenario, world: verdictsOnly ? { ...world, metrics: [] } : world, hash };
         return;
       }
       if (message.kind === 'narrate') {

@@ -33,7 +33,7 @@ export class RunFrame implements Frame {
 
   get figures(): ReadonlyMap<string, MetricValue> {
     this.cachedMetrics ??= new Map(
-      this.world.measures.flatMap((metric) =>
+      this.world.metrics.flatMap((metric) =>
         metric
           .figures(this.states.get(metric.id), this.atMicros)
           .map((metricValue) => [metricValue.id, metricValue] as const),
@@ -59,7 +59,7 @@ export class RunFrame implements Frame {
 
   /** The chart series up to this frame's time. */
   series(): readonly (Series & { readonly chart: string })[] {
-    return this.world.measures.flatMap((metric) => metric.series?.(this.states.get(metric.id)) ?? []);
+    return this.world.metrics.flatMap((metric) => metric.series?.(this.states.get(metric.id)) ?? []);
   }
 }
 

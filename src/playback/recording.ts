@@ -71,7 +71,7 @@ export class Recording {
     const { world } = this;
     const scenario = getSideScenario(fullScenario, this.side);
     const comparisonFolds = fullScenario.compare === undefined ? [] : [divergenceFold];
-    const folds: readonly Fold[] = [...world.checkers, ...world.measures, ...playbackFolds, ...comparisonFolds];
+    const folds: readonly Fold[] = [...world.checkers, ...world.metrics, ...playbackFolds, ...comparisonFolds];
     requireDistinctIds(folds);
     return new History({
       world: world.kernel,

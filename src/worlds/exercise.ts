@@ -23,7 +23,7 @@ export type ExerciseSituation<W extends WorldTypes = WorldTypes> = {
   readonly script?: readonly ScenarioEntry<W>[];
   readonly start?: Json;
   /** Extra parameter overrides for stress tests, which make runs vary with the seed. */
-  readonly rough?: ParamOverrides<W>;
+  readonly stressParameters?: ParamOverrides<W>;
   /** Random faults, which differ for each seed. */
   readonly faults?: FaultMix;
 };
@@ -59,6 +59,7 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly rule: string;
   /** Validates a decision. Returns undefined if it is valid, otherwise a description of what was expected. */
   refuse(decision: Json): string | undefined;
+  /** The identifiers that the learner's code can use. */
   readonly words: readonly RuleApiEntry[];
   /** Reduces an answer to what a recorded run needs to store, such as a worker's name. */
   written?(answer: Json): Json;
@@ -72,6 +73,7 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   /** Generates the rule that behaves like these settings, as a bridge from sliders to code. */
   ruleOf?(settings: W['params']): GeneratedRule;
   readonly solution: RuleVersion;
+  /** Plausible but incorrect versions. */
   readonly wrong: readonly RuleVersion[];
   /**
    * Ids of the four versions that participants choose from, in the order A to D. Only the solution passes every check.
@@ -87,7 +89,7 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly hints: readonly Hint[];
 };
 
-/** `about` is the id of the check that the hint helps with. */
+/** A hint for passing one check. */
 export type Hint = { readonly about: string; readonly says: string };
 
 /** All checks, including the one that only the stress test runs. */
@@ -126,7 +128,7 @@ export const getRuleVersions = ({ starter, solution, wrong }: Exercise): readonl
 
 /** Builds the scenario of a situation, without a rule. */
 export function createSituationScenario(
-  { label, preset, untilMs, parameters, script, start, rough }: ExerciseSituation,
+  { label, preset, untilMs, parameters, script, start, stressParameters }: ExerciseSituation,
   library: readonly Scenario[],
   seed?: number,
 ): Scenario {
@@ -139,7 +141,7 @@ export function createSituationScenario(
     ...(actions !== undefined && { actions }),
     title: label,
     seed: seed ?? base.seed,
-    parameters: { ...base.parameters, ...parameters, ...(seed !== undefined && rough) },
+    parameters: { ...base.parameters, ...parameters, ...(seed !== undefined && stressParameters) },
     script: script ?? base.script.filter(({ atMs }) => atMs <= untilMs),
     ...(start !== undefined && { start }),
   };

@@ -57,7 +57,7 @@ describe('runScenario', () => {
     const heard = runScenario(scenario, belfry, { hash: true, onEntry: (entry) => entries.push(entry) });
     expect(first.hash).toMatch(/^[0-9a-f]{16}$/);
     expect(heard).toEqual(first);
-    expect(runScenario(scenario, { ...belfry, checkers: [], measures: [] }, { hash: true }).hash).toBe(first.hash);
+    expect(runScenario(scenario, { ...belfry, checkers: [], metrics: [] }, { hash: true }).hash).toBe(first.hash);
     expect(entries.map((entry) => entry.id)).toEqual(entries.map((_, index) => index + 1));
   });
 

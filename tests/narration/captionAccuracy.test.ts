@@ -77,7 +77,7 @@ test('each job is in exactly one list after a parameter change is undone', () =>
   for (let ms = 2_000; ms <= 12_000; ms += 100) {
     seek(msToMicros(ms));
     const { frame } = session.getState();
-    const places = world.measures.flatMap((one) => one.jobPlaces?.(frame.view, frame.fold(one.id)) ?? []);
+    const places = world.metrics.flatMap((one) => one.jobPlaces?.(frame.view, frame.fold(one.id)) ?? []);
     const ids = places.flatMap(({ jobs }) => jobs.map(({ id }) => id));
     expect(new Set(ids).size, `${ms} ms`).toBe(ids.length);
     expect(ids.length, `${ms} ms`).toBe(frame.figures.get('arrivals')!.value);

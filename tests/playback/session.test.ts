@@ -12,6 +12,7 @@ import type { EventLogRow } from '../../src/playback/types.ts';
 import { invariant } from '../../src/simulation/kernel/invariant.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Command, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
+import type { Metric } from '../../src/simulation/metrics/metric.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
@@ -694,8 +695,8 @@ describe('seeking', () => {
   /** A session whose clock counts executed events, including replayed ones. */
   function countingSession(change: Partial<Scenario> = {}) {
     let executed = 0;
-    const counting = {
-      ...tokenWorld.measures[0]!,
+    const counting: Metric = {
+      ...tokenWorld.metrics[0]!,
       id: 'counting',
       entryKinds: ['timerFired', 'messageDelivered', 'messageDropped', 'diskSynced', 'commandGiven'],
       start: 0,
@@ -703,7 +704,7 @@ describe('seeking', () => {
       figures: () => [],
       series: () => [],
     };
-    const world = { ...tokenWorld, measures: [...tokenWorld.measures, counting] };
+    const world = { ...tokenWorld, metrics: [...tokenWorld.metrics, counting] };
     const session = createSession({
       world,
       scenario: tokenScenario({ ...LONG, ...change }),

@@ -31,7 +31,7 @@ export class CheckedRun {
       seed,
       script: this.script,
       start: scenario.start,
-      folds: [...this.world.checkers, ...this.world.measures],
+      folds: [...this.world.checkers, ...this.world.metrics],
       onEntry: (entry) => this.trace.push(entry),
     });
   }
@@ -64,7 +64,7 @@ export class CheckedRun {
 
   /** The current metric values, by id. */
   metrics(): ReadonlyMap<string, MetricValue> {
-    const metric = this.world.measures[0]!;
+    const metric = this.world.metrics[0]!;
     const state = this.simulation.foldState(metric.id);
     return new Map(metric.figures(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
   }

@@ -211,7 +211,7 @@ export const belfry: World = {
     perform: () => ({ missed: 'nobody is there to strike it' }),
   },
   checkers: [noBellCracks as Checker, everyoneRings as Checker],
-  measures: [counts as Metric],
+  metrics: [counts as Metric],
   notModelled: [{ what: 'Sound.', real: 'A real belfry is loud.' }],
   panels: ['promises', 'log'],
   describeEntry(entry) {

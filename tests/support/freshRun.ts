@@ -6,7 +6,7 @@ import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 export function allFolds(world: World): readonly Fold[] {
-  return [...world.checkers, ...world.measures, ...playbackFolds] as readonly Fold[];
+  return [...world.checkers, ...world.metrics, ...playbackFolds] as readonly Fold[];
 }
 
 /** Runs a scenario straight from the start, without snapshots or seeking. Tests use it as their reference. */

@@ -13,7 +13,7 @@ export type RaftChaosOptions = {
 };
 
 /** Metrics are left out for speed: only the invariants matter here. */
-const WORLD = { ...replicatedQueue, measures: [] };
+const WORLD = { ...replicatedQueue, metrics: [] };
 
 /** Runs `chaos-raft` with a seed. Returns the time and reason of each violation, by invariant id. */
 export function findChaosViolations(

@@ -15,7 +15,7 @@ export function recordCharts(scenario: Scenario, world: World) {
   const stateChanges: string[] = [];
   const simulation = startRun(
     scenario,
-    { ...world, checkers: [], measures: [] },
+    { ...world, checkers: [], metrics: [] },
     {
       onEntry(entry, view) {
         recorder.addEntry(entry, view);

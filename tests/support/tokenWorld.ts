@@ -207,7 +207,7 @@ export const tokenWorld: World = {
   cast: [{ kind: 'node', label: 'node', countParameter: 'nodes', process: node }],
   kernel,
   checkers: [nobodyCrashes as Checker],
-  measures: [deliveries as Metric],
+  metrics: [deliveries as Metric],
   notModelled: [],
   panels: ['promises', 'log'],
   describeEntry(entry) {

@@ -26,7 +26,7 @@ export class WorldRun {
       parameters: { ...getDefaultParameters(world), ...parameters } as never,
       seed,
       script: script.map(({ atMs, ...command }) => ({ atMicros: msToMicros(atMs), command: command as never })),
-      folds: [...world.checkers, ...world.measures],
+      folds: [...world.checkers, ...world.metrics],
       onEntry: (entry) => this.entries.push(entry),
     });
   }
@@ -54,7 +54,7 @@ export class WorldRun {
   }
 
   metric(id: string): number | undefined {
-    const metric = this.world.measures[0]!;
+    const metric = this.world.metrics[0]!;
     const state = this.simulation.foldState(metric.id);
     return metric.figures(state, this.simulation.nowMicros).find((figure) => figure.id === id)?.value;
   }

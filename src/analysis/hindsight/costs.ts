@@ -15,8 +15,8 @@ const COST_THRESHOLD_FACTOR = 1.25;
  */
 export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
   const ids = hindsightByWorld[world.id]?.prices ?? [];
-  const metrics = world.measures.filter((metric) => metric.figures(metric.start, 0).some(({ id }) => ids.includes(id)));
-  const counted = { ...world, checkers: [], measures: metrics };
+  const metrics = world.metrics.filter((metric) => metric.figures(metric.start, 0).some(({ id }) => ids.includes(id)));
+  const counted = { ...world, checkers: [], metrics };
   const getFinalMetrics = (played: Scenario): readonly MetricValue[] => {
     const simulation = startRun(played, counted);
     simulation.runUntil(msToMicros(played.untilMs));

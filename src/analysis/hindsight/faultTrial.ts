@@ -23,7 +23,7 @@ export type FaultTrial = (fault: FaultInjection) => FaultViolation | undefined;
 /** Runs the scenario once, past its end, as a baseline. Returns undefined if it keeps no invariant. */
 export function createFaultTrial(scenario: Scenario, world: World, forMs: number): FaultTrial | undefined {
   const endMs = trialEndMs(scenario, forMs);
-  const simulation = startRun(scenario, { ...world, measures: [] });
+  const simulation = startRun(scenario, { ...world, metrics: [] });
   const rewind = recordSnapshots(simulation, msToMicros(scenario.untilMs));
   simulation.runUntil(msToMicros(endMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };

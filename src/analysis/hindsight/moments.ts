@@ -40,7 +40,7 @@ export function collectProcessMoments(
   const faults: TraceEntry[] = [];
   const simulation = startRun(
     scenario,
-    { ...world, checkers: [], measures: [] },
+    { ...world, checkers: [], metrics: [] },
     {
       onEntry(entry, view) {
         const { atMicros, kind, data } = entry;

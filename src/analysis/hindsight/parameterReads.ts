@@ -18,7 +18,7 @@ export function recordParameterReads(scenario: Scenario, world: World, untilMicr
   const simulation = startRun(scenario, {
     ...world,
     checkers: [],
-    measures: [],
+    metrics: [],
     kernel: {
       ...kernel,
       cast: (parameters) =>

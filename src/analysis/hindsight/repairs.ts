@@ -24,7 +24,7 @@ export function findRepairs(
   let faultsChanged = false;
   const simulation = startRun(
     scenario,
-    { ...world, checkers: [], measures: [] },
+    { ...world, checkers: [], metrics: [] },
     { onEntry: ({ kind }) => (faultsChanged ||= FAULT_ENTRY_KINDS.includes(kind)) },
   );
   const update = (toMicros: Micros, remedies: readonly FaultRemedy[]) => {

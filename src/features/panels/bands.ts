@@ -7,7 +7,7 @@ import { formatDuration } from '../../ui/index.ts';
 
 /** The timeline bands of all the world's metrics, up to this frame. */
 export function getBands(world: World, frame: Frame): readonly Band[] {
-  return world.measures.flatMap((metric) => metric.bands?.(frame.fold(metric.id)) ?? []);
+  return world.metrics.flatMap((metric) => metric.bands?.(frame.fold(metric.id)) ?? []);
 }
 
 /** "Nobody leads for 305 ms: server 1 crashed." */

@@ -11,8 +11,8 @@ export function startDiskWrite(
   causeId: number,
 ): boolean {
   const { address, slowFactor } = slot;
-  slot.drawForDisk ??= createDiskRandom(run, address);
-  const durationMicros = Math.round(run.world.diskSyncMicros(address, run.parameters, slot.drawForDisk) * slowFactor);
+  slot.diskRandom ??= createDiskRandom(run, address);
+  const durationMicros = Math.round(run.world.diskSyncMicros(address, run.parameters, slot.diskRandom) * slowFactor);
   if (durationMicros === 0 && slot.syncs.length === 0) {
     slot.disk = disk;
     return false;

@@ -13,13 +13,13 @@ const MIN_COMPACTION_SIZE = 1_024;
 export class EventQueue<T extends Scheduled> {
   private heap: T[];
   /** The time of each entry, in a parallel array: entries are polymorphic, so reading `at` from them is slower. */
-  private ats: number[];
+  private dueTimes: number[];
   /** The size after the last compaction. */
   private retained: number;
 
   constructor(heap: readonly T[] = []) {
     this.heap = heap.slice();
-    this.ats = heap.map(({ at }) => at);
+    this.dueTimes = heap.map(({ at }) => at);
     this.retained = heap.length;
   }
 
@@ -37,50 +37,50 @@ export class EventQueue<T extends Scheduled> {
   }
 
   add(entry: T): void {
-    const { heap, ats } = this;
+    const { heap, dueTimes } = this;
     const { at } = entry;
     let hole = heap.length;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      const above = ats[parent]!;
+      const above = dueTimes[parent]!;
       if (above < at || (above === at && heap[parent]!.seq < entry.seq)) break;
       heap[hole] = heap[parent]!;
-      ats[hole] = above;
+      dueTimes[hole] = above;
       hole = parent;
     }
     heap[hole] = entry;
-    ats[hole] = at;
+    dueTimes[hole] = at;
   }
 
   pop(): T | undefined {
-    const { heap, ats } = this;
+    const { heap, dueTimes } = this;
     const first = heap[0];
     const last = heap.pop();
-    const at = ats.pop()!;
+    const at = dueTimes.pop()!;
     const size = heap.length;
     if (last === undefined || size === 0) return first;
     let hole = 0;
     for (let child = 1; child < size; child = 2 * hole + 1) {
       if (child + 1 < size) {
-        const left = ats[child]!;
-        const right = ats[child + 1]!;
+        const left = dueTimes[child]!;
+        const right = dueTimes[child + 1]!;
         if (right < left || (right === left && heap[child + 1]!.seq < heap[child]!.seq)) child++;
       }
-      const below = ats[child]!;
+      const below = dueTimes[child]!;
       if (at < below || (at === below && last.seq < heap[child]!.seq)) break;
       heap[hole] = heap[child]!;
-      ats[hole] = below;
+      dueTimes[hole] = below;
       hole = child;
     }
     heap[hole] = last;
-    ats[hole] = at;
+    dueTimes[hole] = at;
     return first;
   }
 
   /** Keeps only the entries that match. Used to remove cancelled entries. */
   retain(shouldKeep: (entry: T) => boolean): void {
     this.heap = this.heap.filter(shouldKeep).sort((a, b) => a.at - b.at || a.seq - b.seq);
-    this.ats = this.heap.map(({ at }) => at);
+    this.dueTimes = this.heap.map(({ at }) => at);
     this.retained = this.heap.length;
   }
 

@@ -88,7 +88,7 @@ export function slow(
   rescheduleTimers(run, slot, stretch, ({ work }) => work);
   rescheduleWrites(run, slot, stretch);
   const id = run.emit('slowed', address, causeId, { factor, forMicros });
-  slot.slowUntilSeq = forMicros === undefined ? 0 : scheduleFaultEnd(run, 'hasten', address, forMicros, id);
+  slot.slowdownEndSeq = forMicros === undefined ? 0 : scheduleFaultEnd(run, 'endSlowdown', address, forMicros, id);
   return undefined;
 }
 
@@ -110,7 +110,7 @@ function setStatus(run: Run, slot: ProcessSlot, status: ProcessSlot['status']): 
 /** Schedules the end of a pause or slowdown, and returns the event's sequence number. */
 function scheduleFaultEnd(
   run: Run,
-  what: 'resume' | 'hasten',
+  what: 'resume' | 'endSlowdown',
   address: Address,
   afterMicros: Micros,
   causeId: number,

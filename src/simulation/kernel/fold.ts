@@ -22,21 +22,21 @@ export class FoldRunner {
     }
     this.states = this.distinct.map((fold) => fold.start);
     this.steps = this.distinct.map((fold) => fold.step);
-    this.sentListeners = this.lookUp('messageSent');
-    this.deliveredListeners = this.lookUp('messageDelivered');
+    this.sentListeners = this.findListeners('messageSent');
+    this.deliveredListeners = this.findListeners('messageDelivered');
   }
 
   /** The indexes of the folds that subscribe to this kind. */
   listeners(kind: string): readonly number[] {
     if (kind === 'messageSent') return this.sentListeners;
-    return kind === 'messageDelivered' ? this.deliveredListeners : this.lookUp(kind);
+    return kind === 'messageDelivered' ? this.deliveredListeners : this.findListeners(kind);
   }
 
-  private lookUp(kind: string): readonly number[] {
+  private findListeners(kind: string): readonly number[] {
     const cached = this.byKind.get(kind);
     if (cached !== undefined) return cached;
-    const found = this.distinct.flatMap(({ entryKinds: hears }, index) =>
-      hears === 'everything' || hears.includes(kind) ? [index] : [],
+    const found = this.distinct.flatMap(({ entryKinds }, index) =>
+      entryKinds === 'everything' || entryKinds.includes(kind) ? [index] : [],
     );
     this.byKind.set(kind, found);
     return found;

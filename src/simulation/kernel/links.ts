@@ -34,7 +34,7 @@ export class LinkCache {
 
   between(sender: Sender, to: Address, parameters: Parameters): Link {
     const from = sender.address;
-    sender.links ??= this.from(from);
+    sender.links ??= this.getOutgoingLinks(from);
     const cached = sender.links.get(to);
     if (cached !== undefined && cached.parameters === parameters) return cached;
     const conditions = this.world.link(from, to, parameters);
@@ -73,7 +73,7 @@ export class LinkCache {
     return stream;
   }
 
-  private from(address: Address): Map<Address, Link> {
+  private getOutgoingLinks(address: Address): Map<Address, Link> {
     const links = this.bySender.get(address) ?? new Map<Address, Link>();
     this.bySender.set(address, links);
     return links;

@@ -24,12 +24,12 @@ export type ScheduledEvent = { readonly at: Micros; readonly seq: number } & (
   | Timer
   | { readonly what: 'sync'; readonly address: Address }
   | { readonly what: 'resume'; readonly address: Address; readonly causeId: number }
-  | { readonly what: 'hasten'; readonly address: Address; readonly causeId: number }
+  | { readonly what: 'endSlowdown'; readonly address: Address; readonly causeId: number }
 );
 
 /**
- * A running timer is either in the event queue itself or represented there by its `standIn`. Any other timer entry in
- * the queue was cancelled.
+ * A running timer is either in the event queue itself or represented there by its `placeholder`. Any other timer entry
+ * in the queue was cancelled.
  */
 export type Timer = RunningTimer & {
   readonly at: Micros;
@@ -41,7 +41,7 @@ export type Timer = RunningTimer & {
    * Avoids a queue insertion each time a timer is restarted (an election timer, say). The replaced timer stays in the
    * queue as a placeholder, provided that it is due no later.
    */
-  readonly standIn: Timer | undefined;
+  readonly placeholder: Timer | undefined;
 };
 
 /**
@@ -85,18 +85,20 @@ export type ProcessSlot = {
   stateName: string;
   clock: Clock;
   slowFactor: number;
-  slowUntilSeq: number;
+  /** The sequence number of the event that ends the slowdown, or 0 if none is scheduled. */
+  slowdownEndSeq: number;
   pausedUntilMicros: Micros | undefined;
+  /** The sequence number of the event that ends the pause, or 0 if none is scheduled. */
   resumeSeq: number;
   /** The process is no longer in the cast, and leaves once it has finished its work. */
   leaving: boolean;
   timers: Map<string, Timer>;
   mailbox: MailboxItem[];
   syncs: PendingSync[];
-  /** `env`, `links` and `drawForDisk` are caches, and are not copied. */
+  /** `env`, `links` and `diskRandom` are caches, and are not copied. */
   env: Env | undefined;
   links: Map<Address, Link> | undefined;
-  drawForDisk: (() => number) | undefined;
+  diskRandom: (() => number) | undefined;
 };
 
 export function createProcessSlot(
@@ -117,7 +119,7 @@ export function createProcessSlot(
     stateName: '',
     clock: TRUE_CLOCK,
     slowFactor: 1,
-    slowUntilSeq: 0,
+    slowdownEndSeq: 0,
     pausedUntilMicros: undefined,
     resumeSeq: 0,
     leaving: false,
@@ -126,7 +128,7 @@ export function createProcessSlot(
     syncs: [],
     env: undefined,
     links: undefined,
-    drawForDisk: undefined,
+    diskRandom: undefined,
   };
 }
 
@@ -140,7 +142,7 @@ export function copyProcessSlot(slot: ProcessSlot): ProcessSlot {
     syncs: syncs.slice(),
     env: undefined,
     links: undefined,
-    drawForDisk: undefined,
+    diskRandom: undefined,
   };
 }
 

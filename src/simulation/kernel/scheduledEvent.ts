@@ -2,7 +2,7 @@ import { assertNever } from './invariant.ts';
 import type { ProcessSlot, ScheduledEvent, Timer } from './processSlot.ts';
 import type { Run } from './run.ts';
 
-/** Peeks at the next live event. Discards cancelled entries on the way, and replaces stand-ins with their timers. */
+/** Peeks at the next live event. Discards cancelled entries on the way, and replaces placeholders with their timers. */
 export function peekNextEvent(run: Run): ScheduledEvent | undefined {
   for (;;) {
     const event = run.eventQueue.peek();
@@ -12,16 +12,27 @@ export function peekNextEvent(run: Run): ScheduledEvent | undefined {
       const running = timers?.get(event.name);
       if (running === event) return event;
       run.eventQueue.pop();
-      if (running?.standIn === event) replaceStandIn(run, timers!, running);
+      if (running?.placeholder === event) replacePlaceholder(run, timers!, running);
     } else if (isLive(run, event)) return event;
     else run.eventQueue.pop();
   }
 }
 
-/** Enqueues a timer in place of its stand-in. */
-function replaceStandIn(run: Run, timers: ProcessSlot['timers'], running: Timer): void {
+/** Enqueues a timer in place of its placeholder. */
+function replacePlaceholder(run: Run, timers: ProcessSlot['timers'], running: Timer): void {
   const { at, seq, what, address, name, startedMicros, dueMicros, work, causeId } = running;
-  const timer: Timer = { at, seq, what, address, name, startedMicros, dueMicros, work, causeId, standIn: undefined };
+  const timer: Timer = {
+    at,
+    seq,
+    what,
+    address,
+    name,
+    startedMicros,
+    dueMicros,
+    work,
+    causeId,
+    placeholder: undefined,
+  };
   timers.set(name, timer);
   run.eventQueue.add(timer);
 }
@@ -44,14 +55,14 @@ function isLive({ slots }: Run, event: ScheduledEvent): boolean {
       return true;
     case 'timer': {
       const running = slots.get(event.address)?.timers.get(event.name);
-      return running === event || running?.standIn === event;
+      return running === event || running?.placeholder === event;
     }
     case 'sync':
       return hasPendingSync(slots.get(event.address), event.seq);
     case 'resume':
       return slots.get(event.address)?.resumeSeq === event.seq;
-    case 'hasten':
-      return slots.get(event.address)?.slowUntilSeq === event.seq;
+    case 'endSlowdown':
+      return slots.get(event.address)?.slowdownEndSeq === event.seq;
     default:
       return assertNever(event);
   }

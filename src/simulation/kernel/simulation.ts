@@ -199,7 +199,7 @@ function executeEvent(run: Run, due: ScheduledEvent): void {
     case 'resume':
       resume(run, due.address, due.causeId);
       return;
-    case 'hasten':
+    case 'endSlowdown':
       slow(run, due.address, 1, undefined, due.causeId);
       return;
     default:

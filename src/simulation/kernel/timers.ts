@@ -52,12 +52,23 @@ function setTimer(
   const seq = ++run.seq;
   const { address } = slot;
   const running = slot.timers.get(name);
-  const entry = running?.standIn ?? running;
-  // An entry that is already due may be in the mailbox, so it can't be a stand-in.
-  const standIn = entry !== undefined && entry.at > run.nowMicros && entry.at <= at ? entry : undefined;
-  const timer: Timer = { at, seq, what: 'timer', address, name, startedMicros, dueMicros: at, work, causeId, standIn };
+  const entry = running?.placeholder ?? running;
+  // An entry that is already due may be in the mailbox, so it can't be a placeholder.
+  const placeholder = entry !== undefined && entry.at > run.nowMicros && entry.at <= at ? entry : undefined;
+  const timer: Timer = {
+    at,
+    seq,
+    what: 'timer',
+    address,
+    name,
+    startedMicros,
+    dueMicros: at,
+    work,
+    causeId,
+    placeholder,
+  };
   slot.timers.set(name, timer);
-  if (standIn !== undefined) return;
+  if (placeholder !== undefined) return;
   run.eventQueue.add(timer);
   compactEventQueue(run);
 }

@@ -9,7 +9,7 @@ import type { Command, Fact, Fields, Message, Parameters } from './values.ts';
  */
 export type WorldTypes = {
   readonly params: Parameters;
-  readonly someParams: Parameters;
+  readonly partialParams: Parameters;
   readonly message: Message;
   readonly command: Command;
   readonly entry: EntryOfKind;
@@ -39,7 +39,7 @@ type AllCommands<D extends WorldDefinition> = D['commands'] | KernelCommand<D['p
 /** Derives a world's types from its parameters, unions and processes. */
 export type DefineWorld<D extends WorldDefinition> = {
   readonly params: D['params'];
-  readonly someParams: Partial<D['params']>;
+  readonly partialParams: Partial<D['params']>;
   readonly message: D['messages'];
   readonly command: AllCommands<D>;
   readonly entry: EntryUnion<KernelEntryData<D['messages'], AllCommands<D>, D['params']> & DataByKind<D['facts']>>;
@@ -64,7 +64,7 @@ export type MessageOf<W extends WorldTypes> = W['message'];
 export type CommandOf<W extends WorldTypes> = W['command'];
 
 /** Values for some of a world's parameters. */
-export type ParamOverrides<W extends WorldTypes> = W['someParams'];
+export type ParamOverrides<W extends WorldTypes> = W['partialParams'];
 
 /**
  * One thing that happened: a kernel entry, or a fact under its own kind. In a typed world this is a union that `kind`

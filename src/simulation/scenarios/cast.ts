@@ -9,7 +9,7 @@ export const createCastResolver =
   (parameters: Parameters): readonly CastMember[] =>
     cast.flatMap((part) => {
       const { kind, countParameter, spareParameter, program } = part;
-      const process = 'processUnder' in part ? part.processUnder(parameters) : part.process;
+      const process = 'selectProcess' in part ? part.selectProcess(parameters) : part.process;
       if (process === undefined) return [];
       const member = { process, ...(program !== undefined && { program }) };
       if (countParameter === undefined) return [{ address: kind, ...member }];

@@ -16,6 +16,7 @@ export type Choice<W extends WorldTypes = WorldTypes> = {
 }[ParamName<W>];
 
 type ChoiceOf<Name, Value, AnyName> = {
+  /** The parameter's name. */
   readonly setting: Name;
   /**
    * Alternative values, smallest change first. If `reach` is also given, these apply only while the setting is off (0).

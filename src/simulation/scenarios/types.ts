@@ -154,7 +154,7 @@ export type CastDescription<W extends WorldTypes = WorldTypes> = {
 } & (
   | { readonly process: Process }
   /** For a process that depends on the parameters. Undefined means that there is none. */
-  | { processUnder(parameters: W['params']): Process | undefined }
+  | { selectProcess(parameters: W['params']): Process | undefined }
 );
 
 /** What a world simulates, and what users can do to it. */
@@ -179,8 +179,8 @@ type WorldModel<W extends WorldTypes> = {
   checkStart?(start: Json, parameters: W['params']): string | undefined;
   /** The initial state is an imported log, so the run may last up to a day. */
   readonly startsFromImportedLog?: true;
-  /** The metrics: folds that compute the values and charts of a run. Named as in the JSON of the CLI. */
-  readonly measures: readonly Metric[];
+  /** Folds that compute the values and charts of a run. The JSON of the CLI calls them `measures`. */
+  readonly metrics: readonly Metric[];
   /**
    * The random faults that the parameters request, drawn from the seed and sorted by time. They are merged into the
    * script.
@@ -293,8 +293,10 @@ export type Scenario = {
   readonly speed: number;
   readonly question?: string;
   readonly answers?: readonly Answer[];
+  /** The id of the headline shown above the stage (`World.headline`). */
   readonly headline?: string;
   readonly stops?: readonly Stop[];
+  /** The simulated time at which playback starts. */
   readonly opensAtMs?: number;
   /** The ids of its twin scenarios. */
   readonly pair?: readonly string[];

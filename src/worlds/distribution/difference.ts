@@ -7,12 +7,12 @@ const getJobId = ({ data }: JobEntry): number => data.itemId;
 /** Captions for the points where two compared runs diverge. */
 export const difference: Difference<Distribution> = (first, second, name) => [
   ...firstDifferentWorkers(first, second, name),
-  ...firstDifferentRetry(first, second),
+  ...findFirstDifferentRetry(first, second),
   ...failureCounts(first, second),
 ];
 
 /** The first client that gives up on one side and retries on the other. */
-function firstDifferentRetry(first: readonly AnyEntry[], second: readonly AnyEntry[]): ReturnType<Difference> {
+function findFirstDifferentRetry(first: readonly AnyEntry[], second: readonly AnyEntry[]): ReturnType<Difference> {
   const giveUpsByJob = (entries: readonly AnyEntry[]) =>
     new Map(entries.filter((entry) => entry.kind === 'clientGaveUp').map((entry) => [getJobId(entry), entry]));
   const sides = [giveUpsByJob(first), giveUpsByJob(second)] as const;

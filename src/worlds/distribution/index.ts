@@ -54,7 +54,7 @@ export const world: World<Distribution> = {
     return getUnassignedJobs(view).length === 0 ? [] : [{ do: 'assign', target: address }];
   },
   kernel: distributionKernelWorld,
-  measures: [distributionMetric, faultPeriodsMetric],
+  metrics: [distributionMetric, faultPeriodsMetric],
   panels: [],
   headline: formatDistributionHeadline,
   checkers: distributionCheckers,

@@ -33,7 +33,7 @@ export const world: World<LeaderElection> = {
   cast,
   kernel: leaderElectionKernelWorld,
   randomFaults: generateLeaderElectionFaults,
-  measures: [leaderElectionMetric, leadershipLanes, electionTimelineMarkers, faultPeriodsMetric],
+  metrics: [leaderElectionMetric, leadershipLanes, electionTimelineMarkers, faultPeriodsMetric],
   panels: ['leadership'],
   headline: formatLeaderElectionHeadline,
   checkers: leaderElectionCheckers,

@@ -33,7 +33,7 @@ export const world: World<ReplicatedQueue> = {
   kernel: replicatedQueueKernelWorld,
   checkStart: validateReplicatedQueueStart,
   randomFaults: generateReplicatedQueueFaults,
-  measures: [replicatedQueueMetric, recentOperations, recentDiscards, termTimeline, faultPeriodsMetric],
+  metrics: [replicatedQueueMetric, recentOperations, recentDiscards, termTimeline, faultPeriodsMetric],
   panels: ['leadership', 'log-grid', 'operations'],
   headline: formatReplicatedQueueHeadline,
   checkers: raftCheckers,

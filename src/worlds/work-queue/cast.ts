@@ -13,7 +13,7 @@ export const cast: readonly CastDescription<WorkQueue>[] = [
   {
     kind: 'photo-store',
     label: 'photo store',
-    processUnder: ({ dependencyConcurrency }) => (dependencyConcurrency > 0 ? photoStore : undefined),
+    selectProcess: ({ dependencyConcurrency }) => (dependencyConcurrency > 0 ? photoStore : undefined),
   },
   { kind: 'result-store', label: 'result store', process: resultStore },
 ];

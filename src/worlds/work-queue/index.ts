@@ -77,7 +77,7 @@ export const world: World<WorkQueue> = {
   kernel: workQueueKernelWorld,
   checkStart: validateWorkQueueStart,
   startsFromImportedLog: true,
-  measures: [workQueueMetric, faultPeriodsMetric],
+  metrics: [workQueueMetric, faultPeriodsMetric],
   panels: [],
   headline: formatWorkQueueHeadline,
   checkers: workQueueCheckers,

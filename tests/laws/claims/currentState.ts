@@ -97,7 +97,7 @@ const isQueuedTwice = (jobId: number, truth: GroundTruth): boolean =>
 
 /** Finds jobs that appear in two lists, or in none. */
 export function findMisplacedJobs(world: World, simulation: Simulation, truth: GroundTruth): string[] {
-  const places = world.measures.flatMap(
+  const places = world.metrics.flatMap(
     (metric) => metric.jobPlaces?.(simulation.view, simulation.foldState(metric.id)) ?? [],
   );
   const listed = places.flatMap(({ title, jobs }) => jobs.map(({ id }) => ({ id, title })));
@@ -124,7 +124,7 @@ const getLeaders = ({ id }: World, truth: GroundTruth): readonly Address[] =>
 
 /** Finds open timeline bands that are false, and faults that have no band. */
 export function findFalseBands(world: World, simulation: Simulation, truth: GroundTruth): string[] {
-  const bands = world.measures.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
+  const bands = world.metrics.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
   const openBands = bands.filter(({ toMicros }) => toMicros === undefined);
   const isTrue = ({ kind, words }: Band): boolean => {
     const [who] = words.split(' ') as [Address];

@@ -14,14 +14,14 @@ import { arbitraryUserRun } from './userRuns.ts';
 /** The text and lists that the page derives from a run's folds at one instant. */
 function getDisplayedData(world: World, scenario: Scenario, run: Instant): unknown {
   const figures = new Map(
-    world.measures.flatMap((one) =>
+    world.metrics.flatMap((one) =>
       one.figures(run.fold(one), run.nowMicros).map((figure) => [figure.id, figure] as const),
     ),
   );
   return {
     headline: world.headline(scenario.headline ?? '', figures),
-    places: world.measures.flatMap((one) => one.jobPlaces?.(run.view, run.fold(one)) ?? []),
-    bands: world.measures.flatMap((one) => one.bands?.(run.fold(one)) ?? []),
+    places: world.metrics.flatMap((one) => one.jobPlaces?.(run.view, run.fold(one)) ?? []),
+    bands: world.metrics.flatMap((one) => one.bands?.(run.fold(one)) ?? []),
     promises: world.checkers.map((one) => one.verdict(run.fold(one), { atMicros: run.nowMicros, view: run.view })),
   };
 }

@@ -13,7 +13,7 @@ test('a job is in exactly one list, even after the album’s disk is wiped', () 
   const simulation = startRun({ ...naive, seed: 1, script: faults }, world!);
   const placesAt = (atMs: number): readonly JobLocation[] => {
     simulation.runUntil(atMs * 1_000);
-    return world!.measures.flatMap(({ id, jobPlaces }) => jobPlaces?.(simulation.view, simulation.foldState(id)) ?? []);
+    return world!.metrics.flatMap(({ id, jobPlaces }) => jobPlaces?.(simulation.view, simulation.foldState(id)) ?? []);
   };
   const filled = (atMs: number) =>
     Object.fromEntries(placesAt(atMs).flatMap(({ title, count }) => (count > 0 ? [[title, count]] : [])));

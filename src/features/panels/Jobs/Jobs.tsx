@@ -11,7 +11,7 @@ export function Jobs() {
   const frame = useFrame();
   const { view, atMicros } = frame;
   const world = useSession((state) => state.world);
-  const locations = world.measures.flatMap((metric) => metric.jobPlaces?.(view, frame.fold(metric.id)) ?? []);
+  const locations = world.metrics.flatMap((metric) => metric.jobPlaces?.(view, frame.fold(metric.id)) ?? []);
   return (
     <Panel
       question="Where are the jobs?"

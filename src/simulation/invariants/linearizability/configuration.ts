@@ -217,18 +217,18 @@ export class ConfigurationSet<S, I, O> {
   private readonly byKey = new Map<string, Configuration<S, I>[]>();
   size = 0;
 
-  /** `isFree` says that a call is optional: it need not take effect, and will not return. */
+  /** An optional call need not take effect, and will not return. */
   constructor(
     private readonly model: Model<S, I, O>,
-    private readonly isFree: (call: Call<I>) => boolean,
+    private readonly isOptional: (call: Call<I>) => boolean,
   ) {}
 
   private groupKey(config: Configuration<S, I>): string {
     let key = `${config.callsSeen}`;
-    for (const call of config.waiting) if (!this.isFree(call)) key += ` ${call.index}`;
+    for (const call of config.waiting) if (!this.isOptional(call)) key += ` ${call.index}`;
     // Sort by call index, so that the linearization order doesn't affect the key.
     const predicted = config.predicted
-      .filter(({ call }) => !this.isFree(call))
+      .filter(({ call }) => !this.isOptional(call))
       .sort((a, b) => a.call.index - b.call.index);
     for (const { call, answerKey } of predicted) key += `|${call.index} ${answerKey}`;
     return `${key}/${this.model.stateKey(config.state)}`;
@@ -263,13 +263,13 @@ export class ConfigurationSet<S, I, O> {
   private subsumes(a: Configuration<S, I>, b: Configuration<S, I>): boolean {
     let i = 0;
     for (const call of b.waiting) {
-      if (!this.isFree(call)) continue;
+      if (!this.isOptional(call)) continue;
       while (i < a.waiting.length && a.waiting[i]!.index < call.index) i += 1;
       if (a.waiting[i]?.index !== call.index) return false;
     }
     return b.seen.every(
       (item) =>
-        this.isFree(item.call) ||
+        this.isOptional(item.call) ||
         a.seen.some((other) => other.call.index === item.call.index && other.answerKey === item.answerKey),
     );
   }

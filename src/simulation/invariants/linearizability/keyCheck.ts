@@ -20,13 +20,13 @@ export type KeyCheck<S, I, O> = {
   /** How many calls may still return. */
   readonly openCount: number;
   /** The last checkpoint attempt was too expensive, so the next waits until this many returns in total. */
-  readonly checkpointFromStage: number;
-  readonly status:
+  readonly minCheckpointStage: number;
+  readonly status: /** Linearizable so far. */
     | { readonly kind: 'kept'; readonly witness: Witness<S, I> }
     /** Not linearizable: no order allows the last return. */
     | { readonly kind: 'broken' }
     /** The step budget ran out. The search is retried at this many returns in total. */
-    | { readonly kind: 'unknown'; readonly againAtStage: number };
+    | { readonly kind: 'unknown'; readonly retryAtStage: number };
 };
 
 const MAX_CHECKPOINT_CONFIGURATIONS = 64;
@@ -45,7 +45,7 @@ export function createKeyCheck<S, I, O>(model: Model<S, I, O>): KeyCheck<S, I, O
     events: { model, calls: emptyVector(), returns: emptyVector(), outputs: emptyMap(), abandoned: emptyMap() },
     checkpoints: [{ stage: 0, configurations }],
     openCount: 0,
-    checkpointFromStage: 0,
+    minCheckpointStage: 0,
     status: { kind: 'kept', witness: createWitness(configurations, 0, 0) },
   };
 }
@@ -88,7 +88,7 @@ export function recordReturns<S, I, O>(
 function search<S, I, O>(check: KeyCheck<S, I, O>, stepLimit: number): KeyCheck<S, I, O> {
   const { events, status } = check;
   const end = events.returns.endIndex;
-  if (status.kind === 'unknown' && end < status.againAtStage) return check;
+  if (status.kind === 'unknown' && end < status.retryAtStage) return check;
   const { stage, configurations } = getLastCheckpoint(check);
   const from = status.kind === 'kept' ? status.witness : createWitness(configurations, 0, stage);
   const witness = extendWitness(events, configurations, stage, from, { stepsLeft: stepLimit });
@@ -97,8 +97,8 @@ function search<S, I, O>(check: KeyCheck<S, I, O>, stepLimit: number): KeyCheck<
   const after = advanceFrontier(events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft: stepLimit });
   if (after === undefined) {
     // Exponential backoff: all attempts together cost at most twice the last one.
-    const againAtStage = end + Math.max(RETURNS_PER_CHECKPOINT, end - stage);
-    return { ...check, status: { kind: 'unknown', againAtStage } };
+    const retryAtStage = end + Math.max(RETURNS_PER_CHECKPOINT, end - stage);
+    return { ...check, status: { kind: 'unknown', retryAtStage } };
   }
   return after.length === 0 ? { ...check, status: { kind: 'broken' } } : addCheckpoint(check, after);
 }
@@ -109,11 +109,11 @@ function maybeCheckpoint<S, I, O>(check: KeyCheck<S, I, O>): KeyCheck<S, I, O> {
   const end = check.events.returns.endIndex;
   const { stage, configurations } = getLastCheckpoint(check);
   const isDue = check.openCount === 0 || end - stage >= RETURNS_PER_CHECKPOINT;
-  if (!isDue || end === stage || end < check.checkpointFromStage) return check;
+  if (!isDue || end === stage || end < check.minCheckpointStage) return check;
   const stepsLeft = CHECKPOINT_STEPS_PER_RETURN * Math.max(RETURNS_PER_CHECKPOINT, end - stage);
   const after = advanceFrontier(check.events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft });
   if (after !== undefined && after.length <= MAX_CHECKPOINT_CONFIGURATIONS) return addCheckpoint(check, after);
-  return { ...check, checkpointFromStage: end + Math.max(RETURNS_PER_CHECKPOINT, end - stage) };
+  return { ...check, minCheckpointStage: end + Math.max(RETURNS_PER_CHECKPOINT, end - stage) };
 }
 
 function addCheckpoint<S, I, O>(
@@ -135,7 +135,7 @@ function addCheckpoint<S, I, O>(
       outputs: emptyMap(),
     },
     checkpoints,
-    checkpointFromStage: stage,
+    minCheckpointStage: stage,
     status: { kind: 'kept', witness: createWitness(configurations, 0, stage) },
   };
 }

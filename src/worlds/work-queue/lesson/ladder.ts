@@ -19,16 +19,16 @@ export type Rung = {
 export const ladder: {
   readonly preset: string;
   /** Overrides that make the preset hard enough for all seven rungs. */
-  readonly ground: Partial<Params>;
-  readonly groundScript: readonly ScenarioEntry<WorkQueue>[];
+  readonly baseParameters: Partial<Params>;
+  readonly baseScript: readonly ScenarioEntry<WorkQueue>[];
   readonly untilMs: number;
   readonly rungs: readonly Rung[];
   /** The table's columns: metrics at the end of each run. */
   readonly columns: readonly { readonly figure: string; readonly title: string }[];
 } = {
   preset: 'retry-at-once',
-  ground: { poisonItems: [5], visibilityTimeoutMs: 5000 },
-  groundScript: [{ atMs: 14_000, do: 'pause', target: 'busy-worker', forMs: 8000 }],
+  baseParameters: { poisonItems: [5], visibilityTimeoutMs: 5000 },
+  baseScript: [{ atMs: 14_000, do: 'pause', target: 'busy-worker', forMs: 8000 }],
   untilMs: 60_000,
   columns: [
     { figure: 'lost', title: 'Lost' },
@@ -104,9 +104,9 @@ export function createRungScenario(preset: Scenario, index: number): Scenario {
     ...preset,
     title: `${preset.title}: ${rung?.title ?? ''}`,
     untilMs: ladder.untilMs,
-    parameters: Object.assign({}, preset.parameters, ladder.ground, ...changes),
+    parameters: Object.assign({}, preset.parameters, ladder.baseParameters, ...changes),
     // Keep the job count fixed, so that all rungs get the same jobs.
-    script: [...preset.script.filter(({ parameter }) => parameter !== 'itemCount'), ...ladder.groundScript].sort(
+    script: [...preset.script.filter(({ parameter }) => parameter !== 'itemCount'), ...ladder.baseScript].sort(
       (a, b) => a.atMs - b.atMs,
     ),
   };

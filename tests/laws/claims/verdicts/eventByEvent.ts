@@ -15,7 +15,7 @@ type Step = { readonly truth: GroundTruth; readonly news: readonly EntryWithStat
 export function* eventByEvent(scenario: Scenario): Generator<Step> {
   const early: TraceEntry[] = [];
   let handleEntry = (entry: TraceEntry): unknown => early.push(entry);
-  const world = { ...getWorld(scenario.world)!, measures: [] };
+  const world = { ...getWorld(scenario.world)!, metrics: [] };
   const simulation = startRun(scenario, world, { onEntry: (entry) => handleEntry(entry) });
   const truth = new GroundTruth(simulation.view);
   let news: EntryWithState[] = [];

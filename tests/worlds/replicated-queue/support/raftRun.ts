@@ -28,7 +28,7 @@ export class RaftRun {
       seed: options.seed ?? 7,
       start: options.start,
       script: script.map(([at, command]) => ({ atMicros: msToMicros(at), command })),
-      folds: replicatedQueue.measures,
+      folds: replicatedQueue.metrics,
       onEntry: (entry) => this.entries.push(entry),
     });
   }
@@ -57,7 +57,7 @@ export class RaftRun {
   }
 
   metric(id: string): number | undefined {
-    const collector = replicatedQueue.measures[0]!;
+    const collector = replicatedQueue.metrics[0]!;
     const state = this.simulation.foldState(collector.id);
     return collector.figures(state, this.nowMicros).find((one) => one.id === id)?.value;
   }

@@ -77,7 +77,7 @@ export const chooseWorker: Exercise<Distribution> = {
       preset: 'one-slow-worker',
       untilMs: 60_000,
       parameters: { arrivalRatePerSecond: 2.4 },
-      rough: { arrivals: 'poisson' },
+      stressParameters: { arrivals: 'poisson' },
     },
     {
       id: 'broken-worker',
@@ -109,7 +109,7 @@ export const chooseWorker: Exercise<Distribution> = {
       untilMs: 60_000,
       parameters: { arrivalRatePerSecond: 2 },
       script: [],
-      rough: { arrivals: 'poisson' },
+      stressParameters: { arrivals: 'poisson' },
       faults: { kinds: ['slow', 'pause'], everyMs: 8_000, longestMs: 15_000 },
     },
     check: {

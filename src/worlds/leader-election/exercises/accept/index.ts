@@ -62,7 +62,7 @@ export const accept: Exercise<LeaderElection> = {
       preset: 'paused-zombie',
       untilMs: 20_000,
       parameters: { itemCount: 12, idempotent: true },
-      rough: { linkJitterMs: 60, lockServiceDiskSyncMs: 30 },
+      stressParameters: { linkJitterMs: 60, lockServiceDiskSyncMs: 30 },
     },
   ],
   checks: [
@@ -77,7 +77,7 @@ export const accept: Exercise<LeaderElection> = {
       untilMs: 60_000,
       parameters: { itemCount: 40, idempotent: true },
       script: [],
-      rough: { linkJitterMs: 60, lockServiceDiskSyncMs: 30 },
+      stressParameters: { linkJitterMs: 60, lockServiceDiskSyncMs: 30 },
       faults: { kinds: ['pause', 'partition'], everyMs: 4_000, longestMs: 12_000 },
     },
     check: {

@@ -27,7 +27,7 @@ const slowClock: ScenarioEntry<LeaderElection> = {
 const linkDown: ScenarioEntry<LeaderElection> = { atMs: LINK_DOWN_AT_MS, do: 'cut', from: leader, to: service };
 
 const createSituation = (
-  overrides: Omit<ExerciseSituation<LeaderElection>, 'preset' | 'rough'>,
+  overrides: Omit<ExerciseSituation<LeaderElection>, 'preset' | 'stressParameters'>,
 ): ExerciseSituation<LeaderElection> => ({
   ...overrides,
   preset: 'drift',
@@ -40,7 +40,7 @@ const createSituation = (
     idempotent: true,
     ...overrides.parameters,
   },
-  rough: { linkJitterMs: 60 },
+  stressParameters: { linkJitterMs: 60 },
 });
 
 function findSplitBrain({ broken, entries }: RecordedRun<LeaderElection>): CheckFailure | undefined {

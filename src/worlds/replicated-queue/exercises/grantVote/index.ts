@@ -78,7 +78,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
         { atMs: 20, do: 'elect', target: 'server-1' },
         { atMs: 22, do: 'elect', target: 'server-3' },
       ],
-      rough: { linkJitterMs: 10 },
+      stressParameters: { linkJitterMs: 10 },
     },
     {
       id: 'return',
@@ -93,7 +93,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
         { atMs: 1_005, do: 'crash', target: 'leader' },
         { atMs: 1_010, do: 'elect', target: 'server-5' },
       ],
-      rough: { linkJitterMs: 10 },
+      stressParameters: { linkJitterMs: 10 },
     },
     {
       id: 'long-old-log',
@@ -129,7 +129,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
         { atMs: 240, do: 'elect', target: 'server-5' },
         { atMs: 300, do: 'elect', target: 'server-5' },
       ],
-      rough: { linkJitterMs: 6 },
+      stressParameters: { linkJitterMs: 6 },
     },
   ],
   checks: [

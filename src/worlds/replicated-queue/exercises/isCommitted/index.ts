@@ -50,7 +50,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
       label: 'The leader crashes',
       preset: 'kill-the-leader-scripted',
       untilMs: 3_000,
-      rough: { linkJitterMs: 10 },
+      stressParameters: { linkJitterMs: 10 },
     },
     {
       id: 'one-down',
@@ -61,7 +61,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
         { atMs: 20, do: 'elect', target: 'server-1' },
         { atMs: 100, do: 'crash', target: 'server-5' },
       ],
-      rough: { linkJitterMs: 10 },
+      stressParameters: { linkJitterMs: 10 },
     },
   ],
   checks: [

@@ -16,8 +16,8 @@ type Failure = EntryOf<WorkQueue, 'workFailed'>;
 type Call = EntryOf<WorkQueue, 'callArrived'>;
 
 /** The worker deletes a job after its work, and only the rule ends its attempts. */
-const ruleDecides: ParamOverrides<WorkQueue> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
-const roughConditions: ParamOverrides<WorkQueue> = { arrivals: 'poisson', failureProbability: 0.1 };
+const ruleControlledRetries: ParamOverrides<WorkQueue> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
+const stressParameters: ParamOverrides<WorkQueue> = { arrivals: 'poisson', failureProbability: 0.1 };
 
 /** More calls than this within `HERD_WINDOW_MICROS` are a thundering herd. Good jitter leads to at most seven. */
 const MAX_CALLS_PER_WINDOW = 8;
@@ -26,7 +26,7 @@ const HERD_WINDOW_MICROS = 200_000;
 const gaveUp = ({ data }: Failure): boolean => data.decision === 'giveUp';
 
 /** Fails at the first job that the rule gave up. */
-function firstGivenUp(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
+function findFirstGiveUp(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const last = getEntriesOfKind(run, 'workFailed').find(gaveUp);
   if (last === undefined) return undefined;
   const [down] = getEntriesOfKind(run, 'outageBegan');
@@ -46,9 +46,12 @@ const describeGiveUp = (last: Failure): string =>
 function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const broken = run.scenario.parameters.poisonItems;
   const failures = getEntriesOfKind(run, 'workFailed');
-  const wrongOne = failures.find((entry) => gaveUp(entry) && !broken.includes(getEntryJobId(entry)));
-  if (wrongOne !== undefined)
-    return { atMicros: wrongOne.atMicros, because: `${describeGiveUp(wrongOne)} Nothing was wrong with its file.` };
+  const wronglyGivenUp = failures.find((entry) => gaveUp(entry) && !broken.includes(getEntryJobId(entry)));
+  if (wronglyGivenUp !== undefined)
+    return {
+      atMicros: wronglyGivenUp.atMicros,
+      because: `${describeGiveUp(wronglyGivenUp)} Nothing was wrong with its file.`,
+    };
   const deadLettered = new Set(getEntriesOfKind(run, 'itemDeadLettered').map(getEntryJobId));
   const last = failures.findLast(
     (entry) => broken.includes(getEntryJobId(entry)) && !deadLettered.has(getEntryJobId(entry)),
@@ -65,7 +68,7 @@ function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure |
 }
 
 /** Fails at the first burst of calls to the store after the outage. */
-function firstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
+function findFirstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const [back] = getEntriesOfKind(run, 'outageEnded');
   const calls = getEntriesOfKind(run, 'callArrived').filter(({ id }) => id > back!.id);
   const isWithinWindow = (first: Call) => (call: Call) =>
@@ -81,8 +84,8 @@ function firstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   };
 }
 
-const earliest = (...faults: readonly (CheckFailure | undefined)[]): CheckFailure | undefined =>
-  faults.filter((fault) => fault !== undefined).sort((a, b) => a.atMicros - b.atMicros)[0];
+const earliest = (...failures: readonly (CheckFailure | undefined)[]): CheckFailure | undefined =>
+  failures.filter((failure) => failure !== undefined).sort((a, b) => a.atMicros - b.atMicros)[0];
 
 export const afterFailure: Exercise<WorkQueue> = {
   id: 'after-failure',
@@ -113,28 +116,28 @@ export const afterFailure: Exercise<WorkQueue> = {
       label: 'The photo store is down',
       preset: 'retry-at-once',
       untilMs: 60_000,
-      parameters: { ...ruleDecides, itemCount: 24 },
+      parameters: { ...ruleControlledRetries, itemCount: 24 },
       script: [
         { atMs: 4_000, do: 'outage' },
         { atMs: 10_000, do: 'recover' },
       ],
-      rough: roughConditions,
+      stressParameters,
     },
     {
       id: 'broken-file',
       label: 'One file is broken',
       preset: 'poison',
       untilMs: 120_000,
-      parameters: { ...ruleDecides, itemCount: 20 },
+      parameters: { ...ruleControlledRetries, itemCount: 20 },
       script: [],
-      rough: roughConditions,
+      stressParameters,
     },
     {
       id: 'together',
       label: 'Twelve jobs fail together',
       preset: 'herd',
       untilMs: 60_000,
-      parameters: { ...ruleDecides, dependencyConcurrency: 1, dependencyMs: 300 },
+      parameters: { ...ruleControlledRetries, dependencyConcurrency: 1, dependencyMs: 300 },
       script: [
         { atMs: 0, do: 'outage' },
         { atMs: 4_000, do: 'recover' },
@@ -146,7 +149,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       id: 'survives-the-outage',
       title: 'Every job survives the outage',
       situations: ['outage'],
-      judge: (run) => firstGivenUp(run) ?? findFirstUnfinishedJob(run),
+      judge: (run) => findFirstGiveUp(run) ?? findFirstUnfinishedJob(run),
     },
     {
       id: 'sets-the-broken-file-aside',
@@ -158,7 +161,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       id: 'does-not-come-back-together',
       title: 'Twelve jobs don’t come back together',
       situations: ['together'],
-      judge: (run) => earliest(firstHerd(run), firstGivenUp(run)) ?? findFirstUnfinishedJob(run),
+      judge: (run) => earliest(findFirstHerd(run), findFirstGiveUp(run)) ?? findFirstUnfinishedJob(run),
     },
   ],
   randomFaults: {
@@ -167,16 +170,16 @@ export const afterFailure: Exercise<WorkQueue> = {
       label: 'Random faults',
       preset: 'retry-at-once',
       untilMs: 90_000,
-      parameters: { ...ruleDecides, itemCount: 24 },
+      parameters: { ...ruleControlledRetries, itemCount: 24 },
       script: [],
-      rough: { arrivals: 'poisson' },
+      stressParameters: { arrivals: 'poisson' },
       faults: { kinds: ['outage', 'crash', 'pause', 'drop'], everyMs: 8_000, longestMs: 6_000 },
     },
     check: {
       id: 'random-faults',
       title: 'Every job survives random faults',
       situations: ['random-faults'],
-      judge: (run) => firstGivenUp(run) ?? findFirstUnfinishedJob(run),
+      judge: (run) => findFirstGiveUp(run) ?? findFirstUnfinishedJob(run),
     },
   },
   hints: [

@@ -12,10 +12,10 @@ import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
 const manyJobs: ParamOverrides<WorkQueue> = { itemCount: 16 };
-const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', linkJitterMs: 100 };
+const stressParameters: ParamOverrides<WorkQueue> = { arrivals: 'poisson', linkJitterMs: 100 };
 
 /** Fails at the first job that is saved twice. */
-function firstSavedTwice(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
+function findFirstDuplicateSave(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const saved = getEntriesOfKind(run, 'effectApplied');
   const again = saved.find(({ data }) => data.times > 1);
   if (again === undefined) return undefined;
@@ -34,7 +34,7 @@ function firstSavedTwice(run: RecordedRun<WorkQueue>): CheckFailure | undefined 
 }
 
 /** Fails at the first job that was done, but has no saved result. */
-function firstIgnored(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
+function findFirstIgnored(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const saved = new Set(getEntriesOfKind(run, 'effectApplied').map(getEntryJobId));
   const ignored = getEntriesOfKind(run, 'resultIgnored').find((entry) => !saved.has(getEntryJobId(entry)));
   if (ignored === undefined) return findFirstUnfinishedJob(run);
@@ -76,7 +76,7 @@ export const onResult: Exercise<WorkQueue> = {
       preset: 'visibility-too-short',
       untilMs: 90_000,
       parameters: manyJobs,
-      rough,
+      stressParameters,
     },
     {
       id: 'paused-worker',
@@ -85,7 +85,7 @@ export const onResult: Exercise<WorkQueue> = {
       untilMs: 90_000,
       parameters: { ...manyJobs, visibilityTimeoutMs: 8_000 },
       script: [{ atMs: 5_000, do: 'pause', target: 'worker-1', forMs: 25_000 }],
-      rough,
+      stressParameters,
     },
   ],
   checks: [
@@ -93,19 +93,19 @@ export const onResult: Exercise<WorkQueue> = {
       id: 'saves-nothing-twice',
       title: 'Nothing is saved twice',
       situations: ['slow-work'],
-      judge: firstSavedTwice,
+      judge: findFirstDuplicateSave,
     },
     {
       id: 'saves-nothing-twice-after-a-pause',
       title: 'Nothing is saved twice after a pause',
       situations: ['paused-worker'],
-      judge: firstSavedTwice,
+      judge: findFirstDuplicateSave,
     },
     {
       id: 'saves-every-job',
       title: 'Every customer gets a thumbnail',
       situations: ['slow-work', 'paused-worker'],
-      judge: firstIgnored,
+      judge: findFirstIgnored,
     },
   ],
   randomFaults: {
@@ -116,14 +116,14 @@ export const onResult: Exercise<WorkQueue> = {
       untilMs: 120_000,
       parameters: { ...manyJobs, visibilityTimeoutMs: 8_000 },
       script: [],
-      rough,
+      stressParameters,
       faults: { kinds: ['pause', 'crash', 'drop'], everyMs: 10_000, longestMs: 25_000 },
     },
     check: {
       id: 'random-faults',
       title: 'Random faults: each thumbnail is saved once',
       situations: ['random-faults'],
-      judge: (run) => firstSavedTwice(run) ?? firstIgnored(run),
+      judge: (run) => findFirstDuplicateSave(run) ?? findFirstIgnored(run),
     },
   },
   hints: [

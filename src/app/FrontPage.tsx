@@ -61,7 +61,7 @@ export default function FrontPage() {
               size="large"
               icon={<PlayIcon size={20} />}
               href={to.play('naive')}
-              onClick={autoplayRequest.set}
+              onClick={autoplayRequest.ask}
             >
               Start: watch jobs get lost
             </LinkButton>

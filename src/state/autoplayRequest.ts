@@ -5,7 +5,8 @@ let isRequested = false;
  * an unanswered question.
  */
 export const autoplayRequest = {
-  set(): void {
+  /** Requests autoplay for the next run. */
+  ask(): void {
     isRequested = true;
   },
   /** Returns whether autoplay was requested, and clears the request. */

@@ -240,13 +240,13 @@ describe('a run that throws on startup', () => {
 
 describe('Start', () => {
   it('plays, unless the scenario has an open bet', () => {
-    autoplayRequest.set();
+    autoplayRequest.ask();
     const { unmount } = open('s=naive');
     button('Play');
     unmount();
     localStorage.setItem('lockstep.bet.naive', '0');
     open('s=naive').unmount();
-    autoplayRequest.set();
+    autoplayRequest.ask();
     open('s=naive');
     button('Pause');
   });

@@ -81,7 +81,7 @@ export function RemarkEditor() {
         <button
           key={address}
           type="button"
-          className={styles.meant}
+          className={styles.subject}
           aria-label={`Not about ${withDisplayNames(world, address)}`}
           onClick={() => toggleRemarkTarget(address)}
         >

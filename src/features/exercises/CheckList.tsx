@@ -8,14 +8,14 @@ import { type GradingState, getCheckStatus } from './useGrading.ts';
 /** The exercise's checks and their results. Clicking one opens its situation on the stage. */
 export function CheckList({
   exercise,
-  tried,
+  grading,
   onOpen,
 }: {
   readonly exercise: Exercise;
-  readonly tried: GradingState;
-  readonly onOpen: (tried: GradedSituation, fault?: CheckFailure) => void;
+  readonly grading: GradingState;
+  readonly onOpen: (situation: GradedSituation, fault?: CheckFailure) => void;
 }) {
-  const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...getCheckStatus(tried, exercise, id) }));
+  const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...getCheckStatus(grading, exercise, id) }));
   const passedCount = rows.filter(({ state }) => state === 'kept').length;
   return (
     <div className={styles.checks}>
@@ -23,7 +23,7 @@ export function CheckList({
         {rows.map(({ id, title, run, fault, state }) => (
           <li key={id} className={styles.row}>
             <StatusIcon state={state} />
-            <div className={styles.what}>
+            <div className={styles.checkBody}>
               <button
                 type="button"
                 className={styles.check}
@@ -33,7 +33,7 @@ export function CheckList({
               >
                 {title}
               </button>
-              {fault && <p className={styles.because}>{fault.because}</p>}
+              {fault && <p className={styles.reason}>{fault.because}</p>}
             </div>
             {fault && run && (
               <Button size="small" onClick={() => onOpen(run, fault)}>

@@ -31,7 +31,7 @@ const highlighting = syntaxHighlighting(
 );
 
 const setErrorLine = StateEffect.define<number | undefined>();
-const errorLineMark = Decoration.line({ class: styles.bad! });
+const errorLineMark = Decoration.line({ class: styles.errorLine! });
 const errorLineField = StateField.define({
   create: () => Decoration.none,
   update(marks, transaction) {

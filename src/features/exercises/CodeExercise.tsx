@@ -43,9 +43,9 @@ export type CodeExerciseProps = {
 export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) {
   const [tab, setTab] = useState<Tab>('typescript');
   const [hints, setHints] = useState<readonly Hint[]>([]);
-  const tried = useRef<GradingState>(undefined);
+  const gradingRef = useRef<GradingState>(undefined);
   const showNextHint = () => {
-    const next = getNextHint(exercise, hints, tried.current);
+    const next = getNextHint(exercise, hints, gradingRef.current);
     if (next) setHints([...hints, next]);
   };
   return (
@@ -72,7 +72,9 @@ export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) 
       </div>
       {tab === 'csharp' && <CSharp exercise={exercise} lines={starter.csharp} />}
       {tab === 'sliders' && <Sliders exercise={exercise}>{sliders}</Sliders>}
-      {tab === 'typescript' && <RuleEditor exercise={exercise} starter={starter} hints={hints} gradingRef={tried} />}
+      {tab === 'typescript' && (
+        <RuleEditor exercise={exercise} starter={starter} hints={hints} gradingRef={gradingRef} />
+      )}
     </section>
   );
 }
@@ -92,7 +94,7 @@ function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly
           </Button>
         </p>
       )}
-      <div className={cx(styles.build, isPassed && styles.still)} inert={isPassed}>
+      <div className={cx(styles.build, isPassed && styles.inactive)} inert={isPassed}>
         {children}
       </div>
     </>
@@ -130,7 +132,7 @@ function RuleEditor({
     },
     [onOpen],
   );
-  const tried = useGrading(exercise, code, (graded) => {
+  const grading = useGrading(exercise, code, (graded) => {
     const { edited, scenario, opened } = session.getState();
     // Don't replace a run that the user opened during grading.
     if (opened !== expectedRun.current) return;
@@ -141,22 +143,22 @@ function RuleEditor({
     open(graded);
   });
   useEffect(() => {
-    gradingRef.current = tried;
+    gradingRef.current = grading;
   });
-  const isPassed = passesAllChecks(tried);
+  const isPassed = passesAllChecks(grading);
   useEffect(() => {
     if (isPassed) markExercisePassed(exercise);
   }, [exercise, isPassed]);
 
   const participant = useParticipant();
-  const { isOver, situations } = tried;
+  const { isFinished, situations } = grading;
   const isEdited = useRef(false);
   isEdited.current = saved.code !== undefined;
   // `code` is not a dependency: right after a keystroke, the results still belong to the previous code.
   useEffect(() => {
-    if (isOver && situations.size > 0 && isEdited.current)
+    if (isFinished && situations.size > 0 && isEdited.current)
       participant?.reportChecks(exercise.id, [...situations.values()]);
-  }, [exercise, isOver, situations, participant]);
+  }, [exercise, isFinished, situations, participant]);
 
   const write = (next: string, shown: string) => saveRuleCode(exercise, next, shown);
   const name = `Your rule: ${exercise.question}`;
@@ -177,34 +179,34 @@ function RuleEditor({
           language="typescript"
           onChange={write}
           words={exercise.words.map(({ word }) => word)}
-          errorLine={tried.mistake?.line}
+          errorLine={grading.codeError?.line}
         />
       )}
       <UnsavedWarning storageKey={getRuleStorageKey(exercise)}>Your rule</UnsavedWarning>
-      {tried.mistake && (
-        <p className={styles.mistake} role="status">
-          {tried.mistake.line !== undefined && <strong>{`Line ${tried.mistake.line}: `}</strong>}
-          {`${tried.mistake.sentence} ${tried.situations.size > 0 ? 'Until then, your last version is used. ' : ''}`}
-          {tried.stopped && (
-            <Button size="small" onClick={() => open(tried.stopped!, tried.stopped?.checks[0]?.fault)}>
+      {grading.codeError && (
+        <p className={styles.codeError} role="status">
+          {grading.codeError.line !== undefined && <strong>{`Line ${grading.codeError.line}: `}</strong>}
+          {`${grading.codeError.sentence} ${grading.situations.size > 0 ? 'Until then, your last version is used. ' : ''}`}
+          {grading.crashedRun && (
+            <Button size="small" onClick={() => open(grading.crashedRun!, grading.crashedRun?.checks[0]?.fault)}>
               See where it stopped
             </Button>
           )}
         </p>
       )}
-      {tried.printed && <ConsoleOutput {...tried.printed} />}
-      <Hints exercise={exercise} given={hints} />
-      <CheckList exercise={exercise} tried={tried} onOpen={open} />
+      {grading.consoleOutput && <ConsoleOutput {...grading.consoleOutput} />}
+      <Hints exercise={exercise} revealedHints={hints} />
+      <CheckList exercise={exercise} grading={grading} onOpen={open} />
       <StressTest exercise={exercise} code={code} isReady={isPassed} />
-      <dl className={styles.words}>
+      <dl className={styles.apiReference}>
         {exercise.words.map(({ word, means }) => (
-          <div key={word} className={styles.word}>
+          <div key={word} className={styles.apiEntry}>
             <dt>{word}</dt>
             <dd>{means}</dd>
           </div>
         ))}
       </dl>
-      <p className={styles.ways}>
+      <p className={styles.actions}>
         {saved.code !== undefined && (
           <Button size="small" kind="plain" onClick={() => resetRuleCode(exercise)}>
             Start again
@@ -224,9 +226,9 @@ function RuleEditor({
 }
 
 /** The `console.log` output of all situations. */
-function ConsoleOutput({ lines, count }: NonNullable<GradingState['printed']>) {
+function ConsoleOutput({ lines, count }: NonNullable<GradingState['consoleOutput']>) {
   return (
-    <details className={styles.printed} open>
+    <details className={styles.consoleOutput} open>
       <summary>{`Your rule printed ${count === 1 ? 'a line' : `${count} lines`}`}</summary>
       <pre>{lines.join('\n')}</pre>
       {count > lines.length && <p>{`These are the first ${lines.length}.`}</p>}

@@ -13,11 +13,11 @@ const SOLUTION_DELAY_MS = 5 * 60_000;
 /** The hints revealed so far, then the solution, which never overwrites the learner's code. */
 export function Hints({
   exercise: { hints, solution },
-  given,
+  revealedHints,
 }: {
   readonly exercise: Exercise;
   /** The hints revealed so far. */
-  readonly given: readonly Hint[];
+  readonly revealedHints: readonly Hint[];
 }) {
   const [hasDelayPassed, setDelayPassed] = useState(false);
   const [isSolutionShown, setSolutionShown] = useState(false);
@@ -25,15 +25,15 @@ export function Hints({
     const timer = setTimeout(() => setDelayPassed(true), SOLUTION_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
-  if (given.length === 0 && !hasDelayPassed) return null;
+  if (revealedHints.length === 0 && !hasDelayPassed) return null;
   return (
     <div className={styles.hints}>
       <ol aria-live="polite">
-        {given.map(({ says }) => (
+        {revealedHints.map(({ says }) => (
           <li key={says}>{renderInlineCode(says)}</li>
         ))}
       </ol>
-      {(given.length === hints.length || hasDelayPassed) && (
+      {(revealedHints.length === hints.length || hasDelayPassed) && (
         <Button size="small" pressed={isSolutionShown} onClick={() => setSolutionShown(!isSolutionShown)}>
           Show a solution
         </Button>

@@ -45,17 +45,20 @@ export function LadderTable() {
   }, [preset]);
   const customScenario = useMemo(() => preset && createCustomRuleScenario(preset), [preset]);
   if (preset === undefined || customScenario === undefined) return null;
-  const maxCount = Math.max(1, ...lines.flatMap((line) => Object.keys(TONES).map((figure) => getMetric(line, figure))));
+  const maxCount = Math.max(
+    1,
+    ...lines.flatMap((line) => Object.keys(TONES).map((metricId) => getMetric(line, metricId))),
+  );
   return (
     <div className={styles.ladder}>
-      <p className={styles.soft}>{`All runs use seed ${preset.seed}.`}</p>
+      <p className={styles.muted}>{`All runs use seed ${preset.seed}.`}</p>
       {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
       <table className={styles.strip}>
         <thead>
           <tr>
             <th scope="col">Step</th>
-            {ladder.columns.map(({ figure, title }) => (
-              <th key={figure} scope="col">
+            {ladder.columns.map(({ figure: metricId, title }) => (
+              <th key={metricId} scope="col">
                 {title}
               </th>
             ))}
@@ -70,11 +73,13 @@ export function LadderTable() {
           />
         ))}
         <SavedRuleRun exercise="after-failure" scenario={customScenario}>
-          {({ scenario, line, mistake }) => (
+          {({ scenario, line, ruleError }) => (
             <Row
               title="Your rule"
               sentence={
-                mistake === undefined ? 'What you wrote in “Implement”, on the same jobs.' : `It stopped: ${mistake}`
+                ruleError === undefined
+                  ? 'What you wrote in “Implement”, on the same jobs.'
+                  : `It stopped: ${ruleError}`
               }
               {...{ line, scenario, maxCount }}
             />
@@ -99,17 +104,17 @@ function Row({
   readonly maxCount: number;
 }) {
   return (
-    <tbody className={styles.rung}>
+    <tbody className={styles.rowGroup}>
       <tr>
         <th scope="row">{title}</th>
-        {ladder.columns.map(({ figure }) => (
-          <td key={figure}>
-            <MetricCell line={line} figure={figure} maxCount={maxCount} />
+        {ladder.columns.map(({ figure: metricId }) => (
+          <td key={metricId}>
+            <MetricCell line={line} metricId={metricId} maxCount={maxCount} />
           </td>
         ))}
       </tr>
       <tr>
-        <td colSpan={ladder.columns.length + 1} className={styles.rungSays}>
+        <td colSpan={ladder.columns.length + 1} className={styles.rowDescription}>
           {`${sentence} `}
           {scenario && (
             <OpenScenarioButton size="small" scenario={scenario}>
@@ -122,23 +127,23 @@ function Row({
   );
 }
 
-const TONES: { readonly [figure: string]: string } = { lost: 'failed', duplicates: 'duplicate' };
+const TONES: { readonly [metricId: string]: string } = { lost: 'failed', duplicates: 'duplicate' };
 
 function MetricCell({
   line,
-  figure,
+  metricId,
   maxCount,
 }: {
   readonly line: SweepLine | undefined;
-  readonly figure: string;
+  readonly metricId: string;
   readonly maxCount: number;
 }) {
-  const value = line?.measures[figure];
+  const value = line?.measures[metricId];
   if (typeof value !== 'number') return line === undefined ? '…' : '–';
-  const tone = TONES[figure];
+  const tone = TONES[metricId];
   return (
     <>
-      {figure.endsWith('Ms') ? formatDuration(value * 1000) : value}
+      {metricId.endsWith('Ms') ? formatDuration(value * 1000) : value}
       {tone && value > 0 && (
         <span
           className={styles.countBar}

@@ -19,7 +19,7 @@ const resultCache = new Map<string, ReadonlyMap<string, VersionResult>>();
 
 type VersionResult = {
   readonly situations: readonly GradedSituation[];
-  readonly isOver: boolean;
+  readonly isFinished: boolean;
   readonly hasFailed?: true;
 };
 
@@ -28,7 +28,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const [results, setResults] = useState<ReadonlyMap<string, VersionResult>>(
     () => resultCache.get(exercise.id) ?? new Map(),
   );
-  const [chosen, setChosen] = useState(() => [...(resultCache.get(exercise.id)?.keys() ?? [])].at(-1));
+  const [selectedId, setSelectedId] = useState(() => [...(resultCache.get(exercise.id)?.keys() ?? [])].at(-1));
   const isPhone = useIsPhone();
   const participant = useParticipant();
   const { onOpen } = useLessonHost();
@@ -39,28 +39,28 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const { code } = useSavedRule(exercise);
 
   const choose = (version: string) => {
-    setChosen(version);
+    setSelectedId(version);
     // Save the choice for the stress test in the Test stage, unless that would overwrite the learner's own code.
     const hasOwnCode = code !== undefined && versions.every((one) => one.code !== code);
     if (!hasOwnCode) saveRuleCode(exercise, versions.find(({ id }) => id === version)!.code, code);
-    if (results.get(version)?.isOver) return;
+    if (results.get(version)?.isFinished) return;
     stop.current();
     const situations: GradedSituation[] = [];
     // Drop the results of any grading that this click cancelled.
-    const finished = [...results].filter(([, { isOver }]) => isOver);
-    setResults(new Map(finished).set(version, { situations, isOver: false }));
+    const finished = [...results].filter(([, { isFinished }]) => isFinished);
+    setResults(new Map(finished).set(version, { situations, isFinished: false }));
     stop.current = gradeInWorker({ exercise: exercise.id, version }, (one) => {
       if (one === 'failed')
-        return setResults(new Map(finished).set(version, { situations, isOver: false, hasFailed: true }));
+        return setResults(new Map(finished).set(version, { situations, isFinished: false, hasFailed: true }));
       if (one !== undefined) situations.push(one);
-      const result = { situations: [...situations], isOver: one === undefined };
+      const result = { situations: [...situations], isFinished: one === undefined };
       setResults((before) => new Map(before).set(version, result));
       if (one !== undefined) return;
       if (!hasOwnCode && !situations.some(isBroken)) markExercisePassed(exercise);
       participant?.reportChecks(exercise.id, situations);
       resultCache.set(exercise.id, new Map(resultCache.get(exercise.id)).set(version, result));
       // On a phone, opening the run would hide the result.
-      if (!isPhone) watch(situations.find(isBroken) ?? situations[0]!);
+      if (!isPhone) openRun(situations.find(isBroken) ?? situations[0]!);
     });
   };
   /**
@@ -71,28 +71,28 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
     const others = versions.filter((one) => one !== version && (version === solution || one === solution));
     return others.every(({ code }) => !getFunctionBody(code).split('\n').includes(line));
   };
-  const watch = ({ scenario, checks }: GradedSituation) => {
+  const openRun = ({ scenario, checks }: GradedSituation) => {
     allowCode(scenario.code!);
     onOpen(withStopAtFailure(scenario, checks.find(({ fault }) => fault)?.fault));
   };
 
   return (
-    <section className={styles.four} aria-label={exercise.question}>
+    <section className={styles.multipleChoice} aria-label={exercise.question}>
       <p>{renderInlineCode(exercise.task)}</p>
-      <p className={styles.ask}>
+      <p className={styles.prompt}>
         Only one of these four keeps every promise. Which? On a computer you can write your own.
       </p>
       <ol className={styles.cards}>
         {versions.map((version, index) => {
           const result = results.get(version.id);
           const faults = result?.situations.flatMap(({ checks }) => checks.filter(({ fault }) => fault)) ?? [];
-          const isRight = result?.isOver === true && faults.length === 0;
+          const isRight = result?.isFinished === true && faults.length === 0;
           return (
             <li
               key={version.id}
               className={cx(styles.card, isRight && styles.right, faults.length > 0 && styles.wrong)}
             >
-              <button type="button" aria-pressed={chosen === version.id} onClick={() => choose(version.id)}>
+              <button type="button" aria-pressed={selectedId === version.id} onClick={() => choose(version.id)}>
                 <strong className={styles.letter}>{LETTERS[index]}</strong>
                 <code>
                   {getFunctionBody(version.code)
@@ -100,7 +100,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
                     .map((line) => (
                       <span
                         key={line}
-                        className={cx(result?.isOver && isDistinguishingLine(line, version) && styles.telling)}
+                        className={cx(result?.isFinished && isDistinguishingLine(line, version) && styles.highlighted)}
                       >
                         {line}
                       </span>
@@ -115,9 +115,9 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
                         <StatusIcon state={fault ? 'broken' : 'kept'} />
                         <span>
                           {title}
-                          {fault && <span className={styles.because}>{` ${fault.because}`}</span>}
+                          {fault && <span className={styles.reason}>{` ${fault.because}`}</span>}
                           {fault && (
-                            <Button size="small" onClick={() => watch(one)}>
+                            <Button size="small" onClick={() => openRun(one)}>
                               See it happen
                             </Button>
                           )}
@@ -125,14 +125,14 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
                       </li>
                     )),
                   )}
-                  {!result.isOver && <li>{result.hasFailed ? GRADING_FAILED_MESSAGE : 'Trying it …'}</li>}
+                  {!result.isFinished && <li>{result.hasFailed ? GRADING_FAILED_MESSAGE : 'Trying it …'}</li>}
                 </ul>
               )}
               {isRight && (
                 <>
-                  <p className={styles.won}>
+                  <p className={styles.success}>
                     This one keeps every promise. {exercise.lesson}{' '}
-                    <Button size="small" onClick={() => watch(result.situations[0]!)}>
+                    <Button size="small" onClick={() => openRun(result.situations[0]!)}>
                       Watch it
                     </Button>
                   </p>
@@ -143,7 +143,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
           );
         })}
       </ol>
-      <dl className={styles.words}>
+      <dl className={styles.apiReference}>
         {exercise.words
           .filter(({ word }) => versions.some(({ code }) => code.includes(getIdentifier(word))))
           .map(({ word, means }) => (

@@ -43,7 +43,7 @@ export function PolicyTable() {
     };
   }, [isLoaded]);
   if (errorMessage) return <p role="alert">{`The runs could not be made: ${errorMessage}`}</p>;
-  if (runs.length === 0) return <p className={styles.soft}>The policies are at work …</p>;
+  if (runs.length === 0) return <p className={styles.muted}>The policies are at work …</p>;
   return (
     <table className={cx(styles.strip, styles.policies)}>
       <thead>
@@ -56,27 +56,27 @@ export function PolicyTable() {
         </tr>
       </thead>
       {policyBenchmarks.map((benchmark, index) => (
-        <BenchmarkRow key={benchmark.preset} day={benchmark} runs={runs[index]} />
+        <BenchmarkRow key={benchmark.preset} benchmark={benchmark} runs={runs[index]} />
       ))}
     </table>
   );
 }
 
 function BenchmarkRow({
-  day: benchmark,
+  benchmark,
   runs,
 }: {
-  readonly day: PolicyBenchmark;
+  readonly benchmark: PolicyBenchmark;
   readonly runs: readonly PolicyRun[] | undefined;
 }) {
   const scenario = useMemo(() => createBenchmarkScenario(benchmark), [benchmark]);
   const values = runs?.map(({ measures }) => formatMetric(benchmark, Number(measures[benchmark.figure])));
   const best = values && Math[benchmark.isMoreBetter ? 'max' : 'min'](...values.map(Number));
   return (
-    <tbody className={styles.rung}>
+    <tbody className={styles.rowGroup}>
       <tr>
         <th scope="rowgroup" colSpan={6}>
-          {benchmark.title} <span className={styles.soft}>{benchmark.says}</span>
+          {benchmark.title} <span className={styles.muted}>{benchmark.says}</span>
         </th>
       </tr>
       <tr>
@@ -88,11 +88,11 @@ function BenchmarkRow({
       </tr>
       {runs && (
         <SavedRuleRun exercise="choose-worker" scenario={scenario}>
-          {({ line, mistake }) => (
+          {({ line, ruleError }) => (
             <tr>
               <td colSpan={6} className={styles.value}>
                 {'Your rule: '}
-                {mistake ?? (
+                {ruleError ?? (
                   <strong>{line ? formatMetric(benchmark, Number(line.measures[benchmark.figure])) : '…'}</strong>
                 )}
               </td>

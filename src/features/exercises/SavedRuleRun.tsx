@@ -13,7 +13,7 @@ export type SavedRuleOutcome = {
   readonly scenario?: Scenario;
   readonly line?: SweepLine;
   /** The rule's error message. */
-  readonly mistake?: string;
+  readonly ruleError?: string;
 };
 
 export type SavedRuleRunProps = {
@@ -33,7 +33,7 @@ export default function SavedRuleRun({ exercise: id, scenario, children }: Saved
     let isCancelled = false;
     setOutcome({});
     const stop = runCode({ do: 'record', exercise: id, code, scenario }, (event) => {
-      if (event.kind === 'mistake') setOutcome({ mistake: event.mistake.sentence });
+      if (event.kind === 'mistake') setOutcome({ ruleError: event.mistake.sentence });
       if (event.kind !== 'recorded') return;
       const recorded = { ...scenario, rule: event.rule, code };
       allowCode(code);
@@ -42,9 +42,10 @@ export default function SavedRuleRun({ exercise: id, scenario, children }: Saved
         recorded,
         [{ seed: scenario.seed, vary: {} }],
         (line) =>
-          isCancelled || setOutcome((previous) => (previous.mistake === undefined ? { ...previous, line } : previous)),
+          isCancelled ||
+          setOutcome((previous) => (previous.ruleError === undefined ? { ...previous, line } : previous)),
         () => isCancelled,
-      ).catch((error: Error) => isCancelled || setOutcome({ mistake: error.message }));
+      ).catch((error: Error) => isCancelled || setOutcome({ ruleError: error.message }));
     });
     return () => {
       isCancelled = true;

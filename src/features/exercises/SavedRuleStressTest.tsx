@@ -9,7 +9,7 @@ export default function SavedRuleStressTest({ exercise: id }: { readonly exercis
   const { code = exercise.starter.code, hasPassed = false } = useSavedRule(exercise);
   return (
     <section aria-label={exercise.question}>
-      <pre className={styles.written}>{code.trim()}</pre>
+      <pre className={styles.savedCode}>{code.trim()}</pre>
       <StressTest exercise={exercise} code={code} isReady={hasPassed} />
     </section>
   );

@@ -14,12 +14,12 @@ const RUN_COUNT = 100;
 
 type State = {
   /** The latest progress report. */
-  readonly attacked?: StressTestProgress;
+  readonly progress?: StressTestProgress;
   /** The failed runs, by run index. */
   readonly broken: ReadonlyMap<number, BrokenRun>;
-  readonly isOver: boolean;
+  readonly isFinished: boolean;
   /** An error in the user's code. */
-  readonly mistake?: CodeError;
+  readonly codeError?: CodeError;
 };
 
 /**
@@ -49,31 +49,31 @@ export function StressTest({
   const start = () => {
     stop.current();
     let last: StressTestProgress | undefined;
-    setState({ broken: new Map(), isOver: false });
+    setState({ broken: new Map(), isFinished: false });
     stop.current = runCode({ do: 'attack', exercise: exercise.id, code, runs: RUN_COUNT }, (event) => {
-      if (event.kind === 'mistake') setState((previous) => previous && { ...previous, mistake: event.mistake });
+      if (event.kind === 'mistake') setState((previous) => previous && { ...previous, codeError: event.mistake });
       if (event.kind === 'attacked') {
         last = event.attacked;
         setState(
           (previous) =>
             previous && {
               ...previous,
-              attacked: event.attacked,
+              progress: event.attacked,
               broken: new Map([...previous.broken, ...event.attacked.broken]),
             },
         );
       }
       if (event.kind === 'over' && last !== undefined) participant?.reportAttack(exercise.id, last);
-      if (event.kind === 'over') setState((previous) => previous && { ...previous, isOver: true });
+      if (event.kind === 'over') setState((previous) => previous && { ...previous, isFinished: true });
     });
   };
-  const watch = ({ scenario, fault }: BrokenRun) => {
+  const openRun = ({ scenario, fault }: BrokenRun) => {
     allowCode(code);
     onOpen(withStopAtFailure(scenario, fault));
   };
-  const { runs = 0, held: totalPassed = 0, checks = [] } = state?.attacked ?? {};
+  const { runs = 0, held: totalPassed = 0, checks = [] } = state?.progress ?? {};
   return (
-    <div className={styles.attack}>
+    <div className={styles.stressTest}>
       {isReady && (
         <Slider
           Field={NumberField}
@@ -86,7 +86,7 @@ export function StressTest({
           disabled={state !== undefined}
         />
       )}
-      {state === undefined || state.isOver ? (
+      {state === undefined || state.isFinished ? (
         <Button kind={isReady ? 'primary' : undefined} icon={<PlayIcon />} onClick={start}>
           {`Attack it with ${RUN_COUNT} runs`}
         </Button>
@@ -112,7 +112,7 @@ export function StressTest({
                       type="button"
                       title={brokenRun.fault.because}
                       aria-label={`Run ${run + 1}: ${brokenRun.fault.because}`}
-                      onClick={() => watch(brokenRun)}
+                      onClick={() => openRun(brokenRun)}
                     />
                   )}
                 </li>
@@ -127,9 +127,9 @@ export function StressTest({
                   <strong>{`${held} of ${runs}`}</strong>
                 </span>
                 {first && (
-                  <span className={styles.because}>
+                  <span className={styles.reason}>
                     {`${first.fault.because} `}
-                    <Button size="small" onClick={() => watch(first)}>
+                    <Button size="small" onClick={() => openRun(first)}>
                       See it happen
                     </Button>
                   </span>
@@ -138,9 +138,9 @@ export function StressTest({
             ))}
           </ul>
           <p role="status">
-            {state.isOver &&
-              (state.mistake
-                ? `${state.mistake.line === undefined ? '' : `Line ${state.mistake.line}: `}${state.mistake.sentence}`
+            {state.isFinished &&
+              (state.codeError
+                ? `${state.codeError.line === undefined ? '' : `Line ${state.codeError.line}: `}${state.codeError.sentence}`
                 : `${isReady ? `You said ${bet}. ` : ''}${totalPassed} of ${runs} runs hold. ${describeCoverage(exercise)}`)}
           </p>
         </>

@@ -42,12 +42,12 @@ type NumberEditorProps = {
 function NumberEditor({ exercise, parts, onPartsChange }: NumberEditorProps) {
   const { onOpen } = useLessonHost();
   const [selectedIndex, setSelectedIndex] = useState(1);
-  const tried = useGrading(exercise, parts.join(''), () => {});
+  const grading = useGrading(exercise, parts.join(''), () => {});
   const number = parts[selectedIndex]!;
   const change = (sign: 1 | -1) => onPartsChange(parts.with(selectedIndex, stepNumber(number, sign)));
   return (
-    <div className={styles.worse}>
-      <p className={styles.ask}>Now make it worse. Press a number and change it. What breaks first?</p>
+    <div className={styles.tweak}>
+      <p className={styles.prompt}>Now make it worse. Press a number and change it. What breaks first?</p>
       <pre className={styles.code}>
         {parts.map((part, index) =>
           index % 2 === 0 ? (
@@ -76,7 +76,7 @@ function NumberEditor({ exercise, parts, onPartsChange }: NumberEditorProps) {
       </p>
       <CheckList
         exercise={exercise}
-        tried={tried}
+        grading={grading}
         onOpen={({ scenario }, fault) => {
           allowCode(scenario.code!);
           onOpen(withStopAtFailure(scenario, fault));

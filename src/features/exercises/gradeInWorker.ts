@@ -2,7 +2,7 @@ import type { VersionWorkerResponse } from '../../grader/browserWorker.ts';
 import type { GradedSituation, GradeVersionRequest } from '../../grader/gradeVersion.ts';
 
 /** Gets the result of each situation, and then undefined. `failed` means that no more results will come. */
-type Listener = (tried: GradedSituation | undefined | 'failed') => void;
+type Listener = (graded: GradedSituation | undefined | 'failed') => void;
 
 let worker: Worker | undefined;
 let lastRequestId = 0;
@@ -14,9 +14,9 @@ export function gradeInWorker(request: GradeVersionRequest, onResult: Listener):
   if (typeof Worker === 'undefined') return gradeOnMainThread(request, onResult);
   if (worker === undefined) {
     worker = new Worker(new URL('../../grader/browserWorker.ts', import.meta.url), { type: 'module' });
-    worker.addEventListener('message', ({ data: { id, tried } }: MessageEvent<VersionWorkerResponse>) => {
-      listeners.get(id)?.(tried);
-      if (tried === undefined) listeners.delete(id);
+    worker.addEventListener('message', ({ data: { id, tried: graded } }: MessageEvent<VersionWorkerResponse>) => {
+      listeners.get(id)?.(graded);
+      if (graded === undefined) listeners.delete(id);
     });
     worker.addEventListener('error', onWorkerError);
   }
@@ -38,7 +38,7 @@ function onWorkerError(): void {
 function gradeOnMainThread(request: GradeVersionRequest, onResult: Listener): () => void {
   let isCancelled = false;
   import('../../grader/gradeVersion.ts').then(({ gradeVersion }) => {
-    for (const tried of gradeVersion(request)) if (!isCancelled) onResult(tried);
+    for (const graded of gradeVersion(request)) if (!isCancelled) onResult(graded);
     if (!isCancelled) onResult(undefined);
   });
   return () => {

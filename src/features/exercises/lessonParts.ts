@@ -9,17 +9,20 @@ import { PolicyTable } from './PolicyTable.tsx';
 
 /** One lazy chunk holds the exercises of all lessons. */
 const Exercise = lazyComponent<ExerciseProps>('the exercise', () => import('./Exercise.tsx'));
-const Attack = lazyComponent<{ readonly exercise: string }>('the exercise', () => import('./SavedRuleStressTest.tsx'));
+const StressTest = lazyComponent<{ readonly exercise: string }>(
+  'the exercise',
+  () => import('./SavedRuleStressTest.tsx'),
+);
 
 /** The components for the interactive parts of a lesson card. */
 export const lessonParts: CardParts = {
-  Open: OpenRunButton,
-  Ask: AnalysisButton,
+  OpenRunButton,
+  AnalysisButton,
   Guess,
   GuessAgain,
   Exercise,
-  Attack,
-  Hundred: SeedSweep,
-  Ladder: LadderTable,
-  Policies: PolicyTable,
+  StressTest,
+  SeedSweep,
+  LadderTable,
+  PolicyTable,
 };

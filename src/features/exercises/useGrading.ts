@@ -10,44 +10,48 @@ export type GradingState = {
   /** The latest result of each situation, which may be from the previous code. */
   readonly situations: ReadonlyMap<string, GradedSituation>;
   /** The error in the current code. The simulation keeps using the last version that ran. */
-  readonly mistake?: CodeError | undefined;
+  readonly codeError?: CodeError | undefined;
   /** The run in which the rule failed, up to the error. */
-  readonly stopped?: GradedSituation | undefined;
+  readonly crashedRun?: GradedSituation | undefined;
   /** The first lines of console output from the last grading, and the total line count. */
-  readonly printed?: { readonly lines: readonly string[]; readonly count: number } | undefined;
+  readonly consoleOutput?: { readonly lines: readonly string[]; readonly count: number } | undefined;
   /** Whether grading of the current code has finished. */
-  readonly isOver: boolean;
+  readonly isFinished: boolean;
 };
 
 /** Grades the code in every situation as it is edited. `onGraded` is called with each result. */
-export function useGrading(exercise: Exercise, code: string, onGraded: (tried: GradedSituation) => void): GradingState {
-  const [state, setState] = useState<GradingState>({ situations: new Map(), isOver: false });
+export function useGrading(
+  exercise: Exercise,
+  code: string,
+  onGraded: (graded: GradedSituation) => void,
+): GradingState {
+  const [state, setState] = useState<GradingState>({ situations: new Map(), isFinished: false });
   const reportGraded = useEffectEvent(onGraded);
   useEffect(() => {
     let stop = () => {};
-    setState((previous) => ({ ...previous, isOver: false }));
+    setState((previous) => ({ ...previous, isFinished: false }));
     // An error in one situation must not be cleared by a later one that succeeds.
-    let stopped: Pick<GradingState, 'mistake' | 'stopped'> = {};
-    let printed: GradingState['printed'];
+    let crash: Pick<GradingState, 'codeError' | 'crashedRun'> = {};
+    let consoleOutput: GradingState['consoleOutput'];
     const timer = setTimeout(() => {
       stop = runCode({ do: 'try', exercise: exercise.id, code }, (event) => {
         if (event.kind === 'mistake')
-          setState((previous) => ({ ...previous, mistake: event.mistake, stopped: undefined }));
+          setState((previous) => ({ ...previous, codeError: event.mistake, crashedRun: undefined }));
         if (event.kind === 'tried') {
-          const { tried, mistake } = event;
-          if (mistake !== undefined) {
-            stopped = { mistake, stopped: tried };
-            return setState((previous) => ({ ...previous, ...stopped }));
+          const { tried: graded, mistake: codeError } = event;
+          if (codeError !== undefined) {
+            crash = { codeError, crashedRun: graded };
+            return setState((previous) => ({ ...previous, ...crash }));
           }
           setState(({ situations }) => ({
-            situations: new Map(situations).set(tried.situation, tried),
-            isOver: false,
-            ...stopped,
+            situations: new Map(situations).set(graded.situation, graded),
+            isFinished: false,
+            ...crash,
           }));
-          reportGraded(tried);
+          reportGraded(graded);
         }
-        if (event.kind === 'printed') printed = event;
-        if (event.kind === 'over') setState((previous) => ({ ...previous, printed, isOver: true }));
+        if (event.kind === 'printed') consoleOutput = event;
+        if (event.kind === 'over') setState((previous) => ({ ...previous, consoleOutput, isFinished: true }));
       });
     }, DEBOUNCE_MS);
     return () => {
@@ -59,15 +63,15 @@ export function useGrading(exercise: Exercise, code: string, onGraded: (tried: G
 }
 
 /** Whether the current code passes every check. */
-export const passesAllChecks = ({ situations, mistake, isOver }: GradingState): boolean =>
-  isOver &&
-  mistake === undefined &&
+export const passesAllChecks = ({ situations, codeError, isFinished }: GradingState): boolean =>
+  isFinished &&
+  codeError === undefined &&
   [...situations.values()].every(({ checks }) => checks.every(({ fault }) => !fault));
 
 /** A check's state, and the run that demonstrates it. */
-export function getCheckStatus(tried: GradingState, { checks }: Exercise, id: string) {
+export function getCheckStatus(grading: GradingState, { checks }: Exercise, id: string) {
   const { situations } = checks.find((check) => check.id === id)!;
-  const runs = situations.flatMap((situation) => tried.situations.get(situation) ?? []);
+  const runs = situations.flatMap((situation) => grading.situations.get(situation) ?? []);
   const broken = runs.find((run) => run.checks.some((check) => check.id === id && check.fault));
   const isKnown = broken !== undefined || runs.length === situations.length;
   const fault = broken?.checks.find((check) => check.id === id)?.fault;
@@ -78,11 +82,11 @@ export function getCheckStatus(tried: GradingState, { checks }: Exercise, id: st
 /** The next hint, preferring those about checks that don't pass yet. */
 export function getNextHint(
   exercise: Exercise,
-  given: readonly Hint[],
-  tried: GradingState | undefined,
+  revealedHints: readonly Hint[],
+  grading: GradingState | undefined,
 ): Hint | undefined {
-  const remaining = exercise.hints.filter((hint) => !given.includes(hint));
+  const remaining = exercise.hints.filter((hint) => !revealedHints.includes(hint));
   return (
-    remaining.find(({ about }) => !tried || getCheckStatus(tried, exercise, about).state !== 'kept') ?? remaining[0]
+    remaining.find(({ about }) => !grading || getCheckStatus(grading, exercise, about).state !== 'kept') ?? remaining[0]
   );
 }

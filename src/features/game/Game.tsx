@@ -36,10 +36,10 @@ export default function Game(props: GameProps) {
 
 function Round(props: GameProps) {
   const isPlaying = useSession((state) => state.playing);
-  const over = useSession(isRoundOver);
+  const isOver = useSession(isRoundOver);
   useFastForwardAtEnd();
   const policyScores = usePolicyScores(useSession((state) => state.opened));
-  if (over) return <Score {...props} policyScores={policyScores} />;
+  if (isOver) return <Score {...props} policyScores={policyScores} />;
   return isPlaying ? null : <StartScreen onClose={props.onClose} />;
 }
 
@@ -63,7 +63,7 @@ function StartScreen({ onClose }: Pick<GameProps, 'onClose'>) {
   const isReplay = wasPlayed(opened);
   const { open, play } = session.getState();
   return (
-    <div className={styles.veil}>
+    <div className={styles.overlay}>
       <section className={styles.start} aria-labelledby="game">
         <h2 id="game">{isReplay ? 'Watch this round' : areSizesHidden(opened) ? 'Round two' : 'Be the dispatcher'}</h2>
         {isReplay ? (
@@ -127,7 +127,7 @@ function Score({
   }, [session, isReplay, scenario, seconds]);
   useEffect(() => markAnswered(opened), [opened]);
   return (
-    <section className={cx(styles.veil, styles.score)} aria-label="The score">
+    <section className={cx(styles.overlay, styles.score)} aria-label="The score">
       <IconButton
         className={styles.close}
         kind="plain"
@@ -143,7 +143,7 @@ function Score({
         policyScores={policyScores}
         sawJobSizes={!isReplay && !areSizesHidden(opened)}
         you={{ id: 'you', label: isReplay ? 'This round' : 'You', seconds }}
-        before={
+        previousBest={
           best === undefined
             ? []
             : [{ id: 'before', label: areSizesHidden(opened) ? 'You in round one' : 'Your best before', seconds: best }]
@@ -176,7 +176,7 @@ function Score({
 }
 
 /** Long enough for the slowest policy to start the last job. */
-const UNTIL_MS = 300_000;
+const POLICY_RUN_DURATION_MS = 300_000;
 
 /** Scores each policy on the round's jobs while the user plays. Undefined until all have finished. */
 function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
@@ -188,7 +188,7 @@ function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
   useEffect(() => {
     let isCancelled = false;
     runPolicies(
-      { ...getUnplayedRound(), seed, parameters: JSON.parse(jobs), untilMs: UNTIL_MS },
+      { ...getUnplayedRound(), seed, parameters: JSON.parse(jobs), untilMs: POLICY_RUN_DURATION_MS },
       () => isCancelled,
     ).then(
       (runs) =>
@@ -212,22 +212,22 @@ type LeaderboardProps = {
    */
   readonly sawJobSizes: boolean;
   /** The player's previous best, if any. */
-  readonly before: readonly ScoreEntry[];
+  readonly previousBest: readonly ScoreEntry[];
 };
 
 /** Ranks the player among the policies, best first. */
-function Leaderboard({ policyScores, you, sawJobSizes, before }: LeaderboardProps) {
-  if (policyScores === undefined) return <p className={styles.beaten}>The policies are doing the same jobs …</p>;
-  const all = [you, ...before, ...policyScores].toSorted((a, b) => a.seconds - b.seconds);
+function Leaderboard({ policyScores, you, sawJobSizes, previousBest }: LeaderboardProps) {
+  if (policyScores === undefined) return <p className={styles.summary}>The policies are doing the same jobs …</p>;
+  const all = [you, ...previousBest, ...policyScores].toSorted((a, b) => a.seconds - b.seconds);
   const maxSeconds = all.at(-1)!.seconds;
   const beaten = policyScores.filter(({ seconds }) => seconds > you.seconds).length;
   return (
-    <div className={styles.ladder}>
+    <div className={styles.leaderboard}>
       <ol>
         {all.map((entry, index) => (
           <li
             key={entry.id}
-            className={cx(entry === you && styles.you, before.includes(entry) && styles.before)}
+            className={cx(entry === you && styles.you, previousBest.includes(entry) && styles.previousBest)}
             style={{ '--after': all.length - 1 - index } as CSSProperties}
           >
             <span>{entry.label}</span>
@@ -236,7 +236,7 @@ function Leaderboard({ policyScores, you, sawJobSizes, before }: LeaderboardProp
           </li>
         ))}
       </ol>
-      <p className={styles.beaten}>
+      <p className={styles.summary}>
         {beaten === 0
           ? 'Every policy was faster this time.'
           : `${you.label} beat ${beaten === policyScores.length ? `all ${beaten}` : `${beaten} of ${policyScores.length}`} policies.`}

@@ -88,7 +88,7 @@ function StartScreen({ onClose }: OnCallProps) {
     ({ world, opened }) => world.checkers?.find(({ id }) => id === getInvariantId(opened))?.title,
   );
   return (
-    <div className={styles.veil}>
+    <div className={styles.overlay}>
       <section className={styles.start} aria-labelledby="game">
         <h2 id="game">You are on call</h2>
         <p>

@@ -16,21 +16,21 @@ export type ExerciseProps = {
 /** The components for a card's interactive parts. The notes page substitutes text placeholders for most of them. */
 export type CardParts = {
   /** Button that opens a run. */
-  readonly Open: ComponentType<{ readonly run: CardRun }>;
+  readonly OpenRunButton: ComponentType<{ readonly run: CardRun }>;
   /** Button that starts an analysis of a run. */
-  readonly Ask: ComponentType<{ readonly ask: CardAnalysis }>;
+  readonly AnalysisButton: ComponentType<{ readonly ask: CardAnalysis }>;
   readonly Guess: ComponentType<TextFieldProps>;
   /** Shows the user's earlier guess. */
   readonly GuessAgain: ComponentType<TextFieldProps>;
   readonly Exercise: ComponentType<ExerciseProps>;
   /** Stress test of the user's saved rule. */
-  readonly Attack: ComponentType<{ readonly exercise: string }>;
+  readonly StressTest: ComponentType<{ readonly exercise: string }>;
   /** Seed sweep with the chosen challenge settings. */
-  readonly Hundred: ComponentType<{ readonly challenge: Challenge }>;
+  readonly SeedSweep: ComponentType<{ readonly challenge: Challenge }>;
   /** Table that compares the failure-handling strategies. */
-  readonly Ladder: ComponentType;
+  readonly LadderTable: ComponentType;
   /** Table that compares the dispatch policies. */
-  readonly Policies: ComponentType;
+  readonly PolicyTable: ComponentType;
 };
 
 /** What lesson components need from the page that hosts them. */

@@ -16,7 +16,7 @@ export type LiveConnection = {
 };
 
 /** The HTTP status (0 on a network error), and the server's reply to the participant, if any. */
-export type PostResult = { readonly status: number; readonly answered?: ParticipantReply };
+export type PostResult = { readonly status: number; readonly reply?: ParticipantReply };
 
 /**
  * Receives updates as a stream of newline-delimited JSON while the page is visible, and reconnects with backoff. Uses
@@ -112,7 +112,7 @@ export function openLiveConnection(
         const response = await fetch(`./live/${name}/${verb}`, options);
         const { status } = response;
         const isJson = response.headers.get('Content-Type') === 'application/json';
-        return isJson ? { status, answered: (await response.json()) as ParticipantReply } : { status };
+        return isJson ? { status, reply: (await response.json()) as ParticipantReply } : { status };
       } catch {
         return { status: 0 };
       }

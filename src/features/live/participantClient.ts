@@ -32,7 +32,7 @@ export type ParticipantState = {
   readonly isConnected: boolean;
   /** The presenter has a run to follow. */
   readonly hasRun: boolean;
-  /** False from *On my own* until *With the wall*. */
+  /** Whether the participant follows the presenter's run. The buttons “On my own” and “With the wall” switch it. */
   readonly isFollowing: boolean;
   /** The participant's latest bet. */
   readonly bet: ParticipantUpdate['bet'];
@@ -98,7 +98,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   const isFollowing = () => store.getState().isFollowing;
   let serverId = '';
   let run: PresenterRun | undefined;
-  let place: PresenterLocation | undefined;
+  let presenterLocation: PresenterLocation | undefined;
   let clock: PresenterClock | undefined;
   let view: PresenterView | undefined;
   /** The presenter's view as last applied. Until the presenter changes it, the participant may look at another one. */
@@ -155,8 +155,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (!isSameScenario(inSession, original)) session.getState().open(original, { isUrlNavigation: true });
     known = [session.getState().opened, original];
     // Send a bet that the participant placed on this question earlier.
-    const place = readBet(original);
-    if (place !== undefined) placeBet(original, place);
+    const answerIndex = readBet(original);
+    if (answerIndex !== undefined) placeBet(original, answerIndex);
   }
 
   function applyView(session: Session): void {
@@ -178,7 +178,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
       sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
-    const nextFragment = toLessonLink(run.opened, place?.lesson || undefined, place?.stage);
+    const nextFragment = toLessonLink(run.opened, presenterLocation?.lesson || undefined, presenterLocation?.stage);
     // Read before `location.replace` clears it.
     const before: LessonPosition | undefined = history.state?.lesson;
     if (fragment !== nextFragment) {
@@ -187,7 +187,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       syncedLesson = '';
     }
     // Load the code for user-written lessons only if one is involved.
-    const own = place?.own;
+    const own = presenterLocation?.own;
     const lessonKey = JSON.stringify(own) ?? 'none';
     if (lessonKey !== syncedLesson && (own || syncedLesson || before)) {
       syncedLesson = lessonKey;
@@ -214,28 +214,27 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       const update = { name: currentName, bet, sentences, tried } satisfies ParticipantUpdate;
       sessionStorage.setItem(SUBMISSION_KEY, JSON.stringify({ workshop: name, news: update }));
       if (acknowledged !== undefined && isSameSubmission(acknowledged, update)) break;
-      const { status, answered } = await connection.post('say', update);
+      const { status, reply } = await connection.post('say', update);
       // Don't retry a rejected message.
       if (REJECTED_STATUSES.includes(status)) acknowledged = update;
-      else if (answered === undefined) await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+      else if (reply === undefined) await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
       else {
-        acknowledged = { ...update, name: answered.name };
+        acknowledged = { ...update, name: reply.name };
         // Keep a name that was entered while the request was in flight.
-        if (store.getState().name === currentName && answered.name !== currentName)
-          store.setState({ name: answered.name });
+        if (store.getState().name === currentName && reply.name !== currentName) store.setState({ name: reply.name });
       }
     }
     isSending = false;
   }
 
-  function placeBet(opened: Scenario, place: number): void {
+  function placeBet(opened: Scenario, answerIndex: number): void {
     const ask = getQuestionKey(opened);
     const last = store.getState().bet;
-    if (!isFollowing() || (last?.ask === ask && last.place === place)) return;
-    store.setState({ bet: { ask, place } });
+    if (!isFollowing() || (last?.ask === ask && last.place === answerIndex)) return;
+    store.setState({ bet: { ask, place: answerIndex } });
     sessionLog.recordBets(
       ask,
-      (opened.answers ?? []).map((_, at) => (at === place ? 1 : 0)),
+      (opened.answers ?? []).map((_, at) => (at === answerIndex ? 1 : 0)),
     );
     sendSubmission();
   }
@@ -245,8 +244,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (!clock?.speed) return session.setState({ notice: PAUSED_NOTICE });
     if (store.getState().nextActionAtMs > Date.now()) return;
     store.setState({ nextActionAtMs: Date.now() + 1_000 });
-    const { answered } = await connection.post('act', command);
-    store.setState({ nextActionAtMs: Date.now() + (answered?.waitMs ?? 0) });
+    const { reply } = await connection.post('act', command);
+    store.setState({ nextActionAtMs: Date.now() + (reply?.waitMs ?? 0) });
   }
 
   /** Votes for the participant's server, and retries while the question is open. */
@@ -265,7 +264,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     serverId = currentServerId;
     sendSubmission();
     run = update.run ?? run;
-    place = update.place ?? place;
+    presenterLocation = update.place ?? presenterLocation;
     view = update.view ?? view;
     clock = update.clock ?? clock;
     if (update.deed !== undefined) store.setState({ lastAction: update.deed });

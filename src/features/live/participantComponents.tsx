@@ -145,7 +145,7 @@ export function TakeHome() {
     module?.saveParticipantSummary(client.sessionLog, client);
   };
   return (
-    <p className={styles.takeHome}>
+    <p className={styles.summaryDownload}>
       The runs of today, your sentences and your rules, in one page:{' '}
       <Button size="small" onClick={save}>
         Save it

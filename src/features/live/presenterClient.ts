@@ -299,9 +299,9 @@ function getRunLinks({ opened, scenario }: SessionState): PresenterRun | undefin
 function getClock(session: Session): PresenterClock {
   const { playing, pendingSeekMicros, viewMicros, effectiveSpeed } = session.getState();
   const isMoving = playing && pendingSeekMicros === undefined && !document.hidden;
-  const place = { viewMicros: pendingSeekMicros ?? viewMicros, atMs: Date.now() };
-  if (isMoving) return { ...place, speed: Math.round(effectiveSpeed * 1000) / 1000 };
-  return { ...place, speed: 0, event: pendingSeekMicros === undefined ? session.getViewEventCount() : undefined };
+  const timestamp = { viewMicros: pendingSeekMicros ?? viewMicros, atMs: Date.now() };
+  if (isMoving) return { ...timestamp, speed: Math.round(effectiveSpeed * 1000) / 1000 };
+  return { ...timestamp, speed: 0, event: pendingSeekMicros === undefined ? session.getViewEventCount() : undefined };
 }
 
 function shouldSendClock(clock: PresenterClock, sent: PresenterClock): boolean {

@@ -99,7 +99,7 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
 
 function Troubleshooting() {
   return (
-    <section className={styles.nobody} aria-label="Nobody comes in?">
+    <section className={styles.troubleshooting} aria-label="Nobody comes in?">
       <h3>Nobody comes in?</h3>
       <ul>
         <li>Are the phones in the same Wi-Fi as this computer? Some leave a Wi-Fi that has no internet.</li>
@@ -125,7 +125,7 @@ export function Bets({ answers }: { readonly answers: readonly Answer[] }) {
           const share = isRevealed && total > 0 ? count / total : 0;
           return (
             <li key={text} className={styles.answer} style={{ '--share': `${share * 100}%` } as CSSProperties}>
-              <span className={styles.place}>{index + 1}</span>
+              <span className={styles.answerNumber}>{index + 1}</span>
               {text}
               {isRevealed && <strong className={styles.bets}>{count}</strong>}
             </li>
@@ -146,7 +146,7 @@ export function RecentActions() {
   const { areActionsAllowed, recentActions } = useStore(useClient().store);
   if (!areActionsAllowed && recentActions.length === 0) return null;
   return (
-    <section className={styles.deeds} aria-label="What people do">
+    <section className={styles.recentActions} aria-label="What people do">
       {recentActions.length === 0 && <p>Everyone may break it.</p>}
       {recentActions.map((action, index) => (
         <p key={recentActions.length - index + action}>{action}</p>

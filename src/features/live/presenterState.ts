@@ -9,7 +9,7 @@ export type PresenterState = {
   readonly revealedQuestion: string | undefined;
   /** What participants wrote, by text field. */
   readonly sentences: TextAnswers;
-  /** The sentences that the presenter has chosen to project. */
+  /** The free-text answers that the presenter has chosen to project. */
   readonly shownSentences: readonly string[];
   readonly board: readonly ScoreboardEntry[];
   /** Participants may act on the presenter's run. */

@@ -77,7 +77,7 @@ export default function LogImportDialog({ given, onClose, onOpened }: LogImportD
       }
     >
       {parsed.ok && log ? (
-        <LogSummary log={log} odd={parsed.warnings} isExcerpt={log !== parsed.log} />
+        <LogSummary log={log} warnings={parsed.warnings} isExcerpt={log !== parsed.log} />
       ) : (
         !parsed.ok && (
           <div className={styles.problem} role="alert">
@@ -157,27 +157,27 @@ function useAccuracy(log: QueueLog | undefined, scenario: Scenario | undefined):
 
 function LogSummary({
   log,
-  odd,
+  warnings,
   isExcerpt,
 }: {
   readonly log: QueueLog;
   /** The parser's warnings about the log. */
-  readonly odd: readonly string[];
+  readonly warnings: readonly string[];
   readonly isExcerpt: boolean;
 }) {
   return (
     <>
-      <p className={styles.found} role="status">
+      <p className={styles.summary} role="status">
         {summarizeLog(log)}
       </p>
-      <ul className={styles.odd}>
+      <ul className={styles.warnings}>
         {isExcerpt && <li>The log is long. You see up to an hour of it, from where the longest queue began.</li>}
         {log.outages.map(({ fromMs, toMs }) => (
           <li key={fromMs}>
             {`An outage: nearly everything failed from ${formatDuration(fromMs * 1_000)} to ${formatDuration(toMs * 1_000)}.`}
           </li>
         ))}
-        {odd.map((sentence) => (
+        {warnings.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
@@ -190,7 +190,7 @@ function AccuracyNote({ accuracy }: { readonly accuracy: ModelAccuracy }) {
     formatDuration(Math.round(ms) * 1_000),
   );
   return (
-    <p className={styles.trust} data-trusted={isModelAccurate(accuracy)}>
+    <p className={styles.accuracy} data-trusted={isModelAccurate(accuracy)}>
       <strong>Can you trust it?</strong> {isModelAccurate(accuracy) ? 'Yes: ' : 'Hardly: '}
       {`with the settings that we found, the simulation lets your jobs wait ${simulated} on average. They really waited ${real}. `}
       {!isModelAccurate(accuracy) &&

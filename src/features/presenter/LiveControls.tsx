@@ -5,18 +5,18 @@ import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.
 
 /** The participants' bets, and the presenter's controls for a live session. */
 export function LiveControls({
-  room: { here, bets, areBetsShown, isOpen },
+  liveStatus: { here, bets, areBetsShown, isOpen },
   run,
   sendCommand,
 }: {
-  readonly room: LiveSessionStatus;
+  readonly liveStatus: LiveSessionStatus;
   readonly run: NotesRun | undefined;
   readonly sendCommand: (command: NotesCommand) => void;
 }) {
   const totalBets = bets.reduce((sum, betCount) => sum + betCount, 0);
   const canBet = run !== undefined && run.answers.length > 0;
   return (
-    <section className={styles.room} aria-label="The room">
+    <section className={styles.liveSession} aria-label="The room">
       <h2 role="status">{canBet ? `${here} here, ${totalBets} have bet` : `${here} here`}</h2>
       {canBet && (
         <>

@@ -58,8 +58,8 @@ function RemoteOpenButton({ run }: { readonly run: CardRun }) {
 
 /** The notes show text placeholders for the parts that only work on the projected page. */
 const PARTS: CardParts = {
-  Open: RemoteOpenButton,
-  Ask: ({ ask: { label = 'What would have saved it?' } }) => <p>{label}</p>,
+  OpenRunButton: RemoteOpenButton,
+  AnalysisButton: ({ ask: { label = 'What would have saved it?' } }) => <p>{label}</p>,
   Guess: ParticipantAnswers,
   GuessAgain: ({ children }) => <p>{children}</p>,
   Exercise: ({ children }) => (
@@ -68,10 +68,10 @@ const PARTS: CardParts = {
       {children}
     </>
   ),
-  Attack: () => <p>A hundred runs attack the rule.</p>,
-  Hundred: () => <p>A hundred runs with the chosen settings.</p>,
-  Ladder: () => <p>A table of the strategies.</p>,
-  Policies: () => <p>A table of the policies.</p>,
+  StressTest: () => <p>A hundred runs attack the rule.</p>,
+  SeedSweep: () => <p>A hundred runs with the chosen settings.</p>,
+  LadderTable: () => <p>A table of the strategies.</p>,
+  PolicyTable: () => <p>A table of the policies.</p>,
 };
 
 const WITH_NOTES = { notes: true, onOpen: () => {} };
@@ -81,7 +81,7 @@ const WITHOUT_NOTES = { ...WITH_NOTES, notes: false };
 export default function NotesPage({ query }: { readonly query: URLSearchParams }) {
   const tab = query.get('tab');
   const remoteNotes = useContext(RemoteNotesContext);
-  const follow = useMemo(
+  const connect = useMemo(
     () =>
       remoteNotes ??
       (tab === null ? undefined : (onUpdate: (update: NotesUpdate) => void) => connectToTab(tab, onUpdate)),
@@ -89,68 +89,73 @@ export default function NotesPage({ query }: { readonly query: URLSearchParams }
   );
   const problem = validateLessonQuery(query);
   const requested = parseLessonQuery(query);
-  if (problem === undefined && (requested !== undefined || follow !== undefined))
-    return <ConnectedNotes follow={follow} first={requested && createCardPosition(requested.id, requested.stage)} />;
+  if (problem === undefined && (requested !== undefined || connect !== undefined))
+    return (
+      <ConnectedNotes
+        connect={connect}
+        initialPosition={requested && createCardPosition(requested.id, requested.stage)}
+      />
+    );
   return (
     <BadLink text={location.hash} problem={problem ?? { where: 'lesson', sentence: 'the link names no workshop' }} />
   );
 }
 
 function ConnectedNotes({
-  follow,
-  first,
+  connect,
+  initialPosition,
 }: {
-  readonly follow: ConnectNotes | undefined;
-  readonly first: CardPosition | undefined;
+  readonly connect: ConnectNotes | undefined;
+  readonly initialPosition: CardPosition | undefined;
 }) {
-  const [place, setPlace] = useState(first);
+  const [position, setPosition] = useState(initialPosition);
   const [update, setUpdate] = useState<NotesUpdate>();
   const sendCommand = useRef<(command: NotesCommand) => void>(() => {});
   useEffect(() => {
-    const connection = follow?.((next) => {
+    const connection = connect?.((next) => {
       setUpdate(next);
-      if (next.do === 'follow' && (next.place !== undefined || next.room !== undefined)) setPlace(next.place);
+      if (next.do === 'follow' && (next.place !== undefined || next.room !== undefined)) setPosition(next.place);
     });
     if (connection) sendCommand.current = connection.sendCommand;
     return connection?.stop;
-  }, [follow]);
-  const { run, room, own } = update?.do === 'follow' ? update : {};
-  const parts = { run, room, sendCommand: (command: NotesCommand) => sendCommand.current(command) };
+  }, [connect]);
+  const { run, room: liveStatus, own } = update?.do === 'follow' ? update : {};
+  const parts = { run, liveStatus, sendCommand: (command: NotesCommand) => sendCommand.current(command) };
   const lesson =
-    lessons.find(({ id }) => id === place?.lesson) ?? (own === undefined ? undefined : getPresentedLesson(own));
-  if (place === undefined || lesson === undefined) return <NotesWithoutLesson {...parts} />;
-  return <LessonNotes {...parts} {...{ lesson, place, setPlace }} canFollow={follow !== undefined} />;
+    lessons.find(({ id }) => id === position?.lesson) ?? (own === undefined ? undefined : getPresentedLesson(own));
+  if (position === undefined || lesson === undefined) return <NotesWithoutLesson {...parts} />;
+  return <LessonNotes {...parts} {...{ lesson, position, setPosition }} canFollow={connect !== undefined} />;
 }
 
 /** The notes for the projected card. */
 function LessonNotes({
   lesson,
   run,
-  room,
+  liveStatus,
   sendCommand,
-  place,
-  setPlace,
+  position,
+  setPosition,
   canFollow,
 }: {
   readonly lesson: Lesson;
   readonly run: NotesRun | undefined;
-  readonly room: LiveSessionStatus | undefined;
+  readonly liveStatus: LiveSessionStatus | undefined;
   readonly sendCommand: (command: NotesCommand) => void;
-  readonly place: CardPosition;
-  readonly setPlace: (place: CardPosition) => void;
+  readonly position: CardPosition;
+  readonly setPosition: (position: CardPosition) => void;
   /** False on a device that has no connection to a projected page. */
   readonly canFollow: boolean;
 }) {
-  const stage = lesson.stages.find(({ id }) => id === place.stage)!;
+  const stage = lesson.stages.find(({ id }) => id === position.stage)!;
   const openRemotely = run && ((what: CardRun) => sendCommand({ do: 'open', what }));
   return (
     <LessonHostContext value={WITH_NOTES}>
       <OpenRemotelyContext value={openRemotely}>
-        <LiveControlContext value={room && { room, sendCommand }}>
+        <LiveControlContext value={liveStatus && { liveStatus, sendCommand }}>
           <LessonContentLoader lesson={lesson} parts={PARTS}>
             {({ stages }) => {
               const { cards } = stages[stage.id];
-              const at = Math.min(getCardIndex(place), cards.length - 1);
+              const at = Math.min(getCardIndex(position), cards.length - 1);
               const extras = getSectionNotes(stages[stage.id], at);
               const getAdjacentStage = (by: StepDirection) => lesson.stages[lesson.stages.indexOf(stage) + by];
               const isEnd = (by: StepDirection) => cards[at + by] === undefined && getAdjacentStage(by) === undefined;
@@ -158,24 +163,31 @@ function LessonNotes({
                 if (run) return sendCommand({ do: 'step', by });
                 const next = getAdjacentStage(by);
                 const nowMs = Date.now();
-                if (cards[at + by]) setPlace(startLessonClock(moveToCard(place, at + by), nowMs));
-                else if (next) setPlace(startLessonClock(moveToStage(place, lesson.id, next.id, nowMs), nowMs));
+                if (cards[at + by]) setPosition(startLessonClock(moveToCard(position, at + by), nowMs));
+                else if (next) setPosition(startLessonClock(moveToStage(position, lesson.id, next.id, nowMs), nowMs));
               };
               return (
                 <div className={styles.page}>
-                  <NotesHeader lesson={lesson} stage={stage} place={place} card={`${at + 1} of ${cards.length}`} />
+                  <NotesHeader
+                    lesson={lesson}
+                    stage={stage}
+                    position={position}
+                    card={`${at + 1} of ${cards.length}`}
+                  />
                   {run === undefined && <DisconnectedNotice isSecondWindow={canFollow} />}
                   <CurrentCard key={`${stage.id} ${at}`} cards={cards} at={at} />
                   {cards[at + 1] && <NextCardPreview key={`${stage.id} ${at + 1}`} cards={cards} at={at + 1} />}
-                  {room && <LiveControls {...{ room, run, sendCommand }} />}
-                  {room && <Scoreboard board={room.board} sendCommand={sendCommand} />}
+                  {liveStatus && <LiveControls {...{ liveStatus, run, sendCommand }} />}
+                  {liveStatus && <Scoreboard board={liveStatus.board} sendCommand={sendCommand} />}
                   {extras.notes.map((card) => (
                     <CardNotes key={card.notes} card={card} />
                   ))}
-                  <GoDeeper more={extras.deeper} />
-                  <RunSheet lesson={lesson} place={place} cards={cards} at={at} />
+                  <GoDeeper sections={extras.deeper} />
+                  <RunSheet lesson={lesson} position={position} cards={cards} at={at} />
                   {run?.question && <RunQuestion run={run} />}
-                  {canFollow && (room || lesson.own === undefined) && <OtherDeviceLink place={place} room={room} />}
+                  {canFollow && (liveStatus || lesson.own === undefined) && (
+                    <OtherDeviceLink position={position} liveStatus={liveStatus} />
+                  )}
                   <nav className={styles.remote} aria-label="Remote">
                     <Button
                       size="large"
@@ -211,16 +223,16 @@ function LessonNotes({
 function NotesHeader({
   lesson,
   stage,
-  place,
+  position,
   card,
 }: {
   readonly lesson: Lesson;
   readonly stage: Stage;
-  readonly place: CardPosition;
+  readonly position: CardPosition;
   readonly card: string;
 }) {
   const nowMs = useNow();
-  const remainingMinutes = getMinutesLeft(place, stage, nowMs);
+  const remainingMinutes = getMinutesLeft(position, stage, nowMs);
   const total = lesson.stages.reduce((sum, { minutes }) => sum + minutes, 0);
   return (
     <header className={styles.head}>
@@ -229,10 +241,10 @@ function NotesHeader({
       {stage.minutes > 0 && (
         <p>{remainingMinutes < 0 ? `${-remainingMinutes} min over` : `${remainingMinutes} min left`}</p>
       )}
-      <p className={styles.soft}>
-        {place.sinceMs === undefined
+      <p className={styles.muted}>
+        {position.sinceMs === undefined
           ? 'The clock starts with Next or Play.'
-          : `Minute ${getMinutesElapsed(place, nowMs)}${total > 0 ? ` of ${total}` : ''}`}
+          : `Minute ${getMinutesElapsed(position, nowMs)}${total > 0 ? ` of ${total}` : ''}`}
       </p>
     </header>
   );
@@ -240,7 +252,7 @@ function NotesHeader({
 
 function DisconnectedNotice({ isSecondWindow }: { readonly isSecondWindow: boolean }) {
   return (
-    <p role="status" className={styles.alone}>
+    <p role="status" className={styles.disconnected}>
       {isSecondWindow
         ? 'The projected page is closed, or shows no lesson. These notes follow it again as soon as it does.'
         : 'On this device the notes don’t follow the projected page, and have no remote for it. For that, open them on the computer that projects: press the line with the time left, then “Facilitator notes”.'}
@@ -256,7 +268,7 @@ function CurrentCard({ cards, at }: CardProps) {
   return (
     <section className={styles.card} aria-label="On the screen" aria-live="polite">
       {heading && <h2>{heading}</h2>}
-      {card.waits && <p className={styles.soft}>{getWaitLabel(card.waits)}</p>}
+      {card.waits && <p className={styles.muted}>{getWaitLabel(card.waits)}</p>}
       <CardBody card={card} run={findCardRun(cards, at)} />
     </section>
   );
@@ -264,8 +276,8 @@ function CurrentCard({ cards, at }: CardProps) {
 
 function RunQuestion({ run }: { readonly run: NotesRun }) {
   return (
-    <section className={styles.asked} aria-label="The question on the stage">
-      <p className={styles.soft}>{`On the stage: ${run.title}`}</p>
+    <section className={styles.question} aria-label="The question on the stage">
+      <p className={styles.muted}>{`On the stage: ${run.title}`}</p>
       <h2>{run.question}</h2>
       <p>
         <strong>{run.answer}</strong> {run.because}
@@ -278,7 +290,7 @@ function RunQuestion({ run }: { readonly run: NotesRun }) {
 function NextCardPreview({ cards, at }: CardProps) {
   const card = cards[at]!;
   return (
-    <div className={styles.then} inert>
+    <div className={styles.nextCard} inert>
       <strong>{card.waits ? getWaitLabel(card.waits) : 'Next'}</strong>
       <LessonHostContext value={WITHOUT_NOTES}>
         <div>
@@ -292,12 +304,12 @@ function NextCardPreview({ cards, at }: CardProps) {
 /** The run sheet row for the current card. */
 function RunSheet({
   lesson,
-  place,
+  position,
   cards,
   at,
 }: {
   readonly lesson: Lesson;
-  readonly place: CardPosition;
+  readonly position: CardPosition;
   readonly cards: readonly Card[];
   readonly at: number;
 }) {
@@ -313,14 +325,14 @@ function RunSheet({
       isCancelled = true;
     };
   }, [lesson]);
-  const minute = getMinutesElapsed(place, useNow());
-  const stageRows = rows.filter(({ stage }) => stage === place.stage);
+  const minute = getMinutesElapsed(position, useNow());
+  const stageRows = rows.filter(({ stage }) => stage === position.stage);
   const currentRow = findRunSheetRow(stageRows, cards, at, minute);
   if (currentRow === undefined) return null;
   return (
     <section className={styles.sheet} aria-label="Run sheet">
       <p
-        className={styles.soft}
+        className={styles.muted}
       >{`Run sheet, minutes ${currentRow.fromMinute} to ${currentRow.fromMinute + currentRow.minutes}`}</p>
       <p>{formatRow(currentRow)}</p>
       <a href={`#/run-sheet/${lesson.id}`} target="_blank" rel="noreferrer">
@@ -341,27 +353,27 @@ const formatRow = ({ do: what, say, questions, slack }: RunSheetRow): string =>
     .join(' ');
 
 function OtherDeviceLink({
-  place: { lesson, stage },
-  room,
+  position: { lesson, stage },
+  liveStatus,
 }: {
-  readonly place: CardPosition;
-  readonly room: LiveSessionStatus | undefined;
+  readonly position: CardPosition;
+  readonly liveStatus: LiveSessionStatus | undefined;
 }) {
   const [isOpen, setOpen] = useState(false);
   const live = useLiveSession();
   const isOnOtherDevice = useContext(RemoteNotesContext) !== undefined;
   if (isOnOtherDevice) return null;
-  const url = room?.address ?? getLiveUrl(`#/notes?lesson=${lesson}&stage=${stage}`, live);
+  const url = liveStatus?.address ?? getLiveUrl(`#/notes?lesson=${lesson}&stage=${stage}`, live);
   return (
     <details className={styles.other} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{room ? 'On your own phone' : 'On another device'}</summary>
+      <summary>{liveStatus ? 'On your own phone' : 'On another device'}</summary>
       <p>
-        {room
+        {liveStatus
           ? 'Scan this code: your phone shows these notes, and steers the wall. Show it to nobody, because whoever scans it can do that, too.'
           : 'Scan this code, or open the link. There the notes have no remote, and you turn their pages yourself.'}
       </p>
       {isOpen && <QrCode text={url} label="QR code of these notes" />}
-      {room === undefined && <a href={url}>{url}</a>}
+      {liveStatus === undefined && <a href={url}>{url}</a>}
     </details>
   );
 }

@@ -7,14 +7,14 @@ import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.
 /** The notes page of a live session while no lesson is projected. */
 export function NotesWithoutLesson({
   run,
-  room,
+  liveStatus,
   sendCommand,
 }: {
   readonly run: NotesRun | undefined;
-  readonly room: LiveSessionStatus | undefined;
+  readonly liveStatus: LiveSessionStatus | undefined;
   readonly sendCommand: (command: NotesCommand) => void;
 }) {
-  if (room === undefined)
+  if (liveStatus === undefined)
     return (
       <p role="status" className={styles.page}>
         Looking for the wall …
@@ -25,7 +25,7 @@ export function NotesWithoutLesson({
       <header className={styles.head}>
         <h1>{run?.title ?? 'Your wall'}</h1>
       </header>
-      <LiveControls {...{ room, run, sendCommand }} />
+      <LiveControls {...{ liveStatus, run, sendCommand }} />
       <section className={styles.card} aria-label="Workshops">
         <h2>Begin a workshop on the wall</h2>
         {lessons.map(({ id, number, title }) => (
@@ -33,8 +33,8 @@ export function NotesWithoutLesson({
             {`${number}. ${title}`}
           </Button>
         ))}
-        {room.lessons.length > 0 && <h2>Or a lesson of your own</h2>}
-        {room.lessons.map(({ id, title }) => (
+        {liveStatus.lessons.length > 0 && <h2>Or a lesson of your own</h2>}
+        {liveStatus.lessons.map(({ id, title }) => (
           <Button key={id} onClick={() => sendCommand({ do: 'room', wish: { do: 'goTo', lesson: id } })}>
             {title}
           </Button>

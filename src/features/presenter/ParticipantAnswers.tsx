@@ -6,7 +6,7 @@ import type { LiveSessionStatus, NotesCommand } from './notesProtocol.ts';
 
 /** The live session that these notes control, if any. */
 export const LiveControlContext = createContext<
-  { readonly room: LiveSessionStatus; readonly sendCommand: (command: NotesCommand) => void } | undefined
+  { readonly liveStatus: LiveSessionStatus; readonly sendCommand: (command: NotesCommand) => void } | undefined
 >(undefined);
 
 /**
@@ -14,15 +14,15 @@ export const LiveControlContext = createContext<
  */
 export function ParticipantAnswers({ id, children }: TextFieldProps) {
   const live = useContext(LiveControlContext);
-  const answers = [...new Set(live?.room.sentences[id])];
+  const answers = [...new Set(live?.liveStatus.sentences[id])];
   return (
     <>
       <p>{children}</p>
-      {live && answers.length === 0 && <p className={styles.soft}>Nobody has sent an answer yet.</p>}
+      {live && answers.length === 0 && <p className={styles.muted}>Nobody has sent an answer yet.</p>}
       {live && answers.length > 0 && (
-        <ul className={styles.written}>
+        <ul className={styles.textAnswers}>
           {answers.map((text) => {
-            const isShown = live.room.shown.includes(text);
+            const isShown = live.liveStatus.shown.includes(text);
             const toggle = () =>
               live.sendCommand({ do: 'room', wish: { do: 'showSentence', text, isShown: !isShown } });
             return (

@@ -10,13 +10,15 @@ import { moveToCard } from './cardPosition.ts';
 import { ProjectedLesson } from './ProjectedLesson.tsx';
 import { getCardPosition, setCardPosition } from './projectorStore.ts';
 
+type ProjectedCustomLessonProps = { readonly kept: SavedLesson };
+
 /** Projects a custom lesson one card at a time, like a built-in one. */
-export function ProjectedCustomLesson({ kept: given }: { readonly kept: SavedLesson }) {
-  const kept = useDebouncedLesson(given);
-  const lesson = adaptCustomLesson(kept);
+export function ProjectedCustomLesson({ kept: latest }: ProjectedCustomLessonProps) {
+  const savedLesson = useDebouncedLesson(latest);
+  const lesson = adaptCustomLesson(savedLesson);
   return (
     <LessonContentLoader lesson={lesson} parts={lessonParts}>
-      {(words) => <CustomDeck kept={kept} words={words as CustomLessonContent} />}
+      {(words) => <CustomDeck savedLesson={savedLesson} words={words as CustomLessonContent} />}
     </LessonContentLoader>
   );
 }
@@ -24,24 +26,24 @@ export function ProjectedCustomLesson({ kept: given }: { readonly kept: SavedLes
 const DEBOUNCE_MS = 1_000;
 
 /** Debounces the lesson, which its author may be editing in another window. */
-function useDebouncedLesson(kept: SavedLesson): SavedLesson {
-  const [debounced, setDebounced] = useState(kept);
+function useDebouncedLesson(savedLesson: SavedLesson): SavedLesson {
+  const [debounced, setDebounced] = useState(savedLesson);
   useEffect(() => {
-    const timer = setTimeout(() => setDebounced(kept), DEBOUNCE_MS);
+    const timer = setTimeout(() => setDebounced(savedLesson), DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [kept]);
-  return debounced.key === kept.key ? debounced : kept;
+  }, [savedLesson]);
+  return debounced.key === savedLesson.key ? debounced : savedLesson;
 }
 
 function CustomDeck({
-  kept,
+  savedLesson,
   words: { stages, sourceCardIndexes },
 }: {
-  readonly kept: SavedLesson;
+  readonly savedLesson: SavedLesson;
   readonly words: CustomLessonContent;
 }) {
   const { cards } = stages.context;
-  const lesson = adaptCustomLesson(kept);
+  const lesson = adaptCustomLesson(savedLesson);
   const card = useLessonPosition()?.card ?? 0;
   // Jump to the card chosen in the list or through browser history, unless the deck is already within it.
   useEffect(() => {
@@ -56,9 +58,9 @@ function CustomDeck({
       lesson={lesson}
       stage={lesson.stages[0]!}
       onOpenCardRun={(scenario, stageView, next) =>
-        openLessonRun(scenario, { key: kept.key, card: sourceCardIndexes.get(next) }, stageView)
+        openLessonRun(scenario, { key: savedLesson.key, card: sourceCardIndexes.get(next) }, stageView)
       }
-      onCardChange={(next: Card) => setLessonPosition({ key: kept.key, card: sourceCardIndexes.get(next)! })}
+      onCardChange={(next: Card) => setLessonPosition({ key: savedLesson.key, card: sourceCardIndexes.get(next)! })}
       onStage={() => {}}
     />
   );

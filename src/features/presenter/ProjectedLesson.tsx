@@ -80,8 +80,8 @@ function Deck({
 }) {
   const session = useSessionStore();
   const { onOpen } = useLessonHost();
-  const place = moveToStage(useCardPosition(), lesson.id, stage.id, 0);
-  const at = Math.min(getCardIndex(place), cards.length - 1);
+  const position = moveToStage(useCardPosition(), lesson.id, stage.id, 0);
+  const at = Math.min(getCardIndex(position), cards.length - 1);
   const card = cards[at]!;
   const stageIndex = lesson.stages.indexOf(stage);
   const [before, after] = [lesson.stages[stageIndex - 1], lesson.stages[stageIndex + 1]];
@@ -174,15 +174,15 @@ function Deck({
       <MenuButton
         kind="plain"
         size="small"
-        className={styles.where}
+        className={styles.stageMenu}
         label="Stages and notes"
         items={[
           ...(lesson.own
-            ? getHeadings(cards).map(({ heading, place }) => ({
-                id: `card-${place}`,
+            ? getHeadings(cards).map(({ heading, cardIndex }) => ({
+                id: `card-${cardIndex}`,
                 label: heading,
                 checked: heading === getSectionHeading(cards, at),
-                onSelect: () => step(place - at),
+                onSelect: () => step(cardIndex - at),
               }))
             : lesson.stages.map(({ id, title, minutes }) => ({
                 id,
@@ -221,10 +221,10 @@ function Deck({
       {isCodeShown && <LessonQrDialog lesson={lesson} onClose={() => setCodeShown(false)} />}
       <article className={cx(styles.card, isShort(card) && styles.short)} aria-live="polite">
         {heading && <h2 className={styles.heading}>{heading}</h2>}
-        {card.waits && <p className={styles.when}>{getWaitLabel(card.waits)}</p>}
+        {card.waits && <p className={styles.waitLabel}>{getWaitLabel(card.waits)}</p>}
         <CardBody key={`${stage.id} ${at}`} card={card} run={findCardRun(cards, at)} isOnStage={isOnStage} />
       </article>
-      <nav className={styles.ways} aria-label="Cards">
+      <nav className={styles.navigation} aria-label="Cards">
         <IconButton
           label="Back"
           icon={<ChevronLeftIcon />}
@@ -246,7 +246,7 @@ function Deck({
 
 /** A custom lesson has only one stage, so its menu lists the headings. */
 const getHeadings = (cards: readonly Card[]) =>
-  cards.flatMap(({ heading }, place) => (heading === undefined ? [] : [{ heading, place }]));
+  cards.flatMap(({ heading }, cardIndex) => (heading === undefined ? [] : [{ heading, cardIndex }]));
 
 /** Cards up to this length are shown in larger type. */
 const MAX_SHORT_CARD_WORDS = 45;
@@ -302,7 +302,7 @@ function findFirstCardIndex(cards: readonly Card[], preset: string | undefined):
 }
 
 function TimeLeft({ stage }: { readonly stage: Stage }) {
-  const place = useCardPosition();
-  const remainingMinutes = getMinutesLeft(place, stage, useNow());
+  const position = useCardPosition();
+  const remainingMinutes = getMinutesLeft(position, stage, useNow());
   return ` · ${Math.max(0, remainingMinutes)} min left`;
 }

@@ -15,7 +15,7 @@ export function Scoreboard({
   const nowMs = useNow();
   if (board.length === 0) return null;
   return (
-    <section className={styles.room} aria-label="Rules">
+    <section className={styles.liveSession} aria-label="Rules">
       <h2>Their rules</h2>
       <ul className={styles.board}>
         {board
@@ -26,7 +26,7 @@ export function Scoreboard({
               <li key={name}>
                 <div>
                   <strong>{name}</strong>
-                  <span className={styles.soft}>
+                  <span className={styles.muted}>
                     {`${exercises.find(({ id }) => id === exercise)?.question ?? ''} ${minutes > 0 ? `${minutes} min ago` : 'Just now'}`}
                   </span>
                   <span>{`${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}`}</span>

@@ -29,6 +29,7 @@ export type LiveSessionStatus = {
   readonly sentences: TextAnswers;
   /** The free-text answers that are projected. */
   readonly shown: readonly string[];
+  /** The scoreboard of the participants' exercise results. */
   readonly board: readonly ScoreboardEntry[];
   /** The custom lessons saved in the presenter's browser. */
   readonly lessons: readonly { readonly id: string; readonly title: string }[];
@@ -53,12 +54,12 @@ export type LiveSessionCommand =
 export type NotesUpdate =
   | {
       readonly do: 'follow';
-      /** Undefined if no lesson is projected. */
+      /** The current card. Undefined if no lesson is projected. */
       readonly place?: CardPosition | undefined;
       /** The lesson's link, if it is a custom lesson. */
       readonly own?: string | undefined;
       readonly run?: NotesRun | undefined;
-      /** Undefined outside a live session. */
+      /** The live session's status. Undefined outside a live session. */
       readonly room?: LiveSessionStatus | undefined;
     }
   | { readonly do: 'leave' };

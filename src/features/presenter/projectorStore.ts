@@ -5,6 +5,7 @@ import { type CardPosition, createCardPosition } from './cardPosition.ts';
 type ProjectorState = {
   /** The id by which the notes window finds this tab. */
   readonly tab: string;
+  /** The current card of the projected lesson. */
   readonly place: CardPosition;
 };
 

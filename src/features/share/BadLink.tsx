@@ -13,7 +13,7 @@ export default function BadLink({
   text,
   problem,
   lessonId,
-  had,
+  had: previousScenario,
   previousView,
 }: {
   readonly text: string;
@@ -26,11 +26,11 @@ export default function BadLink({
   readonly previousView?: LinkView | undefined;
 }) {
   const lesson = lessons.find(({ id }) => id === lessonId);
-  const backLink = had && createLink(had, previousView);
+  const backLink = previousScenario && createLink(previousScenario, previousView);
   const presetId = /[?&]s=([^&]*)/.exec(text)?.[1];
   const preset = library.find((candidate) => candidate.preset === presetId);
   return (
-    <div className={styles.bad}>
+    <div className={styles.page}>
       <h1 className={styles.title}>This link can’t be opened</h1>
       <ErrorMessage
         title={asSentence(problem.sentence)}
@@ -47,7 +47,9 @@ export default function BadLink({
                 {`Open “${preset.title}” without changes`}
               </LinkButton>
             )}
-            {backLink && <LinkButton href={backLink}>{`Back to “${had?.title}”, as you left it`}</LinkButton>}
+            {backLink && (
+              <LinkButton href={backLink}>{`Back to “${previousScenario?.title}”, as you left it`}</LinkButton>
+            )}
             <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
               Go to the start page
             </LinkButton>

@@ -46,17 +46,17 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
     try {
       const { size, maker } = ENCODERS[kind];
       const make = await maker.load();
-      const filmed = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(snapshot) };
-      const film = await createClipRenderer(filmed, size, true);
+      const clipSource = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(snapshot) };
+      const renderer = await createClipRenderer(clipSource, size, true);
       try {
-        film.session.getState().setSpeed(speed);
-        film.draw();
-        const clip = await make(film, onProgress);
+        renderer.session.getState().setSpeed(speed);
+        renderer.draw();
+        const clip = await make(renderer, onProgress);
         const megabytes = (clip.size / 1_000_000).toFixed(1);
         saveFile(`${scenario.preset ?? 'run'}.${kind.toLowerCase()}`, clip, clip.type);
         setStatus(`The ${kind} is saved: ${megabytes} MB.`);
       } finally {
-        film.end();
+        renderer.end();
       }
     } catch (error) {
       if (isUnmounted.current) return;

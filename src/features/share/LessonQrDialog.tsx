@@ -18,7 +18,7 @@ export function LessonQrDialog({
   const url = getLiveUrl(own?.link ?? `#/learn/${id}`, live);
   return (
     <Dialog title={own === undefined ? `Workshop ${number}` : title} size="small" onClose={onClose}>
-      <LinkQrCode address={url} kind={linkClass(url.length)} label={`QR code of ${url}`} />
+      <LinkQrCode url={url} kind={linkClass(url.length)} label={`QR code of ${url}`} />
       {own === undefined && <p className={styles.address}>{url}</p>}
     </Dialog>
   );

@@ -13,18 +13,18 @@ const METER_LEVELS: { readonly [is in LinkClass]: { readonly description: string
 };
 
 export function LinkQrCode({
-  address,
+  url,
   kind,
   label,
 }: {
-  readonly address: string;
+  readonly url: string;
   readonly kind: LinkClass;
   readonly label: string;
 }) {
   if (kind === 'long' || kind === 'file') return <p>The link is too long for a QR code. Send the file instead.</p>;
   return (
     <div className={styles.code}>
-      <QrCode text={address} label={label} />
+      <QrCode text={url} label={label} />
     </div>
   );
 }

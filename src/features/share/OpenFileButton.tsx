@@ -12,12 +12,12 @@ const LogImportDialog = lazyComponent<LogImportDialogProps>(
 
 /** Button that opens a scenario file, exported picture or log. An invalid file shows an error and changes nothing. */
 export function OpenFileButton({
-  beside,
+  extraActions,
   unchangedNote,
   onOpened,
 }: {
   /** Rendered before the button, in the same row. */
-  readonly beside?: ReactNode;
+  readonly extraActions?: ReactNode;
   /** Text below an error that says what was left unchanged. */
   readonly unchangedNote: string;
   readonly onOpened?: () => void;
@@ -35,7 +35,7 @@ export function OpenFileButton({
   };
   return (
     <>
-      {beside}
+      {extraActions}
       <Button icon={<OpenIcon />} onClick={() => inputRef.current?.click()}>
         Open a file …
       </Button>

@@ -10,7 +10,7 @@ import { ShareOption } from './ShareOption.tsx';
 import type { ShareOptionProps } from './types.ts';
 
 /** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
-export function PictureOption({ snapshot, address, picture, setStatus }: ShareOptionProps) {
+export function PictureOption({ snapshot, runUrl, picture, setStatus }: ShareOptionProps) {
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = snapshot;
   const viewMs = Math.round(viewMicros) / 1000;
@@ -33,7 +33,7 @@ export function PictureOption({ snapshot, address, picture, setStatus }: ShareOp
   const saveForReadme = async () => {
     await save();
     try {
-      await navigator.clipboard.writeText(markdownPicture(scenario.title, name, address));
+      await navigator.clipboard.writeText(markdownPicture(scenario.title, name, runUrl));
       setStatus(`Markdown copied, and ${name} saved. Put the picture beside your README.`);
     } catch {
       setStatus('This browser can’t copy text. Copy the link above, and put it under the saved picture.');

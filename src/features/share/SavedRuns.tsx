@@ -42,7 +42,7 @@ export function SavedRuns({
               <a href={draft.link} onClick={onOpen}>
                 {draft.title}
               </a>
-              <span className={styles.when}>{new Date(draft.savedAtMs).toLocaleString()}</span>
+              <span className={styles.savedAt}>{new Date(draft.savedAtMs).toLocaleString()}</span>
               <IconButton
                 size="small"
                 label={`Delete ${draft.title}`}

@@ -47,21 +47,25 @@ export default function ShareDialog({ session, start, onClose }: ShareProps) {
     const state = session.getState();
     return { ...state, viewMicros: state.pendingSeekMicros ?? state.viewMicros };
   });
-  const [hasCode, setHasCode] = useState(start === 'qr');
+  const [isQrCodeShown, setQrCodeShown] = useState(start === 'qr');
   return (
-    <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
-      <ShareContent {...{ session, snapshot, hasCode, setHasCode, onClose }} />
+    <Dialog
+      title={isQrCodeShown ? 'Scan to open this scenario' : 'Share'}
+      size={isQrCodeShown ? 'full' : 'wide'}
+      onClose={onClose}
+    >
+      <ShareContent {...{ session, snapshot, isQrCodeShown, setQrCodeShown, onClose }} />
     </Dialog>
   );
 }
 
 type ShareContentProps = Omit<ShareProps, 'start'> & {
   readonly snapshot: ShareOptionProps['snapshot'];
-  readonly hasCode: boolean;
-  readonly setHasCode: (hasCode: boolean) => void;
+  readonly isQrCodeShown: boolean;
+  readonly setQrCodeShown: (isQrCodeShown: boolean) => void;
 };
 
-function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: ShareContentProps) {
+function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClose }: ShareContentProps) {
   const live = useLiveSession();
   const id = useId();
   const { scenario, viewMicros, speed } = snapshot;
@@ -107,8 +111,8 @@ function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: Share
   };
 
   return (
-    <div className={hasCode ? styles.large : styles.parts}>
-      {hasCode && <LinkQrCode address={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
+    <div className={isQrCodeShown ? styles.large : styles.parts}>
+      {isQrCodeShown && <LinkQrCode url={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
       <section className={styles.part}>
         <label className={styles.label} htmlFor={id}>
           {describeLink(snapshot)}
@@ -125,7 +129,7 @@ function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: Share
           <Button kind="primary" icon={<LinkIcon />} onClick={copy}>
             Copy link
           </Button>
-          <Button icon={<QrIcon />} pressed={hasCode} onClick={() => setHasCode(!hasCode)}>
+          <Button icon={<QrIcon />} pressed={isQrCodeShown} onClick={() => setQrCodeShown(!isQrCodeShown)}>
             QR code
           </Button>
           {typeof navigator.share === 'function' && (
@@ -143,7 +147,9 @@ function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: Share
             checked={withMoment}
             onChange={setWithMoment}
           />
-          {(hasCode || kind === 'long' || kind === 'file') && <LinkLengthMeter kind={kind} characters={url.length} />}
+          {(isQrCodeShown || kind === 'long' || kind === 'file') && (
+            <LinkLengthMeter kind={kind} characters={url.length} />
+          )}
           <StatusLine>{status}</StatusLine>
         </div>
         <StaleRemarks session={session} onNavigate={onClose} />
@@ -153,15 +159,15 @@ function ShareContent({ session, snapshot, hasCode, setHasCode, onClose }: Share
           </p>
         )}
       </section>
-      {!hasCode && (
+      {!isQrCodeShown && (
         <>
-          <ShareOptions snapshot={snapshot} address={url} />
+          <ShareOptions snapshot={snapshot} runUrl={url} />
           <SaveForOffline link={link} />
           <div className={styles.files}>
             <OpenFileButton
               unchangedNote="The run that you have open has not changed."
               onOpened={onClose}
-              beside={
+              extraActions={
                 <Button icon={<DownloadIcon />} onClick={download}>
                   Download scenario (.json)
                 </Button>

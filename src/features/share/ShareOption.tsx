@@ -18,8 +18,8 @@ export function ShareOption({
   readonly children: ReactNode;
 }) {
   return (
-    <section className={styles.way} aria-label={title}>
-      <div className={styles.look}>
+    <section className={styles.option} aria-label={title}>
+      <div className={styles.preview}>
         {picture && <img src={picture.url} alt="" />}
         {badge && <span className={styles.badge}>{badge}</span>}
       </div>

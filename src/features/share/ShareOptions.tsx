@@ -10,7 +10,7 @@ import styles from './ShareOptions.module.css';
 import type { RenderedPicture, ShareOptionProps } from './types.ts';
 
 /** The options for showing the run in other documents. */
-export function ShareOptions({ snapshot, address }: Pick<ShareOptionProps, 'snapshot' | 'address'>) {
+export function ShareOptions({ snapshot, runUrl }: Pick<ShareOptionProps, 'snapshot' | 'runUrl'>) {
   const [picture, setPicture] = useState<RenderedPicture>();
   const [status, setStatus] = useState('');
   useEffect(() => {
@@ -28,9 +28,9 @@ export function ShareOptions({ snapshot, address }: Pick<ShareOptionProps, 'snap
       if (url !== undefined) URL.revokeObjectURL(url);
     };
   }, [snapshot]);
-  const props: ShareOptionProps = { snapshot, address, picture, setStatus };
+  const props: ShareOptionProps = { snapshot, runUrl, picture, setStatus };
   return (
-    <section className={styles.ways}>
+    <section className={styles.options}>
       <h3 className={styles.heading}>In slides, a blog, a wiki or a README</h3>
       <div className={styles.cards}>
         <EmbedOption {...props} />
@@ -48,14 +48,14 @@ const PICTURE_SIZE = { width: 1200, height: 630 };
 /** Renders the current moment and its caption as a PNG. */
 async function renderPicture(snapshot: SessionState): Promise<Blob> {
   const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = snapshot;
-  const film = await createClipRenderer({ world, scenario, presetOf: getLoadedPreset, viewMicros }, PICTURE_SIZE);
+  const renderer = await createClipRenderer({ world, scenario, presetOf: getLoadedPreset, viewMicros }, PICTURE_SIZE);
   try {
-    if (why !== undefined) await film.lookAt(viewMicros, { why, at });
-    film.draw();
+    if (why !== undefined) await renderer.lookAt(viewMicros, { why, at });
+    renderer.draw();
     return await new Promise((resolve, reject) =>
-      film.canvas.toBlob((png) => (png ? resolve(png) : reject(png)), 'image/png'),
+      renderer.canvas.toBlob((png) => (png ? resolve(png) : reject(png)), 'image/png'),
     );
   } finally {
-    film.end();
+    renderer.end();
   }
 }

@@ -4,7 +4,7 @@ export type ShareOptionProps = {
   /** The session state when the share dialog was opened. */
   readonly snapshot: SessionState;
   /** The absolute URL of the run. */
-  readonly address: string;
+  readonly runUrl: string;
   /** A picture of the current moment. Undefined until it has been rendered. */
   readonly picture: RenderedPicture | undefined;
   readonly setStatus: (sentence: string) => void;

@@ -4,7 +4,7 @@ import { CheckList } from '../../../src/features/exercises/CheckList.tsx';
 import { onResult } from '../../../src/worlds/work-queue/exercises/onResult/index.ts';
 
 it('counts no check as passed before its situation has run', () => {
-  const tried = { situations: new Map(), isOver: false };
-  render(<CheckList exercise={onResult} tried={tried} onOpen={() => {}} />);
+  const grading = { situations: new Map(), isFinished: false };
+  render(<CheckList exercise={onResult} grading={grading} onOpen={() => {}} />);
   expect(screen.getByRole('status')).toHaveTextContent(`0 of ${onResult.checks.length} hold.`);
 });

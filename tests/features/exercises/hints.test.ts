@@ -16,9 +16,9 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
           { checks: about.map((check) => ({ id: check.id, fault: { atMicros: 0, because: 'It broke.' } })) },
         ]),
       ) as unknown as ReadonlyMap<string, GradedSituation>;
-      const tried: GradingState = { situations, isOver: true };
+      const grading: GradingState = { situations, isFinished: true };
       const given: Hint[] = [];
-      for (let next = getNextHint(exercise, given, tried); next; next = getNextHint(exercise, given, tried))
+      for (let next = getNextHint(exercise, given, grading); next; next = getNextHint(exercise, given, grading))
         given.push(next);
       expect(new Set(given)).toEqual(new Set(hints));
       const isAboutPassing = given.map(({ about }) => about === passing.id);

@@ -11,7 +11,7 @@ it('does not pass a rule that throws in just one situation', async () => {
   await expect.poll(() => passesAllChecks(result.current)).toBe(true);
   // Only the first situation has this many failing jobs.
   rerender(code.replace('{\n', '{\n  if (failed.job > 12) giveup();\n'));
-  await expect.poll(() => result.current.stopped?.situation).toBe(afterFailure.situations[0]!.id);
-  await expect.poll(() => result.current.isOver).toBe(true);
+  await expect.poll(() => result.current.crashedRun?.situation).toBe(afterFailure.situations[0]!.id);
+  await expect.poll(() => result.current.isFinished).toBe(true);
   expect(passesAllChecks(result.current)).toBe(false);
 });

@@ -19,15 +19,15 @@ import { getPreset } from '../../curriculum/support/library.ts';
 const MAX_WORDS = 90;
 
 const PARTS: CardParts = {
-  Open: ({ run: { preset, label } }) => <button type="button">{label ?? preset}</button>,
-  Ask: ({ ask: { label } }) => <button type="button">{label}</button>,
+  OpenRunButton: ({ run: { preset, label } }) => <button type="button">{label ?? preset}</button>,
+  AnalysisButton: ({ ask: { label } }) => <button type="button">{label}</button>,
   Guess: ({ children }) => <p>{children}</p>,
   GuessAgain: ({ children }) => <p>{children}</p>,
   Exercise: ({ children }) => children,
-  Attack: () => null,
-  Hundred: () => null,
-  Ladder: () => null,
-  Policies: () => null,
+  StressTest: () => null,
+  SeedSweep: () => null,
+  LadderTable: () => null,
+  PolicyTable: () => null,
 };
 
 const LESSON_CONTEXT = { notes: true, onOpen: () => {} };

@@ -12,14 +12,14 @@ beforeEach(() => localStorage.clear());
 
 const isOpen = () => screen.getByRole('group').hasAttribute('open');
 
-/** Renders the run `id` and a collapsed explanation of the run `after`. */
-function open(id: string, after: string) {
+/** Renders the run `id` and a collapsed explanation of the run `opensAfter`. */
+function open(id: string, opensAfter: string) {
   const session = createTestSession(id);
   const { unmount } = renderWithSession(
     session,
     <>
       <Question isPhone />
-      <Collapsible title="After the run" after={after}>
+      <Collapsible title="After the run" opensAfter={opensAfter}>
         Both of them.
       </Collapsible>
     </>,
@@ -62,13 +62,13 @@ it('expands after a custom run regardless of its author, but not after another r
   const { scenario } = session.getState();
   const own = { ...scenario, title: 'Mine', seed: scenario.seed + 1 };
   act(() => markAnswered({ ...own, by: 'Platform team' }));
-  for (const [after, isSeen] of [
+  for (const [opensAfter, isSeen] of [
     [own, true],
     [{ ...own, title: 'Other' }, false],
   ] as const) {
     const { unmount } = renderWithSession(
       session,
-      <Collapsible title="After the run" after={after}>
+      <Collapsible title="After the run" opensAfter={opensAfter}>
         Both of them.
       </Collapsible>,
     );

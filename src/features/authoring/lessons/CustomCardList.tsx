@@ -44,7 +44,7 @@ export function CustomCardList({
           <li
             key={index}
             ref={index === current ? currentItemRef : undefined}
-            className={cx(styles.card, index === current && styles.here)}
+            className={cx(styles.card, index === current && styles.current)}
           >
             <button type="button" aria-current={index === current ? 'step' : undefined} onClick={() => onOpen(index)}>
               <span className={styles.number} aria-hidden="true">
@@ -56,7 +56,7 @@ export function CustomCardList({
               </span>
             </button>
             {visibleCard && (
-              <div className={styles.say}>
+              <div className={styles.cardText}>
                 <CardText card={visibleCard} run={summaries.slice(0, index).findLast((one) => one.run)?.run} />
                 {index === current && children}
               </div>

@@ -18,7 +18,7 @@ export default function CustomLessonPage({
   const requested = useRequestedLesson(query, name);
   const [openError, setOpenError] = useState<string>();
   useEffect(() => {
-    if (requested?.read.ok && !query.has('kept')) saveLesson({ key: requested.key, lesson: requested.read.value });
+    if (requested?.parsed.ok && !query.has('kept')) saveLesson({ key: requested.key, lesson: requested.parsed.value });
   }, [requested, query]);
   if (requested === undefined)
     return (
@@ -26,26 +26,26 @@ export default function CustomLessonPage({
         Loading the lesson …
       </p>
     );
-  const { key, read } = requested;
-  if (!read.ok)
+  const { key, parsed } = requested;
+  if (!parsed.ok)
     return (
       <div className={styles.page}>
         <ErrorMessage title="This lesson can’t be opened.">
-          <p>{asSentence(read.problem.sentence)}</p>
+          <p>{asSentence(parsed.problem.sentence)}</p>
         </ErrorMessage>
       </div>
     );
   const open = (card: number) =>
-    openCard(read.value, { key, card }).then(setOpenError, (error: Error) => setOpenError(error.message));
+    openCard(parsed.value, { key, card }).then(setOpenError, (error: Error) => setOpenError(error.message));
   return (
-    <article className={`${styles.own} ${styles.page}`} lang={read.value.lang}>
-      <CustomLessonHeader lesson={read.value} />
+    <article className={`${styles.customLesson} ${styles.page}`} lang={parsed.value.lang}>
+      <CustomLessonHeader lesson={parsed.value} />
       <div className={styles.buttons}>
         <Button kind="primary" icon={<PlayIcon />} onClick={() => open(0)}>
           Begin
         </Button>
       </div>
-      <CustomCardList lesson={read.value} onOpen={open} />
+      <CustomCardList lesson={parsed.value} onOpen={open} />
       {openError && <p role="alert">{`This card can’t be opened: ${asSentence(openError)}`}</p>}
     </article>
   );

@@ -16,15 +16,15 @@ import { type CustomLessonEditor, useCustomLessonEditor } from './useCustomLesso
 /** Sidebar for reading or editing a custom lesson. */
 export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void }) {
   const editor = useCustomLessonEditor();
-  const { lessons: saved, current, isOwn, status, before, undo, deleted, restoreDeleted } = editor;
+  const { lessons: saved, current, isOwn, status, undoSnapshot, undo, deleted, restoreDeleted } = editor;
   const undoButtonRef = useRef<HTMLButtonElement>(null);
   // If the clicked button has been removed, move the focus to the undo button.
   useEffect(() => {
-    if ((before || deleted) && document.activeElement === document.body)
+    if ((undoSnapshot || deleted) && document.activeElement === document.body)
       undoButtonRef.current?.focus({ preventScroll: true });
-  }, [before, deleted]);
+  }, [undoSnapshot, deleted]);
   return (
-    <div className={styles.own}>
+    <div className={styles.customLesson}>
       <div className={styles.buttons}>
         <Button size="small" icon={<ChevronLeftIcon />} onClick={onClose}>
           The workshops
@@ -62,13 +62,18 @@ export function CustomLessonSidebar({ onClose }: { readonly onClose: () => void 
       )}
       <div className={styles.buttons}>
         <StatusLine>{status}</StatusLine>
-        {before && (
+        {undoSnapshot && (
           <Button ref={undoButtonRef} size="small" icon={<UndoIcon />} onClick={undo}>
             Undo
           </Button>
         )}
         {deleted && (
-          <Button ref={before ? undefined : undoButtonRef} size="small" icon={<UndoIcon />} onClick={restoreDeleted}>
+          <Button
+            ref={undoSnapshot ? undefined : undoButtonRef}
+            size="small"
+            icon={<UndoIcon />}
+            onClick={restoreDeleted}
+          >
             {`Bring back “${deleted.lesson.title}”`}
           </Button>
         )}

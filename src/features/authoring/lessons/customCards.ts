@@ -85,15 +85,15 @@ function getSectionTitle(card: string): string | undefined {
  */
 async function findNearestRun(
   { cards, by }: CustomLesson,
-  at: number,
-): Promise<{ readonly of: number; readonly run: CardRun }> {
-  const before = cards.map((_, place) => place).slice(0, at + 1);
-  const after = cards.map((_, place) => place).slice(at + 1);
-  for (const of of [...before.reverse(), ...after]) {
-    const run = await loadCardRun(cards[of]!, by);
-    if (run !== undefined) return { of, run };
+  cardIndex: number,
+): Promise<{ readonly ownerIndex: number; readonly run: CardRun }> {
+  const before = cards.map((_, index) => index).slice(0, cardIndex + 1);
+  const after = cards.map((_, index) => index).slice(cardIndex + 1);
+  for (const ownerIndex of [...before.reverse(), ...after]) {
+    const run = await loadCardRun(cards[ownerIndex]!, by);
+    if (run !== undefined) return { ownerIndex, run };
   }
-  return { of: -1, run: { preset: 'naive' } };
+  return { ownerIndex: -1, run: { preset: 'naive' } };
 }
 
 let latestRequestId = 0;
@@ -104,27 +104,29 @@ let latestRequestId = 0;
  */
 export async function openCard(
   lesson: CustomLesson,
-  place: LessonPosition & { readonly card: number },
+  position: LessonPosition & { readonly card: number },
   from?: number,
 ): Promise<string | undefined> {
   const requestId = ++latestRequestId;
   const initialHash = location.hash;
-  const nearest = await findNearestRun(lesson, place.card);
+  const nearest = await findNearestRun(lesson, position.card);
   const isAlreadyOpen =
-    from !== undefined && nearest.of !== place.card && (await findNearestRun(lesson, from)).of === nearest.of;
+    from !== undefined &&
+    nearest.ownerIndex !== position.card &&
+    (await findNearestRun(lesson, from)).ownerIndex === nearest.ownerIndex;
   const checked = isAlreadyOpen ? undefined : await loadCardScenario(nearest.run);
   // The user navigated elsewhere while the run was loading.
   if (requestId !== latestRequestId || initialHash !== location.hash) return undefined;
-  if (checked === undefined) setLessonPosition(place);
+  if (checked === undefined) setLessonPosition(position);
   else if (!checked.ok) return checked.problem.sentence;
-  else openLessonRun(checked.value, { ...place, isRead: nearest.of !== place.card }, nearest.run.view);
+  else openLessonRun(checked.value, { ...position, isRead: nearest.ownerIndex !== position.card }, nearest.run.view);
   return undefined;
 }
 
 /** Opens a scenario as the given card of a lesson. */
-export function openLessonRun(scenario: Scenario, place: LessonPosition, stageView?: StageView): void {
+export function openLessonRun(scenario: Scenario, position: LessonPosition, stageView?: StageView): void {
   const link = createVerifiedLink(scenario, { stageView });
   if (link === undefined) longRuns.open(scenario);
   else location.hash = link;
-  setLessonPosition(place);
+  setLessonPosition(position);
 }

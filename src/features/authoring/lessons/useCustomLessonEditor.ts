@@ -28,11 +28,11 @@ export type CustomLessonEditor = {
   readonly setStatus: (status: string) => void;
   readonly open: (card: number) => Promise<void>;
   readonly change: (next: Partial<Omit<CustomLesson, 'format'>>, card: number | undefined) => void;
-  /** Replaces the list of cards, with undo. `done` is the status message. */
-  readonly changeCards: (cards: Cards, card: number | undefined, done?: string) => void;
+  /** Replaces the list of cards, with undo. */
+  readonly changeCards: (cards: Cards, card: number | undefined, statusMessage?: string) => void;
   readonly deleteLesson: () => void;
   /** The lesson before the last `changeCards`, which `undo` restores. Undefined if there is nothing to undo. */
-  readonly before: SavedLesson | undefined;
+  readonly undoSnapshot: SavedLesson | undefined;
   readonly undo: () => void;
   /** The most recently deleted lesson. */
   readonly deleted: SavedLesson | undefined;
@@ -43,7 +43,7 @@ export type CustomLessonEditor = {
 
 /* Undo state is module-level so that it survives the sidebar unmounting. */
 
-let before: SavedLesson | undefined;
+let undoSnapshot: SavedLesson | undefined;
 let deleted: SavedLesson | undefined;
 
 export function useCustomLessonEditor(): CustomLessonEditor {
@@ -55,36 +55,36 @@ export function useCustomLessonEditor(): CustomLessonEditor {
   const lesson = current?.lesson;
   const card = current?.key === position?.key ? position?.card : undefined;
 
-  const save = (next: SavedLesson, at: number | undefined) => {
+  const save = (next: SavedLesson, cardIndex: number | undefined) => {
     const checked = checkLesson(next.lesson);
     if (!checked.ok) return setStatus(asSentence(checked.problem.sentence));
     const isSaved = saveLesson({ key: next.key, lesson: checked.value });
-    setLessonPosition({ key: next.key, card: at });
+    setLessonPosition({ key: next.key, card: cardIndex });
     setStatus(isSaved ? '' : 'This browser can’t save the lesson. Copy its link.');
   };
-  const change: CustomLessonEditor['change'] = (next, at) => {
+  const change: CustomLessonEditor['change'] = (next, cardIndex) => {
     // Undoing now would discard this edit.
-    before = undefined;
+    undoSnapshot = undefined;
     save(
       {
         key: current?.key ?? createLessonKey(),
         lesson: { ...getAttribution(), ...(lesson ?? { title: 'My lesson', cards: [] }), ...next, format: 1 },
       },
-      at,
+      cardIndex,
     );
   };
-  const forget = () => {
+  const deleteCurrent = () => {
     deleteLesson(current!.key);
     // Keep the sidebar open, so that the deletion can be undone.
     setLessonPosition({ key: current!.key });
     deleted = current;
     setStatus(`“${lesson!.title}” is deleted.`);
   };
-  const changeCards: CustomLessonEditor['changeCards'] = (cards, at, done) => {
-    if (cards.length === 0) return forget();
-    change({ cards }, at);
-    before = current;
-    if (done) setStatus(done);
+  const changeCards: CustomLessonEditor['changeCards'] = (cards, cardIndex, statusMessage) => {
+    if (cards.length === 0) return deleteCurrent();
+    change({ cards }, cardIndex);
+    undoSnapshot = current;
+    if (statusMessage) setStatus(statusMessage);
   };
   return {
     lessons: saved,
@@ -93,15 +93,15 @@ export function useCustomLessonEditor(): CustomLessonEditor {
     isOwn: current === undefined || !isFromLink(current),
     status,
     setStatus,
-    open: (at) =>
-      openCard(lesson!, { key: current!.key, card: at }, card).then(
+    open: (cardIndex) =>
+      openCard(lesson!, { key: current!.key, card: cardIndex }, card).then(
         (openError) => setStatus(openError ? `This card can’t be opened: ${asSentence(openError)}` : ''),
         (error: Error) => setStatus(error.message),
       ),
     change,
     changeCards,
-    deleteLesson: forget,
-    before: before?.key === position?.key ? before : undefined,
+    deleteLesson: deleteCurrent,
+    undoSnapshot: undoSnapshot?.key === position?.key ? undoSnapshot : undefined,
     undo: () => undo(save),
     deleted,
     restoreDeleted() {
@@ -114,7 +114,7 @@ export function useCustomLessonEditor(): CustomLessonEditor {
 }
 
 function undo(save: (saved: SavedLesson, card: undefined) => void): void {
-  const restored = before!;
-  before = undefined;
+  const restored = undoSnapshot!;
+  undoSnapshot = undefined;
   save(restored, undefined);
 }

@@ -12,7 +12,7 @@ import { accept, describeValue, refuse } from '../../../simulation/scenarios/val
 import { getLinkLessonKey, getSiteLessonKey, readLessons } from '../../../state/savedLessons.ts';
 
 /** The lesson that a URL requests, and its storage key. */
-export type RequestedLesson = { readonly key: string; readonly read: Checked<CustomLesson> };
+export type RequestedLesson = { readonly key: string; readonly parsed: Checked<CustomLesson> };
 
 const serialize = (lesson: CustomLesson) => sortedJson(lesson as unknown as Json);
 const isSameLesson = (a: CustomLesson, b: CustomLesson) => serialize(a) === serialize(b);
@@ -25,16 +25,16 @@ function readLessonFromUrl(query: URLSearchParams): RequestedLesson {
   const savedKey = query.get('kept');
   const all = readLessons();
   const local = all.find(({ key }) => key === savedKey);
-  if (local) return { key: local.key, read: accept(local.lesson) };
-  const read = readLesson(query);
+  if (local) return { key: local.key, parsed: accept(local.lesson) };
+  const parsed = readLesson(query);
   // The author may be opening their own link.
   const original =
-    read.ok &&
+    parsed.ok &&
     all.find(
-      ({ lesson }) => isSameLesson(lesson, read.value) || isSameLesson(withoutPresenterNotes(lesson), read.value),
+      ({ lesson }) => isSameLesson(lesson, parsed.value) || isSameLesson(withoutPresenterNotes(lesson), parsed.value),
     );
   // Prefer the saved copy, which also has the presenter notes.
-  return original ? { key: original.key, read: accept(original.lesson) } : { key: getLinkLessonKey(query), read };
+  return original ? { key: original.key, parsed: accept(original.lesson) } : { key: getLinkLessonKey(query), parsed };
 }
 
 /** Fetches a lesson that the site's operator has put in its `lessons` folder. */
@@ -45,9 +45,9 @@ async function fetchSiteLesson(name: string): Promise<RequestedLesson> {
   // Some servers answer a missing file with the app's HTML page.
   const isFound = response?.ok && !response.headers.get('content-type')?.startsWith('text/html');
   if (!isFound)
-    return { key, read: refuse('lesson', `this site has no lesson ${describeValue(name)}: expected a file ${file}`) };
+    return { key, parsed: refuse('lesson', `this site has no lesson ${describeValue(name)}: expected a file ${file}`) };
   const json = parseScenarioText(await response.text(), `the file ${file}`);
-  return { key, read: json.ok ? checkLesson(json.value) : json };
+  return { key, parsed: json.ok ? checkLesson(json.value) : json };
 }
 
 /** Returns undefined while the lesson is loading. */

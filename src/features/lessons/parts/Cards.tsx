@@ -13,14 +13,14 @@ export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: 
   return (
     <>
       <Cards cards={cards} />
-      <GoDeeper more={deeper} />
+      <GoDeeper sections={deeper} />
     </>
   );
 }
 
 /** Optional material beyond the stage's time budget. */
-export const GoDeeper = ({ more }: { readonly more: readonly CollapsedCards[] }) =>
-  more.map(({ title, cards }) => (
+export const GoDeeper = ({ sections }: { readonly sections: readonly CollapsedCards[] }) =>
+  sections.map(({ title, cards }) => (
     <Collapsible key={title} title={`Go deeper: ${title}`}>
       <Cards cards={cards} />
     </Collapsible>
@@ -58,11 +58,11 @@ export function CardNotes({ card: { notes, isTheirs } }: { readonly card: Card }
   );
 }
 
-function CardView({ card, ...more }: CardProps) {
+function CardView({ card, ...rest }: CardProps) {
   return (
     <>
       {card.heading && <h3>{card.heading}</h3>}
-      <CardBody card={card} {...more} />
+      <CardBody card={card} {...rest} />
       <CardNotes card={card} />
     </>
   );
@@ -94,7 +94,7 @@ function AfterRun({
 }) {
   const own = useCardScenario(run?.own && run);
   return (
-    <Collapsible title={title} after={run?.own ? own : run?.preset}>
+    <Collapsible title={title} opensAfter={run?.own ? own : run?.preset}>
       {children}
     </Collapsible>
   );
@@ -123,9 +123,9 @@ export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
   const Text = isTheirs ? UntrustedMarkup : LessonMarkup;
   const below = (
     <>
-      {!isOnStage && runs.map((one) => <parts.Open key={`${one.preset} ${one.label}`} run={one} />)}
+      {!isOnStage && runs.map((one) => <parts.OpenRunButton key={`${one.preset} ${one.label}`} run={one} />)}
       {asks.map((one) => (
-        <parts.Ask key={`${one.preset} ${one.label}`} ask={one} />
+        <parts.AnalysisButton key={`${one.preset} ${one.label}`} ask={one} />
       ))}
       {more.map(({ title, cards }) => (
         <Collapsible key={title} title={title}>
@@ -134,15 +134,15 @@ export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
       ))}
     </>
   );
-  const asked = words.questions.find(({ n }) => n === question);
+  const discussionQuestion = words.questions.find(({ n }) => n === question);
   return (
     <LessonContentContext value={useMemo(() => ({ words, parts }), [words, parts])}>
       {say && <Text run={run}>{say}</Text>}
       {part === 'photo' && <PhotoUploadFigure />}
       {part === 'names' && words.names && <TermComparison {...words.names} />}
-      {part === 'ladder' && <parts.Ladder />}
-      {part === 'policies' && <parts.Policies />}
-      {part === 'hundred' && words.challenge && <parts.Hundred challenge={words.challenge} />}
+      {part === 'ladder' && <parts.LadderTable />}
+      {part === 'policies' && <parts.PolicyTable />}
+      {part === 'hundred' && words.challenge && <parts.SeedSweep challenge={words.challenge} />}
       {guess && <parts.Guess id={guess.id}>{guess.ask}</parts.Guess>}
       {guessAgain && <parts.GuessAgain id={guessAgain.id}>{guessAgain.ask}</parts.GuessAgain>}
       {exercise && (
@@ -150,8 +150,8 @@ export function CardBody({ card, run: cardRun, isOnStage = false }: CardProps) {
           {exercise.sliders && <Cards cards={exercise.sliders} />}
         </parts.Exercise>
       )}
-      {attack && <parts.Attack exercise={attack} />}
-      {asked ? <Question asked={asked}>{below}</Question> : below}
+      {attack && <parts.StressTest exercise={attack} />}
+      {discussionQuestion ? <Question discussionQuestion={discussionQuestion}>{below}</Question> : below}
     </LessonContentContext>
   );
 }

@@ -80,7 +80,7 @@ export function ChallengeSettings({ challenge }: { readonly challenge: Challenge
                     <StatusIcon state={isMet === undefined ? 'pending' : isMet ? 'kept' : 'broken'} />
                     <span>
                       {check.sentence}
-                      <span className={styles.soft}>
+                      <span className={styles.muted}>
                         {isMet === undefined ? !errorMessage && ' running …' : isMet ? ' Yes.' : ' No.'}
                       </span>
                     </span>
@@ -94,7 +94,7 @@ export function ChallengeSettings({ challenge }: { readonly challenge: Challenge
           </section>
         ))}
       </div>
-      <p className={styles.soft}>
+      <p className={styles.muted}>
         Each situation runs once here, with its own seed. In the stage Test it runs a hundred times.
       </p>
     </div>

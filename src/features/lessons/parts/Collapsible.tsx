@@ -7,22 +7,25 @@ import { useIsAnswered } from './useIsAnswered.ts';
 /** Whether the enclosing section has been expanded. Exercises don't start until then. */
 export const ExpandedContext = createContext(true);
 
-/** A collapsed section that opens by itself once the run `after` has shown its answer. The user can open it earlier. */
+/**
+ * A collapsed section that opens by itself once the run `opensAfter` has shown its answer.
+ * The user can open it earlier.
+ */
 export function Collapsible({
   title,
-  after,
+  opensAfter,
   children,
 }: {
   readonly title: string;
-  readonly after?: string | Scenario | undefined;
+  readonly opensAfter?: string | Scenario | undefined;
   readonly children: ReactNode;
 }) {
   // React writes `open` only when this changes, so the user can still toggle the section.
-  const isAnswered = useIsAnswered(after);
+  const isAnswered = useIsAnswered(opensAfter);
   const [wasExpanded, setWasExpanded] = useState(false);
   return (
     <details
-      className={styles.folded}
+      className={styles.collapsible}
       open={isAnswered}
       onToggle={({ currentTarget }) => currentTarget.open && setWasExpanded(true)}
     >
@@ -30,7 +33,7 @@ export function Collapsible({
         <ChevronRightIcon />
         {title}
       </summary>
-      <div className={styles.unfolded}>
+      <div className={styles.collapsibleBody}>
         <ExpandedContext value={wasExpanded}>{children}</ExpandedContext>
       </div>
     </details>

@@ -43,7 +43,7 @@ export function GuessAgain({ id, children }: TextFieldProps) {
   return (
     <div className={styles.guess}>
       {text === undefined ? (
-        <p className={styles.soft}>You didn’t write down a guess. Think of one now, before you read on.</p>
+        <p className={styles.muted}>You didn’t write down a guess. Think of one now, before you read on.</p>
       ) : (
         <blockquote className={styles.quote}>{text}</blockquote>
       )}

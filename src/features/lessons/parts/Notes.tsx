@@ -10,10 +10,10 @@ export function Notes({ children }: { readonly children: ReactNode }) {
 
 /** A discussion question. Its note and misconception appear only on the notes page. */
 export function Question({
-  asked: { n, question, note, misconception },
+  discussionQuestion: { n, question, note, misconception },
   children,
 }: {
-  readonly asked: DiscussionQuestion;
+  readonly discussionQuestion: DiscussionQuestion;
   readonly children: ReactNode;
 }) {
   const { notes } = useLessonHost();

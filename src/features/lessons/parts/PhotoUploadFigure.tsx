@@ -1,11 +1,11 @@
 import styles from './parts.module.css';
 
-const STEPS: readonly { readonly who: string; readonly does: string }[] = [
-  { who: 'Your phone', does: 'sends the photo and gets a “thank you”' },
-  { who: 'The server', does: 'puts a job into the queue: make a thumbnail of this photo' },
-  { who: 'The queue', does: 'keeps the job until a worker has time' },
-  { who: 'A worker', does: 'takes the job, fetches the photo and makes the thumbnail' },
-  { who: 'The result store', does: 'saves the thumbnail' },
+const STEPS: readonly { readonly actor: string; readonly action: string }[] = [
+  { actor: 'Your phone', action: 'sends the photo and gets a “thank you”' },
+  { actor: 'The server', action: 'puts a job into the queue: make a thumbnail of this photo' },
+  { actor: 'The queue', action: 'keeps the job until a worker has time' },
+  { actor: 'A worker', action: 'takes the job, fetches the photo and makes the thumbnail' },
+  { actor: 'The result store', action: 'saves the thumbnail' },
 ];
 
 /** Illustrates the steps behind a photo upload. */
@@ -42,9 +42,9 @@ export function PhotoUploadFigure() {
       <figcaption>
         <p className={styles.photoHead}>Behind one uploaded photo</p>
         <ol className={styles.steps}>
-          {STEPS.map(({ who, does }) => (
-            <li key={who}>
-              <strong>{who}</strong> {does}
+          {STEPS.map(({ actor, action }) => (
+            <li key={actor}>
+              <strong>{actor}</strong> {action}
             </li>
           ))}
         </ol>

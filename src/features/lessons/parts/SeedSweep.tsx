@@ -10,7 +10,7 @@ import styles from './parts.module.css';
 /** One goal's results: for each check, how many runs met it and the first seed that didn't. */
 type Tally = {
   readonly runs: number;
-  readonly checks: readonly { readonly met: number; readonly firstMiss?: number }[];
+  readonly checks: readonly { readonly met: number; readonly firstFailingSeed?: number }[];
 };
 
 const createTallies = (goals: readonly Goal[]): readonly Tally[] =>
@@ -55,7 +55,7 @@ export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
               runs: tally.runs + 1,
               checks: tally.checks.map((check, index) => {
                 if (goal.checks[index]!.met(result)) return { ...check, met: check.met + 1 };
-                return { ...check, firstMiss: check.firstMiss ?? line.seed };
+                return { ...check, firstFailingSeed: check.firstFailingSeed ?? line.seed };
               }),
             };
             const snapshot = tally;
@@ -74,7 +74,7 @@ export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
   };
   const runs = tallies.reduce((sum, tally) => sum + tally.runs, 0);
   return (
-    <div className={styles.hundred}>
+    <div className={styles.seedSweep}>
       {state === 'running' ? (
         <Button
           onClick={() => {
@@ -88,7 +88,7 @@ export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
         </Button>
       )}
       {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
-      <p role="status" className={styles.soft}>
+      <p role="status" className={styles.muted}>
         {state === 'done' ? `${runs} runs finished.` : ''}
       </p>
       {goals.map((goal, goalIndex) => {
@@ -98,7 +98,7 @@ export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
             <h4>{goal.title}</h4>
             <ul className={styles.tallies}>
               {goal.checks.map((check, index) => {
-                const { met, firstMiss } = tally.checks[index]!;
+                const { met, firstFailingSeed } = tally.checks[index]!;
                 return (
                   <li key={check.sentence}>
                     <span className={styles.tallyLine}>
@@ -109,9 +109,9 @@ export function SeedSweep({ challenge }: { readonly challenge: Challenge }) {
                       <span style={{ width: `${(met / runCount) * 100}%` }} data-good />
                       <span style={{ width: `${((tally.runs - met) / runCount) * 100}%` }} />
                     </span>
-                    {firstMiss !== undefined && (
-                      <OpenScenarioButton scenario={getGoalTestScenario(challenge, goal, settings, firstMiss)}>
-                        {`Watch seed ${firstMiss}, where it failed`}
+                    {firstFailingSeed !== undefined && (
+                      <OpenScenarioButton scenario={getGoalTestScenario(challenge, goal, settings, firstFailingSeed)}>
+                        {`Watch seed ${firstFailingSeed}, where it failed`}
                       </OpenScenarioButton>
                     )}
                   </li>

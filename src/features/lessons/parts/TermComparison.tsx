@@ -8,7 +8,7 @@ export function TermComparison({ pairs, beside }: NonNullable<LessonContent['nam
       {pairs.map(({ ours, theirs, is }) => (
         <div key={ours}>
           <dt>
-            <code>{ours}</code> <span className={styles.soft}>{`${beside}: ${theirs}`}</span>
+            <code>{ours}</code> <span className={styles.muted}>{`${beside}: ${theirs}`}</span>
           </dt>
           <dd>{is}</dd>
         </div>

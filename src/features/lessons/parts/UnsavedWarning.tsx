@@ -5,7 +5,7 @@ import styles from './parts.module.css';
 export function UnsavedWarning({ storageKey, children }: { readonly storageKey: string; readonly children: string }) {
   const isUnsaved = useIsUnsaved(storageKey);
   return (
-    <p role="status" className={styles.unkept}>
+    <p role="status" className={styles.unsavedWarning}>
       {isUnsaved &&
         `${children} could not be saved in this browser, because its storage is full or switched off. Copy it before you close or reload this page.`}
     </p>

@@ -13,7 +13,7 @@ const WIDTHS_REM = [19, 17];
 export function VoteCard({
   question: { voter, term, candidate, me },
   isSheet = false,
-  show,
+  overlayHost,
   children,
   onVote,
 }: {
@@ -21,7 +21,7 @@ export function VoteCard({
   /** Render as a bottom sheet. */
   readonly isSheet?: boolean;
   /** The scene whose processes the card must not cover. Not used for a sheet. */
-  readonly show?: OverlayHost | undefined;
+  readonly overlayHost?: OverlayHost | undefined;
   /** Names the voters, if they are not this page's user. */
   readonly children?: ReactNode;
   readonly onVote: (isGranted: boolean) => void;
@@ -30,8 +30,8 @@ export function VoteCard({
   const { votedFor } = me;
   const card = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (show !== undefined) positionOverlay(card.current!, show, WIDTHS_REM);
-  }, [show]);
+    if (overlayHost !== undefined) positionOverlay(card.current!, overlayHost, WIDTHS_REM);
+  }, [overlayHost]);
   // Take the focus, unless the user is typing.
   useEffect(() => {
     if (!isTyping(document.activeElement)) card.current!.focus({ preventScroll: true });
@@ -64,7 +64,7 @@ export function VoteCard({
               : `for ${formatAddress(votedFor)}`}
         </dd>
       </dl>
-      <div className={styles.ways}>
+      <div className={styles.actions}>
         <Button size="large" kind="primary" onClick={() => onVote(true)}>
           {`Vote for ${candidateName}`}
         </Button>

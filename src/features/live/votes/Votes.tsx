@@ -6,18 +6,24 @@ import type { OverlayHost } from '../../panels/positionOverlay.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { VoteCard } from './VoteCard.tsx';
 
+type VotesProps = { readonly show: OverlayHost | undefined };
+
 /**
  * Shows the open vote request in a run where people vote as the servers. The local user or the live participants answer
  * it.
  */
-export function Votes({ show }: { readonly show: OverlayHost | undefined }) {
+export function Votes({ show: overlayHost }: VotesProps) {
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const presenter = usePresenter();
   const question = useSession(() => getOpenQuestion(session)) as CastVoteQuestion | undefined;
   if (question === undefined) return null;
   return (
-    <VoteCard {...{ question, show }} isSheet={isPhone} onVote={(isGranted) => answerQuestion(session, isGranted)}>
+    <VoteCard
+      {...{ question, overlayHost }}
+      isSheet={isPhone}
+      onVote={(isGranted) => answerQuestion(session, isGranted)}
+    >
       {presenter?.describeVoters(question.voter)}
     </VoteCard>
   );

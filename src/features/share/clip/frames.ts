@@ -25,29 +25,29 @@ export function getClipStartMicros({
 }
 
 /**
- * Draws each frame of a clip on the film's canvas, where it stays until the next is requested. Yields the progress from
- * 0 to 1.
+ * Draws each frame of a clip on the renderer's canvas, where it stays until the next is requested. Yields the
+ * progress from 0 to 1.
  */
 export function* renderClipFrames(
-  film: Pick<ClipRenderer, 'session' | 'advance' | 'draw'>,
+  renderer: Pick<ClipRenderer, 'session' | 'advance' | 'draw'>,
   fps: number,
 ): Generator<number> {
-  const { session } = film;
+  const { session } = renderer;
   const playing = CLIP_SECONDS * fps;
   for (let frame = 0; frame < playing; frame++) {
     const { stoppedBecause, viewMicros, untilMicros, play } = session.getState();
     if (stoppedBecause !== undefined) yield* hold(readingSeconds(stoppedBecause), DIM_SECONDS, frame);
     if (viewMicros >= untilMicros) break;
     if (!session.getState().playing) play();
-    film.advance(1000 / fps);
-    film.draw();
+    renderer.advance(1000 / fps);
+    renderer.draw();
     yield frame / playing;
   }
   yield* hold(END_SECONDS, 0, playing);
 
   function* hold(seconds: number, dimSeconds: number, frame: number): Generator<number> {
     for (let still = 0; still < seconds * fps; still++) {
-      film.draw(still < dimSeconds * fps ? undefined : 1);
+      renderer.draw(still < dimSeconds * fps ? undefined : 1);
       yield frame / playing;
     }
   }

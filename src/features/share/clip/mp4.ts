@@ -6,12 +6,12 @@ import { createTimeSlicer } from './timeSlicer.ts';
 
 const KEY_FRAME_INTERVAL_SECONDS = 5;
 
-/** Encodes a film as MP4. `onProgress` receives a fraction from 0 to 1, and may throw to cancel. */
-export async function encodeMp4(film: ClipRenderer, onProgress: (fraction: number) => void): Promise<Blob> {
+/** Encodes a clip as MP4. `onProgress` receives a fraction from 0 to 1, and may throw to cancel. */
+export async function encodeMp4(renderer: ClipRenderer, onProgress: (fraction: number) => void): Promise<Blob> {
   const { codec, bitrate, framerate } = MP4;
   const target = new BufferTarget();
   const output = new Output({ format: new Mp4OutputFormat({ fastStart: 'in-memory' }), target });
-  const source = new CanvasSource(film.canvas, {
+  const source = new CanvasSource(renderer.canvas, {
     codec: 'avc',
     fullCodecString: codec,
     quality: new Quality({ bitrate }),
@@ -22,7 +22,7 @@ export async function encodeMp4(film: ClipRenderer, onProgress: (fraction: numbe
     await output.start();
     const scheduler = createTimeSlicer();
     let frameIndex = 0;
-    for (const fraction of renderClipFrames(film, framerate)) {
+    for (const fraction of renderClipFrames(renderer, framerate)) {
       await source.add(frameIndex / framerate, 1 / framerate);
       frameIndex++;
       onProgress(fraction);

@@ -5,23 +5,23 @@
  */
 export function deltaDebug<Item>(
   items: readonly Item[],
-  isEnough: (kept: readonly Item[]) => boolean,
+  isEnough: (remaining: readonly Item[]) => boolean,
 ): readonly Item[] {
   if (items.length === 0 || isEnough([])) return [];
-  let kept = items;
+  let remaining = items;
   let parts = 2;
-  while (kept.length > 1) {
-    const size = Math.ceil(kept.length / parts);
+  while (remaining.length > 1) {
+    const size = Math.ceil(remaining.length / parts);
     let found: readonly Item[] | undefined;
-    for (let from = 0; from < kept.length && found === undefined; from += size) {
-      const rest = [...kept.slice(0, from), ...kept.slice(from + size)];
+    for (let from = 0; from < remaining.length && found === undefined; from += size) {
+      const rest = [...remaining.slice(0, from), ...remaining.slice(from + size)];
       if (isEnough(rest)) found = rest;
     }
     if (found !== undefined) {
-      kept = found;
+      remaining = found;
       parts = Math.max(2, parts - 1);
     } else if (size === 1) break;
-    else parts = Math.min(kept.length, 2 * parts);
+    else parts = Math.min(remaining.length, 2 * parts);
   }
-  return kept;
+  return remaining;
 }

@@ -65,8 +65,8 @@ export function shrink(
   let runs = 0;
   let isPartial = false;
   let best = inlineRandomFaults(stripTeachingContent(original), world);
-  let broke = findViolation(best, world, invariantId);
-  if (broke === undefined) return undefined;
+  let violation = findViolation(best, world, invariantId);
+  if (violation === undefined) return undefined;
   const actionsBefore = groupWithRecoveries(best.script).length;
 
   /** Accepts the candidate if it still violates the invariant. */
@@ -80,7 +80,7 @@ export function shrink(
     if (found === undefined || !isValidCandidate(other)) return false;
     const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * END_TIME_FACTOR));
     best = { ...other, untilMs, script: other.script.filter(({ atMs }) => atMs <= found.atMs) };
-    broke = found;
+    violation = found;
     return true;
   };
 
@@ -94,7 +94,7 @@ export function shrink(
 
   return {
     scenario: best,
-    broke,
+    broke: violation,
     actionsBefore,
     actions: groupWithRecoveries(best.script).length,
     settings: changedSettings(best, world).filter((name) => !getCountParameters(world).includes(name)),
@@ -192,8 +192,11 @@ function changedSettings({ parameters }: Scenario, world: World): readonly strin
 
 /** Resets all parameters to their defaults, except `kept` and the counts. */
 function withDefaults({ parameters }: Scenario, world: World, kept: readonly string[]): Parameters {
-  const stays = [...kept, ...getCountParameters(world)];
-  return { ...getDefaultParameters(world), ...Object.fromEntries(stays.map((name) => [name, parameters[name]!])) };
+  const retainedNames = [...kept, ...getCountParameters(world)];
+  return {
+    ...getDefaultParameters(world),
+    ...Object.fromEntries(retainedNames.map((name) => [name, parameters[name]!])),
+  };
 }
 
 /** Rounds times and durations for readability, preserving the order of the entries. */

@@ -6,7 +6,7 @@ import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 
-/** Which invariant was violated, when and why. */
+/** Which invariant was violated (`promise` is its id), when and why. */
 export type InvariantViolation = { readonly promise: string; readonly atMs: number; readonly because: string };
 
 /** How many times the verdicts are polled during a run. */
@@ -45,13 +45,13 @@ export function runUntilViolation(
   for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
     simulation.runUntil(fromMicros + Math.round(((untilMicros - fromMicros) * poll) / VERDICT_POLLS));
     const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-    const broken = checkers.flatMap(({ id, verdict }) => {
+    const violations = checkers.flatMap(({ id, verdict }) => {
       const result = verdict(simulation.foldState(id), ending);
       return result.kind === 'broken'
         ? [{ promise: id, atMs: microsToMs(result.atMicros), because: result.because }]
         : [];
     });
-    if (broken.length > 0) return broken.reduce((a, b) => (b.atMs < a.atMs ? b : a));
+    if (violations.length > 0) return violations.reduce((a, b) => (b.atMs < a.atMs ? b : a));
   }
   return undefined;
 }

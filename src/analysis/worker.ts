@@ -21,7 +21,10 @@ import { fuzzWithSeed } from './search.ts';
 import { shrink } from './shrink.ts';
 import { runSweepJob, type SweepJob, type SweepLine } from './sweep.ts';
 
-/** A request to a worker. `job` needs an earlier `open`, and `part` an earlier `search`; the others stand alone. */
+/**
+ * A request to a worker. `job` needs an earlier `open`, and `part` an earlier `search`; the others stand alone.
+ * `promise` and `promises` are invariant ids.
+ */
 export type AnalysisRequest =
   | {
       readonly kind: 'open';

@@ -92,25 +92,25 @@ const isSlowOn = (rule: Rule, a: Address, b: Address): boolean =>
 
 /** Marks a cut link: two bars if both directions are blocked, or one bar and an arrow if one direction still works. */
 function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boolean, painter: Painter): void {
-  const u = painter.unit;
+  const { unit } = painter;
   const style = {
     fill: 'none',
     stroke: 'var(--state-failed)',
-    strokeWidth: round1(3 * u),
+    strokeWidth: round1(3 * unit),
     strokeLinecap: 'round',
     strokeLinejoin: 'round',
   };
   const across = (fraction: number): string => {
-    const [a, b] = [pointOnEdge(edge, fraction, 10 * u), pointOnEdge(edge, fraction, -10 * u)];
+    const [a, b] = [pointOnEdge(edge, fraction, 10 * unit), pointOnEdge(edge, fraction, -10 * unit)];
     return `M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}`;
   };
-  const step = (4 * u) / edge.lengthPx;
+  const step = (4 * unit) / edge.lengthPx;
   if (!isOpenForward && !isOpenBack) return painter.path(across(at - step) + across(at + step), style);
   painter.path(across(at), style);
   // The arrow points in the open direction.
   const sign = isOpenForward ? 1 : -1;
   const [tip, base] = [at + sign * 5 * step, at + sign * 3 * step];
-  const [a, b, c] = [pointOnEdge(edge, base, 7 * u), pointOnEdge(edge, tip), pointOnEdge(edge, base, -7 * u)];
+  const [a, b, c] = [pointOnEdge(edge, base, 7 * unit), pointOnEdge(edge, tip), pointOnEdge(edge, base, -7 * unit)];
   painter.path(`M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}L${round1(c.x)} ${round1(c.y)}`, {
     ...style,
     stroke: 'var(--state-working)',
@@ -121,11 +121,11 @@ function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boo
 function drawWatch(layout: SceneLayout, by: Address, of: Address, painter: Painter): void {
   const edge = getEdge(layout, by, of);
   if (edge === undefined) return;
-  const u = painter.unit;
-  const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: round1(2 * u), strokeLinecap: 'round' };
-  const base = 1 - (9 * u) / edge.lengthPx;
-  const [a, tip, b] = [pointOnEdge(edge, base, 5 * u), pointOnEdge(edge, 1), pointOnEdge(edge, base, -5 * u)];
-  painter.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
+  const { unit } = painter;
+  const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: round1(2 * unit), strokeLinecap: 'round' };
+  const base = 1 - (9 * unit) / edge.lengthPx;
+  const [a, tip, b] = [pointOnEdge(edge, base, 5 * unit), pointOnEdge(edge, 1), pointOnEdge(edge, base, -5 * unit)];
+  painter.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${unit} ${6 * unit}` });
   painter.path(`M${round1(a.x)} ${round1(a.y)}L${round1(tip.x)} ${round1(tip.y)}L${round1(b.x)} ${round1(b.y)}`, style);
 }
 

@@ -45,20 +45,20 @@ export function layoutScene(
 ): SceneLayout {
   const context = { view, fold, isCompared };
   const bands = world.bands(context, getMainAxis(viewport));
-  const ground = world.ground?.(context);
+  const footer = world.ground?.(context);
   const links = world.links(context);
   const layoutBands = (subset: readonly LayoutBand[], space = viewport, minFontPx?: number): SceneLayout =>
-    computeLayout(subset, ground, links, getPartitionSides(view), space, minFontPx);
+    computeLayout(subset, footer, links, getPartitionSides(view), space, minFontPx);
   if (isCompared !== true) return layoutBands(bands);
   // In a side-by-side comparison, drop optional bands before scaling down. A phone needs both, but its text keeps its
   // size.
   const needed = bands.filter(({ dropOrder }) => dropOrder === undefined);
   for (const subset of [bands, needed]) {
-    const layout = fitsHorizontally(viewport, subset, ground, links) ? layoutBands(subset) : undefined;
+    const layout = fitsHorizontally(viewport, subset, footer, links) ? layoutBands(subset) : undefined;
     if (layout !== undefined && !layout.isCrowded && isInsideViewport(layout)) return layout;
   }
   const smaller = FALLBACK_SCALES.map((scale) => ({ ...viewport, unit: viewport.unit * scale }));
-  const fitting = smaller.filter((candidate) => fitsHorizontally(candidate, needed, ground, links));
+  const fitting = smaller.filter((candidate) => fitsHorizontally(candidate, needed, footer, links));
   let best: SceneLayout | undefined;
   for (const space of fitting.length > 0 ? fitting : smaller.slice(-1)) {
     const layout = layoutBands(needed, space, MIN_FONT_PX.y * viewport.unit);
@@ -91,16 +91,16 @@ export function buildScene(
   const nodes: SceneNode[] = [];
   for (const { group, placements } of layout.groups) {
     const { isRecord = false } = group.shape;
-    for (const place of placements) {
-      const props = group.getProps(place.address, context);
-      const draw = (painter: Painter): void => group.shape.draw(props, place, painter);
-      if (layout.placements.get(place.address) !== place || view.process(place.address) === undefined) {
+    for (const placement of placements) {
+      const props = group.getProps(placement.address, context);
+      const draw = (painter: Painter): void => group.shape.draw(props, placement, painter);
+      if (layout.placements.get(placement.address) !== placement || view.process(placement.address) === undefined) {
         const key = group.members.join(' ');
-        const box = group.shape.getOccupiedBox?.(props, place.box, layout.unit) ?? place.box;
+        const box = group.shape.getOccupiedBox?.(props, placement.box, layout.unit) ?? placement.box;
         furniture.push(drawCached(layout, key, [props, followedJob, isPlain], createPainter, draw, { box, isRecord }));
         continue;
       }
-      const { address, box, body, isRound } = place;
+      const { address, box, body, isRound } = placement;
       const description = world.describeNode(address, context);
       const badges = getFaultBadges(view.process(address)!);
       const drawNode = (painter: Painter): void => {

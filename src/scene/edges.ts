@@ -182,9 +182,9 @@ const PORT_SHIFT_RATIO = 1.6;
 function ports(a: Placement, b: Placement, across: 'x' | 'y', unit: number): [number, number] {
   const length = across === 'x' ? 'width' : 'height';
   const [p, q] = [getCentre(a.body)[across], getCentre(b.body)[across]];
-  const near = (place: Placement, other: number): number => {
-    const slack = place.isRound ? 0 : Math.max(0, place.body[length] / 2 - 16 * unit);
-    const middle = getCentre(place.body)[across];
+  const near = (placement: Placement, other: number): number => {
+    const slack = placement.isRound ? 0 : Math.max(0, placement.body[length] / 2 - 16 * unit);
+    const middle = getCentre(placement.body)[across];
     return clamp(other, middle - slack, middle + slack);
   };
   // Only a much larger node moves its port.
@@ -229,8 +229,8 @@ export function pointOnEdge({ points }: Pick<Edge, 'points'>, fraction: number, 
 const CANDIDATE_FRACTIONS = [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95];
 
 /** The boxes that a node occupies. A disc and its label are separate boxes. */
-export const getOccupiedBoxes = ({ box, body, words }: Placement): readonly Box[] =>
-  words ? [body, words.box] : [box];
+export const getOccupiedBoxes = ({ box, body, label }: Placement): readonly Box[] =>
+  label ? [body, label.box] : [box];
 
 /** The fraction of an edge nearest to `wanted` at which a symbol covers no node or label. */
 export function findClearFraction(

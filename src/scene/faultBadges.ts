@@ -41,31 +41,31 @@ export function drawFaultBadges(
   isRound: boolean,
   painter: Painter,
 ): void {
-  const u = painter.unit;
+  const { unit } = painter;
   const { x, y } = getCentre(body);
   const edge = directionAt(-0.125);
   const half = body.width / 2;
-  let at = isRound ? { x: x + edge.x * half, y: y + edge.y * half } : { x: body.x + 4 * u, y: body.y + 2 * u };
+  let at = isRound ? { x: x + edge.x * half, y: y + edge.y * half } : { x: body.x + 4 * unit, y: body.y + 2 * unit };
   const drawBadge = (colour: string, d: string): void => {
-    painter.circle(at, RADIUS * u, { fill: 'var(--surface)', stroke: colour, strokeWidth: round1(2 * u) });
-    painter.path(d, { fill: 'none', stroke: colour, strokeWidth: round1(2.4 * u), strokeLinecap: 'round' });
-    at = { x: at.x + 2.2 * RADIUS * u, y: at.y };
+    painter.circle(at, RADIUS * unit, { fill: 'var(--surface)', stroke: colour, strokeWidth: round1(2 * unit) });
+    painter.path(d, { fill: 'none', stroke: colour, strokeWidth: round1(2.4 * unit), strokeLinecap: 'round' });
+    at = { x: at.x + 2.2 * RADIUS * unit, y: at.y };
   };
-  if (isPaused) drawBadge('var(--state-suspect)', pauseIcon(at, u));
-  if (isSlow) drawBadge('var(--state-delayed)', hourglassIcon(at, u));
-  if (clockRotation !== undefined) drawBadge('var(--state-duplicate)', clockIcon(at, clockRotation, u));
+  if (isPaused) drawBadge('var(--state-suspect)', pauseIcon(at, unit));
+  if (isSlow) drawBadge('var(--state-delayed)', hourglassIcon(at, unit));
+  if (clockRotation !== undefined) drawBadge('var(--state-duplicate)', clockIcon(at, clockRotation, unit));
 }
 
-const pauseIcon = ({ x, y }: Point, u: number): string =>
-  `M${round1(x - 3 * u)} ${round1(y - 4 * u)}v${round1(8 * u)}M${round1(x + 3 * u)} ${round1(y - 4 * u)}v${round1(8 * u)}`;
+const pauseIcon = ({ x, y }: Point, unit: number): string =>
+  `M${round1(x - 3 * unit)} ${round1(y - 4 * unit)}v${round1(8 * unit)}M${round1(x + 3 * unit)} ${round1(y - 4 * unit)}v${round1(8 * unit)}`;
 
-const hourglassIcon = ({ x, y }: Point, u: number): string =>
-  `M${round1(x - 4 * u)} ${round1(y - 5 * u)}h${round1(8 * u)}l${round1(-8 * u)} ${round1(10 * u)}h${round1(8 * u)}Z`;
+const hourglassIcon = ({ x, y }: Point, unit: number): string =>
+  `M${round1(x - 4 * unit)} ${round1(y - 5 * unit)}h${round1(8 * unit)}l${round1(-8 * unit)} ${round1(10 * unit)}h${round1(8 * unit)}Z`;
 
 /** A clock's two hands, both rotated by `turn`. */
-function clockIcon({ x, y }: Point, turn: number, u: number): string {
+function clockIcon({ x, y }: Point, turn: number, unit: number): string {
   const [long, short] = [directionAt(turn), directionAt(turn + 0.3)];
   const to = (direction: Point, length: number): string =>
-    `${round1(x + direction.x * length * u)} ${round1(y + direction.y * length * u)}`;
+    `${round1(x + direction.x * length * unit)} ${round1(y + direction.y * length * unit)}`;
   return `M${to(long, 7)}L${round1(x)} ${round1(y)}L${to(short, 5)}`;
 }

@@ -28,7 +28,7 @@ export const ISLAND = {
   gap: 36,
   pad: 12,
   /** Height of the label below the members. */
-  words: 32,
+  labelHeight: 32,
 } as const;
 /** A small island is wide enough for its label, up to an eighth of the scene's width. */
 const LABEL_WIDTH = 168;
@@ -83,7 +83,7 @@ export function splitPipeline(
 /** The area available to an island's members. */
 export function getIslandInterior({ x, y, width, height }: Box, unit: number): Box {
   const pad = ISLAND.pad * unit;
-  return { x: x + pad, y: y + pad, width: width - 2 * pad, height: height - pad - ISLAND.words * unit };
+  return { x: x + pad, y: y + pad, width: width - 2 * pad, height: height - pad - ISLAND.labelHeight * unit };
 }
 
 function filterBands(bands: readonly LayoutBand[], side: readonly Address[]) {
@@ -106,7 +106,7 @@ export function splitGroup(group: LayoutGroup, sides: Sides): LayoutGroup {
   const isCutOff = (address: Address): boolean => others.some((side) => side.includes(address));
   const connected = group.members.filter((address) => !isCutOff(address) || largestSide!.includes(address));
   if (connected.length === group.members.length) return group;
-  return { ...group, members: [...connected, ...group.members.filter(isCutOff)], cutFrom: connected.length };
+  return { ...group, members: [...connected, ...group.members.filter(isCutOff)], cutOffIndex: connected.length };
 }
 
 /** Padding between a band's members and the border of their island. */
@@ -114,16 +114,16 @@ const BAND_PADDING = 8;
 
 /** The islands of a split band. A band laid out in several lines gets separate islands in each line. */
 export function getBandIslands(
-  { cutFrom, members }: LayoutGroup,
+  { cutOffIndex, members }: LayoutGroup,
   places: readonly Placement[],
   lineCount: number,
   unit: number,
 ): Island[] {
-  if (cutFrom === undefined) return [];
+  if (cutOffIndex === undefined) return [];
   const perLine = Math.ceil(members.length / lineCount);
   return Array.from({ length: lineCount }, (_, line) => {
     const [from, to] = [line * perLine, (line + 1) * perLine];
-    const parts = [places.slice(from, Math.min(to, cutFrom)), places.slice(Math.max(from, cutFrom), to)];
+    const parts = [places.slice(from, Math.min(to, cutOffIndex)), places.slice(Math.max(from, cutOffIndex), to)];
     const islands = parts
       .filter((subset) => subset.length > 0)
       .map((subset): Island => {

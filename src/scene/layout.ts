@@ -56,7 +56,7 @@ export const getMainAxis = ({ size }: Viewport): 'x' | 'y' => (size.width > size
 
 export function computeLayout(
   given: readonly LayoutBand[],
-  ground: LayoutGroup | undefined,
+  footer: LayoutGroup | undefined,
   links: Links,
   sides: readonly (readonly Address[])[],
   viewport: Viewport,
@@ -64,7 +64,7 @@ export function computeLayout(
 ): SceneLayout {
   const { size, unit } = viewport;
   const axis = getMainAxis(viewport);
-  const { whole, groundSize, groundHeight, room: area } = getAreas(viewport, ground);
+  const { fullArea, footerSize, footerHeight, mainArea: area } = getAreas(viewport, footer);
   const scale = { unit, labelUnit: minFontPx / MIN_FONT_PX.x };
   const arrangement =
     (axis === 'x' && arrangeByPartition(given, sides, links, area, unit)) ||
@@ -85,11 +85,11 @@ export function computeLayout(
     groups.push({ group, placements: places });
     islands.push(...getBandIslands(group, places, lineCount, unit));
   }
-  if (ground !== undefined && groundSize !== undefined) {
-    const box = { ...whole, y: whole.y + whole.height - groundHeight, height: groundHeight };
+  if (footer !== undefined && footerSize !== undefined) {
+    const box = { ...fullArea, y: fullArea.y + fullArea.height - footerHeight, height: footerHeight };
     groups.push({
-      group: ground,
-      placements: [createPlacement(ground, ground.members[0]!, groundSize, box, axis, unit)],
+      group: footer,
+      placements: [createPlacement(footer, footer.members[0]!, footerSize, box, axis, unit)],
     });
   }
   // A shape shared by several processes is not the placement of any of them.
@@ -110,32 +110,32 @@ export function computeLayout(
   };
 }
 
-/** The drawable area, and the part of it above the ground group. */
-function getAreas(viewport: Viewport, ground: LayoutGroup | undefined) {
+/** The drawable area, and the part of it above the footer group. */
+function getAreas(viewport: Viewport, footer: LayoutGroup | undefined) {
   const { size, unit, insets } = viewport;
-  const whole = {
+  const fullArea = {
     x: MARGIN * unit,
     y: insets.top + 8 * unit,
     width: size.width - 2 * MARGIN * unit,
     height: size.height - insets.top - insets.bottom - 16 * unit,
   };
-  const groundSize = ground?.shape.sizes[getMainAxis(viewport) === 'x' ? 0 : ground.shape.sizes.length - 1];
-  const groundHeight = groundSize === undefined ? 0 : groundSize.height[0] * unit;
-  return { whole, groundSize, groundHeight, room: { ...whole, height: whole.height - groundHeight } };
+  const footerSize = footer?.shape.sizes[getMainAxis(viewport) === 'x' ? 0 : footer.shape.sizes.length - 1];
+  const footerHeight = footerSize === undefined ? 0 : footerSize.height[0] * unit;
+  return { fullArea, footerSize, footerHeight, mainArea: { ...fullArea, height: fullArea.height - footerHeight } };
 }
 
 /** Whether all bands fit in a horizontal layout. Much cheaper than computing the layout. */
 export const fitsHorizontally = (
   viewport: Viewport,
   bands: readonly LayoutBand[],
-  ground: LayoutGroup | undefined,
+  footer: LayoutGroup | undefined,
   links: Links,
 ): boolean =>
   fit(
     bands.map((band) => [band]),
     links,
     'x',
-    getAreas(viewport, ground).room,
+    getAreas(viewport, footer).mainArea,
     viewport.unit,
   ) !== undefined;
 
@@ -181,7 +181,7 @@ function arrangeByPartition(
   };
 }
 
-/** In a vertical layout, a band with `joinsNext` shares a row with the next band. */
+/** In a vertical layout, a band with `sharesRowWithNext` shares a row with the next band. */
 function joinRows(bands: readonly LayoutBand[]): LayoutBand[][] {
   const rows: LayoutBand[][] = [];
   bands.forEach((band, i) => {
@@ -406,8 +406,8 @@ function positionLines(
 }
 
 /** The gaps within one line of cells; wider at a partition divider. */
-const cellGaps = ({ cutFrom }: LayoutGroup, count: number, lineCount: number): Span[] =>
-  repeatGap(count, CELL_GAP).map((gap, i) => (lineCount === 1 && i + 1 === cutFrom ? DIVIDER_GAP : gap));
+const cellGaps = ({ cutOffIndex }: LayoutGroup, count: number, lineCount: number): Span[] =>
+  repeatGap(count, CELL_GAP).map((gap, i) => (lineCount === 1 && i + 1 === cutOffIndex ? DIVIDER_GAP : gap));
 
 function placeCells(
   group: LayoutGroup,

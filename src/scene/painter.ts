@@ -129,7 +129,7 @@ export class Painter {
   }
 
   /** Adds a border that fills or drains over time, clockwise from the top centre. */
-  gauge(box: Box, corner: number, span: GaugeSpan, look: Pick<Gauge, 'widthPx' | 'colour' | 'shows'>): void {
+  gauge(box: Box, corner: number, span: GaugeSpan, gaugeStyle: Pick<Gauge, 'widthPx' | 'colour' | 'shows'>): void {
     const radius = Math.min(corner, box.width / 2, box.height / 2);
     const lengthPx = 2 * (box.width + box.height) - (8 - 2 * Math.PI) * radius;
     const { startMicros, endMicros, frozenMicros } = span;
@@ -140,32 +140,36 @@ export class Painter {
       startMicros,
       endMicros,
       ...frozen,
-      ...look,
+      ...gaugeStyle,
     });
   }
 
   /** Draws a job's card centred on a point. */
   card(job: JobAppearance, at: Point, { isGhost = job.isComing === true, scale = 1 } = {}): void {
-    const u = this.unit * scale;
-    const box = centredBox({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * u, CARD.height * u);
+    const scaledUnit = this.unit * scale;
+    const box = centredBox({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * scaledUnit, CARD.height * scaledUnit);
     this.cardBounds.push({ jobId: job.id, box: centredBox(at, box.width, box.height) });
     if (job.hidden !== undefined) {
       const edge = centredBox(at, box.width + 3 * this.unit, box.height + 3 * this.unit);
-      this.gauge(edge, 6 * u, job.hidden, { widthPx: 3 * this.unit, colour: 'var(--state-delayed)', shows: 'left' });
+      this.gauge(edge, 6 * scaledUnit, job.hidden, {
+        widthPx: 3 * this.unit,
+        colour: 'var(--state-delayed)',
+        shows: 'left',
+      });
     }
     const { id, isPoison, isResultUnwanted, deliveries, width } = job;
     const cacheKey = `${id} ${isPoison} ${isResultUnwanted} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
     let marks = this.known.get(cacheKey);
     if (marks === undefined) {
       if (this.known.size >= MAX_CACHED_CARDS) this.known.clear();
-      marks = this.#drawnBy(() => this.#drawCardContents(job, box, u, isGhost));
+      marks = this.#drawnBy(() => this.#drawCardContents(job, box, scaledUnit, isGhost));
       this.known.set(cacheKey, marks);
     }
     this.#groupOf(`job ${id}`, { className: 'card', transform: `translate(${round1(at.x)} ${round1(at.y)})` }, marks);
   }
 
   /** Draws a card's contents, centred on the origin. */
-  #drawCardContents(job: JobAppearance, box: Box, u: number, isGhost: boolean): void {
+  #drawCardContents(job: JobAppearance, box: Box, scaledUnit: number, isGhost: boolean): void {
     const hue = getItemHue(job.id);
     const edge = job.isPoison
       ? 'var(--state-failed)'
@@ -180,18 +184,24 @@ export class Painter {
     };
     if (job.id === this.followedJob) {
       const halo = { fill: 'none', stroke: 'var(--accent)', strokeWidth: round1(3 * this.unit) };
-      this.box(centredBox({ x: 0, y: 0 }, box.width + 8 * u, box.height + 8 * u), halo, 8);
+      this.box(centredBox({ x: 0, y: 0 }, box.width + 8 * scaledUnit, box.height + 8 * scaledUnit), halo, 8);
     }
     const isRedelivered = (job.deliveries ?? 1) > 1;
     if (isGhost || job.isResultUnwanted) {
-      if (isRedelivered) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
+      if (isRedelivered) this.box({ ...box, x: box.x + 4 * scaledUnit, y: box.y - 4 * scaledUnit }, style, 5);
       this.box(box, style, 5);
-      this.text({ x: 0, y: 0 }, String(job.id), { px: 19 * u, anchor: 'middle', isNumber: true, tone: 'soft' });
+      this.text({ x: 0, y: 0 }, String(job.id), {
+        px: 19 * scaledUnit,
+        anchor: 'middle',
+        isNumber: true,
+        tone: 'soft',
+      });
     } else {
-      if (isRedelivered) drawPhotoCard(job, { x: 5 * u, y: -5 * u }, this, { unit: u, edge: style });
-      drawPhotoCard(job, { x: 0, y: 0 }, this, { unit: u, edge: style, number: {} });
+      if (isRedelivered)
+        drawPhotoCard(job, { x: 5 * scaledUnit, y: -5 * scaledUnit }, this, { unit: scaledUnit, edge: style });
+      drawPhotoCard(job, { x: 0, y: 0 }, this, { unit: scaledUnit, edge: style, number: {} });
     }
-    if (job.isPoison) this.cross({ x: box.x + box.width - u, y: box.y + u }, 5, true);
+    if (job.isPoison) this.cross({ x: box.x + box.width - scaledUnit, y: box.y + scaledUnit }, 5, true);
   }
 
   /** Draws a failure cross. Use `isOnDot` when it overlaps something else. */
@@ -218,23 +228,28 @@ export class Painter {
     box: Box,
     { fromRight = false, gap = 8, count = jobs.length, scale = 1 } = {},
   ): void {
-    const u = this.unit * scale;
-    const [stepX, stepY] = [(CARD.width + gap) * u, (CARD.height + gap) * u];
-    const columns = Math.max(1, Math.floor((box.width + gap * u) / stepX));
-    const rows = Math.max(1, Math.floor((box.height + gap * u) / stepY));
+    const scaledUnit = this.unit * scale;
+    const [stepX, stepY] = [(CARD.width + gap) * scaledUnit, (CARD.height + gap) * scaledUnit];
+    const columns = Math.max(1, Math.floor((box.width + gap * scaledUnit) / stepX));
+    const rows = Math.max(1, Math.floor((box.height + gap * scaledUnit) / stepY));
     if (jobs.some(({ width = 1 }) => width !== 1)) return this.#rowOfCards(jobs, box, { fromRight, gap, count, scale });
     const slots = columns * rows;
     const shown = count <= slots ? count : slots - 1;
     const at = (i: number): Point => {
-      const x = (CARD.width / 2) * u + (i % columns) * stepX;
+      const x = (CARD.width / 2) * scaledUnit + (i % columns) * stepX;
       return {
         x: fromRight ? box.x + box.width - x : box.x + x,
-        y: box.y + (CARD.height / 2) * u + Math.floor(i / columns) * stepY,
+        y: box.y + (CARD.height / 2) * scaledUnit + Math.floor(i / columns) * stepY,
       };
     };
     for (const [i, job] of jobs.slice(0, shown).entries()) this.card(job, at(i), { scale });
     if (count > shown)
-      this.text(at(shown), `+${count - shown}`, { px: 16 * u, anchor: 'middle', isStrong: true, tone: 'soft' });
+      this.text(at(shown), `+${count - shown}`, {
+        px: 16 * scaledUnit,
+        anchor: 'middle',
+        isStrong: true,
+        tone: 'soft',
+      });
   }
 
   /** Draws cards of varying widths in a single row. */
@@ -248,22 +263,27 @@ export class Painter {
       scale,
     }: { readonly fromRight: boolean; readonly gap: number; readonly count: number; readonly scale: number },
   ): void {
-    const u = this.unit * scale;
-    const y = box.y + (CARD.height / 2) * u;
+    const scaledUnit = this.unit * scale;
+    const y = box.y + (CARD.height / 2) * scaledUnit;
     let usedWidth = 0;
     for (const [i, job] of jobs.entries()) {
-      const width = CARD.width * (job.width ?? 1) * u;
+      const width = CARD.width * (job.width ?? 1) * scaledUnit;
       const at = (wide: number) => ({
         x: fromRight ? box.x + box.width - usedWidth - wide / 2 : box.x + usedWidth + wide / 2,
         y,
       });
       // Every card but the last must leave space for the overflow count.
-      if (usedWidth + width + (i + 1 < count ? (CARD.width + gap) * u : 0) > box.width + 0.5) {
-        this.text(at(CARD.width * u), `+${count - i}`, { px: 16 * u, anchor: 'middle', isStrong: true, tone: 'soft' });
+      if (usedWidth + width + (i + 1 < count ? (CARD.width + gap) * scaledUnit : 0) > box.width + 0.5) {
+        this.text(at(CARD.width * scaledUnit), `+${count - i}`, {
+          px: 16 * scaledUnit,
+          anchor: 'middle',
+          isStrong: true,
+          tone: 'soft',
+        });
         return;
       }
       this.card(job, at(width), { scale });
-      usedWidth += width + gap * u;
+      usedWidth += width + gap * scaledUnit;
     }
   }
 }

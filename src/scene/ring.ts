@@ -120,10 +120,10 @@ function placeIslands(
   const gap = ISLAND.gap * labelUnit;
   const area = (axis === 'x' ? box.width : box.height) - gap * (membersBySide.length - 1);
   // Count one extra member per side, so that a small side has space for its label.
-  const whole = membersBySide.reduce((sum, side) => sum + side.length + 1, 0);
+  const totalWeight = membersBySide.reduce((sum, side) => sum + side.length + 1, 0);
   let at = axis === 'x' ? box.x : box.y;
   const islands = membersBySide.map((members): Island => {
-    const length = (area * (members.length + 1)) / whole;
+    const length = (area * (members.length + 1)) / totalWeight;
     const sideBox = axis === 'x' ? { ...box, x: at, width: length } : { ...box, y: at, height: length };
     at += length + gap;
     return { members, box: sideBox, hasLabel: true };
@@ -175,11 +175,11 @@ function fitRing(
         const centres = stretchToBox(fractions, box, margin);
         const placed = placeLabels(centres, radius, box, scale, maxPenalty);
         if (placed === undefined) continue;
-        const { words, trouble: penalty, isCrowded } = placed;
+        const { labels, penalty, isCrowded } = placed;
         const places = centres.map(({ x, y }, i): Placement => {
           const body = centredBox({ x, y }, 2 * radius, 2 * radius);
-          const box = union(body, words[i]!.box);
-          return { address: members[i]!, box, body, isRound: true, size: size.name, words: words[i]! };
+          const box = union(body, labels[i]!.box);
+          return { address: members[i]!, box, body, isRound: true, size: size.name, label: labels[i]! };
         });
         best = { places, score: maxScore - penalty, isCrowded };
       }
@@ -251,7 +251,7 @@ function placeLabels(
   area: Box,
   scale: LabelSettings,
   max: number,
-): { words: LabelPlacement[]; trouble: number; isCrowded: boolean } | undefined {
+): { labels: LabelPlacement[]; penalty: number; isCrowded: boolean } | undefined {
   let penalty = 0;
   let isCrowded = false;
   const edges: { readonly a: Point; readonly b: Point }[] = [];
@@ -270,7 +270,7 @@ function placeLabels(
   if (penalty >= max) return undefined;
   isCrowded ||= penalty >= 100;
   const middle = getCentre(discs.reduce(union));
-  const words: LabelPlacement[] = [];
+  const labels: LabelPlacement[] = [];
   const taken = [...discs];
   // A large ring has hundreds of edges, so each loop exits as soon as the cost is too high.
   for (const { a, b } of edges) {
@@ -284,28 +284,28 @@ function placeLabels(
     const fromMiddle = distance(middle, centre);
     for (let rank = 0; rank < places.length; rank++) {
       const place = places[rank]!;
-      const isOut = contains(area, place.box, 1) ? 0 : 200;
-      if (best !== undefined && isOut >= best.cost) continue;
+      const outOfBoundsCost = contains(area, place.box, 1) ? 0 : 200;
+      if (best !== undefined && outOfBoundsCost >= best.cost) continue;
       let hits = 0;
       for (const box of taken) if (overlap(place.box, box)) hits++;
       const inside = distance(middle, getCentre(place.box)) < fromMiddle ? scale.insideCost : 0;
       const clear = inflateVertically(place.box, LABEL_CLEARANCE * scale.unit);
-      let cost = isOut + 60 * hits + 0.3 * rank + inside;
+      let cost = outOfBoundsCost + 60 * hits + 0.3 * rank + inside;
       let crossed = 0;
       for (const { a, b } of edges) {
         if (best !== undefined && cost >= best.cost) break;
-        if (segmentIntersectsBox(a, b, clear)) cost = isOut + 60 * hits + 8 * ++crossed + 0.3 * rank + inside;
+        if (segmentIntersectsBox(a, b, clear)) cost = outOfBoundsCost + 60 * hits + 8 * ++crossed + 0.3 * rank + inside;
       }
       if (best === undefined || cost < best.cost) best = { place, cost };
       if (cost < 0.3 * (rank + 1)) break;
     }
-    words.push(best!.place);
+    labels.push(best!.place);
     taken.push(best!.place.box);
     penalty += best!.cost;
     isCrowded ||= best!.cost >= 60;
     if (penalty >= max) return undefined;
   }
-  return { words, trouble: penalty, isCrowded };
+  return { labels, penalty, isCrowded };
 }
 
 function getLabelCandidates(

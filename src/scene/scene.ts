@@ -138,7 +138,7 @@ export type EdgeFlow = {
 
 export type Scene = {
   readonly size: Size;
-  /** 1 for ordinary text, more for a projector. */
+  /** The scale factor, in pixels per layout unit: 1 for ordinary text, more for a projector. */
   readonly unit: number;
   readonly axis: 'x' | 'y';
   /** The background layer: islands, dividers, edges, cuts and the selected job's trail. */

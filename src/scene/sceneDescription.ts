@@ -10,7 +10,7 @@ import type { MessageAppearance } from './scene.ts';
  */
 
 /** A minimum and maximum length, in layout units. */
-export type Span = readonly [least: number, most: number];
+export type Span = readonly [min: number, max: number];
 
 export type ShapeSize = { readonly name: string; readonly width: Span; readonly height: Span };
 
@@ -24,7 +24,7 @@ export type Placement = {
   readonly isRound: boolean;
   readonly size: string;
   /** The label's position, if the layout engine chose it. */
-  readonly words?: LabelPlacement;
+  readonly label?: LabelPlacement;
 };
 
 export type LabelPlacement = { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' };
@@ -42,7 +42,7 @@ export type Shape<Props> = {
   /** The part of its box that it occupies, if that depends on its props; the whole box by default. */
   getOccupiedBox?(props: Props, box: Box, unit: number): Box;
   /** Props hold timestamps, never progress fractions, so equal props give an equal drawing. */
-  draw(props: Props, place: Placement, painter: Painter): void;
+  draw(props: Props, placement: Placement, painter: Painter): void;
 };
 
 /** The run's state at one instant, as a world's scene description sees it. */
@@ -67,7 +67,7 @@ export type LayoutGroup<W extends WorldTypes = WorldTypes> = {
   /** External clients of a ring. They are placed next to it, each on its own side of a partition. */
   readonly guests?: LayoutGroup<W>;
   /** Set by the layout engine during a partition: members from this index on are cut off from the rest. */
-  readonly cutFrom?: number;
+  readonly cutOffIndex?: number;
 };
 
 export function group<Props, W extends WorldTypes = WorldTypes>(
@@ -144,7 +144,7 @@ export type SceneDescription<W extends WorldTypes = WorldTypes> = {
   describeNode(address: Address, context: SceneContext<W>): NodeDescription;
   /** The label that says what a partition side can do. */
   describeSide?(members: readonly Address[], context: SceneContext<W>): SideLabel;
-  /** Jobs that are currently falling. The ground shape must already reserve slots for their cards. */
+  /** Jobs that are currently falling. The footer's shape must already reserve slots for their cards. */
   falls?(context: SceneContext<W>): readonly Fall[];
   /** The processes that the followed job has visited, oldest first, derived from its trace entries. */
   visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];

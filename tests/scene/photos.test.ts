@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Painter } from '../../src/scene/painter.ts';
 import { getPhotoSubject } from '../../src/scene/parts/photo.ts';
 import type { Mark } from '../../src/scene/scene.ts';
-import { disc } from '../../src/scene/shapes/disc.ts';
+import { type DiscProps, disc } from '../../src/scene/shapes/disc.ts';
 import { album } from '../../src/scene/shapes/shelf.ts';
 import { getPhotoName } from '../../src/worlds/shared/workItem.ts';
 
@@ -34,7 +34,8 @@ it('draws a fallen crown only for a crashed leader', () => {
     const pen = new Painter(1, 14);
     const body = { x: 0, y: 0, width: 100, height: 100 };
     const place = { box: body, body, size: 'bare' };
-    disc.draw({ name: 'S1', says: 'crashed', isLeader: false, isDead: true, ...props } as never, place as never, pen);
+    const crashed: DiscProps = { name: 'S1', says: 'crashed', isLeader: false, isDead: true };
+    disc.draw({ ...crashed, ...props }, place as never, pen);
     const crown = flattenMarks(pen.marks).find(({ attributes }) => attributes.className === 'crown');
     return crown && /translate\(\S+ (\S+)\)/.exec(String(crown.attributes.transform))![1];
   };

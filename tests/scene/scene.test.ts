@@ -80,7 +80,7 @@ function collectText(marks: readonly Mark[], dx = 0, dy = 0): TextBox[] {
 }
 
 /** The boxes of fault symbols on edges: bars for cuts, and crosses for lost messages. */
-function getFaultSymbolBoxes({ ground, sprites: travellers, unit }: Scene, micros: number): Box[] {
+function getFaultSymbolBoxes({ ground, sprites, unit }: Scene, micros: number): Box[] {
   const bars = ground
     .filter(({ tag, attributes: { stroke, strokeDasharray } }) => {
       return tag === 'path' && stroke === 'var(--state-failed)' && strokeDasharray === undefined;
@@ -93,7 +93,7 @@ function getFaultSymbolBoxes({ ground, sprites: travellers, unit }: Scene, micro
       const [x, y] = [Math.min(...xs), Math.min(...ys)];
       return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
     });
-  const crosses = travellers
+  const crosses = sprites
     .filter(({ kind, appearance }) => kind === 'lost' && appearance.job === undefined)
     .map((one) => centredBox(getSpritePosition(one, micros)!, 10 * unit, 10 * unit));
   return [...bars, ...crosses];

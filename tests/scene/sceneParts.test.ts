@@ -83,8 +83,8 @@ describe('the work queue’s scene', () => {
 
   it('shows flows when playback is too fast for individual messages', () => {
     expect(scene.flows).toEqual([]);
-    const { sprites: travellers, flows } = draw(planned(), { speed: 20 });
-    expect(travellers.filter(({ kind }) => kind === 'message')).toEqual([]);
+    const { sprites, flows } = draw(planned(), { speed: 20 });
+    expect(sprites.filter(({ kind }) => kind === 'message')).toEqual([]);
     expect(flows.length).toBeGreaterThan(0);
   });
 

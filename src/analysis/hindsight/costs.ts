@@ -16,11 +16,11 @@ const COST_THRESHOLD_FACTOR = 1.25;
 export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
   const ids = hindsightByWorld[world.id]?.prices ?? [];
   const metrics = world.metrics.filter((metric) => metric.figures(metric.start, 0).some(({ id }) => ids.includes(id)));
-  const counted = { ...world, checkers: [], metrics };
-  const getFinalMetrics = (played: Scenario): readonly MetricValue[] => {
-    const simulation = startRun(played, counted);
-    simulation.runUntil(msToMicros(played.untilMs));
-    return getMetricValues(simulation, counted);
+  const metricsOnlyWorld = { ...world, checkers: [], metrics };
+  const getFinalMetrics = (candidate: Scenario): readonly MetricValue[] => {
+    const simulation = startRun(candidate, metricsOnlyWorld);
+    simulation.runUntil(msToMicros(candidate.untilMs));
+    return getMetricValues(simulation, metricsOnlyWorld);
   };
   let baseline: readonly MetricValue[] | undefined;
   return (fix) => {
@@ -38,8 +38,8 @@ export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix
         return [];
       return [`${before.label}: ${formatMetricValue(before)} → ${formatMetricValue(after)}${when}`];
     });
-    const hidden = fix.change.kind === 'setting' ? fix.change.price : undefined;
-    return hidden === undefined ? costs : [...costs, hidden];
+    const hiddenCost = fix.change.kind === 'setting' ? fix.change.price : undefined;
+    return hiddenCost === undefined ? costs : [...costs, hiddenCost];
   };
 }
 

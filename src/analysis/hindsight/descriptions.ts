@@ -41,5 +41,5 @@ export const describePartialFix = ({ changes }: PartialFix): string =>
   `partly until ${formatDuration(changes.at(-1)!.atMicros)}`;
 
 /** Describes a late change's benefit: "Lost: 9 → 4, if done at 6 s". */
-export const describeLateChange = ({ lost }: PartialFix, { atMicros, breaks }: LateChange): string =>
-  `${lost.label}: ${lost.value} → ${breaks}, if done at ${formatDuration(atMicros)}`;
+export const describeLateChange = ({ baseline }: PartialFix, { atMicros, violationCount }: LateChange): string =>
+  `${baseline.label}: ${baseline.value} → ${violationCount}, if done at ${formatDuration(atMicros)}`;

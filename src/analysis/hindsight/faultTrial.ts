@@ -12,7 +12,7 @@ export type FaultViolation = {
   /** The id of the violated invariant. */
   readonly promise: string;
   /** When the invariant is violated. */
-  readonly breaksMicros: Micros;
+  readonly violationMicros: Micros;
   /** The scenario with the fault, long enough to show the violation. */
   readonly scenario: Scenario;
 };
@@ -27,16 +27,18 @@ export function createFaultTrial(scenario: Scenario, world: World, forMs: number
   const rewind = recordSnapshots(simulation, msToMicros(scenario.untilMs));
   simulation.runUntil(msToMicros(endMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  const kept = world.checkers.filter(({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept');
-  if (kept.length === 0) return undefined;
+  const passingCheckers = world.checkers.filter(
+    ({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept',
+  );
+  if (passingCheckers.length === 0) return undefined;
   return (fault) => {
     rewind(fault.atMicros, toKernelScript(withFault(scenario, fault, endMs), world));
-    const violation = runUntilViolation(simulation, kept, msToMicros(endMs));
+    const violation = runUntilViolation(simulation, passingCheckers, msToMicros(endMs));
     if (violation === undefined) return undefined;
     const seenMs = Math.ceil(simulation.nowMicros / 1_000);
     return {
       promise: violation.promise,
-      breaksMicros: msToMicros(violation.atMs),
+      violationMicros: msToMicros(violation.atMs),
       scenario: withFault(scenario, fault, Math.max(scenario.untilMs, seenMs)),
     };
   };

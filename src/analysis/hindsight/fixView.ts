@@ -52,7 +52,7 @@ export function createPartialFixViewBuilder(
     if (late === undefined) return undefined;
     const changes = late.changes.map((lateChange) => ({
       atMicros: lateChange.atMicros,
-      share: 1 - lateChange.breaks / late.lost.value!,
+      share: 1 - lateChange.violationCount / late.baseline.value!,
       words: describeLateChange(late, lateChange),
     }));
     return { when: describePartialFix(late), changes };

@@ -19,13 +19,13 @@ export type FixDeadline = Pick<Fix, 'change' | 'untilMicros'>;
 export type LateChange = {
   readonly atMicros: Micros;
   /** The number of violations by the end of the run. */
-  readonly breaks: number;
+  readonly violationCount: number;
 };
 
 /** The partial benefit of applying a fix after its deadline. */
 export type PartialFix = {
   /** The metric that counts violations, in the original run. */
-  readonly lost: MetricValue;
+  readonly baseline: MetricValue;
   /** In time order. A change after the last one has no benefit. */
   readonly changes: readonly LateChange[];
 };
@@ -47,17 +47,17 @@ export function createPartialFixFinder(
   return ({ change, untilMicros }) => {
     if (metricId === undefined || change.kind === 'action' || untilMicros === 0) return undefined;
     counter ??= createViolationCounter(scenario, world, metricId);
-    const { lost, parameterReads, countViolationsWith } = counter;
-    if (lost.value! < 2) return undefined;
+    const { baseline, parameterReads, countViolationsWith } = counter;
+    if (baseline.value! < 2) return undefined;
     const endMicros = msToMicros(scenario.untilMs);
     const later = getCandidateTimes(world, parameterReads, change, endMicros).filter(
       (atMicros) => atMicros > untilMicros,
     );
     const tried: LateChange[] = [];
     const lastMicros = findLatestHelpfulTime(later, (atMicros) => {
-      const breaks = countViolationsWith(change, atMicros);
-      tried.push({ atMicros, breaks });
-      return breaks < lost.value!;
+      const violationCount = countViolationsWith(change, atMicros);
+      tried.push({ atMicros, violationCount });
+      return violationCount < baseline.value!;
     });
     if (lastMicros === undefined) return undefined;
     // The times tried before the last helpful one are assumed to help too.
@@ -68,12 +68,12 @@ export function createPartialFixFinder(
       const isApart = !next || next.atMicros - candidate.atMicros >= (lastMicros - untilMicros) / LATE_CHANGES_PER_FIX;
       if (isApart) changes.unshift(candidate);
     }
-    return { lost, changes };
+    return { baseline, changes };
   };
 }
 
 type ViolationCounter = {
-  readonly lost: MetricValue;
+  readonly baseline: MetricValue;
   readonly parameterReads: ParameterReads;
   readonly countViolationsWith: (change: Intervention, atMicros: Micros) => number;
 };
@@ -89,7 +89,7 @@ function createViolationCounter(scenario: Scenario, world: World, metricId: stri
     return metric.figures(simulation.foldState(metric.id), endMicros).find(({ id }) => id === metricId)!;
   };
   return {
-    lost: atEnd(),
+    baseline: atEnd(),
     parameterReads: recordParameterReads(scenario, world, endMicros),
     countViolationsWith(change, atMicros) {
       rewind(atMicros, toKernelScript(applyInterventionAt(scenario, change, atMicros), world));

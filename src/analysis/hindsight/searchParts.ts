@@ -49,7 +49,7 @@ function failsWithoutReplay(query: FixQuery, scenario: Scenario): boolean {
 
 export function createSearchPartRunner(scenario: Scenario, world: World, invariantId: string): SearchPartRunner {
   const settings = getCandidateSettings(scenario, world) ?? [];
-  const query = { world, hindsight: hindsightByWorld[world.id]!, promise: invariantId };
+  const query = { world, hindsight: hindsightByWorld[world.id]!, invariantId };
   const failing = runFailingScenario(query, scenario, RUN_LENGTH_FACTOR);
   if (failing === undefined || !failsWithoutReplay(query, scenario)) return () => ({ isRule: false, rows: [] });
   let search: FixSearch | undefined;

@@ -66,7 +66,7 @@ function isPostponed(search: FixSearch, change: SettingChange, atMicros: Micros)
     atMicros === 0 ? withSettings(scenario, change.set) : applyInterventionAt(scenario, change, atMicros);
   const extendedMs = (statuses.length + 1) * scenario.untilMs + Math.max(0, ...waitsMs);
   const longer = { ...modified, untilMs: Math.min(getMaxRunMs(scenario.untilMs), extendedMs) };
-  if (waitsMs.length > 0 && findViolation(longer, query.world, query.promise) !== undefined) return true;
+  if (waitsMs.length > 0 && findViolation(longer, query.world, query.invariantId) !== undefined) return true;
   const { isUnfinished } = query.hindsight;
   const changed = { ...longer, parameters: { ...longer.parameters, ...change.set } };
   return isUnfinished?.(changed, 0) === true && isUnfinished(changed, countUsefulWork(query, longer));

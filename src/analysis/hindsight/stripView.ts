@@ -9,7 +9,7 @@ export type VulnerablePeriodView = {
   readonly toMicros: Micros;
   /** The title of the violated invariant. */
   readonly title: string;
-  /** The scenario with the fault, which is injected at `hitMicros`. */
+  /** The scenario with the fault, which is injected at `faultMicros`. */
   readonly scenario: Scenario;
   readonly hitMicros: Micros;
 };

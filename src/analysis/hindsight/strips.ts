@@ -3,7 +3,7 @@ import { type FaultInterval, getIntervalMidpoint } from './faultIntervals.ts';
 import type { FaultViolation } from './faultTrial.ts';
 import type { TrialResults } from './trialResults.ts';
 
-/** A period in which a fault violates an invariant. `scenario` reproduces it, with the fault at `triedMicros`. */
+/** A period in which a fault violates an invariant. `scenario` reproduces it, with the fault at `injectedMicros`. */
 export type VulnerablePeriod = FaultViolation & {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
@@ -19,17 +19,17 @@ export function groupVulnerableIntervals(
   results: TrialResults,
 ): readonly (readonly FaultInterval[])[] {
   const groups: FaultInterval[][] = [];
-  let before: { readonly interval: FaultInterval; readonly promise: string } | undefined;
+  let before: { readonly interval: FaultInterval; readonly invariantId: string } | undefined;
   for (const interval of intervals) {
     const invariantId = results.predictViolation(interval);
     if (invariantId === undefined) continue;
     const isAdjacent =
-      before?.promise === invariantId &&
+      before?.invariantId === invariantId &&
       before.interval.address === interval.address &&
       before.interval.toMicros === interval.fromMicros;
     if (isAdjacent) groups.at(-1)!.push(interval);
     else groups.push([interval]);
-    before = { interval, promise: invariantId };
+    before = { interval, invariantId };
   }
   return groups;
 }

@@ -35,7 +35,7 @@ export function createTimingShiftTest(
  * that situation never occurs, or if the invariant is violated even without the fault.
  */
 function getViolationRate(
-  { world, promise: invariantId }: FixQuery,
+  { world, invariantId }: FixQuery,
   scenario: Scenario,
   trigger: TriggerFault,
 ): number | undefined {

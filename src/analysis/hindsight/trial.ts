@@ -10,7 +10,7 @@ export type FixQuery = {
   readonly world: World;
   readonly hindsight: Hindsight;
   /** The id of the violated invariant. */
-  readonly promise: string;
+  readonly invariantId: string;
   /** Protocol rules are mandatory, so enabling one may reduce the useful work. */
   readonly isRuleSearch?: boolean;
 };
@@ -18,9 +18,9 @@ export type FixQuery = {
 /** A run's verdicts and progress at one time. */
 export type RunStatus = {
   /** The ids of the invariants that hold. */
-  readonly kept: readonly string[];
+  readonly heldIds: readonly string[];
   /** The ids of the violated invariants. */
-  readonly broken: readonly string[];
+  readonly violatedIds: readonly string[];
   /** How much useful work was done. */
   readonly work: number;
 };
@@ -63,7 +63,7 @@ export function startTrial({ world, hindsight }: FixQuery, scenario: Scenario): 
 }
 
 /** The time of the violation, if there has been one so far. */
-function getViolationMicros({ world, promise: invariantId }: FixQuery, simulation: Simulation): Micros | undefined {
+function getViolationMicros({ world, invariantId }: FixQuery, simulation: Simulation): Micros | undefined {
   const checker = world.checkers.find(({ id }) => id === invariantId)!;
   const verdict = checker.verdict(simulation.foldState(invariantId), {
     atMicros: simulation.nowMicros,
@@ -77,8 +77,8 @@ function getRunStatus({ world }: FixQuery, simulation: Simulation): RunStatus {
   const verdicts = world.checkers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
   const idsWithVerdict = (kind: string) => verdicts.filter((result) => result.kind === kind).map(({ id }) => id);
   return {
-    kept: idsWithVerdict('kept'),
-    broken: idsWithVerdict('broken'),
+    heldIds: idsWithVerdict('kept'),
+    violatedIds: idsWithVerdict('broken'),
     work: simulation.foldState<number>(USEFUL_WORK),
   };
 }
@@ -123,12 +123,8 @@ export function evaluateTrial(query: FixQuery, failing: FailingRun, simulation: 
 }
 
 /** A run is fixed if it keeps the invariant, violates no new one, and completes enough work. */
-function compare(
-  { promise: invariantId, isRuleSearch }: FixQuery,
-  failing: RunStatus,
-  changed: RunStatus,
-): TrialOutcome {
-  if (!changed.kept.includes(invariantId) || !changed.broken.every((id) => failing.broken.includes(id)))
+function compare({ invariantId, isRuleSearch }: FixQuery, failing: RunStatus, changed: RunStatus): TrialOutcome {
+  if (!changed.heldIds.includes(invariantId) || !changed.violatedIds.every((id) => failing.violatedIds.includes(id)))
     return 'nothing';
   if (isRuleSearch || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
   return changed.work >= 0.5 * failing.work ? 'half' : 'nothing';

@@ -36,20 +36,20 @@ export function layoutTimelineBands(
 ): TimelineBands {
   const toFraction = (micros: Micros): number => Math.min(1, micros / Math.max(1, untilMicros));
   const marks = bands.filter(({ fromMicros, toMicros }) => fromMicros === toMicros);
-  const place = (subset: readonly Band[], covers: readonly Band[], laneOf: (band: Band) => number = () => 0) =>
+  const placeBands = (subset: readonly Band[], covers: readonly Band[], getLane: (band: Band) => number = () => 0) =>
     subset.flatMap((band, k): readonly PlacedBand[] => {
       const from = toFraction(band.fromMicros);
       const to = toFraction(band.toMicros ?? frontierMicros);
       const next = covers.slice(k + 1).map(({ fromMicros }) => toFraction(fromMicros));
       const labelEnd = Math.min(to, ...next);
-      return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, labelEnd, lane: laneOf(band) }] : [];
+      return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, labelEnd, lane: getLane(band) }] : [];
     });
   const leaders = bands.filter((band) => isLeadershipBand(band) && !marks.includes(band));
   const faultBands = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));
   return {
-    leaders: place(leaders, leaders),
-    troubles: place(faultBands, [], createLaneAllocator()),
-    marks: place(marks, []),
+    leaders: placeBands(leaders, leaders),
+    troubles: placeBands(faultBands, [], createLaneAllocator()),
+    marks: placeBands(marks, []),
   };
 }
 

@@ -5,10 +5,10 @@ const GAP = 8;
 
 /** Draws a placeholder with four photo corners in each empty slot of an album. */
 export function drawEmptySlots(painter: Painter, box: Box, from: number, count: number, scale: number): void {
-  const u = painter.unit * scale;
-  const [w, h, corner] = [CARD.width * u, CARD.height * u, 5.5 * u];
-  const [stepX, stepY] = [w + GAP * u, h + GAP * u];
-  const columns = Math.max(1, Math.floor((box.width + GAP * u) / stepX));
+  const scaledUnit = painter.unit * scale;
+  const [w, h, corner] = [CARD.width * scaledUnit, CARD.height * scaledUnit, 5.5 * scaledUnit];
+  const [stepX, stepY] = [w + GAP * scaledUnit, h + GAP * scaledUnit];
+  const columns = Math.max(1, Math.floor((box.width + GAP * scaledUnit) / stepX));
   const empty = Array.from({ length: Math.max(0, count - from) }, (_, index) => ({
     x: box.x + ((from + index) % columns) * stepX,
     y: box.y + Math.floor((from + index) / columns) * stepY,

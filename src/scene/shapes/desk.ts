@@ -25,37 +25,41 @@ export const desk: Shape<DeskProps> = {
     { name: 'low', width: [230, 360], height: [136, 190] },
     { name: 'small', width: [170, 360], height: [54, 70] },
   ],
-  draw({ job, comes, then, isLast }, { box, size }, painter) {
-    const u = painter.unit;
+  draw({ job, comes: transit, then: upcoming, isLast }, { box, size }, painter) {
+    const { unit } = painter;
     const isSmall = size === 'small';
     const [title, row] = isSmall ? [0, 0] : [TITLE_HEIGHT, ROW_HEIGHT];
     const middle = box.x + box.width / 2;
-    painter.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * u }, 14);
+    painter.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * unit }, 14);
     if (!isSmall)
-      painter.text({ x: middle, y: box.y + (title / 2 + 4) * u }, getTitle(job, then.length, isLast), {
-        px: 16 * u,
+      painter.text({ x: middle, y: box.y + (title / 2 + 4) * unit }, getTitle(job, upcoming.length, isLast), {
+        px: 16 * unit,
         isStrong: true,
         anchor: 'middle',
-        tone: job === undefined ? 'soft' : then.length > 0 ? 'failed' : undefined,
-        widthPx: box.width - 16 * u,
+        tone: job === undefined ? 'soft' : upcoming.length > 0 ? 'failed' : undefined,
+        widthPx: box.width - 16 * unit,
       });
     const inside = {
-      x: box.x + 12 * u,
-      y: box.y + box.height - (row - 2) * u,
-      width: box.width - 24 * u,
-      height: CARD.height * u,
+      x: box.x + 12 * unit,
+      y: box.y + box.height - (row - 2) * unit,
+      width: box.width - 24 * unit,
+      height: CARD.height * unit,
     };
-    if (!isSmall && then.length > 0) painter.cards(then, inside, { gap: 6 });
+    if (!isSmall && upcoming.length > 0) painter.cards(upcoming, inside, { gap: 6 });
     if (job === undefined) return;
-    const place = { x: middle, y: box.y + ((title - row) * u + box.height) / 2 };
-    const available = { width: box.width / u - 32, height: box.height / u - title - row - 20 };
+    const cardCentre = { x: middle, y: box.y + ((title - row) * unit + box.height) / 2 };
+    const available = { width: box.width / unit - 32, height: box.height / unit - title - row - 20 };
     const scale = Math.min(3, available.width / (CARD.width * 3), available.height / CARD.height);
-    const glow = centredBox(place, CARD.width * (job.width ?? 1) * scale * u + 14 * u, (CARD.height * scale + 14) * u);
-    const edge = comes === undefined ? 'var(--accent)' : 'none';
-    painter.box(glow, { fill: 'var(--accent-soft)', stroke: edge, strokeWidth: 3 * u }, 12);
-    const look = { widthPx: 4 * u, colour: 'var(--accent)', shows: 'elapsed' } as const;
-    if (comes !== undefined) painter.gauge(glow, 12 * u, comes, look);
-    painter.card(job, place, { scale });
+    const glow = centredBox(
+      cardCentre,
+      CARD.width * (job.width ?? 1) * scale * unit + 14 * unit,
+      (CARD.height * scale + 14) * unit,
+    );
+    const edge = transit === undefined ? 'var(--accent)' : 'none';
+    painter.box(glow, { fill: 'var(--accent-soft)', stroke: edge, strokeWidth: 3 * unit }, 12);
+    const gaugeStyle = { widthPx: 4 * unit, colour: 'var(--accent)', shows: 'elapsed' } as const;
+    if (transit !== undefined) painter.gauge(glow, 12 * unit, transit, gaugeStyle);
+    painter.card(job, cardCentre, { scale });
   },
 };
 

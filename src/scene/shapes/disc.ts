@@ -50,43 +50,43 @@ export const disc: Shape<DiscProps> = {
     const y = axis === 'x' ? box.y : box.y + box.height - diameter;
     return { x: box.x + (box.width - diameter) / 2, y, width: diameter, height: diameter };
   },
-  draw(props, place, painter) {
-    const isPill = place.size === 'pill';
-    const body = isPill ? { ...place.box, width: place.box.height } : place.body;
-    const u = painter.unit;
+  draw(props, placement, painter) {
+    const isPill = placement.size === 'pill';
+    const body = isPill ? { ...placement.box, width: placement.box.height } : placement.body;
+    const { unit } = painter;
     const centre = getCentre(body);
     const thickness = RING_THICKNESS * body.width;
     const outer = body.width / 2 - thickness / 2;
     const { isDead, isLeader, isGuest, ring, votes } = props;
-    const { ground, edge } = getColours(props);
-    const px = Math.min(24 * u, body.width * 0.25);
+    const { fill, stroke } = getColours(props);
+    const px = Math.min(24 * unit, body.width * 0.25);
     if (isPill)
-      painter.box(place.box, { fill: 'var(--surface)', stroke: 'var(--line-strong)', strokeWidth: 1.5 * u }, 40);
+      painter.box(placement.box, { fill: 'var(--surface)', stroke: 'var(--line-strong)', strokeWidth: 1.5 * unit }, 40);
     painter.circle(centre, body.width / 2, { fill: 'var(--surface)' });
     painter.circle(centre, outer, { fill: 'none', stroke: 'var(--surface-sunk)', strokeWidth: round1(thickness) });
     if (ring !== undefined) {
-      const look = { widthPx: thickness, colour: `var(--state-${ring.tone})`, shows: 'left' } as const;
-      painter.gauge(centredBox(centre, 2 * outer, 2 * outer), outer, ring, look);
+      const gaugeStyle = { widthPx: thickness, colour: `var(--state-${ring.tone})`, shows: 'left' } as const;
+      painter.gauge(centredBox(centre, 2 * outer, 2 * outer), outer, ring, gaugeStyle);
     }
     painter.circle(centre, outer - thickness * 1.15, {
-      fill: ground,
-      stroke: edge,
-      strokeWidth: (isLeader ? 3 : 2) * u,
-      ...((isDead || isGuest) && { strokeDasharray: `${5 * u} ${4 * u}` }),
+      fill,
+      stroke,
+      strokeWidth: (isLeader ? 3 : 2) * unit,
+      ...((isDead || isGuest) && { strokeDasharray: `${5 * unit} ${4 * unit}` }),
     });
     const above = { x: centre.x, y: centre.y - px * 0.72 };
-    if (isDead) painter.cross(above, px / u / 4);
-    else if (votes !== undefined && !isLeader) drawVotes(votes, above, px, edge, painter);
+    if (isDead) painter.cross(above, px / unit / 4);
+    else if (votes !== undefined && !isLeader) drawVotes(votes, above, px, stroke, painter);
     painter.text({ x: centre.x, y: centre.y + (isLeader || isDead || votes ? px * 0.46 : 0) }, props.name, {
       px,
       anchor: 'middle',
       isStrong: true,
       tone: isDead ? 'failed' : undefined,
     });
-    if (place.size !== 'bare' || place.words !== undefined) placeLabels(props, place, painter);
+    if (placement.size !== 'bare' || placement.label !== undefined) placeLabels(props, placement, painter);
     // The upright and the fallen crown share a key, so the fall is animated. It is drawn last, or React would reinsert
     // the element to reorder it.
-    if (isLeader) drawCrown(above, px * 0.9, edge, 0, painter);
+    if (isLeader) drawCrown(above, px * 0.9, stroke, 0, painter);
     else if (props.wasLeader) {
       const base = { x: centre.x + outer * 0.74, y: centre.y + outer * 0.74 };
       drawCrown(base, px * 1.15, 'var(--state-failed)', 152, painter);
@@ -94,40 +94,50 @@ export const disc: Shape<DiscProps> = {
   },
 };
 
-function getColours({ hue, tone, isDead }: DiscProps): { readonly ground: string; readonly edge: string } {
-  if (isDead) return { ground: 'var(--state-failed-soft)', edge: 'var(--state-failed)' };
-  if (hue !== undefined) return { ground: getSoftColour(hue), edge: getStrokeColour(hue) };
-  if (tone !== undefined) return { ground: `var(--state-${tone}-soft)`, edge: `var(--state-${tone})` };
-  return { ground: 'var(--surface)', edge: 'var(--line-strong)' };
+function getColours({ hue, tone, isDead }: DiscProps): { readonly fill: string; readonly stroke: string } {
+  if (isDead) return { fill: 'var(--state-failed-soft)', stroke: 'var(--state-failed)' };
+  if (hue !== undefined) return { fill: getSoftColour(hue), stroke: getStrokeColour(hue) };
+  if (tone !== undefined) return { fill: `var(--state-${tone}-soft)`, stroke: `var(--state-${tone})` };
+  return { fill: 'var(--surface)', stroke: 'var(--line-strong)' };
 }
 
 const LABEL_HEIGHT = 40;
 
-function placeLabels(props: DiscProps, { body, box, words, size }: Placement, painter: Painter): void {
-  const u = painter.unit;
+function placeLabels(props: DiscProps, { body, box, label, size }: Placement, painter: Painter): void {
+  const { unit } = painter;
   if (size === 'pill') {
-    const left = box.x + box.height + 6 * u;
-    const inside = { x: left, y: box.y + 7 * u, width: box.x + box.width - left - 4 * u, height: box.height - 14 * u };
+    const left = box.x + box.height + 6 * unit;
+    const inside = {
+      x: left,
+      y: box.y + 7 * unit,
+      width: box.x + box.width - left - 4 * unit,
+      height: box.height - 14 * unit,
+    };
     return drawLabels(props, { box: inside, anchor: 'start' }, painter);
   }
   // In a row there are neighbours on both sides; in a column the labels may be wider than the disc.
   const isRow = body.y > box.y;
   const y = isRow ? box.y : body.y + body.height;
   // Don't extend past the left edge of the scene.
-  const more = Math.max(0, Math.min((isRow ? 5 : size === 'small' ? 16 : 30) * u, box.x - 2 * u));
-  const below: Box = { x: box.x - more, y, width: box.width + 2 * more, height: LABEL_HEIGHT * u };
-  drawLabels(props, words ?? { box: below, anchor: 'middle' }, painter);
+  const overhang = Math.max(0, Math.min((isRow ? 5 : size === 'small' ? 16 : 30) * unit, box.x - 2 * unit));
+  const below: Box = { x: box.x - overhang, y, width: box.width + 2 * overhang, height: LABEL_HEIGHT * unit };
+  drawLabels(props, label ?? { box: below, anchor: 'middle' }, painter);
 }
 
 function drawLabels(props: DiscProps, { box: area, anchor }: LabelPlacement, painter: Painter): void {
-  const u = painter.unit;
+  const { unit } = painter;
   const x = anchor === 'middle' ? area.x + area.width / 2 : anchor === 'start' ? area.x : area.x + area.width;
   const line = area.height / 2;
-  const more = { anchor, widthPx: area.width, isStrong: true };
+  const textOptions = { anchor, widthPx: area.width, isStrong: true };
   const tone = props.saysTone ?? 'soft';
-  painter.text({ x, y: area.y + line * 0.5 }, props.says, { ...more, px: 16 * u, tone });
+  painter.text({ x, y: area.y + line * 0.5 }, props.says, { ...textOptions, px: 16 * unit, tone });
   const number = props.number ?? '';
-  painter.text({ x, y: area.y + line * 1.5 }, number, { ...more, px: 14 * u, hue: props.numberHue, tone: 'soft' });
+  painter.text({ x, y: area.y + line * 1.5 }, number, {
+    ...textOptions,
+    px: 14 * unit,
+    hue: props.numberHue,
+    tone: 'soft',
+  });
 }
 
 /** One dot per required vote, filled for each vote received. */

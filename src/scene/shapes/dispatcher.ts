@@ -20,36 +20,36 @@ export const dispatcher: Shape<DispatcherProps> = {
     const side = box.height - 44 * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
-  draw({ says, waiting, isDead }, { box, body, size }, painter) {
-    const u = painter.unit;
+  draw({ says: label, waiting, isDead }, { box, body, size }, painter) {
+    const { unit } = painter;
     const { x, y, width, height } = body;
     const quarter = width / 4;
     const middle = y + height / 2;
     painter.path(
-      `M${round1(x + quarter)} ${round1(y + 2 * u)}H${round1(x + 3 * quarter)}L${round1(x + width)} ${round1(middle)}L${round1(x + 3 * quarter)} ${round1(y + height - 2 * u)}H${round1(x + quarter)}L${round1(x)} ${round1(middle)}Z`,
+      `M${round1(x + quarter)} ${round1(y + 2 * unit)}H${round1(x + 3 * quarter)}L${round1(x + width)} ${round1(middle)}L${round1(x + 3 * quarter)} ${round1(y + height - 2 * unit)}H${round1(x + quarter)}L${round1(x)} ${round1(middle)}Z`,
       {
         fill: isDead ? 'var(--state-failed-soft)' : 'var(--surface)',
         stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
-        strokeWidth: 2.4 * u,
+        strokeWidth: 2.4 * unit,
         strokeLinejoin: 'round',
       },
     );
     const centre = { x: x + width / 2, y: middle };
-    if (waiting > 0) painter.text(centre, String(waiting), { px: 18 * u, isStrong: true, anchor: 'middle' });
+    if (waiting > 0) painter.text(centre, String(waiting), { px: 18 * unit, isStrong: true, anchor: 'middle' });
     else
       painter.path(
-        `M${round1(centre.x - 9 * u)} ${round1(middle)}h${18 * u}m${-6 * u} ${-6 * u}l${6 * u} ${6 * u}l${-6 * u} ${6 * u}`,
+        `M${round1(centre.x - 9 * unit)} ${round1(middle)}h${18 * unit}m${-6 * unit} ${-6 * unit}l${6 * unit} ${6 * unit}l${-6 * unit} ${6 * unit}`,
         {
           fill: 'none',
           stroke: 'var(--ink)',
-          strokeWidth: 2.6 * u,
+          strokeWidth: 2.6 * unit,
           strokeLinecap: 'round',
           strokeLinejoin: 'round',
         },
       );
     if (size !== 'named') return;
-    const at = { x: box.x + box.width / 2, y: y + height + 12 * u };
-    painter.text(at, 'dispatcher', { px: 15 * u, isStrong: true, anchor: 'middle', widthPx: box.width });
-    painter.text({ ...at, y: at.y + 18 * u }, says, { tone: 'soft', anchor: 'middle', widthPx: box.width });
+    const at = { x: box.x + box.width / 2, y: y + height + 12 * unit };
+    painter.text(at, 'dispatcher', { px: 15 * unit, isStrong: true, anchor: 'middle', widthPx: box.width });
+    painter.text({ ...at, y: at.y + 18 * unit }, label, { tone: 'soft', anchor: 'middle', widthPx: box.width });
   },
 };

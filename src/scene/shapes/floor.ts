@@ -25,22 +25,22 @@ export const floor: Shape<FloorProps> = {
   // An empty floor occupies only its label, so a question card may cover the rest.
   getOccupiedBox: ({ jobs }, box, unit) =>
     jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
-  draw({ jobs, falling, says, emptyText }, { box }, painter) {
-    const u = painter.unit;
-    const y = box.y + box.height - 24 * u;
-    const step = (CARD.width + 14) * u;
-    const slots = Math.max(1, Math.floor((box.width - 20 * u) / step));
-    const line = { stroke: 'var(--line-strong)', strokeWidth: 1.8 * u, strokeLinecap: 'round' };
+  draw({ jobs, falling, says: label, emptyText }, { box }, painter) {
+    const { unit } = painter;
+    const y = box.y + box.height - 24 * unit;
+    const step = (CARD.width + 14) * unit;
+    const slots = Math.max(1, Math.floor((box.width - 20 * unit) / step));
+    const line = { stroke: 'var(--line-strong)', strokeWidth: 1.8 * unit, strokeLinecap: 'round' };
     painter.path(`M${round1(box.x)} ${round1(y)}H${round1(box.x + box.width)}`, line);
     // Always keep the first lost job visible: it is the one that users look for.
     const shown = jobs.length <= slots ? jobs : [jobs[0]!, ...(slots > 1 ? jobs.slice(1 - slots) : [])];
     shown.forEach((job, i) => {
-      const at = { x: box.x + (CARD.width / 2 + 8) * u + i * step, y: y - (CARD.height / 2 + 2) * u };
-      painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * u, CARD.height * u) });
+      const at = { x: box.x + (CARD.width / 2 + 8) * unit + i * step, y: y - (CARD.height / 2 + 2) * unit };
+      painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * unit, CARD.height * unit) });
       if (!falling.includes(job.id)) drawTornPhoto(job, at, painter);
     });
-    painter.text({ x: box.x, y: y + 14 * u }, jobs.length === 0 ? emptyText : says, {
-      px: 16 * u,
+    painter.text({ x: box.x, y: y + 14 * unit }, jobs.length === 0 ? emptyText : label, {
+      px: 16 * unit,
       isStrong: jobs.length > 0,
       tone: jobs.length === 0 ? 'soft' : 'failed',
       widthPx: box.width,
@@ -50,23 +50,27 @@ export const floor: Shape<FloorProps> = {
 
 /** Draws a torn photo. It keeps its colours and an intact number, so that the lost job is recognisable. */
 export function drawTornPhoto(job: JobAppearance, { x, y }: Point, painter: Painter): void {
-  const u = painter.unit;
+  const { unit } = painter;
   const isFollowed = job.id === painter.followedJob;
   const stroke = isFollowed ? 'var(--accent)' : 'var(--state-failed)';
-  const style = { stroke, strokeWidth: round1((isFollowed ? 3 : 2) * u), strokeLinejoin: 'round' };
+  const style = { stroke, strokeWidth: round1((isFollowed ? 3 : 2) * unit), strokeLinejoin: 'round' };
   const tiltDegrees = ((job.id * 37) % 9) - 4;
   const edge = (offset: number) =>
-    `${TEAR_POINTS.map(([tx, ty], i) => `${i === 0 ? 'M' : 'L'}${round1((tx + offset) * u)} ${round1(ty * u)}`).join('')}`;
+    `${TEAR_POINTS.map(([tx, ty], i) => `${i === 0 ? 'M' : 'L'}${round1((tx + offset) * unit)} ${round1(ty * unit)}`).join('')}`;
   const back = TEAR_POINTS.toReversed()
-    .map(([tx, ty]) => `L${round1((tx + TEAR_GAP) * u)} ${round1(ty * u)}`)
+    .map(([tx, ty]) => `L${round1((tx + TEAR_GAP) * unit)} ${round1(ty * unit)}`)
     .join('');
   painter.group(
     `job ${job.id}`,
     { className: 'torn', transform: `translate(${round1(x)} ${round1(y)}) rotate(${tiltDegrees})` },
     () => {
-      drawPhotoCard({ id: job.id }, { x: 0, y: 0 }, painter, { unit: u, edge: style, number: { tone: 'failed' } });
-      painter.path(`${edge(0)}${back}Z`, { fill: 'var(--surface)', stroke: 'var(--surface)', strokeWidth: round1(u) });
-      const line = { fill: 'none', ...style, strokeWidth: round1(1.3 * u) };
+      drawPhotoCard({ id: job.id }, { x: 0, y: 0 }, painter, { unit, edge: style, number: { tone: 'failed' } });
+      painter.path(`${edge(0)}${back}Z`, {
+        fill: 'var(--surface)',
+        stroke: 'var(--surface)',
+        strokeWidth: round1(unit),
+      });
+      const line = { fill: 'none', ...style, strokeWidth: round1(1.3 * unit) };
       painter.path(edge(0), line);
       painter.path(edge(TEAR_GAP), line);
     },

@@ -28,23 +28,27 @@ export const lane: Shape<QueueLaneProps> = {
   ],
   getBody: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
   draw({ title, jobs, count, emptyText, isDead, later = [] }, { box, body }, painter) {
-    const u = painter.unit;
+    const { unit } = painter;
     const inside = {
-      x: body.x + 10 * u,
-      y: body.y + (body.height - CARD.height * u) / 2,
-      width: body.width - 20 * u,
-      height: CARD.height * u,
+      x: body.x + 10 * unit,
+      y: body.y + (body.height - CARD.height * unit) / 2,
+      width: body.width - 20 * unit,
+      height: CARD.height * unit,
     };
-    painter.text({ x: box.x + 2 * u, y: box.y + 9 * u }, title, { px: 16 * u, isStrong: true, widthPx: box.width });
+    painter.text({ x: box.x + 2 * unit, y: box.y + 9 * unit }, title, {
+      px: 16 * unit,
+      isStrong: true,
+      widthPx: box.width,
+    });
     painter.box(body, {
       fill: isDead ? 'var(--state-failed-soft)' : 'var(--ground)',
       stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
-      strokeWidth: 1.8 * u,
+      strokeWidth: 1.8 * unit,
     });
     const middle = { x: body.x + body.width / 2, y: body.y + body.height / 2 };
     if (count > 0) painter.cards(jobs, inside, { fromRight: true, gap: 6, count });
     else painter.text(middle, emptyText, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
-    drawRetries(later, { ...inside, y: body.y + body.height + 11 * u }, painter);
+    drawRetries(later, { ...inside, y: body.y + body.height + 11 * unit }, painter);
   },
 };
 
@@ -64,15 +68,15 @@ export const laneWithRetries: Shape<QueueLaneProps> = {
 };
 
 function drawRetries(later: NonNullable<QueueLaneProps['later']>, row: Box, painter: Painter): void {
-  const u = painter.unit;
-  const step = (CARD.width + 10) * u;
-  const max = Math.max(1, Math.floor((row.width + 10 * u) / step));
+  const { unit } = painter;
+  const step = (CARD.width + 10) * unit;
+  const max = Math.max(1, Math.floor((row.width + 10 * unit) / step));
   const shown = later.length <= max ? later : later.slice(0, max - 1);
-  const at = (i: number) => ({ x: row.x + row.width - (CARD.width / 2) * u - i * step, y: row.y + row.height / 2 });
+  const at = (i: number) => ({ x: row.x + row.width - (CARD.width / 2) * unit - i * step, y: row.y + row.height / 2 });
   shown.forEach(({ job, until }, i) => {
     painter.card(job, at(i), { isGhost: true });
-    const edge = centredBox(at(i), (CARD.width + 4) * u, (CARD.height + 4) * u);
-    painter.gauge(edge, 7 * u, until, { widthPx: 3.5 * u, colour: 'var(--state-delayed)', shows: 'left' });
+    const edge = centredBox(at(i), (CARD.width + 4) * unit, (CARD.height + 4) * unit);
+    painter.gauge(edge, 7 * unit, until, { widthPx: 3.5 * unit, colour: 'var(--state-delayed)', shows: 'left' });
   });
   if (later.length > shown.length)
     painter.text(at(shown.length), `+${later.length - shown.length}`, {

@@ -42,47 +42,48 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       ? { ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }
       : box,
   draw(
-    { name, shortName, says, tone, job, work, queue, widest = 1, isDead, isStarting, gate },
+    { name, shortName, says: label, tone, job, work, queue, widest = 1, isDead, isStarting, gate },
     { box, body, size },
     painter,
   ) {
-    const u = painter.unit;
+    const { unit } = painter;
     const scale =
       size === 'large'
-        ? Math.min(1.5, (body.height / u - 16) / CARD.height, body.width / u / (7 * CARD.width))
-        : Math.min(0.86, (body.height - 6 * u) / (CARD.height * u));
-    const cardWidth = CARD.width * scale * u;
-    const side = Math.min(body.width * 0.4, Math.max(body.height, cardWidth + 14 * u) + (widest - 1) * cardWidth);
-    const lane = { ...body, width: body.width - side - 6 * u };
+        ? Math.min(1.5, (body.height / unit - 16) / CARD.height, body.width / unit / (7 * CARD.width))
+        : Math.min(0.86, (body.height - 6 * unit) / (CARD.height * unit));
+    const cardWidth = CARD.width * scale * unit;
+    const side = Math.min(body.width * 0.4, Math.max(body.height, cardWidth + 14 * unit) + (widest - 1) * cardWidth);
+    const lane = { ...body, width: body.width - side - 6 * unit };
     const square = {
-      x: body.x + body.width - side + 2 * u,
-      y: body.y + 2 * u,
-      width: side - 4 * u,
-      height: body.height - 4 * u,
+      x: body.x + body.width - side + 2 * unit,
+      y: body.y + 2 * unit,
+      width: side - 4 * unit,
+      height: body.height - 4 * unit,
     };
     if (size === 'named' || size === 'large') {
-      const y = box.y + 9 * u;
+      const y = box.y + 9 * unit;
       // Indented to leave space for the fault badge.
-      painter.text({ x: box.x + 16 * u, y }, name, {
-        ...(size === 'large' ? { px: 16 * u, isStrong: true } : { tone: 'soft' }),
+      painter.text({ x: box.x + 16 * unit, y }, name, {
+        ...(size === 'large' ? { px: 16 * unit, isStrong: true } : { tone: 'soft' }),
         widthPx: box.width / 2,
       });
       const right = { x: box.x + box.width, y };
-      if (says !== '') painter.text(right, says, { tone, isStrong: true, anchor: 'end', widthPx: box.width / 2 });
+      if (label !== '') painter.text(right, label, { tone, isStrong: true, anchor: 'end', widthPx: box.width / 2 });
     }
-    painter.box(lane, { fill: 'var(--ground)', stroke: 'var(--line)', strokeWidth: 1.4 * u });
+    painter.box(lane, { fill: 'var(--ground)', stroke: 'var(--line)', strokeWidth: 1.4 * unit });
     if (gate !== undefined) drawGate(lane, gate, painter);
     const isNamed = size === 'named' || size === 'large';
     // In a short lane, the cards would cover the short name.
-    const isCovered = lane.width < (PREFIX_WIDTH + 10) * u + Math.min(queue.length, 2) * (cardWidth + 4 * u);
-    const prefixPx = isNamed || isCovered ? 0 : PREFIX_WIDTH * u;
+    const isCovered = lane.width < (PREFIX_WIDTH + 10) * unit + Math.min(queue.length, 2) * (cardWidth + 4 * unit);
+    const prefixPx = isNamed || isCovered ? 0 : PREFIX_WIDTH * unit;
     const middle = lane.y + lane.height / 2;
-    if (prefixPx > 0) painter.text({ x: lane.x + BADGE_WIDTH * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
+    if (prefixPx > 0)
+      painter.text({ x: lane.x + BADGE_WIDTH * unit, y: middle }, shortName, { px: 13 * unit, tone: 'soft' });
     if (queue.length > 0) {
       const inside = centredBox(
         { x: lane.x + (lane.width + prefixPx) / 2, y: middle },
-        lane.width - prefixPx - 10 * u,
-        CARD.height * scale * u,
+        lane.width - prefixPx - 10 * unit,
+        CARD.height * scale * unit,
       );
       painter.cards(queue, inside, { fromRight: true, gap: 4, count: queue.length, scale });
     }
@@ -91,16 +92,17 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       : job || isStarting
         ? `var(--state-${tone})`
         : 'var(--state-waiting-fill)';
-    painter.path(roundedRectPath(square, 10 * u), {
+    painter.path(roundedRectPath(square, 10 * unit), {
       fill: 'var(--surface)',
       stroke: work ? `var(--state-${tone}-soft)` : edge,
-      strokeWidth: 4 * u,
+      strokeWidth: 4 * unit,
       ...((isDead || isStarting) && { strokeDasharray: '6 5' }),
     });
-    if (work !== undefined) painter.gauge(square, 10 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
+    if (work !== undefined)
+      painter.gauge(square, 10 * unit, work, { widthPx: 4 * unit, colour: edge, shows: 'elapsed' });
     const at = { x: square.x + square.width / 2, y: square.y + square.height / 2 };
     // A wide card that does not fit is narrowed rather than scaled down, so that its number still fits.
-    const maxScale = (square.width - 8 * u) / (CARD.width * u);
+    const maxScale = (square.width - 8 * unit) / (CARD.width * unit);
     const fitting = Math.min(scale, maxScale);
     if (job !== undefined)
       painter.card({ ...job, width: Math.min(job.width ?? 1, maxScale / fitting) }, at, { scale: fitting });
@@ -109,12 +111,12 @@ export const laneWorker: Shape<LaneWorkerProps> = {
 
 /** A bar across the lane's entrance, shortened when one job may pass. */
 function drawGate(lane: Box, gate: 'shut' | 'ajar', painter: Painter): void {
-  const u = painter.unit;
-  const [top, bottom] = [lane.y - 2 * u, lane.y + lane.height + 2 * u];
+  const { unit } = painter;
+  const [top, bottom] = [lane.y - 2 * unit, lane.y + lane.height + 2 * unit];
   const length = gate === 'shut' ? bottom - top : (bottom - top) * 0.4;
   painter.path(`M${round1(lane.x)} ${round1(top)}v${round1(length)}`, {
     stroke: gate === 'shut' ? 'var(--state-failed)' : 'var(--state-suspect)',
-    strokeWidth: 7 * u,
+    strokeWidth: 7 * unit,
     strokeLinecap: 'round',
   });
 }

@@ -26,36 +26,41 @@ export const ledger: Shape<LedgerProps> = {
     { name: 'slim', width: [158, 176], height: [104, 300] },
   ],
   draw({ title, highest, rows }, { box }, painter) {
-    const u = painter.unit;
-    const count = Math.max(1, Math.floor((box.height - HEADER_HEIGHT * u) / (ROW_HEIGHT * u)));
-    const left = box.x + 12 * u;
-    const widthPx = box.width - 24 * u;
-    painter.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 2.2 * u });
-    painter.text({ x: left, y: box.y + 18 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    const { unit } = painter;
+    const count = Math.max(1, Math.floor((box.height - HEADER_HEIGHT * unit) / (ROW_HEIGHT * unit)));
+    const left = box.x + 12 * unit;
+    const widthPx = box.width - 24 * unit;
+    painter.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 2.2 * unit });
+    painter.text({ x: left, y: box.y + 18 * unit }, title, { px: 16 * unit, isStrong: true, widthPx });
     const seen = [`highest token seen: ${highest}`, `highest token ${highest}`, `token ${highest}`];
     const hue = getTermHue(highest);
-    painter.text({ x: left, y: box.y + 40 * u }, seen, { px: 14 * u, isStrong: true, hue, widthPx });
+    painter.text({ x: left, y: box.y + 40 * unit }, seen, { px: 14 * unit, isStrong: true, hue, widthPx });
     rows.slice(0, count).forEach((row, i) => {
-      drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * u, height: ROW_HEIGHT * u }, painter);
+      drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * unit, height: ROW_HEIGHT * unit }, painter);
     });
   },
 };
 
 function drawRow(row: LedgerRow, box: Box, painter: Painter): void {
-  const u = painter.unit;
+  const { unit } = painter;
   const y = box.y + box.height / 2;
-  const x = box.x + 72 * u;
-  const right = box.x + box.width - 4 * u;
-  const says = box.width < 226 * u ? row.says.toReversed() : row.says;
+  const x = box.x + 72 * unit;
+  const right = box.x + box.width - 4 * unit;
+  const label = box.width < 226 * unit ? row.says.toReversed() : row.says;
   if (row.isRefused || row.isStale) {
-    const background = { x: box.x + 5 * u, y: box.y + u, width: box.width - 10 * u, height: box.height - 2 * u };
+    const background = {
+      x: box.x + 5 * unit,
+      y: box.y + unit,
+      width: box.width - 10 * unit,
+      height: box.height - 2 * unit,
+    };
     painter.box(background, { fill: 'var(--state-failed-soft)' }, 6);
   }
-  painter.card(row.job, { x: box.x + 37 * u, y }, { isGhost: row.isRefused });
+  painter.card(row.job, { x: box.x + 37 * unit, y }, { isGhost: row.isRefused });
   if (row.isRefused || row.isStale) {
-    painter.text({ x, y }, says, { px: 15 * u, isStrong: true, tone: 'failed', widthPx: right - x });
+    painter.text({ x, y }, label, { px: 15 * unit, isStrong: true, tone: 'failed', widthPx: right - x });
     return;
   }
-  painter.text({ x, y }, String(row.token), { px: 15 * u, isNumber: true, hue: getTermHue(row.token) });
-  painter.text({ x: x + 26 * u, y }, says, { px: 14 * u, widthPx: right - x - 26 * u });
+  painter.text({ x, y }, String(row.token), { px: 15 * unit, isNumber: true, hue: getTermHue(row.token) });
+  painter.text({ x: x + 26 * unit, y }, label, { px: 14 * unit, widthPx: right - x - 26 * unit });
 }

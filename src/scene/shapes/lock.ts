@@ -18,29 +18,32 @@ export const lock: Shape<LockProps> = {
     { name: 'small', width: [128, 190], height: [52, 60] },
     { name: 'slim', width: [112, 128], height: [52, 60] },
   ],
-  draw({ title, says, hue, lease, isDead }, { box }, painter) {
-    const u = painter.unit;
+  draw({ title, says: label, hue, lease, isDead }, { box }, painter) {
+    const { unit } = painter;
     const y = box.y + box.height / 2;
-    const hasKey = box.width > 170 * u;
-    const x = box.x + (hasKey ? 58 : 10) * u;
-    const widthPx = box.x + box.width - x - 6 * u;
+    const hasKey = box.width > 170 * unit;
+    const x = box.x + (hasKey ? 58 : 10) * unit;
+    const widthPx = box.x + box.width - x - 6 * unit;
     painter.box(box, {
       fill: isDead ? 'var(--state-failed-soft)' : 'var(--surface)',
       stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
-      strokeWidth: 1.8 * u,
+      strokeWidth: 1.8 * unit,
     });
     if (lease !== undefined) {
       const colour = hue === undefined ? 'var(--state-active)' : getStrokeColour(hue);
-      painter.gauge(box, 8 * u, lease, { widthPx: 4 * u, colour, shows: 'left' });
+      painter.gauge(box, 8 * unit, lease, { widthPx: 4 * unit, colour, shows: 'left' });
     }
     if (hasKey) {
       const stroke = hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue);
-      const style = { fill: 'none', stroke, strokeWidth: 3 * u, strokeLinecap: 'round' };
-      painter.circle({ x: box.x + 19 * u, y }, 6.5 * u, style);
-      painter.path(`M${round1(box.x + 25 * u)} ${round1(y)}h${21 * u}v${6 * u}m${-7 * u} ${-6 * u}v${5 * u}`, style);
+      const style = { fill: 'none', stroke, strokeWidth: 3 * unit, strokeLinecap: 'round' };
+      painter.circle({ x: box.x + 19 * unit, y }, 6.5 * unit, style);
+      painter.path(
+        `M${round1(box.x + 25 * unit)} ${round1(y)}h${21 * unit}v${6 * unit}m${-7 * unit} ${-6 * unit}v${5 * unit}`,
+        style,
+      );
     }
-    painter.text({ x, y: y - 10 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    painter.text({ x, y: y - 10 * unit }, title, { px: 16 * unit, isStrong: true, widthPx });
     const tone = isDead ? 'failed' : 'soft';
-    painter.text({ x, y: y + 11 * u }, says, { px: 14 * u, isStrong: true, hue, tone, widthPx });
+    painter.text({ x, y: y + 11 * unit }, label, { px: 14 * unit, isStrong: true, hue, tone, widthPx });
   },
 };

@@ -33,32 +33,35 @@ export const logs: Shape<LogsProps> = {
     { name: 'short', width: [230, 330], height: [236, 300] },
   ],
   draw({ title, legend, firstIndex, lastIndex, sides }, { box }, painter) {
-    const u = painter.unit;
+    const { unit } = painter;
     const rows = sides.flat();
-    const maxColumns = Math.floor((box.width - NAME_WIDTH * u) / (CELL_WIDTH * u));
+    const maxColumns = Math.floor((box.width - NAME_WIDTH * unit) / (CELL_WIDTH * unit));
     const first = Math.max(firstIndex, lastIndex - maxColumns + 1);
-    const sideGap = 18 * u;
-    const headerHeight = 54 * u;
-    const pitch = Math.min(50 * u, (box.height - headerHeight - 26 * u - (sides.length - 1) * sideGap) / rows.length);
-    const height = Math.min(34 * u, pitch - 6 * u);
-    painter.text({ x: box.x, y: box.y + 10 * u }, title, { px: 17 * u, isStrong: true, widthPx: box.width });
+    const sideGap = 18 * unit;
+    const headerHeight = 54 * unit;
+    const pitch = Math.min(
+      50 * unit,
+      (box.height - headerHeight - 26 * unit - (sides.length - 1) * sideGap) / rows.length,
+    );
+    const height = Math.min(34 * unit, pitch - 6 * unit);
+    painter.text({ x: box.x, y: box.y + 10 * unit }, title, { px: 17 * unit, isStrong: true, widthPx: box.width });
     const rowsAt: { readonly row: LogRow; readonly y: number }[] = [];
     let y = box.y + headerHeight;
     sides.forEach((side, s) => {
       if (s > 0) y += sideGap;
       for (const row of side) {
         const tone = row.isDead ? 'failed' : undefined;
-        painter.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * u, isStrong: true, tone });
+        painter.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * unit, isStrong: true, tone });
         rowsAt.push({ row, y });
         y += pitch;
       }
     });
     // Each column is a keyed group, so a new entry only translates the others and does not redraw them.
     for (let index = first; index <= lastIndex; index++) {
-      const x = box.x + (NAME_WIDTH + (index - first) * CELL_WIDTH) * u;
+      const x = box.x + (NAME_WIDTH + (index - first) * CELL_WIDTH) * unit;
       painter.group(`entry ${index}`, { transform: `translate(${round1(x)} 0)` }, () => {
-        const width = (CELL_WIDTH - 4) * u;
-        painter.text({ x: width / 2, y: box.y + 40 * u }, String(index), {
+        const width = (CELL_WIDTH - 4) * unit;
+        painter.text({ x: width / 2, y: box.y + 40 * unit }, String(index), {
           anchor: 'middle',
           isNumber: true,
           tone: 'soft',
@@ -69,12 +72,12 @@ export const logs: Shape<LogsProps> = {
         }
       });
     }
-    painter.text({ x: box.x, y: y + 12 * u }, legend, { tone: 'soft', widthPx: box.width });
+    painter.text({ x: box.x, y: y + 12 * unit }, legend, { tone: 'soft', widthPx: box.width });
   },
 };
 
 function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, painter: Painter): void {
-  const u = painter.unit;
+  const { unit } = painter;
   const hue = getTermHue(term);
   const isSafe = index <= safeIndex;
   painter.box(
@@ -84,11 +87,11 @@ function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at
       : {
           fill: isSafe ? getFillColour(hue) : 'var(--surface)',
           stroke: getStrokeColour(hue),
-          strokeWidth: 1.7 * u,
-          ...(!isSafe && { strokeDasharray: `${4 * u} ${3 * u}` }),
+          strokeWidth: 1.7 * unit,
+          ...(!isSafe && { strokeDasharray: `${4 * unit} ${3 * unit}` }),
         },
     4,
   );
   const tone = isDead ? 'soft' : undefined;
-  painter.text(getCentre(at), String(term), { px: 15 * u, anchor: 'middle', isNumber: true, tone });
+  painter.text(getCentre(at), String(term), { px: 15 * unit, anchor: 'middle', isNumber: true, tone });
 }

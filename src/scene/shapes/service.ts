@@ -19,23 +19,23 @@ export const serviceShape: Shape<ServiceProps> = {
     { name: 'small', width: [140, 340], height: [70, 76] },
     { name: 'slim', width: [132, 140], height: [70, 76] },
   ],
-  draw({ title, says, busy, most, isOut }, { box }, painter) {
-    const u = painter.unit;
-    const x = box.x + 12 * u;
-    const widthPx = box.width - 24 * u;
-    const tone = isOut ? 'failed' : busy >= most ? 'suspect' : undefined;
+  draw({ title, says: label, busy, most: maxConcurrency, isOut: isUnavailable }, { box }, painter) {
+    const { unit } = painter;
+    const x = box.x + 12 * unit;
+    const widthPx = box.width - 24 * unit;
+    const tone = isUnavailable ? 'failed' : busy >= maxConcurrency ? 'suspect' : undefined;
     painter.box(box, {
       fill: tone === undefined ? 'var(--ground)' : `var(--state-${tone}-soft)`,
       stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
-      strokeWidth: 1.8 * u,
+      strokeWidth: 1.8 * unit,
     });
-    painter.text({ x, y: box.y + 16 * u }, title, { px: 16 * u, isStrong: true, widthPx });
-    painter.text({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
-    const step = Math.min(16 * u, widthPx / most);
-    for (let i = 0; i < most; i++) {
-      const slot = { x: x + i * step, y: box.y + box.height - 19 * u, width: step * 0.75, height: 10 * u };
+    painter.text({ x, y: box.y + 16 * unit }, title, { px: 16 * unit, isStrong: true, widthPx });
+    painter.text({ x, y: box.y + 36 * unit }, label, { px: 14 * unit, isStrong: true, tone: tone ?? 'soft', widthPx });
+    const step = Math.min(16 * unit, widthPx / maxConcurrency);
+    for (let i = 0; i < maxConcurrency; i++) {
+      const slot = { x: x + i * step, y: box.y + box.height - 19 * unit, width: step * 0.75, height: 10 * unit };
       const fill = i < busy ? 'var(--state-working)' : 'var(--surface)';
-      painter.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: u }, 2);
+      painter.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: unit }, 2);
     }
   },
 };

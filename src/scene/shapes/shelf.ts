@@ -19,43 +19,43 @@ export type ShelfProps = {
 const ALBUM_SCALE = 1.15;
 
 const draw: Shape<ShelfProps>['draw'] = (
-  { title, says = '', jobs, count, tone, emptyText = '', expected = 0 },
+  { title, says: label = '', jobs, count, tone, emptyText = '', expected = 0 },
   { box, size },
   painter,
 ) => {
-  const u = painter.unit;
+  const { unit } = painter;
   const isRow = size === 'row';
-  const titleWidth = painter.measureText(title, 16 * u, true);
-  const headerWidth = titleWidth + 24 * u;
+  const titleWidth = painter.measureText(title, 16 * unit, true);
+  const headerWidth = titleWidth + 24 * unit;
   const inside = isRow
     ? {
         x: box.x + headerWidth,
-        y: box.y + (box.height - 34 * u) / 2,
-        width: box.width - headerWidth - 8 * u,
-        height: 34 * u,
+        y: box.y + (box.height - 34 * unit) / 2,
+        width: box.width - headerWidth - 8 * unit,
+        height: 34 * unit,
       }
-    : { x: box.x + 12 * u, y: box.y + 40 * u, width: box.width - 24 * u, height: box.height - 50 * u };
-  const y = box.y + (isRow ? box.height / 2 : 20 * u);
+    : { x: box.x + 12 * unit, y: box.y + 40 * unit, width: box.width - 24 * unit, height: box.height - 50 * unit };
+  const y = box.y + (isRow ? box.height / 2 : 20 * unit);
   painter.box(box, {
     fill: tone === undefined ? 'var(--ground)' : `var(--state-${tone}-soft)`,
     stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
-    strokeWidth: 1.8 * u,
+    strokeWidth: 1.8 * unit,
   });
-  const heading = { px: 16 * u, isStrong: true, tone, widthPx: box.width - 20 * u };
-  painter.text({ x: box.x + 12 * u, y: isRow && says ? y - 9 * u : y }, title, heading);
-  if (isRow) painter.text({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: headerWidth });
+  const heading = { px: 16 * unit, isStrong: true, tone, widthPx: box.width - 20 * unit };
+  painter.text({ x: box.x + 12 * unit, y: isRow && label ? y - 9 * unit : y }, title, heading);
+  if (isRow) painter.text({ x: box.x + 12 * unit, y: y + 10 * unit }, label, { tone: 'soft', widthPx: headerWidth });
   else {
-    const widthPx = box.width - titleWidth - 30 * u;
+    const widthPx = box.width - titleWidth - 30 * unit;
     // Show nothing rather than a truncated number.
-    painter.text({ x: box.x + box.width - 12 * u, y }, [says, ''], {
-      px: 15 * u,
+    painter.text({ x: box.x + box.width - 12 * unit, y }, [label, ''], {
+      px: 15 * unit,
       tone: 'soft',
       anchor: 'end',
       widthPx,
     });
   }
   // Empty slots show how many accepted jobs are missing, but not which.
-  const fitsAtScale = (scale: number) => !isRow && expected > 0 && expected <= countPhotoSlots(inside, u * scale);
+  const fitsAtScale = (scale: number) => !isRow && expected > 0 && expected <= countPhotoSlots(inside, unit * scale);
   const scale = fitsAtScale(ALBUM_SCALE) ? ALBUM_SCALE : 1;
   if (fitsAtScale(scale)) drawEmptySlots(painter, inside, jobs.length, expected, scale);
   if (jobs.length > 0) painter.cards(jobs, inside, { count: count ?? jobs.length, scale });

@@ -26,34 +26,45 @@ export const worker: Shape<WorkerProps> = {
     { name: 'card', width: [46, 62], height: [34, 46] },
     { name: 'small card', width: [38, 46], height: [32, 34] },
   ],
-  draw({ name, says, tone, job, work, inLine = 0, isDead }, { body, size }, painter) {
-    const u = painter.unit;
+  draw({ name, says: label, tone, job, work, inLine: queueLength = 0, isDead }, { body, size }, painter) {
+    const { unit } = painter;
     const scale = size === 'card' ? 0.74 : size === 'small card' ? 0.62 : 1;
     const isWide = size === 'wide';
     const isBusy = job !== undefined;
     const edge = isDead ? 'var(--state-failed)' : isBusy ? `var(--state-${tone})` : 'var(--state-waiting-fill)';
-    const inside = { x: body.x + 2 * u, y: body.y + 2 * u, width: body.width - 4 * u, height: body.height - 4 * u };
-    const cardY = body.y + body.height / 2 - (size === 'tall' ? 9 * u : 0);
-    const at = { x: isWide ? body.x + (11 + CARD.width / 2) * u : body.x + body.width / 2, y: cardY };
-    const slot = centredBox(at, CARD.width * scale * u, CARD.height * scale * u);
-    const x = slot.x + slot.width + 9 * u;
-    const widthPx = isWide ? body.x + body.width - x - 5 * u : body.width - 8 * u;
-    const words = inLine > 0 ? [`${says} +${inLine}`, says] : says;
-    painter.path(roundedRectPath(inside, 12 * u), {
+    const inside = {
+      x: body.x + 2 * unit,
+      y: body.y + 2 * unit,
+      width: body.width - 4 * unit,
+      height: body.height - 4 * unit,
+    };
+    const cardY = body.y + body.height / 2 - (size === 'tall' ? 9 * unit : 0);
+    const at = { x: isWide ? body.x + (11 + CARD.width / 2) * unit : body.x + body.width / 2, y: cardY };
+    const slot = centredBox(at, CARD.width * scale * unit, CARD.height * scale * unit);
+    const x = slot.x + slot.width + 9 * unit;
+    const widthPx = isWide ? body.x + body.width - x - 5 * unit : body.width - 8 * unit;
+    const labelCandidates = queueLength > 0 ? [`${label} +${queueLength}`, label] : label;
+    painter.path(roundedRectPath(inside, 12 * unit), {
       fill: 'var(--surface)',
       stroke: isBusy && work ? `var(--state-${tone}-soft)` : edge,
-      strokeWidth: 4 * u,
+      strokeWidth: 4 * unit,
       ...(isDead && { strokeDasharray: '6 5' }),
     });
-    if (work !== undefined) painter.gauge(inside, 12 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
+    if (work !== undefined)
+      painter.gauge(inside, 12 * unit, work, { widthPx: 4 * unit, colour: edge, shows: 'elapsed' });
     if (job === undefined) painter.box(slot, { fill: 'var(--surface-sunk)' }, 5);
     else painter.card(job, at, { scale });
     const middle = body.y + body.height / 2;
     if (isWide) {
-      painter.text({ x, y: middle - 10 * u }, name, { tone: 'soft', widthPx });
-      painter.text({ x, y: middle + 10 * u }, words, { px: 15 * u, tone, isStrong: true, widthPx });
+      painter.text({ x, y: middle - 10 * unit }, name, { tone: 'soft', widthPx });
+      painter.text({ x, y: middle + 10 * unit }, labelCandidates, { px: 15 * unit, tone, isStrong: true, widthPx });
     }
     if (size === 'tall')
-      painter.text({ x: at.x, y: cardY + 27 * u }, words, { tone, isStrong: true, anchor: 'middle', widthPx });
+      painter.text({ x: at.x, y: cardY + 27 * unit }, labelCandidates, {
+        tone,
+        isStrong: true,
+        anchor: 'middle',
+        widthPx,
+      });
   },
 };

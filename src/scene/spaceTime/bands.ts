@@ -36,7 +36,7 @@ export function getLaneBands(
   const { at } = createTimeScale(lanes, window);
   const last = Math.min(window.toMicros, knownMicros);
   const bands: LaneBand[] = [];
-  const open = new Map<Address, { readonly id: number; readonly now: LaneStatus; readonly sinceMicros: Micros }>();
+  const open = new Map<Address, { readonly id: number; readonly status: LaneStatus; readonly sinceMicros: Micros }>();
   const end = (address: Address, untilMicros: Micros) => {
     const band = open.get(address);
     const across = lanes.positions.get(address);
@@ -45,22 +45,22 @@ export function getLaneBands(
       return;
     const from = Math.max(lanes.start, at(band.sinceMicros));
     const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
-    const { says } = band.now;
+    const { says: labels } = band.status;
     const px = lanes.fontPx - 2;
     const hasLabel = lanes.bandPx >= MIN_LABELLED_BAND_PX;
     const availablePx = to - from - 2 * BAND_LABEL_PADDING * lanes.unit;
-    const words = hasLabel
-      ? says.find((candidate) => fitText([candidate], availablePx, px, true) === candidate)
+    const label = hasLabel
+      ? labels.find((candidate) => fitText([candidate], availablePx, px, true) === candidate)
       : undefined;
-    bands.push({ id: band.id, address, standing: band.now, from, to, across, words });
+    bands.push({ id: band.id, address, standing: band.status, from, to, across, words: label });
   };
   for (const { changes } of segments)
-    for (const { id, address, atMicros, now } of changes) {
+    for (const { id, address, atMicros, status } of changes) {
       if (atMicros >= last) break;
       const before = open.get(address);
-      if (before?.now.says[0] === now?.says[0]) continue;
+      if (before?.status.says[0] === status?.says[0]) continue;
       end(address, atMicros);
-      if (now !== undefined) open.set(address, { id, now, sinceMicros: atMicros });
+      if (status !== undefined) open.set(address, { id, status, sinceMicros: atMicros });
     }
   for (const address of [...open.keys()]) end(address, Number.POSITIVE_INFINITY);
   return bands;
@@ -68,9 +68,9 @@ export function getLaneBands(
 
 /** The bounding boxes of the bands' labels. */
 export const getBandLabelBoxes = (lanes: LaneLayout, bands: readonly LaneBand[]): readonly Box[] =>
-  bands.flatMap(({ from, across, words }) => {
-    if (words === undefined) return [];
-    const width = estimateTextWidth(words, lanes.fontPx - 2, true);
+  bands.flatMap(({ from, across, words: label }) => {
+    if (label === undefined) return [];
+    const width = estimateTextWidth(label, lanes.fontPx - 2, true);
     const { x, y } = toDiagramPoint(lanes, from + BAND_LABEL_PADDING * lanes.unit + width / 2, across);
     return [lanes.axis === 'x' ? centredBox({ x, y }, width, lanes.fontPx) : centredBox({ x, y }, lanes.fontPx, width)];
   });

@@ -45,14 +45,14 @@ export type CausalChain = {
   readonly addresses: ReadonlySet<Address>;
 };
 
-type Entry = { readonly id: number; readonly atMicros: Micros; readonly who: Address; readonly cause: number };
+type Entry = { readonly id: number; readonly atMicros: Micros; readonly address: Address; readonly cause: number };
 
 /** Looks up a trace entry, if its segment is loaded. */
 export function findSegmentEntry(segments: readonly TraceSegment[], id: number): Entry | undefined {
   const segment = findSegment(segments, id);
   if (segment === undefined) return undefined;
   const k = id - segment.firstId;
-  return { id, atMicros: segment.atMicros[k]!, who: segment.addresses[k]!, cause: segment.causes[k]! };
+  return { id, atMicros: segment.atMicros[k]!, address: segment.addresses[k]!, cause: segment.causes[k]! };
 }
 
 function findSegment(segments: readonly TraceSegment[], id: number): TraceSegment | undefined {
@@ -106,11 +106,11 @@ export function buildCausalChain(
 ): CausalChain {
   const numbers: CausalChain['numbers'][number][] = [];
   const notes: ChainEvent[] = [];
-  const stays: ChainInterval[] = [];
+  const intervals: ChainInterval[] = [];
   const links = new Map<number, ChainMessage>();
-  const toChainEvent = ({ id, who, atMicros }: Entry): ChainEvent => ({
+  const toChainEvent = ({ id, address, atMicros }: Entry): ChainEvent => ({
     id,
-    address: who === 'script' ? undefined : who,
+    address: address === 'script' ? undefined : address,
     atMicros,
   });
 
@@ -120,7 +120,9 @@ export function buildCausalChain(
   /** Entries at one process and instant count as one event, identified by the entry that triggered it. */
   const getEventId = (entry: Entry): number => {
     const cause = findSegmentEntry(segments, entry.cause);
-    return cause !== undefined && cause.atMicros === entry.atMicros && cause.who === entry.who ? cause.id : entry.id;
+    return cause !== undefined && cause.atMicros === entry.atMicros && cause.address === entry.address
+      ? cause.id
+      : entry.id;
   };
   const events = new Set(all.map(getEventId));
   const firstId = Math.min(...events);
@@ -147,7 +149,7 @@ export function buildCausalChain(
     const entries = known[step]!;
     if (silence !== undefined) {
       const { address, sinceMicros, untilMicros } = silence;
-      stays.push({ address, fromMicros: sinceMicros, toMicros: untilMicros, isSilence: true });
+      intervals.push({ address, fromMicros: sinceMicros, toMicros: untilMicros, isSilence: true });
       const last = findMessageArrivingAt(segments, address, sinceMicros);
       if (last !== undefined) links.set(last.id, last);
     }
@@ -156,17 +158,17 @@ export function buildCausalChain(
     notes.push(...own.map(toChainEvent));
     if (first !== undefined) numbers.push({ step, ...toChainEvent(first) });
     else if (silence !== undefined) numbers.push({ step, address: silence.address, atMicros: silence.untilMicros });
-    const end = own.find((candidate) => candidate !== first && candidate.who === first?.who);
-    if (first !== undefined && end !== undefined && first.who !== 'script' && silence === undefined) {
+    const end = own.find((candidate) => candidate !== first && candidate.address === first?.address);
+    if (first !== undefined && end !== undefined && first.address !== 'script' && silence === undefined) {
       const [fromMicros, toMicros] = [first.atMicros, end.atMicros].sort((a, b) => a - b) as [Micros, Micros];
-      stays.push({ address: first.who, fromMicros, toMicros, isSilence: false });
+      intervals.push({ address: first.address, fromMicros, toMicros, isSilence: false });
     }
   });
 
   const addresses = new Set<Address>();
-  for (const { address } of [...numbers, ...notes, ...stays]) if (address !== undefined) addresses.add(address);
+  for (const { address } of [...numbers, ...notes, ...intervals]) if (address !== undefined) addresses.add(address);
   for (const { from, to } of links.values()) addresses.add(from).add(to);
-  return { numbers, notes, links: [...links.values()], stays, addresses };
+  return { numbers, notes, links: [...links.values()], stays: intervals, addresses };
 }
 
 /** The message that reached a process at the given time. */
@@ -187,11 +189,16 @@ function findMessageArrivingAt(
 }
 
 /** A chain's start and end times. */
-export function getChainTimeSpan({ numbers, notes, links, stays }: CausalChain): readonly [Micros, Micros] | undefined {
+export function getChainTimeSpan({
+  numbers,
+  notes,
+  links,
+  stays: intervals,
+}: CausalChain): readonly [Micros, Micros] | undefined {
   const instants = [
     ...[...numbers, ...notes].map(({ atMicros }) => atMicros),
     ...links.flatMap(({ sentMicros, endMicros }) => [sentMicros, endMicros]),
-    ...stays.flatMap(({ fromMicros, toMicros }) => [fromMicros, toMicros]),
+    ...intervals.flatMap(({ fromMicros, toMicros }) => [fromMicros, toMicros]),
   ];
   return instants.length === 0 ? undefined : [Math.min(...instants), Math.max(...instants)];
 }
@@ -229,12 +236,12 @@ export function placeChainLabels(chain: CausalChain, lanes: LaneLayout, window: 
     if (!isSilence || across === undefined) continue;
     const [from, to] = [Math.max(start, at(fromMicros)), Math.min(end, at(toMicros))];
     const time = formatSpan((toMicros - fromMicros) / 1_000);
-    for (const words of [`${time} without a sign`, time]) {
-      const width = estimateTextWidth(words, FONT_SIZE * unit, true) + 24 * unit;
+    for (const text of [`${time} without a sign`, time]) {
+      const width = estimateTextWidth(text, FONT_SIZE * unit, true) + 24 * unit;
       const availablePx =
         lanes.axis === 'x' ? to - from - 2 * size : Math.max(0, 2 * Math.min(across - 4, lanes.bottom - across));
       if (width > availablePx || to <= from) continue;
-      labels.push({ kind: 'silence', words, step: 0, along: (from + to) / 2, across, size: width });
+      labels.push({ kind: 'silence', words: text, step: 0, along: (from + to) / 2, across, size: width });
       break;
     }
   }

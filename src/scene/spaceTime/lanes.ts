@@ -86,31 +86,31 @@ export function layoutLanes(
   all: readonly Address[],
   { size, unit, insets }: Viewport,
   axis: 'x' | 'y',
-  { getName: nameOf, first = new Set(), sides = [] }: LaneLayoutOptions,
+  { getName, first = new Set(), sides = [] }: LaneLayoutOptions,
 ): LaneLayout {
-  const isWide = axis === 'x';
+  const isHorizontal = axis === 'x';
   const margin = MARGIN * unit;
   const parts = groupBySide(all, sides);
   const addresses = parts.flat();
   const gaps = parts.flatMap((part, gap) => part.map(() => gap * PARTITION_GAP));
   const count = Math.max(1, addresses.length + (gaps.at(-1) ?? 0));
-  const across = isWide
+  const across = isHorizontal
     ? { from: insets.top + AXIS_SIZE.x * unit, to: size.height - insets.bottom - margin / 2 }
     : { from: AXIS_SIZE.y * unit, to: size.width - margin / 2 };
   const step = Math.max(1, (across.to - across.from) / count);
   const centreAt = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
-  const wordsPx = Math.max(MIN_FONT_PX[axis], Math.min(FONT_SIZE[axis] * unit, isWide ? step / LINE_HEIGHT : 99));
-  const names = addresses.map(nameOf);
-  const widest = Math.max(0, ...names.map((name) => estimateTextWidth(name, wordsPx, true)));
-  const namesPx = isWide ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : wordsPx * 2;
-  const minNamePx = wordsPx * (isWide ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);
+  const fontPx = Math.max(MIN_FONT_PX[axis], Math.min(FONT_SIZE[axis] * unit, isHorizontal ? step / LINE_HEIGHT : 99));
+  const names = addresses.map(getName);
+  const widest = Math.max(0, ...names.map((name) => estimateTextWidth(name, fontPx, true)));
+  const namesPx = isHorizontal ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : fontPx * 2;
+  const minNamePx = fontPx * (isHorizontal ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);
   /** With narrow lanes, only every nth lane can be named. */
-  const every = Math.max(1, Math.ceil(minNamePx / step));
-  const shown = namesThatFit(addresses, every, first);
-  const availablePx = isWide ? namesPx - margin : NAME_OVERFLOW * every * step;
+  const nameStride = Math.max(1, Math.ceil(minNamePx / step));
+  const shown = selectNamesThatFit(addresses, nameStride, first);
+  const availablePx = isHorizontal ? namesPx - margin : NAME_OVERFLOW * nameStride * step;
   const lanes = addresses.map((address, place): Lane => {
     const name = shown.has(address)
-      ? fitText(getNameCandidates(address, names[place]!), availablePx, wordsPx, true)
+      ? fitText(getNameCandidates(address, names[place]!), availablePx, fontPx, true)
       : undefined;
     return { address, at: centreAt(place), name };
   });
@@ -121,11 +121,11 @@ export function layoutLanes(
     positions: new Map(lanes.map(({ address, at }) => [address, at])),
     step,
     bandPx: Math.min(MAX_BAND_THICKNESS * unit, BAND_FRACTION * step),
-    start: isWide ? namesPx : insets.top + namesPx,
-    end: isWide ? size.width - margin : size.height - insets.bottom - margin / 2,
+    start: isHorizontal ? namesPx : insets.top + namesPx,
+    end: isHorizontal ? size.width - margin : size.height - insets.bottom - margin / 2,
     top: across.from,
     bottom: across.to,
-    fontPx: wordsPx,
+    fontPx,
   };
 }
 
@@ -137,8 +137,12 @@ const getNameCandidates = (address: Address, name: string): readonly string[] =>
  * Chooses names that don't overlap. Priority: those in `first`, then unnumbered ones and number 1, then multiples of
  * 10, then of 5.
  */
-function namesThatFit(addresses: readonly Address[], every: number, first: ReadonlySet<Address>): ReadonlySet<Address> {
-  if (every === 1) return new Set(addresses);
+function selectNamesThatFit(
+  addresses: readonly Address[],
+  nameStride: number,
+  first: ReadonlySet<Address>,
+): ReadonlySet<Address> {
+  if (nameStride === 1) return new Set(addresses);
   const getRank = (address: Address): number => {
     const { number } = parseAddress(address);
     return first.has(address)
@@ -154,7 +158,7 @@ function namesThatFit(addresses: readonly Address[], every: number, first: Reado
   const taken: number[] = [];
   const shown = new Set<Address>();
   for (const [place, address] of [...addresses.entries()].sort(([, a], [, b]) => getRank(a) - getRank(b))) {
-    if (taken.some((other) => Math.abs(other - place) < every)) continue;
+    if (taken.some((other) => Math.abs(other - place) < nameStride)) continue;
     taken.push(place);
     shown.add(address);
   }

@@ -98,7 +98,7 @@ export function forEachMessageLine(
   lanes: LaneLayout,
   segments: readonly TraceSegment[],
   window: TimeWindow,
-  { knownMicros, getDueMicros: dueOf, getLatencyMicros: latencyOf, minRank = RANK_ACK }: MessageLineOptions,
+  { knownMicros, getDueMicros, getLatencyMicros, minRank = RANK_ACK }: MessageLineOptions,
   visit: (
     segment: TraceSegment,
     row: number,
@@ -119,8 +119,8 @@ export function forEachMessageLine(
     if (counts.every((rankCount, rank) => rankCount === 0 || rank < minRank)) return;
     // In a segment that ended long before the range, only unfinished messages can be visible. The margin covers lost
     // messages, whose lines have no known end.
-    const isOver = segment.latestEndMicros < fromMicros - MAX_LOST_LINE_MICROS;
-    const rows = isOver ? segment.inFlightRows() : undefined;
+    const isBeforeWindow = segment.latestEndMicros < fromMicros - MAX_LOST_LINE_MICROS;
+    const rows = isBeforeWindow ? segment.inFlightRows() : undefined;
     for (let index = 0; index < (rows ?? ids).length; index++) {
       const row = rows?.[index] ?? index;
       if (ranks[row]! < minRank) continue;
@@ -131,7 +131,7 @@ export function forEachMessageLine(
       if (end === IN_FLIGHT) {
         const id = ids[row]!;
         const other = findMessageEnd(segments, k + 1, id);
-        endMicros = other?.atMicros ?? dueOf(id) ?? Number.POSITIVE_INFINITY;
+        endMicros = other?.atMicros ?? getDueMicros(id) ?? Number.POSITIVE_INFINITY;
         if (other !== undefined) end = other.outcome;
         else if (endMicros === Number.POSITIVE_INFINITY) continue;
       }
@@ -140,7 +140,7 @@ export function forEachMessageLine(
       if (fromAcross === undefined || toAcross === undefined || fromAcross === toAcross) continue;
       const start = at(sentMicros);
       if (end === LOST_IN_TRANSIT) {
-        const along = start + BREAK_FRACTION * latencyOf(from[row]!, to[row]!) * perMicro;
+        const along = start + BREAK_FRACTION * getLatencyMicros(from[row]!, to[row]!) * perMicro;
         if (along >= lanes.start)
           visit(segment, row, start, fromAcross, along, fromAcross + BREAK_FRACTION * (toAcross - fromAcross), end);
         continue;

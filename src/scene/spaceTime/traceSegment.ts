@@ -32,14 +32,14 @@ export const RANK_DECISIVE = 3;
 
 type MessageEnd = { readonly atMicros: Micros; readonly outcome: number };
 
-/** A change of a process's status: "leads term 2", "works on job 3". `now` is undefined for no special status. */
+/** A change of a process's status: "leads term 2", "works on job 3". `status` is undefined for no special status. */
 export type StatusChange = {
   /** The trace entry that caused it. */
   readonly id: number;
   readonly address: Address;
   readonly atMicros: Micros;
   /** The status after the change. */
-  readonly now: LaneStatus | undefined;
+  readonly status: LaneStatus | undefined;
 };
 
 /** Entry kinds that are not navigation stops and never change a process's status. */
@@ -182,11 +182,11 @@ export class TraceSegment {
   private recordStatus(id: number, address: Address, atMicros: Micros, view: WorldView): void {
     const process = view.process(address);
     if (process === undefined && !this.statusLabels.has(address)) return;
-    const now = process && this.getLaneStatus(process);
-    const says = now?.says[0];
-    if (this.statusLabels.has(address) && this.statusLabels.get(address) === says) return;
-    this.statusLabels.set(address, says);
-    this.changes.push({ id, address, atMicros, now });
+    const status = process && this.getLaneStatus(process);
+    const label = status?.says[0];
+    if (this.statusLabels.has(address) && this.statusLabels.get(address) === label) return;
+    this.statusLabels.set(address, label);
+    this.changes.push({ id, address, atMicros, status });
   }
 
   private getLaneStatus(process: ProcessView): LaneStatus | undefined {

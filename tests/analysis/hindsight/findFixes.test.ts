@@ -86,7 +86,7 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
   const scenario = getScenario(id, side);
   const world = getWorld(scenario.world)!;
   const lost = play(scenario);
-  const breaksMicros = lost.promises.find((one) => one.id === promise)!.brokenAtMs! * 1_000;
+  const violationMicros = lost.promises.find((one) => one.id === promise)!.brokenAtMs! * 1_000;
   const isSaved = ({ change, isCostly }: Fix, atMicros: number): boolean => {
     const run = play(applyChange(scenario, change, atMicros));
     return (
@@ -95,9 +95,9 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
       getUsefulWork(run) >= Math.min((isCostly ? 0.5 : 0.9) * getUsefulWork(lost), getUsefulWork(lost) - 1)
     );
   };
-  const question = { world, hindsight: hindsightByWorld[world.id]!, promise };
-  const whole = runFailingScenario(question, scenario, 1)!;
-  const branch = createBranchEvaluator(question, whole);
+  const query = { world, hindsight: hindsightByWorld[world.id]!, invariantId: promise };
+  const whole = runFailingScenario(query, scenario, 1)!;
+  const branch = createBranchEvaluator(query, whole);
 
   const fixes = getFixes(scenario, promise);
   expect(fixes.length > 0).toBe(!NOTHING_HELPS.includes(`${id} ${side}`));
@@ -105,16 +105,16 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
     const name = `${id} ${promise} ${getFixName(fix)}`;
     expect([name, isSaved(fix, fix.untilMicros)]).toEqual([name, true]);
     // 1% later is too late.
-    const lateMicros = fix.untilMicros + Math.ceil(breaksMicros / 100);
-    if (fix.untilMicros > 0 && lateMicros < breaksMicros)
+    const lateMicros = fix.untilMicros + Math.ceil(violationMicros / 100);
+    if (fix.untilMicros > 0 && lateMicros < violationMicros)
       expect([name, isSaved(fix, lateMicros)]).toEqual([name, STILL_HELPS_LATER.includes(name)]);
     // Branching from snapshots gives the same result as running from the start, in any order.
     for (const part of [0.93, 0.01, 0.5]) {
-      const atMicros = Math.round(part * breaksMicros);
+      const atMicros = Math.round(part * violationMicros);
       const fromStart = evaluateTrial(
-        question,
+        query,
         whole,
-        startTrial(question, applyInterventionAt(scenario, fix.change, atMicros)),
+        startTrial(query, applyInterventionAt(scenario, fix.change, atMicros)),
       );
       expect(branch(fix.change, atMicros)).toBe(fromStart);
     }
@@ -140,16 +140,16 @@ test.each(cases.filter(isCounted))('%s, %s side, %s: a late change has the repor
     }
     const breaksAt = (atMicros: number) =>
       countViolations(play(applyInterventionAt(scenario, fix.change, Math.round(atMicros))), promise);
-    for (const { atMicros, breaks } of changes) {
+    for (const { atMicros, violationCount } of changes) {
       expect(atMicros).toBeGreaterThan(fix.untilMicros);
-      expect(breaks).toBeLessThan(lost);
-      expect([getFixName(fix), breaksAt(atMicros)]).toEqual([getFixName(fix), breaks]);
+      expect(violationCount).toBeLessThan(lost);
+      expect([getFixName(fix), breaksAt(atMicros)]).toEqual([getFixName(fix), violationCount]);
     }
     // From 1% of the run after the last late change, there is no benefit.
     const endMicros = 1_000 * scenario.untilMs;
     const laterMicros = (changes.at(-1)?.atMicros ?? fix.untilMicros) + endMicros / 100;
     const after = [0, 0.2, 0.5, 0.8].map((part) => breaksAt(laterMicros + part * (endMicros - laterMicros)));
-    expect([getFixName(fix), after.filter((breaks) => breaks < lost)]).toEqual([getFixName(fix), []]);
+    expect([getFixName(fix), after.filter((violationCount) => violationCount < lost)]).toEqual([getFixName(fix), []]);
   }
 });
 

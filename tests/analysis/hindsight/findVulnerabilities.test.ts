@@ -53,11 +53,11 @@ test.each<readonly [string, SingleFault, Scenario]>([
   const strips = getStrips(scenario, fault, 80);
   const all = strips.flatMap(({ stretches }) => stretches);
   expect(all.length).toBeGreaterThan(0);
-  for (const { promise, breaksMicros, ...stretch } of all) {
+  for (const { promise, violationMicros, ...stretch } of all) {
     const checked = checkScenario(JSON.parse(exportScenario(stretch.scenario, getWorld(scenario.world)!)), catalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
     const { kept, brokenAtMs } = getInvariantResult(checked.value, promise);
-    expect([stretch.triedMicros, kept, brokenAtMs]).toEqual([stretch.triedMicros, false, breaksMicros / 1_000]);
+    expect([stretch.triedMicros, kept, brokenAtMs]).toEqual([stretch.triedMicros, false, violationMicros / 1_000]);
   }
   // Without the fault, the invariant holds for just as long.
   const untilMs = Math.max(...all.map((stretch) => stretch.scenario.untilMs));
@@ -135,7 +135,7 @@ test('a worker is vulnerable only between its result and its acknowledgement, th
   // A late fault causes its violation after the run's end.
   const last = strips.find(({ address }) => address === 'broker')!.stretches.at(-1)!;
   expect(last.toMicros).toBe(1_000 * scenario.untilMs);
-  expect(last.breaksMicros).toBeGreaterThan(last.toMicros);
+  expect(last.violationMicros).toBeGreaterThan(last.toMicros);
 });
 
 test('no fault is injected while a process is down, since its recovery would restart the process', () => {

@@ -11,14 +11,17 @@ import type { Preview } from './previews.ts';
 
 export type PreviewPage = typeof globalThis & { renderPreviewImage: typeof renderPreviewImage };
 
-const presetOf = (id: string | undefined) => catalogue.presets.find(({ preset }) => preset === id);
+const getPreset = (id: string | undefined) => catalogue.presets.find(({ preset }) => preset === id);
 
 /** Renders a preset at a given time as a base64 PNG. */
 async function renderPreviewImage(moment: Pick<Preview, 'preset' | 'atMs'> & Size): Promise<string> {
   const { preset, atMs, width, height } = moment;
-  const scenario = presetOf(preset)!;
+  const scenario = getPreset(preset)!;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
-  const film = await createClipRenderer({ world, scenario, presetOf, viewMicros: msToMicros(atMs) }, { width, height });
+  const film = await createClipRenderer(
+    { world, scenario, getPreset, viewMicros: msToMicros(atMs) },
+    { width, height },
+  );
   film.draw();
   film.end();
   return film.canvas.toDataURL('image/png').replace(/^.*,/, '');

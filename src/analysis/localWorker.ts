@@ -17,7 +17,7 @@ export function createLocalWorker(
     if (!isStopped) listener(message);
   });
   return {
-    aheadCount: 1,
+    queueDepth: 1,
     post(message: AnalysisRequest) {
       defer(() => {
         if (!isStopped) serve(message);

@@ -4,7 +4,7 @@ import type { AnalysisRequest, AnalysisResponse } from './worker.ts';
 /** A worker on any platform. The CLI and the app supply the implementations. */
 export interface AnalysisWorker {
   /** The maximum number of jobs assigned at once, including the running one. Defaults to `DEFAULT_QUEUE_DEPTH`. */
-  readonly aheadCount?: number;
+  readonly queueDepth?: number;
   post(message: AnalysisRequest): void;
   /** Called once, before anything is posted. */
   listen(onMessage: (message: AnalysisResponse) => void, onError: (because: string) => void): void;
@@ -90,7 +90,7 @@ function coordinate<Line>(
     const isNearEnd = count - nextJob < workers.length * DEFAULT_QUEUE_DEPTH;
     let found: AnalysisWorker | undefined;
     for (const worker of workers) {
-      const capacity = isNearEnd ? 1 : (worker.aheadCount ?? DEFAULT_QUEUE_DEPTH);
+      const capacity = isNearEnd ? 1 : (worker.queueDepth ?? DEFAULT_QUEUE_DEPTH);
       if (load.get(worker)! < capacity && (found === undefined || load.get(worker)! < load.get(found)!)) found = worker;
     }
     return found;

@@ -101,7 +101,7 @@ export function getRunOutcome(
 
 /** All current metric values, in the order of the world's metrics. */
 export function getMetricValues(simulation: Simulation, world: World): readonly MetricValue[] {
-  return world.metrics.flatMap((metric) => metric.figures(simulation.foldState(metric.id), simulation.nowMicros));
+  return world.metrics.flatMap((metric) => metric.getValues(simulation.foldState(metric.id), simulation.nowMicros));
 }
 
 export function isBroken(result: { readonly promises: readonly InvariantResult[] }): boolean {

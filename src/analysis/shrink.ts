@@ -10,7 +10,7 @@ import { findViolation, type InvariantViolation } from './violations.ts';
 export type ShrinkResult = {
   readonly scenario: Scenario;
   /** The violation that the shrunk scenario reproduces. */
-  readonly broke: InvariantViolation;
+  readonly violation: InvariantViolation;
   /** The number of actions before shrinking, including random faults. `actions` is the number after. */
   readonly actionsBefore: number;
   readonly actions: number;
@@ -94,7 +94,7 @@ export function shrink(
 
   return {
     scenario: best,
-    broke: violation,
+    violation,
     actionsBefore,
     actions: groupWithRecoveries(best.script).length,
     settings: changedSettings(best, world).filter((name) => !getCountParameters(world).includes(name)),

@@ -183,7 +183,7 @@ export function createWorkerHandler(
         const { scenario, promises, mix, seed, id } = message;
         const world = getWorld(scenario.world);
         const found = world && fuzzWithSeed(scenario, world, { promises, mix }, seed);
-        const words = found && [found.broke.because, ...describeShrinkResult(found, world)];
+        const words = found && [found.violation.because, ...describeShrinkResult(found, world)];
         post({ kind: 'attacked', id, short: found && { scenario: found.scenario, words: words! } });
         return;
       }

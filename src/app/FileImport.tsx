@@ -23,6 +23,6 @@ export default function FileImport({ file, onClose }: { readonly file: File; rea
       isCancelled = true;
     };
   }, [file]);
-  if (importedLog) return <LogImportDialog given={importedLog} onClose={onClose} />;
+  if (importedLog) return <LogImportDialog logFile={importedLog} onClose={onClose} />;
   return error && <p role="alert">{error}</p>;
 }

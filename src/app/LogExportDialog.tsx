@@ -9,7 +9,7 @@ const systems = logSources.map(({ system }) => ({ value: system, label: system }
 export function LogExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [system, setSystem] = useState(logSources[0]!.system);
   const [status, setStatus] = useState('');
-  const { about, code, source } = logSources.find((candidate) => candidate.system === system)!;
+  const { instructions: about, code, docsUrl: source } = logSources.find((candidate) => candidate.system === system)!;
   const copy = () =>
     navigator.clipboard.writeText(code).then(
       () => setStatus('Copied.'),

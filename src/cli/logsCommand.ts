@@ -19,7 +19,9 @@ export const logsCommand: CliCommand = {
         `there is no query for ${describeValue(search)}: expected ${formatAlternatives(systems)}`,
       );
     }
-    const sections = found.map(({ system, about, code, source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`);
+    const sections = found.map(
+      ({ system, instructions: about, code, docsUrl: source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`,
+    );
     await write(stdout, sections.join('\n\n'));
     return accept(0);
   },

@@ -50,8 +50,8 @@ export const searchCommand: CliCommand = {
       const found = fuzzWithSeed(scenario, world, { promises, mix: mix.value }, seed);
       showProgress(context.stderr, found === undefined ? seed - first + 1 : total, total);
       if (found === undefined) continue;
-      const { title } = world.checkers.find(({ id }) => id === found.broke.promise)!;
-      context.stderr.write(`Seed ${seed} breaks “${title}”. ${found.broke.because}\n`);
+      const { title } = world.checkers.find(({ id }) => id === found.violation.promise)!;
+      context.stderr.write(`Seed ${seed} breaks “${title}”. ${found.violation.because}\n`);
       context.stderr.write(`${describeShrinkResult(found, world).join(' ')}\n`);
       context.stderr.write(`${writeLink(found.scenario, {}, context.catalogue)}\n`);
       await write(context.stdout, exportScenario(found.scenario, world));

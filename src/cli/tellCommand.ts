@@ -62,7 +62,7 @@ export const tellCommand: CliCommand = {
 function formatOutageNote(preset: string | undefined): string {
   const outage = findOutage(preset);
   if (outage === undefined) return '';
-  const { at, date, report, different } = outage;
+  const { company: at, date, report, differences: different } = outage;
   return `\nWhat was different\n  ${different}\n  ${at}, ${date}: ${report.title}\n  ${report.url}\n`;
 }
 

@@ -47,7 +47,7 @@ export const weakCommand: CliCommand = {
         context.stderr.write('This run keeps no promise.\n');
         return accept(1);
       }
-      isWeak ||= report.strips.some(({ stretches }) => stretches.length > 0);
+      isWeak ||= report.strips.some(({ periods }) => periods.length > 0);
       await write(context.stdout, formatReport(report, fault, scenario, world));
     }
     return accept(isWeak ? 0 : 1);
@@ -71,22 +71,22 @@ function formatReport(
 ): string {
   const duration = formatDuration(1_000 * getFaultDurationMs(scenario, hindsightByWorld[world.id]!));
   const what = `${FAULT_LABELS[fault]} of ${duration}`;
-  if (strips.every(({ stretches }) => stretches.length === 0))
+  if (strips.every(({ periods }) => periods.length === 0))
     return `${what} breaks no promise (${formatCounted(trials, 'moment')} tried).\n`;
   return `${what} breaks promises:\n${strips.map((strip) => `  ${formatStrip(strip, scenario, world)}\n`).join('')}`;
 }
 
 /** "Worker 1 · 5% of the time: 3.10–3.20 s, 5.00–5.10 s · No job is lost" */
-function formatStrip({ address, stretches }: VulnerabilityStrip, { untilMs }: Scenario, world: World): string {
+function formatStrip({ address, periods }: VulnerabilityStrip, { untilMs }: Scenario, world: World): string {
   const who = withDisplayNamesCapitalised(world, address);
-  if (stretches.length === 0) return `${who} · breaks nothing`;
+  if (periods.length === 0) return `${who} · breaks nothing`;
   const seconds = (micros: number) => (micros / 1_000_000).toFixed(untilMs < 10_000 ? 3 : 2);
-  const weakMicros = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
-  const times = stretches
+  const weakMicros = periods.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
+  const times = periods
     .slice(0, MAX_LISTED_INTERVALS)
     .map(({ fromMicros, toMicros }) => `${seconds(fromMicros)}–${seconds(toMicros)} s`);
-  const more = stretches.length > MAX_LISTED_INTERVALS ? ` and ${stretches.length - MAX_LISTED_INTERVALS} more` : '';
-  const broken = new Set(stretches.map(({ promise }) => promise));
+  const more = periods.length > MAX_LISTED_INTERVALS ? ` and ${periods.length - MAX_LISTED_INTERVALS} more` : '';
+  const broken = new Set(periods.map(({ promise }) => promise));
   const isAlways = weakMicros === 1_000 * untilMs;
   const when = isAlways
     ? 'at any moment'

@@ -36,7 +36,7 @@ function describeWorld(world: World) {
     cast: world.cast.map(({ kind, label, countParameter }) => ({ kind, label, countParameter })),
     promises: world.checkers.map(({ id, title, sentence }) => ({ id, title, sentence })),
     measures: world.metrics.flatMap((measure) =>
-      measure.figures(measure.start, 0).map(({ id, label, unit, window }) => ({ id, label, unit, window })),
+      measure.getValues(measure.start, 0).map(({ id, label, unit, window }) => ({ id, label, unit, window })),
     ),
     notModelled: world.notModelled,
   };

@@ -167,7 +167,7 @@ export type RunSheet = {
   /** Specific to this workshop; `facilitating.ts` has the common ones. */
   readonly happenings: readonly Contingency[];
   /** A shorter schedule, for a talk or a team meeting. */
-  readonly shortSheet?: readonly RunSheetRow[];
+  readonly shortRunSheet?: readonly RunSheetRow[];
 };
 
 /** One of our terms and its equivalent elsewhere: in the C# workshop series, the Raft paper or a product. */

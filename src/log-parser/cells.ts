@@ -11,7 +11,7 @@ import type { Row, Table } from './table.ts';
 /** The user's overrides for what is otherwise inferred from the file. */
 export type ImportChoices = {
   /** The role of each column, if it has one. */
-  readonly meanings?: readonly (ColumnRole | undefined)[];
+  readonly columnRoles?: readonly (ColumnRole | undefined)[];
   readonly dateOrder?: DateOrder;
   readonly durationUnit?: DurationUnit;
   /** The meaning of unrecognised status words. */

@@ -34,8 +34,8 @@ export type LogParseFailure = {
   readonly question: ImportQuestion | undefined;
 };
 
-const toColumnMapping = (meanings: readonly (ColumnRole | undefined)[]): ColumnMapping =>
-  Object.fromEntries(meanings.flatMap((role, column) => (role === undefined ? [] : [[role, column]])));
+const toColumnMapping = (columnRoles: readonly (ColumnRole | undefined)[]): ColumnMapping =>
+  Object.fromEntries(columnRoles.flatMap((role, column) => (role === undefined ? [] : [[role, column]])));
 
 /** Parses a queue's log. Bad input gives a failure result, not an exception. */
 export function readLog(file: Uint8Array | string, choices: ImportChoices = {}): ParsedLog | LogParseFailure {
@@ -49,7 +49,7 @@ export function readLog(file: Uint8Array | string, choices: ImportChoices = {}):
       return { ok: true, columns, log: buildLog(parseTraceAttempts(values, warnings), warnings), warnings };
     const table = expandJsonColumns(json ? entriesToTable(json) : (tableOfWorker(text) ?? parseTable(text)));
     warnings.push(...(table.warnings ?? []));
-    const mapping = choices.meanings ? toColumnMapping(choices.meanings) : detectColumns(table);
+    const mapping = choices.columnRoles ? toColumnMapping(choices.columnRoles) : detectColumns(table);
     columns = describeColumns(table, mapping);
     return {
       ok: true,

@@ -14,7 +14,10 @@ export type Comparison = StoreApi<ComparisonState> & {
 };
 
 /** Actions that the second session handles itself. All others are delegated to the first session. */
-const NON_DELEGATED_ACTIONS: readonly string[] = ['advance', 'tell'] satisfies readonly (keyof SessionActions)[];
+const NON_DELEGATED_ACTIONS: readonly string[] = [
+  'advance',
+  'queryEventLog',
+] satisfies readonly (keyof SessionActions)[];
 
 const comparisons = new WeakMap<Session, Comparison>();
 

@@ -76,23 +76,23 @@ export function createEditActions(core: SessionCore): EditActions {
     if (!validate(next.scenario)) return;
     const atMicros = getEntryMicros(entry);
     const isPast = atMicros <= recording.history.frontierMicros;
-    const runA = isPast ? recording.captureRun() : core.state.runA;
+    const previousRun = isPast ? recording.captureRun() : core.state.previousRun;
     const toEvent = playhead.micros < atMicros ? playhead.event : undefined;
     applyEdit(next);
-    core.seek({ toMicros: playhead.micros, toEvent }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+    core.seek({ toMicros: playhead.micros, toEvent }, { previousRun, notice: isPast ? PAST_CHANGED : undefined });
   }
 
   /** Restarts the run, for a change that cannot be expressed as a script entry. */
   function restartWith(scenario: Scenario): void {
     if (!validate(scenario)) return;
     const isPast = !hasNotStarted();
-    const { runA, playing } = core.state;
-    const before = isPast ? recording.captureRun() : runA;
+    const { previousRun, playing } = core.state;
+    const before = isPast ? recording.captureRun() : previousRun;
     applyEdit({ ...recording.current, scenario });
     core.stopTracker.reset();
     core.seek(
       { toMicros: isPast ? recording.openingMicros : 0 },
-      { runA: before, playing: !isPast && playing, notice: isPast ? RUN_STARTED_AGAIN : undefined },
+      { previousRun: before, playing: !isPast && playing, notice: isPast ? RUN_STARTED_AGAIN : undefined },
     );
   }
 
@@ -114,7 +114,7 @@ export function createEditActions(core: SessionCore): EditActions {
       const next = withAction(withoutLogReplay, atMicros, command);
       if (!validate(next.scenario)) return;
       const isPast = atMicros <= history.frontierMicros || next.left > 0;
-      const runA = isPast ? recording.captureRun() : core.state.runA;
+      const previousRun = isPast ? recording.captureRun() : core.state.previousRun;
       applyEdit(next);
       const reportIfMissed = (): void => {
         const entry = next.scenario.script[next.index]!;
@@ -123,7 +123,10 @@ export function createEditActions(core: SessionCore): EditActions {
         const sentence = describeMissedCommand({ world, scenario: next.scenario }, side, missed.reason);
         core.store.setState({ notice: isPast ? `${sentence} ${PAST_CHANGED}` : sentence });
       };
-      core.seek({ toMicros: atMicros, arrive: reportIfMissed }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+      core.seek(
+        { toMicros: atMicros, arrive: reportIfMissed },
+        { previousRun, notice: isPast ? PAST_CHANGED : undefined },
+      );
     },
 
     setParameter(name, value) {
@@ -147,10 +150,10 @@ export function createEditActions(core: SessionCore): EditActions {
 
     setRule(rule, code) {
       const { current } = recording;
-      const runA = current.scenario.code === code ? core.state.runA : recording.captureRun();
+      const previousRun = current.scenario.code === code ? core.state.previousRun : recording.captureRun();
       const next = { ...current.scenario, rule, code };
       recording.switchTo({ ...current, scenario: withStaleStopsMarked(next, recording.opened, recording.preset) });
-      core.seek({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_CHANGE_BUDGET_MS);
+      core.seek({ toMicros: playhead.micros }, { previousRun, notice: undefined }, RULE_CHANGE_BUDGET_MS);
     },
 
     write(text) {

@@ -27,7 +27,7 @@ export class EventLog {
       address,
       untilMicros = Number.POSITIVE_INFINITY,
       last = Number.POSITIVE_INFINITY,
-    }: Parameters<SessionActions['tell']>[0],
+    }: Parameters<SessionActions['queryEventLog']>[0],
     lastId: number,
   ): readonly EventLogRow[] {
     const rows = itemId === undefined ? this.allRows : (this.rowsByItem.get(itemId) ?? []);

@@ -35,7 +35,7 @@ export class RunFrame implements Frame {
     this.cachedMetrics ??= new Map(
       this.world.metrics.flatMap((metric) =>
         metric
-          .figures(this.states.get(metric.id), this.atMicros)
+          .getValues(this.states.get(metric.id), this.atMicros)
           .map((metricValue) => [metricValue.id, metricValue] as const),
       ),
     );

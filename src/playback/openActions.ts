@@ -27,19 +27,19 @@ export function createOpenActions(core: SessionCore): OpenActions {
   /** Captures the current state as the inverse of a step that is being undone or redone. */
   function captureStep({ atMicros, opened: other }: Pick<UndoStep, 'atMicros' | 'opened'>): UndoStep {
     const { current, opened } = recording;
-    return { state: current, atMicros, ...(other !== undefined && { opened, runA: core.state.runA }) };
+    return { state: current, atMicros, ...(other !== undefined && { opened, previousRun: core.state.previousRun }) };
   }
 
   /** Restores a step's scenario and seeks to the time of its change. */
   function restoreStep(step: UndoStep | undefined): void {
     if (step === undefined) return;
     const isOpening = step.opened !== undefined;
-    const runA = isOpening ? step.runA : recording.captureRun();
+    const previousRun = isOpening ? step.previousRun : recording.captureRun();
     if (isOpening) core.load(step.opened, step.state);
     else recording.switchTo(step.state);
     core.seek(
       { toMicros: recording.clamp(step.atMicros) },
-      { runA, playing: false, notice: undefined, ...(isOpening && { selection: undefined, ghost: [] }) },
+      { previousRun, playing: false, notice: undefined, ...(isOpening && { selection: undefined, ghost: [] }) },
     );
   }
 
@@ -79,7 +79,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
           speed,
           effectiveSpeed: speed,
           ghost: [],
-          runA: undefined,
+          previousRun: undefined,
           selection: undefined,
           stageView: at?.stageView ?? 'picture',
           notice: undefined,
@@ -95,7 +95,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
       replaceScenario(scenario, isKnown ? otherTwin!.current : toEditableScenario(scenario), historyWithCurrent());
       otherTwin = { opened, current };
       core.stopTracker.markPassedUntil(scenario.stops ?? [], micros);
-      core.seek({ toMicros: recording.clamp(micros) }, { ghost, runA: undefined, notice: undefined });
+      core.seek({ toMicros: recording.clamp(micros) }, { ghost, previousRun: undefined, notice: undefined });
     },
 
     undo() {
@@ -107,16 +107,16 @@ export function createOpenActions(core: SessionCore): OpenActions {
     },
 
     swapRunA() {
-      const { runA } = core.state;
-      if (runA === undefined) return;
+      const { previousRun } = core.state;
+      if (previousRun === undefined) return;
       const currentRun = recording.captureRun();
-      recording.restoreRun(runA);
+      recording.restoreRun(previousRun);
       core.seek(
         {
           toMicros: recording.clamp(playhead.micros),
-          frontierMicros: Math.min(runA.frontierMicros, recording.untilMicros),
+          frontierMicros: Math.min(previousRun.frontierMicros, recording.untilMicros),
         },
-        { runA: currentRun, notice: undefined, playing: false },
+        { previousRun: currentRun, notice: undefined, playing: false },
       );
     },
   };

@@ -22,7 +22,7 @@ export type RecordingOptions = {
   /** Looks up a world by id. Without it, only scenarios of `world` can be opened. */
   readonly worldOf?: (id: string) => World | undefined;
   /** Looks up a preset. A preset's stops are only valid for its unmodified run. */
-  readonly presetOf?: (id: string | undefined) => Scenario | undefined;
+  readonly getPreset?: (id: string | undefined) => Scenario | undefined;
   /** Wall clock in milliseconds. Defaults to `performance.now`. */
   readonly now?: () => number;
   /** Whether to compute the trace hash. Only tests need it. */
@@ -52,7 +52,7 @@ export class Recording {
 
   /** The unmodified preset of the opened scenario. */
   get preset(): Scenario | undefined {
-    return this.options.presetOf?.(this.opened.preset);
+    return this.options.getPreset?.(this.opened.preset);
   }
 
   get untilMicros(): Micros {

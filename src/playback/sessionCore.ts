@@ -11,7 +11,7 @@ import type { SessionActions, SessionState } from './types.ts';
 import { type UndoHistory, UndoStack } from './undoStack.ts';
 
 /** State patch that clears the stop explanation and its highlighted processes. */
-export const NO_STOP = { stoppedBecause: undefined, meant: [] } as const;
+export const NO_STOP = { stoppedBecause: undefined, highlightedAddresses: [] } as const;
 
 /** Wall time that one frame may spend on simulating. */
 export const FRAME_BUDGET_MS = 8;
@@ -53,7 +53,7 @@ export class SessionCore {
       speed,
       effectiveSpeed: speed,
       ghost: [],
-      runA: undefined,
+      previousRun: undefined,
       selection: undefined,
       stageView: 'picture',
       notice: undefined,
@@ -68,8 +68,10 @@ export class SessionCore {
   showStop({ why, at = [] }: Pick<Stop, 'why' | 'at'>): void {
     const { view } = this.playhead.runView;
     const { kernel } = this.recording.world;
-    const meant = at.flatMap((name) => (view.process(name) ? name : (kernel.resolveRole(name, view, () => 0) ?? [])));
-    this.store.setState({ stoppedBecause: why, meant });
+    const highlightedAddresses = at.flatMap((name) =>
+      view.process(name) ? name : (kernel.resolveRole(name, view, () => 0) ?? []),
+    );
+    this.store.setState({ stoppedBecause: why, highlightedAddresses });
   }
 
   /** Shows the stop at the playhead's position, if there is one. Called when a run opens. */

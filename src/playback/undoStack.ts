@@ -10,7 +10,7 @@ export type UndoStep = {
   readonly atMicros: Micros;
   /** Only set if the change opened another scenario: the previously opened scenario and its Run A. */
   readonly opened?: Scenario;
-  readonly runA?: Run | undefined;
+  readonly previousRun?: Run | undefined;
 };
 
 /** `undone` holds the steps to undo and `redone` those to redo, each with the latest last. */

@@ -87,7 +87,7 @@ export function buildScene(
   const followedJob = options.selection?.kind === 'item' ? options.selection.id : undefined;
   const isPlain = world.hasPlainJobs?.(view) ?? false;
   const createPainter = () => new Painter(layout.unit, layout.minFontPx, followedJob, isPlain, layout.cache.cards);
-  const furniture: SceneObject[] = [];
+  const staticObjects: SceneObject[] = [];
   const nodes: SceneNode[] = [];
   for (const { group, placements } of layout.groups) {
     const { isRecord = false } = group.shape;
@@ -97,7 +97,9 @@ export function buildScene(
       if (layout.placements.get(placement.address) !== placement || view.process(placement.address) === undefined) {
         const key = group.members.join(' ');
         const box = group.shape.getOccupiedBox?.(props, placement.box, layout.unit) ?? placement.box;
-        furniture.push(drawCached(layout, key, [props, followedJob, isPlain], createPainter, draw, { box, isRecord }));
+        staticObjects.push(
+          drawCached(layout, key, [props, followedJob, isPlain], createPainter, draw, { box, isRecord }),
+        );
         continue;
       }
       const { address, box, body, isRound } = placement;
@@ -123,7 +125,7 @@ export function buildScene(
   const all = [
     ...getLostSprites(world, layout, view, viewMicros, options.drops, followedJob),
     ...sprites,
-    ...getFallingSprites(layout, world.falls?.(context) ?? [], furniture, followedJob),
+    ...getFallingSprites(layout, world.falls?.(context) ?? [], staticObjects, followedJob),
   ];
   return {
     size: layout.size,
@@ -131,7 +133,7 @@ export function buildScene(
     axis: layout.axis,
     ground: drawBackground(world, layout, context, options.visited ?? []),
     islands: layout.islands.map(({ box }) => box),
-    furniture,
+    staticObjects,
     nodes,
     sprites: isPlain ? all.map(withPlainCard) : all,
     flows,

@@ -19,7 +19,7 @@ const MESSAGE_HIT_SIZE = { width: 14, height: 14 } as const;
  * The card inside a worker counts as the worker, whose menu names the job.
  */
 export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: number): HitTarget | undefined {
-  const { unit, sprites, furniture, nodes } = scene;
+  const { unit, sprites, staticObjects, nodes } = scene;
   let best: HitTarget | undefined;
   let nearest = Number.POSITIVE_INFINITY;
   const consider = (target: HitTarget, box: Box): void => {
@@ -38,7 +38,7 @@ export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: num
     else if (jobId !== undefined) consider({ kind: 'item', id: jobId }, box);
   }
   if (nearest === 0) return best;
-  for (const { cards } of [...furniture, ...nodes.filter(({ jobId }) => jobId === undefined)])
+  for (const { cards } of [...staticObjects, ...nodes.filter(({ jobId }) => jobId === undefined)])
     for (const { jobId, box } of cards) consider({ kind: 'item', id: jobId }, box);
   if (nearest === 0) return best;
   for (const { address, box } of nodes) consider({ kind: 'address', id: address }, box);

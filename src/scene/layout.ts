@@ -185,7 +185,7 @@ function arrangeByPartition(
 function joinRows(bands: readonly LayoutBand[]): LayoutBand[][] {
   const rows: LayoutBand[][] = [];
   bands.forEach((band, i) => {
-    if (i > 0 && bands[i - 1]!.joinsNext) rows.at(-1)!.push(band);
+    if (i > 0 && bands[i - 1]!.sharesRowWithNext) rows.at(-1)!.push(band);
     else rows.push([band]);
   });
   return rows;

@@ -145,7 +145,7 @@ export class Painter {
   }
 
   /** Draws a job's card centred on a point. */
-  card(job: JobAppearance, at: Point, { isGhost = job.isComing === true, scale = 1 } = {}): void {
+  card(job: JobAppearance, at: Point, { isGhost = job.isInTransit === true, scale = 1 } = {}): void {
     const scaledUnit = this.unit * scale;
     const box = centredBox({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * scaledUnit, CARD.height * scaledUnit);
     this.cardBounds.push({ jobId: job.id, box: centredBox(at, box.width, box.height) });

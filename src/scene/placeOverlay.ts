@@ -10,12 +10,12 @@ const GAP = 4;
  * them. Returns undefined if there is no such position.
  */
 export function placeOverlay(
-  { nodes, furniture, islands, unit }: Pick<Scene, 'nodes' | 'furniture' | 'islands' | 'unit'>,
+  { nodes, staticObjects, islands, unit }: Pick<Scene, 'nodes' | 'staticObjects' | 'islands' | 'unit'>,
   free: Box,
   sizes: readonly Size[],
 ): Box | undefined {
   const gap = GAP * unit;
-  const all = [...nodes, ...furniture];
+  const all = [...nodes, ...staticObjects];
   // Include their outlines.
   const records = all.filter(({ isRecord }) => isRecord).map(({ box }) => inflate(box, unit));
   const others = [...all.filter(({ isRecord }) => !isRecord).map(({ box }) => box), ...islands];

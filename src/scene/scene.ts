@@ -79,7 +79,7 @@ export type JobAppearance = {
   /** Width as a multiple of a normal card, for larger jobs. */
   readonly width?: number;
   /** The job has not arrived yet. */
-  readonly isComing?: boolean;
+  readonly isInTransit?: boolean;
   /** No one is waiting for the result any more. */
   readonly isResultUnwanted?: boolean;
   /** The job has no known subject: draw a coloured card instead of a photo. */
@@ -145,7 +145,7 @@ export type Scene = {
   readonly ground: readonly Mark[];
   readonly islands: readonly Box[];
   /** The fixtures: drawn objects that are not process nodes, such as the floor of lost jobs or the log grid. */
-  readonly furniture: readonly SceneObject[];
+  readonly staticObjects: readonly SceneObject[];
   readonly nodes: readonly SceneNode[];
   readonly sprites: readonly Sprite[];
   readonly flows: readonly EdgeFlow[];

@@ -85,7 +85,7 @@ export type LayoutBand<W extends WorldTypes = WorldTypes> = {
   /** Makes the band optional. When space runs out, the highest number is dropped first. */
   readonly dropOrder?: number;
   /** In a vertical layout, share a row with the next band. */
-  readonly joinsNext?: boolean;
+  readonly sharesRowWithNext?: boolean;
 };
 
 /** A node's description for screen readers and the table view. */
@@ -147,7 +147,7 @@ export type SceneDescription<W extends WorldTypes = WorldTypes> = {
   /** Jobs that are currently falling. The footer's shape must already reserve slots for their cards. */
   falls?(context: SceneContext<W>): readonly Fall[];
   /** The processes that the followed job has visited, oldest first, derived from its trace entries. */
-  visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];
+  getVisitedProcesses?(entries: readonly TraceEntry<W>[]): readonly Address[];
   /** How long a lost message stays visible. */
-  readonly lostMicros: Micros;
+  readonly lostMessageVisibleMicros: Micros;
 };

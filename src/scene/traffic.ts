@@ -180,7 +180,7 @@ export function getLostSprites(
   });
   let taken: readonly Box[] | undefined;
   return drops.toReversed().flatMap(({ id, address, atMicros, data }): Sprite[] => {
-    const goneMicros = atMicros + world.lostMicros;
+    const goneMicros = atMicros + world.lostMessageVisibleMicros;
     if (atMicros > viewMicros || goneMicros <= viewMicros) return [];
     const { from, message, reason } = data;
     const edge = getEdge(layout, from, address);
@@ -214,12 +214,12 @@ export function getLostSprites(
 export function getFallingSprites(
   layout: SceneLayout,
   falls: readonly Fall[],
-  furniture: readonly SceneObject[],
+  staticObjects: readonly SceneObject[],
   followedJob: number | undefined,
 ): Sprite[] {
   return falls.flatMap(({ jobId, from, atMicros }): Sprite[] => {
     const start = layout.placements.get(from);
-    const end = furniture.flatMap(({ cards }) => cards).find((card) => card.jobId === jobId);
+    const end = staticObjects.flatMap(({ cards }) => cards).find((card) => card.jobId === jobId);
     if (start === undefined || end === undefined) return [];
     return [
       {

@@ -71,14 +71,14 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly lesson?: string;
   readonly starter: RuleVersion;
   /** Generates the rule that behaves like these settings, as a bridge from sliders to code. */
-  ruleOf?(settings: W['params']): GeneratedRule;
+  generateFromSettings?(settings: W['params']): GeneratedRule;
   readonly solution: RuleVersion;
   /** Plausible but incorrect versions. */
   readonly wrong: readonly RuleVersion[];
   /**
    * Ids of the four versions that participants choose from, in the order A to D. Only the solution passes every check.
    */
-  readonly four: readonly [string, string, string, string];
+  readonly multipleChoiceIds: readonly [string, string, string, string];
   readonly situations: readonly ExerciseSituation<W>[];
   readonly checks: readonly ExerciseCheck<W>[];
   /**
@@ -90,7 +90,7 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
 };
 
 /** A hint for passing one check. */
-export type Hint = { readonly about: string; readonly says: string };
+export type Hint = { readonly checkId: string; readonly text: string };
 
 /** All checks, including the one that only the stress test runs. */
 export const getAllChecks = ({ checks, randomFaults }: Exercise): readonly ExerciseCheck[] => [

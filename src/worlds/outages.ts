@@ -2,103 +2,103 @@
 export type Outage = {
   readonly preset: string;
   /** The affected company. */
-  readonly at: string;
+  readonly company: string;
   /** The first day of the outage, in the report's time zone. */
   readonly date: string;
   /** The company's incident report. */
   readonly report: { readonly title: string; readonly url: string };
   /** How reality differed from the scenario, in at most three sentences. */
-  readonly different: string;
+  readonly differences: string;
 };
 
 /** The real outages, in front page order. Every statement about them comes from their reports. */
 export const outages: readonly Outage[] = [
   {
     preset: 'github-2018',
-    at: 'GitHub',
+    company: 'GitHub',
     date: '21 October 2018',
     report: {
       title: 'October 21 post-incident analysis',
       url: 'https://github.blog/news-insights/company-news/oct21-post-incident-analysis/',
     },
-    different:
+    differences:
       'At GitHub, each coast had its own copy of the data, and the old leader accepted only a few seconds of writes that the new one never saw. Here, both write to the same storage for longer. There, a cluster that runs Raft chose the new leader; here, the others only miss heartbeats.',
   },
   {
     preset: 'github-2018-webhooks',
-    at: 'GitHub',
+    company: 'GitHub',
     date: '21 October 2018',
     report: {
       title: 'October 21 post-incident analysis',
       url: 'https://github.blog/news-insights/company-news/oct21-post-incident-analysis/',
     },
-    different:
+    differences:
       'GitHub had paused its webhooks on purpose, to protect its data during the outage. More than five million events waited there for most of a day; here, thirty jobs wait for half a minute. The report does not say how long GitHub kept an event.',
   },
   {
     preset: 'aws-2015',
-    at: 'AWS',
+    company: 'AWS',
     date: '20 September 2015',
     report: {
       title: 'Summary of the Amazon DynamoDB Service Disruption and Related Impacts in the US-East Region',
       url: 'https://aws.amazon.com/message/5467D2/',
     },
-    different:
+    differences:
       'At AWS, the clients were servers, and while they had no answer, they did not serve their own customers. Here, a client only gives up. The answers there had also become larger with a new feature, and took longer than planned.',
   },
   {
     preset: 'aws-2025',
-    at: 'AWS',
+    company: 'AWS',
     date: '19 October 2025',
     report: {
       title: 'Summary of the Amazon DynamoDB Service Disruption in the Northern Virginia (US-EAST-1) Region',
       url: 'https://aws.amazon.com/message/101925/',
     },
-    different:
+    differences:
       'At AWS, several processes applied plans to DNS, and none of them was the leader. A clean-up then deleted the old plan, so that the address of a database led nowhere. Here, nothing is deleted, but some jobs are done twice.',
   },
   {
     preset: 'cloudflare-2020',
-    at: 'Cloudflare',
+    company: 'Cloudflare',
     date: '2 November 2020',
     report: {
       title: 'A Byzantine failure in the real world',
       url: 'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/',
     },
-    different:
+    differences:
       'At Cloudflare, the cluster accepted no writes for six minutes, and two databases then changed their leaders, which took hours to repair. Here, the cluster still answers some requests between the elections. Most runs like this one calm down after an election or two: we chose one that does not.',
   },
   {
     preset: 'gmail-2009',
-    at: 'Google',
+    company: 'Google',
     date: '1 September 2009',
     report: {
       title: 'More on today’s Gmail issue',
       url: 'https://gmail.googleblog.com/2009/09/more-on-todays-gmail-issue.html',
     },
-    different:
+    differences:
       'At Google, these were routers, which pass requests on, and some servers were missing because of a routine upgrade. There, an overloaded router itself asked for no more requests; here, one late answer to a health check is enough. It lasted for 100 minutes, until Google had added routers.',
   },
   {
     preset: 'square-2017',
-    at: 'Square',
+    company: 'Square',
     date: '16 March 2017',
     report: {
       title: 'Incident Summary: 2017-03-16',
       url: 'https://developer.squareup.com/blog/incident-summary-2017-03-16/',
     },
-    different:
+    differences:
       'At Square, the attempts themselves kept the store overloaded, until a new version of the program made fewer of them. Here, a refused call costs the store nothing, so it recovers alone. There, people could not log in or pay for almost two hours; here, jobs are lost.',
   },
   {
     preset: 'twilio-2013',
-    at: 'Twilio',
+    company: 'Twilio',
     date: '18 July 2013',
     report: {
       title: 'Billing Incident Post-Mortem: Breakdown, Analysis and Root Cause',
       url: 'https://www.twilio.com/en-us/blog/billing-incident-post-mortem-breakdown-analysis-and-root-cause-html',
     },
-    different:
+    differences:
       'Twilio had no queue here: it charged a card again because it could not save the customer’s new balance. A database had restarted with a wrong configuration and accepted no writes; here, a timeout is too short. There, about one customer in a hundred was affected; here, every job is.',
   },
 ];

@@ -88,9 +88,9 @@ describe.each([
     let seed = 1;
     let found = fuzzWithSeed(withoutFaults, world, { promises, mix }, seed);
     while (found === undefined && seed < 60) found = fuzzWithSeed(withoutFaults, world, { promises, mix }, ++seed);
-    expect(found!.broke.promise).toBe(promise);
+    expect(found!.violation.promise).toBe(promise);
     expect(found!.actions).toBeGreaterThan(0);
-    expect(findViolation(found!.scenario, world, promise)).toEqual(found!.broke);
+    expect(findViolation(found!.scenario, world, promise)).toEqual(found!.violation);
     const fixed = { ...found!.scenario, parameters: { ...found!.scenario.parameters, ...right } };
     expect(findViolation(fixed, world, promise)).toBeUndefined();
   });

@@ -138,13 +138,13 @@ describe('runSweep', () => {
   });
 
   test('queues jobs ahead only while many remain, up to the queue depth of the worker', async () => {
-    const takenBy = async (seedCount: number, aheadCount?: number) => {
+    const takenBy = async (seedCount: number, queueDepth?: number) => {
       const taken: number[] = [];
       let isCancelled = false;
       const createSilentWorker = () => {
         const name = taken.push(0) - 1;
         return {
-          ...(aheadCount !== undefined && { aheadCount }),
+          ...(queueDepth !== undefined && { queueDepth }),
           post: (message: AnalysisRequest) => void (message.kind === 'job' && taken[name]!++),
           listen: (listener: (message: AnalysisResponse) => void) => {
             // The first worker replies once, after all jobs are dispatched, so that the sweep can end.

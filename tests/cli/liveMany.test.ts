@@ -27,9 +27,9 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
     ask,
     /** Creates a session, and returns its name and secret. */
     async begin() {
-      const { status, to = '' } = await ask('/lead');
+      const { status, location = '' } = await ask('/lead');
       expect(status).toBe(303);
-      const [, name = '', secret = ''] = /^\.\/(\w+)#lead=([\w-]+)$/.exec(to) ?? [];
+      const [, name = '', secret = ''] = /^\.\/(\w+)#lead=([\w-]+)$/.exec(location) ?? [];
       return { name, secret };
     },
     lead: (name: string, key: string, body: object = {}) =>

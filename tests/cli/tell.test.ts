@@ -3,7 +3,7 @@ import { findOutage } from '../../src/worlds/outages.ts';
 import { runCli } from '../support/runCli.ts';
 
 test('a real outage ends with its differences from the simulation and a link to its report', async () => {
-  const { different, report } = findOutage('cloudflare-2020')!;
+  const { differences: different, report } = findOutage('cloudflare-2020')!;
   const { status, stdout } = await runCli(['tell', 'cloudflare-2020']);
   expect(status).toBe(0);
   expect(stdout).toContain(`\nWhat was different\n  ${different}\n`);

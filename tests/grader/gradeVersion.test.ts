@@ -10,14 +10,16 @@ import { catalogue } from '../../src/worlds/released.ts';
 
 describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s', (id, exercise) => {
   test('shows four versions, of which only the solution passes every check', () => {
-    const right = exercise.four.filter((version) =>
+    const right = exercise.multipleChoiceIds.filter((version) =>
       [...gradeVersion({ exercise: id, version })].every(({ checks }) =>
         checks.every(({ fault }) => fault === undefined),
       ),
     );
     expect(right).toEqual([exercise.solution.id]);
-    expect(new Set(exercise.four).size).toBe(4);
-    expect(getRuleVersions(exercise).map((version) => version.id)).toEqual(expect.arrayContaining([...exercise.four]));
+    expect(new Set(exercise.multipleChoiceIds).size).toBe(4);
+    expect(getRuleVersions(exercise).map((version) => version.id)).toEqual(
+      expect.arrayContaining([...exercise.multipleChoiceIds]),
+    );
   });
 
   test('its runs round-trip through a link, including the decisions', () => {

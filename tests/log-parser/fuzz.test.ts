@@ -98,7 +98,7 @@ const table = fc
 
 const choices = fc.option(
   fc.record({
-    meanings: fc.array(fc.option(fc.constantFrom(...Object.keys(columnRoleLabels)), { nil: undefined }), {
+    columnRoles: fc.array(fc.option(fc.constantFrom(...Object.keys(columnRoleLabels)), { nil: undefined }), {
       maxLength: 11,
     }),
   }),

@@ -98,7 +98,7 @@ describe('ambiguous input that the user resolves', () => {
         {},
       ],
     });
-    const log = parseOrThrow(file, { meanings: ['job', 'started', 'ended'] });
+    const log = parseOrThrow(file, { columnRoles: ['job', 'started', 'ended'] });
     expect(formatAttempts(log)).toEqual(['A worker 0+1000 done', 'B worker 2000+2000 done']);
   });
 });

@@ -10,7 +10,7 @@ const createTokenSession = (change: Partial<Scenario> = {}, preset?: Scenario): 
   createSession({
     world: tokenWorld,
     scenario: tokenScenario(change),
-    presetOf: () => preset,
+    getPreset: () => preset,
     now: () => 0,
     hash: true,
   });
@@ -31,7 +31,7 @@ test('editing text does not affect the run, and can be undone', () => {
   const hash = session.history().frontier.hash();
   session.getState().write({ title: 'Mine', stops: [at(200)] });
   const after = session.getState();
-  expect([after.scenario.title, after.edited, after.runA]).toEqual(['Mine', true, undefined]);
+  expect([after.scenario.title, after.edited, after.previousRun]).toEqual(['Mine', true, undefined]);
   expect([after.viewMicros, after.frontierMicros]).toEqual([before.viewMicros, before.frontierMicros]);
   expect(after.opened).toBe(before.opened);
   expect(session.history().frontier.hash()).toBe(hash);
@@ -81,7 +81,7 @@ test('adding a remark keeps the preset’s remarks', () => {
 test('an action or an undo dismisses the current remark', () => {
   const session = createTokenSession();
   addRemark(session, 100);
-  const getCurrentRemark = () => [session.getState().stoppedBecause, session.getState().meant];
+  const getCurrentRemark = () => [session.getState().stoppedBecause, session.getState().highlightedAddresses];
   for (const change of [() => session.getState().perform(CRASH), () => session.getState().undo()]) {
     session.getState().lookAt(100_000, 'It is 100.', ['node-1']);
     expect(getCurrentRemark()).toEqual(['It is 100.', ['node-1']]);

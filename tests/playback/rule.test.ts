@@ -49,7 +49,11 @@ it('switches to another rule at the same time, and keeps the previous run as Run
   session.getState().play();
   session.getState().setRule(after.rule!, after.code!);
 
-  expect(session.getState()).toMatchObject({ viewMicros: 12_000_000, playing: true, runA: { scenario: before } });
+  expect(session.getState()).toMatchObject({
+    viewMicros: 12_000_000,
+    playing: true,
+    previousRun: { scenario: before },
+  });
   expect(session.getState().scenario).toEqual(after);
   expect(getSessionHash(session)).toBe(getFreshHash(after, 12_000_000));
   expect(getSessionHash(session)).not.toBe(hashBefore);

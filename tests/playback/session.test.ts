@@ -167,7 +167,7 @@ describe('an action', () => {
     state(session).perform(CRASH);
     expect(state(session).scenario.script).toEqual([{ atMs: 12.001, ...CRASH }]);
     expect(state(session).frame.view.process('node-1')?.status).toBe('crashed');
-    expect(state(session).runA).toBeUndefined();
+    expect(state(session).previousRun).toBeUndefined();
     expect(state(session).edited).toBe(true);
   });
 
@@ -193,10 +193,10 @@ describe('an action', () => {
     const old = state(session).scenario;
     state(session).seek(40_000);
     state(session).perform(CRASH);
-    const { scenario, runA, notice, frontierMicros, marks } = state(session);
+    const { scenario, previousRun, notice, frontierMicros, marks } = state(session);
     expect(scenario.script.map((entry) => entry.atMs)).toEqual([10, 20.001, 40.001, 90]);
     expect(marks.map((mark) => mark.own)).toEqual([false, true, true, false]);
-    expect(runA).toEqual({ scenario: old, frontierMicros: 100_000 });
+    expect(previousRun).toEqual({ scenario: old, frontierMicros: 100_000 });
     expect(notice).toBe(PAST_CHANGED);
     expect(frontierMicros).toBe(40_001);
     expectExportMatches(session);
@@ -247,7 +247,7 @@ describe('an action', () => {
     change(session);
     expect(state(session).notice).toMatch(/^Nothing was changed: /);
     expect(state(session).notice).toMatch(sentence);
-    expect(state(session)).toMatchObject({ scenario, frontierMicros, runA: undefined });
+    expect(state(session)).toMatchObject({ scenario, frontierMicros, previousRun: undefined });
   });
 
   it('that has no effect shows a notice, and is marked as missed', () => {
@@ -278,7 +278,7 @@ describe('an action', () => {
     expect(state(session).scenario).toBe(old);
     state(session).perform({ do: 'inject', hops: 1 });
     // Run A extends to its last action, so that the action shows after swapping back.
-    expect(state(session).runA).toEqual({ scenario: old, frontierMicros: 50_001 });
+    expect(state(session).previousRun).toEqual({ scenario: old, frontierMicros: 50_001 });
     state(session).swapRunA();
     expect(state(session).scenario).toBe(old);
     expect(state(session).marks[0]?.atMicros).toBeLessThanOrEqual(state(session).frontierMicros);
@@ -306,12 +306,12 @@ describe('parameters and seed', () => {
     const session = createTokenSession();
     state(session).setParameter('nodes', 5);
     state(session).setSeed(99);
-    const { scenario, frame, runA } = state(session);
+    const { scenario, frame, previousRun } = state(session);
     expect(scenario.script).toEqual([]);
     expect(scenario.parameters.nodes).toBe(5);
     expect(scenario.seed).toBe(99);
     expect(frame.view.addresses()).toHaveLength(5);
-    expect(runA).toBeUndefined();
+    expect(previousRun).toBeUndefined();
     expectExportMatches(session);
   });
 
@@ -331,7 +331,7 @@ describe('parameters and seed', () => {
     const old = state(session).scenario;
     state(session).setParameter('lossProbability', 0.5);
     expect(state(session).scenario.script).toEqual([]);
-    expect(state(session).runA).toEqual({ scenario: old, frontierMicros: 30_000 });
+    expect(state(session).previousRun).toEqual({ scenario: old, frontierMicros: 30_000 });
     expect(state(session).viewMicros).toBe(0);
     expect(state(session).notice).toBe(RUN_STARTED_AGAIN);
     expectExportMatches(session);
@@ -350,7 +350,7 @@ describe('removing and editing an entry', () => {
     state(session).removeEntry(0);
     expect(state(session).scenario.script).toEqual([old.script[1]]);
     expect(state(session).viewMicros).toBe(80_000);
-    expect(state(session).runA?.scenario).toBe(old);
+    expect(state(session).previousRun?.scenario).toBe(old);
     expect(state(session).frame.eventCount).toBe(freshRun(tokenWorld, state(session).scenario, 80_000).eventCount);
     state(session).editEntry(0, CRASH);
     expect(state(session).scenario.script).toEqual([{ atMs: 60.001, ...CRASH }]);
@@ -382,7 +382,7 @@ describe('removing and editing an entry', () => {
     const session = createTokenSession({ script: [{ atMs: 90, ...CRASH }] });
     state(session).seek(10_000);
     state(session).removeEntry(0);
-    expect(state(session).runA).toBeUndefined();
+    expect(state(session).previousRun).toBeUndefined();
     expect(state(session).edited).toBe(true);
     expect(state(session).marks).toEqual([]);
   });
@@ -447,11 +447,11 @@ describe('playing', () => {
     expect(state(session).viewMicros).toBe(state(session).untilMicros);
     // A link doesn't record which entries are the user's, so the run is compared with the preset.
     const { scenario } = state(session);
-    const opened = createSession({ world: tokenWorld, scenario, presetOf: () => preset });
+    const opened = createSession({ world: tokenWorld, scenario, getPreset: () => preset });
     expect(getStopTimes(opened)).toEqual([100]);
     state(session).undo();
     expect(getStopTimes(session)).toEqual([100, 250]);
-    const other = createSession({ world: tokenWorld, scenario: { ...preset, seed: 99 }, presetOf: () => preset });
+    const other = createSession({ world: tokenWorld, scenario: { ...preset, seed: 99 }, getPreset: () => preset });
     expect(getStopTimes(other)).toEqual([]);
   });
 
@@ -588,17 +588,17 @@ describe('the event log', () => {
     state(session).seek(1_500_000);
     const { scenario } = state(session);
     const all = allRows(scenario, 1_500_000);
-    expect(state(session).tell({})).toEqual(all);
-    expect(state(session).tell({ itemId: 3 })).toEqual(all.filter((row) => row.sentence.itemId === 3));
-    const ofNode = state(session).tell({ address: 'node-1' });
+    expect(state(session).queryEventLog({})).toEqual(all);
+    expect(state(session).queryEventLog({ itemId: 3 })).toEqual(all.filter((row) => row.sentence.itemId === 3));
+    const ofNode = state(session).queryEventLog({ address: 'node-1' });
     expect(ofNode.filter((row) => row.entry.kind === 'commandGiven')).toHaveLength(1);
     expect(ofNode.filter((row) => row.entry.kind !== 'commandGiven')).toEqual(
       all.filter((row) => row.entry.address === 'node-1'),
     );
     for (const micros of [0, 60_000, 700_000, 1_499_999, 400_001, 1_500_000, 49_999]) {
       const until = allRows(scenario, micros);
-      expect(state(session).tell({ last: 50, untilMicros: micros })).toEqual(until.slice(-50));
-      expect(state(session).tell({ untilMicros: micros })).toEqual(until);
+      expect(state(session).queryEventLog({ last: 50, untilMicros: micros })).toEqual(until.slice(-50));
+      expect(state(session).queryEventLog({ untilMicros: micros })).toEqual(until);
     }
   });
 
@@ -607,7 +607,7 @@ describe('the event log', () => {
       script: Array.from({ length: 6 }, () => ({ atMs: 20, do: 'inject', hops: 1 })),
     });
     state(session).seek(19_999);
-    const log = () => state(session).tell({ untilMicros: state(session).viewMicros });
+    const log = () => state(session).queryEventLog({ untilMicros: state(session).viewMicros });
     const logs = [log()];
     for (let step = 0; step < 6; step++) {
       state(session).stepEvent(1);
@@ -626,19 +626,19 @@ describe('the event log', () => {
     state(session).play();
     while (state(session).playing) {
       state(session).advance(23);
-      const { viewMicros, scenario, tell } = state(session);
-      expect(tell({ last: 20, untilMicros: viewMicros })).toEqual(allRows(scenario, viewMicros).slice(-20));
+      const { viewMicros, scenario, queryEventLog } = state(session);
+      expect(queryEventLog({ last: 20, untilMicros: viewMicros })).toEqual(allRows(scenario, viewMicros).slice(-20));
     }
   });
 
   it('follows the new branch after a change in the past', () => {
     const session = createTokenSession();
     state(session).seek(100_000);
-    state(session).tell({});
+    state(session).queryEventLog({});
     state(session).seek(50_000);
     state(session).perform(CRASH);
     state(session).seek(300_000);
-    expect(state(session).tell({})).toEqual(allRows(state(session).scenario, 300_000));
+    expect(state(session).queryEventLog({})).toEqual(allRows(state(session).scenario, 300_000));
   });
 });
 
@@ -676,7 +676,7 @@ describe('twins', () => {
     state(session).open(tokenScenario({ speed: 4 }), { viewMicros: 33_000 });
     expect(state(session)).toMatchObject({
       ghost: [],
-      runA: undefined,
+      previousRun: undefined,
       selection: undefined,
       speed: 4,
       playing: false,
@@ -701,7 +701,7 @@ describe('seeking', () => {
       entryKinds: ['timerFired', 'messageDelivered', 'messageDropped', 'diskSynced', 'commandGiven'],
       start: 0,
       step: () => ++executed,
-      figures: () => [],
+      getValues: () => [],
       series: () => [],
     };
     const world = { ...tokenWorld, metrics: [...tokenWorld.metrics, counting] };
@@ -748,7 +748,7 @@ describe('seeking', () => {
     expectWithinBudget(() => state(session).stepEvent(1));
     frames(() => state(session).stepMicros(500_000));
     expect(frames(() => state(session).perform({ do: 'inject', hops: 2 }))).toBe(0);
-    expect(state(session).runA?.frontierMicros).toBe(3_000_000);
+    expect(state(session).previousRun?.frontierMicros).toBe(3_000_000);
     const moment = at();
     expect(frames(() => state(session).swapRunA())).toBeGreaterThan(10);
     expect([at(), state(session).frontierMicros]).toEqual([moment, 3_000_000]);

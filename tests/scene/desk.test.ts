@@ -9,6 +9,6 @@ test.each([
 ])('a %s desk shows the next job, and the waiting ones if they fit', (size, jobs) => {
   const pen = new Painter(1, 14);
   const box = { x: 0, y: 0, width: 300, height: size === 'small' ? 60 : 260 };
-  desk.draw({ job: { id: 1 }, then: [{ id: 2 }], isLast: false }, { box, size } as never, pen);
+  desk.draw({ job: { id: 1 }, upcoming: [{ id: 2 }], isLast: false }, { box, size } as never, pen);
   expect(pen.cardBounds.map(({ jobId }) => jobId).toSorted()).toEqual(jobs);
 });

@@ -34,7 +34,7 @@ it('draws a fallen crown only for a crashed leader', () => {
     const pen = new Painter(1, 14);
     const body = { x: 0, y: 0, width: 100, height: 100 };
     const place = { box: body, body, size: 'bare' };
-    const crashed: DiscProps = { name: 'S1', says: 'crashed', isLeader: false, isDead: true };
+    const crashed: DiscProps = { name: 'S1', label: 'crashed', isLeader: false, isDead: true };
     disc.draw({ ...crashed, ...props }, place as never, pen);
     const crown = flattenMarks(pen.marks).find(({ attributes }) => attributes.className === 'crown');
     return crown && /translate\(\S+ (\S+)\)/.exec(String(crown.attributes.transform))![1];

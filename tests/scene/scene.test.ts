@@ -119,7 +119,7 @@ function findLayoutProblems(
   view: WorldView,
   { size, unit, insets, leastPx, discPx }: (typeof VIEWPORTS)[string],
 ): string[] {
-  const drawn = [...scene.furniture, ...scene.nodes];
+  const drawn = [...scene.staticObjects, ...scene.nodes];
   const words = collectText([...scene.ground, ...drawn.flatMap(({ marks }) => marks)]);
   const free = { x: 0, y: insets.top, width: size.width, height: size.height - insets.top - insets.bottom };
   const problems = [
@@ -179,8 +179,8 @@ function cardSizes({ question = '', answers = [] }: Scenario, unit: number, px: 
 }
 
 /** The nodes that a card hides, and the text that it cuts. */
-function hiddenBy(card: Box, { nodes, furniture, ground }: Scene): string[] {
-  const words = collectText([...ground, ...[...nodes, ...furniture].flatMap(({ marks }) => marks)]);
+function hiddenBy(card: Box, { nodes, staticObjects, ground }: Scene): string[] {
+  const words = collectText([...ground, ...[...nodes, ...staticObjects].flatMap(({ marks }) => marks)]);
   return [
     ...nodes.filter(({ isRecord, body }) => !isRecord && overlap(card, body, 3)).map(({ name }) => `${name} is hidden`),
     ...words

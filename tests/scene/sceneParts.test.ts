@@ -89,7 +89,7 @@ describe('the work queue’s scene', () => {
   });
 
   it('lands a falling job in its slot on the floor', () => {
-    const [floor] = scene.furniture;
+    const [floor] = scene.staticObjects;
     const fallen = scene.sprites.find(({ key }) => key.startsWith('f'))!;
     const place = floor!.cards.find(({ jobId }) => jobId === fallen.jobId)!;
     expect(distance(getSpritePosition(fallen, fallen.endMicros)!, getCentre(place.box))).toBeLessThan(0.5);

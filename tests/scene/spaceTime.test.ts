@@ -158,7 +158,7 @@ describe('a time window', () => {
         expect(view).toBeGreaterThanOrEqual(next.fromMicros - 1e-6);
         expect(view).toBeLessThanOrEqual(next.toMicros + 1e-6);
         const ticks = getTimeTicks(next, 8);
-        expect(new Set(ticks.map(({ words }) => words)).size).toBe(ticks.length);
+        expect(new Set(ticks.map(({ label: words }) => words)).size).toBe(ticks.length);
       }),
     );
   });
@@ -364,7 +364,7 @@ describe('a causal chain', () => {
     expect(chain.numbers.map(({ step, address, atMicros }) => [step, address, atMicros])).toEqual(
       [crash, asked, elected].map(({ address, atMicros }, step) => [step, address, atMicros]),
     );
-    expect(chain.stays).toEqual([
+    expect(chain.intervals).toEqual([
       { address: asked.address, fromMicros: silence.sinceMicros, toMicros: silence.untilMicros, isSilence: true },
     ]);
     expect(chain.links.map(({ id }) => id)).toContain(heartbeat.causeId);

@@ -66,7 +66,7 @@ export class CheckedRun {
   metrics(): ReadonlyMap<string, MetricValue> {
     const metric = this.world.metrics[0]!;
     const state = this.simulation.foldState(metric.id);
-    return new Map(metric.figures(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
+    return new Map(metric.getValues(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
   }
 
   metric(id: string): number | undefined {

@@ -85,7 +85,7 @@ export function compareWithXState(
     stateName: (state) => process.stateName(pair(state).own),
     getData: (state) => process.getData(pair(state).own),
     inspect: (state) => process.inspect(pair(state).own),
-    hearsDiskSynced: process.hearsDiskSynced === true,
+    receivesDiskSynced: process.receivesDiskSynced === true,
   };
 }
 

@@ -33,7 +33,7 @@ export function testExercise(
   fails: { readonly [version: string]: readonly string[] },
   { words, looksRight = [] }: { readonly words?: RuleHelpers; readonly looksRight?: readonly string[] } = {},
 ): void {
-  const { situations, checks, randomFaults, solution, four } = exercise;
+  const { situations, checks, randomFaults, solution, multipleChoiceIds: four } = exercise;
   const versions = getRuleVersions(exercise);
   const gradeAll = (decide: (question: Json) => Json, seed?: number): readonly SituationResult[] =>
     situations.map((situation) => gradeSituation(exercise, situation, decide, { world, library, seed }));

@@ -73,7 +73,7 @@ const counts: Metric<number> = {
   entryKinds: ['messageDelivered'],
   start: 0,
   step: (state) => state + 1,
-  figures: (state, nowMicros) => [
+  getValues: (state, nowMicros) => [
     { id: 'heard', label: 'Heard', unit: 'count', value: state, window: 'run' },
     { id: 'heardPerSecond', label: 'Heard', unit: 'perSecond', value: (state * 1e6) / nowMicros, window: 'run' },
     { id: 'heardPerSecond', label: 'Heard', unit: 'perSecond', value: 1, window: 'sliding' },

@@ -106,7 +106,7 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
     stateName: (state) => (state.working ? 'working' : 'idle'),
     getData: (state) => state,
     inspect: (state) => ({ known: state.known }),
-    hearsDiskSynced: true,
+    receivesDiskSynced: true,
   };
 }
 

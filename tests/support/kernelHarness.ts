@@ -34,7 +34,7 @@ export type StubProcessOptions = {
   readonly onBoot?: (disk: unknown, env: Env) => readonly Effect[];
   readonly on?: Reaction;
   /** Whether the process receives an event when a disk write has been synced. */
-  readonly hearsDiskSynced?: boolean;
+  readonly receivesDiskSynced?: boolean;
   /** Defaults to `present`. */
   readonly stateName?: (state: StubProcessState) => string;
 };
@@ -71,7 +71,7 @@ export function stubProcess(options: StubProcessOptions = {}): Process {
     stateName: (state) => options.stateName?.(state) ?? 'present',
     getData: (state) => state,
     inspect: (state) => ({ received: state.received }),
-    hearsDiskSynced: options.hearsDiskSynced,
+    receivesDiskSynced: options.receivesDiskSynced,
   };
   return process as Process;
 }

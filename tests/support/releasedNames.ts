@@ -55,7 +55,7 @@ function getWorldNames(world: World): PublicNames {
     addresses: world.cast.map(({ kind }) => kind),
     roles: world.roles.map(({ name }) => name),
     promises: world.checkers.map(({ id }) => id),
-    figures: world.metrics.flatMap((metric) => metric.figures(metric.start, 0).map(({ id }) => id)),
+    figures: world.metrics.flatMap((metric) => metric.getValues(metric.start, 0).map(({ id }) => id)),
     panels: getWorldPanels(world).map(({ id }) => id),
     actions: world.actions.map(({ id }) => id),
   };

@@ -95,7 +95,7 @@ const deliveries: Metric<Deliveries> = {
   entryKinds: ['messageDelivered'],
   start: { count: 0, times: emptyVector() },
   step: (state, entry) => ({ count: state.count + 1, times: state.times.append(entry.atMicros) }),
-  figures: (state, nowMicros) => [
+  getValues: (state, nowMicros) => [
     { id: 'deliveries', label: 'Delivered', unit: 'count', value: state.count, window: 'run' },
     {
       id: 'quietMs',

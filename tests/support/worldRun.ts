@@ -56,7 +56,7 @@ export class WorldRun {
   metric(id: string): number | undefined {
     const metric = this.world.metrics[0]!;
     const state = this.simulation.foldState(metric.id);
-    return metric.figures(state, this.simulation.nowMicros).find((figure) => figure.id === id)?.value;
+    return metric.getValues(state, this.simulation.nowMicros).find((figure) => figure.id === id)?.value;
   }
 
   verdict(id: string) {

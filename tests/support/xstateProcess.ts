@@ -36,7 +36,7 @@ export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnaps
     stateName: (state) => getStateName(state.value),
     getData: (state) => state.context,
     inspect: (state) => state.context,
-    hearsDiskSynced: machine.events.includes('diskSynced'),
+    receivesDiskSynced: machine.events.includes('diskSynced'),
   };
 }
 

@@ -30,10 +30,10 @@ describe.each(worlds)('the hindsight configuration of $id', (world) => {
   const {
     choices,
     rules = [],
-    prices,
-    replaceable,
+    costMetricIds: prices,
+    replaceableKinds: replaceable,
     repairs = [],
-    exposed,
+    faultTargetKinds: exposed,
     violationMetricIds,
   } = hindsightByWorld[world.id]!;
   const chosen = choices.flatMap(({ setting, together = [] }) => [setting, ...together]);

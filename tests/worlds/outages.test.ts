@@ -10,7 +10,7 @@ test('every scenario named after an outage’s year links to that outage', () =>
   expect(outages.map(({ preset }) => preset).sort()).toEqual(dated.map(({ preset }) => preset).sort());
 });
 
-describe.each(outages)('$preset', ({ preset, date, report, different }) => {
+describe.each(outages)('$preset', ({ preset, date, report, differences: different }) => {
   const scenario = catalogue.presets.find((one) => one.preset === preset)!;
 
   test('has a public report, a date, and at most three sentences on the differences', () => {

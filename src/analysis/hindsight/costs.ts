@@ -14,8 +14,10 @@ const COST_THRESHOLD_FACTOR = 1.25;
  * cost.
  */
 export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
-  const ids = hindsightByWorld[world.id]?.prices ?? [];
-  const metrics = world.metrics.filter((metric) => metric.figures(metric.start, 0).some(({ id }) => ids.includes(id)));
+  const ids = hindsightByWorld[world.id]?.costMetricIds ?? [];
+  const metrics = world.metrics.filter((metric) =>
+    metric.getValues(metric.start, 0).some(({ id }) => ids.includes(id)),
+  );
   const metricsOnlyWorld = { ...world, checkers: [], metrics };
   const getFinalMetrics = (candidate: Scenario): readonly MetricValue[] => {
     const simulation = startRun(candidate, metricsOnlyWorld);

@@ -34,7 +34,7 @@ export function* findVulnerabilities(
   const forMs = getFaultDurationMs(scenario, hindsight);
   const trial = createFaultTrial(scenario, world, forMs);
   if (trial === undefined) return;
-  const intervals = getFaultIntervals(scenario, world, hindsight.exposed, fault);
+  const intervals = getFaultIntervals(scenario, world, hindsight.faultTargetKinds, fault);
   const results = new TrialResults();
   const trialCount = Math.min(maxTrials, intervals.length);
   let next: readonly FaultInterval[] = selectInitialIntervals(

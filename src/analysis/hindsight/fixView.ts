@@ -12,7 +12,7 @@ export type FixView = Fix & {
   /** A description of the period in which the change works. */
   readonly when: string;
   /** Descriptions of the change's costs. */
-  readonly prices: readonly string[];
+  readonly costs: readonly string[];
   /** The scenario with the fix applied. */
   readonly scenario: Scenario;
   /** Absent if a later change has no benefit, or until that has been computed. */
@@ -36,7 +36,7 @@ export function createFixViewBuilder(scenario: Scenario, world: World): (fix: Fi
     ...fix,
     words: describeFix(fix, world),
     when: describeFixPeriod(fix, scenario.speed),
-    prices: describeCosts(fix),
+    costs: describeCosts(fix),
     scenario: applyFix(fix, scenario),
   });
 }

@@ -80,13 +80,13 @@ type ViolationCounter = {
 
 /** Runs the scenario once with snapshots, then to the end from the last snapshot before each change. */
 function createViolationCounter(scenario: Scenario, world: World, metricId: string): ViolationCounter {
-  const metric = world.metrics.find((metric) => metric.figures(metric.start, 0).some(({ id }) => id === metricId))!;
+  const metric = world.metrics.find((metric) => metric.getValues(metric.start, 0).some(({ id }) => id === metricId))!;
   const endMicros = msToMicros(scenario.untilMs);
   const simulation = startRun(scenario, { ...world, checkers: [], metrics: [metric] });
   const rewind = recordSnapshots(simulation, endMicros);
   const atEnd = (): MetricValue => {
     simulation.runUntil(endMicros);
-    return metric.figures(simulation.foldState(metric.id), endMicros).find(({ id }) => id === metricId)!;
+    return metric.getValues(simulation.foldState(metric.id), endMicros).find(({ id }) => id === metricId)!;
   };
   return {
     baseline: atEnd(),

@@ -55,5 +55,5 @@ const withReadTracking = (process: Process, trackReads: (env: Env) => Env): Proc
   stateName: (state) => process.stateName(state),
   getData: (state) => process.getData(state),
   inspect: (state) => process.inspect(state),
-  ...(process.hearsDiskSynced !== undefined && { hearsDiskSynced: process.hearsDiskSynced }),
+  ...(process.receivesDiskSynced !== undefined && { receivesDiskSynced: process.receivesDiskSynced }),
 });

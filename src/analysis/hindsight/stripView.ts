@@ -11,18 +11,18 @@ export type VulnerablePeriodView = {
   readonly title: string;
   /** The scenario with the fault, which is injected at `faultMicros`. */
   readonly scenario: Scenario;
-  readonly hitMicros: Micros;
+  readonly faultMicros: Micros;
 };
 
 /** The vulnerable periods of one process. */
-export type VulnerabilityStripView = { readonly name: string; readonly stretches: readonly VulnerablePeriodView[] };
+export type VulnerabilityStripView = { readonly name: string; readonly periods: readonly VulnerablePeriodView[] };
 
 export function toStripViews(strips: readonly VulnerabilityStrip[], world: World): readonly VulnerabilityStripView[] {
   const titles = new Map(world.checkers.map(({ id, title }) => [id, title]));
-  return strips.map(({ address, stretches }) => ({
+  return strips.map(({ address, periods }) => ({
     name: withDisplayNamesCapitalised(world, address),
-    stretches: stretches.map(({ fromMicros, toMicros, promise: invariantId, triedMicros, scenario }) => ({
-      ...{ fromMicros, toMicros, scenario, hitMicros: triedMicros },
+    periods: periods.map(({ fromMicros, toMicros, promise: invariantId, injectedMicros, scenario }) => ({
+      ...{ fromMicros, toMicros, scenario, faultMicros: injectedMicros },
       title: titles.get(invariantId)!,
     })),
   }));

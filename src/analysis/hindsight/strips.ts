@@ -7,11 +7,11 @@ import type { TrialResults } from './trialResults.ts';
 export type VulnerablePeriod = FaultViolation & {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
-  readonly triedMicros: Micros;
+  readonly injectedMicros: Micros;
 };
 
 /** The vulnerable periods of one process. */
-export type VulnerabilityStrip = { readonly address: Address; readonly stretches: readonly VulnerablePeriod[] };
+export type VulnerabilityStrip = { readonly address: Address; readonly periods: readonly VulnerablePeriod[] };
 
 /** Groups a process's adjacent intervals that are known or predicted to violate the same invariant. */
 export function groupVulnerableIntervals(
@@ -45,8 +45,8 @@ export function buildStrips(intervals: readonly FaultInterval[], results: TrialR
       ...results.violationAt(sample)!,
       fromMicros: group[0]!.fromMicros,
       toMicros: group.at(-1)!.toMicros,
-      triedMicros: getIntervalMidpoint(sample),
+      injectedMicros: getIntervalMidpoint(sample),
     });
   }
-  return [...strips].map(([address, stretches]) => ({ address, stretches }));
+  return [...strips].map(([address, periods]) => ({ address, periods }));
 }

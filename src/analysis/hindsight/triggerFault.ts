@@ -34,7 +34,7 @@ export function findTriggerFault(
     ([first]) => first?.do === FAULT_VERB_BY_ENTRY_KIND[fault.kind] && msToMicros(first!.atMs) === fault.atMicros,
   );
   const ends = getAffectedProcesses(fault);
-  const victim = ends.find((address) => hindsight.replaceable.includes(parseAddress(address).kind)) ?? ends[0];
+  const victim = ends.find((address) => hindsight.replaceableKinds.includes(parseAddress(address).kind)) ?? ends[0];
   const before = moments.findLast(({ address, atMicros }) => address === victim && atMicros < fault.atMicros);
   if (unit === undefined || victim === undefined || before === undefined) return undefined;
   return {

@@ -61,7 +61,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   // Load the caption chunk only when there is something to show.
   const needsCaption =
     useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
-  const [sceneController, setSceneController] = useState<Pick<SceneController, 'quietPlace'>>();
+  const [sceneController, setSceneController] = useState<Pick<SceneController, 'findFreeArea'>>();
 
   useEffect(() => {
     const player = createPlayer(comparison.playable);
@@ -90,7 +90,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
         <div className={cx(styles.stage, second && styles.sides)}>
           <PanelBoundary name="the stage">
             {second === undefined ? (
-              <StageComponent insets={insets} onShow={setSceneController} />
+              <StageComponent insets={insets} onController={setSceneController} />
             ) : (
               <ComparisonView
                 second={second}

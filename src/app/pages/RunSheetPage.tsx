@@ -71,10 +71,10 @@ function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: Run
           <List items={offlineTips} />
         </section>
       </div>
-      {sheet.shortSheet && (
+      {sheet.shortRunSheet && (
         <section>
           <h2 className={page.heading}>Only 20 minutes</h2>
-          <ScheduleTable lesson={lesson} rows={sheet.shortSheet} questions={sheet.questions} />
+          <ScheduleTable lesson={lesson} rows={sheet.shortRunSheet} questions={sheet.questions} />
         </section>
       )}
     </>

@@ -82,7 +82,7 @@ export default function LessonColumn({ open, onOpen, onOpenCardRun, onStageChang
   if (showsCustomLesson && isProjected && savedLesson)
     return (
       <LessonHostContext value={context}>
-        <ProjectedCustomLesson kept={savedLesson} />
+        <ProjectedCustomLesson savedLesson={savedLesson} />
       </LessonHostContext>
     );
   if (showsCustomLesson)

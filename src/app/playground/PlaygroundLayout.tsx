@@ -87,7 +87,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const secondSession = useSecondSession(session);
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
   const view = useStageView(secondSession === undefined && !isGame);
-  const [sceneController, setSceneController] = useState<Pick<SceneController, 'quietPlace'>>();
+  const [sceneController, setSceneController] = useState<Pick<SceneController, 'findFreeArea'>>();
   const [questionSlot, setQuestionSlot] = useState<HTMLElement | null>(null);
 
   usePlayback(session);

@@ -53,7 +53,7 @@ type StageContentProps = {
   readonly secondSession: Session | undefined;
   readonly selectedSide: SideName;
   readonly onSelectSide: (side: SideName) => void;
-  readonly onSceneController: (controller: Pick<SceneController, 'quietPlace'> | undefined) => void;
+  readonly onSceneController: (controller: Pick<SceneController, 'findFreeArea'> | undefined) => void;
 };
 
 /** The run in its current view, or both runs of a comparison. */
@@ -86,7 +86,7 @@ export function StageContent({
   return (
     <PanelBoundary name="the stage">
       <CanSwitchViewContext value={view.canSwitch}>
-        <View insets={insets} onShow={onSceneController} canSeek={mode !== 'following' && mode !== 'onCall'} />
+        <View insets={insets} onController={onSceneController} canSeek={mode !== 'following' && mode !== 'onCall'} />
       </CanSwitchViewContext>
     </PanelBoundary>
   );

@@ -83,7 +83,7 @@ export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) 
  * Disables sliders that generate the code once the learner has edited it, because they can't represent arbitrary code.
  */
 function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly children: ReactNode }) {
-  const isPassed = useSavedRule(exercise).code !== undefined && exercise.ruleOf !== undefined;
+  const isPassed = useSavedRule(exercise).code !== undefined && exercise.generateFromSettings !== undefined;
   return (
     <>
       {isPassed && (

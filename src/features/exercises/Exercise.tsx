@@ -21,7 +21,7 @@ export default function Exercise({ id, challenge, children }: ExerciseProps) {
       <ChallengeSettings challenge={challenge} />
     </>
   );
-  if (!isPhone && exercise.ruleOf && challenge)
+  if (!isPhone && exercise.generateFromSettings && challenge)
     return <CodeExerciseFromSliders exercise={exercise} challenge={challenge} sliders={sliders} />;
   if (!isPhone) return <CodeExercise exercise={exercise} starter={exercise.starter} sliders={sliders} />;
   return (
@@ -41,6 +41,10 @@ function CodeExerciseFromSliders({
   const chosen = useChallengeSettings(challenge);
   const { parameters } = getGoalPreset(challenge.goals[0]!);
   return (
-    <CodeExercise exercise={exercise} starter={exercise.ruleOf!({ ...parameters, ...chosen })} sliders={sliders} />
+    <CodeExercise
+      exercise={exercise}
+      starter={exercise.generateFromSettings!({ ...parameters, ...chosen })}
+      sliders={sliders}
+    />
   );
 }

@@ -29,7 +29,7 @@ export function Hints({
   return (
     <div className={styles.hints}>
       <ol aria-live="polite">
-        {revealedHints.map(({ says }) => (
+        {revealedHints.map(({ text: says }) => (
           <li key={says}>{renderInlineCode(says)}</li>
         ))}
       </ol>

@@ -34,7 +34,9 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const { onOpen } = useLessonHost();
   const stop = useRef(() => {});
   useEffect(() => () => stop.current(), []);
-  const versions = exercise.four.map((version) => getRuleVersions(exercise).find((one) => one.id === version)!);
+  const versions = exercise.multipleChoiceIds.map(
+    (version) => getRuleVersions(exercise).find((one) => one.id === version)!,
+  );
   const { solution } = exercise;
   const { code } = useSavedRule(exercise);
 

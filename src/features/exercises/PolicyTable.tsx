@@ -71,7 +71,7 @@ function BenchmarkRow({
 }) {
   const scenario = useMemo(() => createBenchmarkScenario(benchmark), [benchmark]);
   const values = runs?.map(({ measures }) => formatMetric(benchmark, Number(measures[benchmark.figure])));
-  const best = values && Math[benchmark.isMoreBetter ? 'max' : 'min'](...values.map(Number));
+  const best = values && Math[benchmark.isHigherBetter ? 'max' : 'min'](...values.map(Number));
   return (
     <tbody className={styles.rowGroup}>
       <tr>

@@ -87,6 +87,7 @@ export function getNextHint(
 ): Hint | undefined {
   const remaining = exercise.hints.filter((hint) => !revealedHints.includes(hint));
   return (
-    remaining.find(({ about }) => !grading || getCheckStatus(grading, exercise, about).state !== 'kept') ?? remaining[0]
+    remaining.find(({ checkId: about }) => !grading || getCheckStatus(grading, exercise, about).state !== 'kept') ??
+    remaining[0]
   );
 }

@@ -132,7 +132,7 @@ function useReferee(session: Session, onClose: () => void): void {
 function getOutcome(state: SessionState, original: Scenario): RescueAttempt['end'] {
   if (isViolated(state)) return 'lost';
   const { world, scenario } = state;
-  const question = { world, hindsight: hindsightByWorld[world.id]!, promise: getInvariantId(original) };
+  const question = { world, hindsight: hindsightByWorld[world.id]!, invariantId: getInvariantId(original) };
   const rating = evaluateTrial(question, runFailingScenario(question, original, 1)!, startTrial(question, scenario));
   return rating === 'all' ? 'saved' : 'dear';
 }
@@ -157,5 +157,5 @@ function showRescueAnalysis(session: Session): void {
     },
   };
   const breaksMicros = findViolation(original, world, promise)!.atMs * 1_000;
-  startRepairSearch(session, { promise, title, breaksMicros, isAhead: false, tried }, original);
+  startRepairSearch(session, { promise, title, breaksMicros, isPrefetch: false, tried }, original);
 }

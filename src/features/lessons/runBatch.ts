@@ -16,7 +16,7 @@ function createFallbackWorker(): AnalysisWorker {
   );
   const whenLoaded = (use: (worker: AnalysisWorker) => void) => void local.then(use, () => {});
   return {
-    aheadCount: 1,
+    queueDepth: 1,
     post: (message) => whenLoaded((worker) => worker.post(message)),
     listen(onMessage, onError) {
       local.then(

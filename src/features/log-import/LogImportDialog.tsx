@@ -22,13 +22,13 @@ import { rescueAnalysisRequest } from './rescueAnalysisRequest.ts';
 
 export type LogImportDialogProps = {
   /** The file to import. */
-  readonly given: LogFile;
+  readonly logFile: LogFile;
   readonly onClose: () => void;
   readonly onOpened?: (() => void) | undefined;
 };
 
 /** Shows how an imported queue log was interpreted, so that the user can correct it before playing it. */
-export default function LogImportDialog({ given, onClose, onOpened }: LogImportDialogProps) {
+export default function LogImportDialog({ logFile: given, onClose, onOpened }: LogImportDialogProps) {
   const [choices, setChoices] = useState<ImportChoices>({});
   const [keepNames, setKeepNames] = useState(false);
   const [hasDeadLetters, setDeadLetters] = useState(false);
@@ -39,11 +39,11 @@ export default function LogImportDialog({ given, onClose, onOpened }: LogImportD
   const accuracy = useAccuracy(log, scenario);
 
   const setColumnRole = (column: number, meaning: ColumnRole | undefined) => {
-    const before = choices.meanings ?? parsed.columns.map((item) => item.meaning);
+    const before = choices.columnRoles ?? parsed.columns.map((item) => item.meaning);
     // Each role belongs to at most one column.
     setChoices({
       ...choices,
-      meanings: before.map((item, index) => (index === column ? meaning : item === meaning ? undefined : item)),
+      columnRoles: before.map((item, index) => (index === column ? meaning : item === meaning ? undefined : item)),
     });
   };
   const play = () => {

@@ -23,7 +23,7 @@ export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
     pendingLog && (
       <LogImportDialog
         key={`${pendingLog.name} ${pendingLog.bytes.length}`}
-        given={pendingLog}
+        logFile={pendingLog}
         onClose={() => setPendingLog(undefined)}
       />
     )

@@ -1,7 +1,7 @@
 import type { SceneController } from './Stage/index.ts';
 
 /** A view that can find free space for an overlay. */
-export type OverlayHost = Pick<SceneController, 'quietPlace'>;
+export type OverlayHost = Pick<SceneController, 'findFreeArea'>;
 
 /**
  * Positions a card on the stage where it covers no node, as wide as space allows. `widths` are in rem, widest first.
@@ -11,7 +11,7 @@ export function positionOverlay(element: HTMLElement, host: OverlayHost, widths:
     element.style.cssText = `width: ${width}rem`;
     return { width: element.offsetWidth, height: element.offsetHeight };
   });
-  const area = host.quietPlace(sizes);
+  const area = host.findFreeArea(sizes);
   if (area === undefined) {
     element.style.cssText = '';
     return;

@@ -10,10 +10,10 @@ import { moveToCard } from './cardPosition.ts';
 import { ProjectedLesson } from './ProjectedLesson.tsx';
 import { getCardPosition, setCardPosition } from './projectorStore.ts';
 
-type ProjectedCustomLessonProps = { readonly kept: SavedLesson };
+type ProjectedCustomLessonProps = { readonly savedLesson: SavedLesson };
 
 /** Projects a custom lesson one card at a time, like a built-in one. */
-export function ProjectedCustomLesson({ kept: latest }: ProjectedCustomLessonProps) {
+export function ProjectedCustomLesson({ savedLesson: latest }: ProjectedCustomLessonProps) {
   const savedLesson = useDebouncedLesson(latest);
   const lesson = adaptCustomLesson(savedLesson);
   return (

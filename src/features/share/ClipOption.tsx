@@ -46,7 +46,7 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
     try {
       const { size, maker } = ENCODERS[kind];
       const make = await maker.load();
-      const clipSource = { world, scenario, presetOf: getLoadedPreset, viewMicros: getClipStartMicros(snapshot) };
+      const clipSource = { world, scenario, getPreset: getLoadedPreset, viewMicros: getClipStartMicros(snapshot) };
       const renderer = await createClipRenderer(clipSource, size, true);
       try {
         renderer.session.getState().setSpeed(speed);

@@ -64,5 +64,5 @@ export function FileDropHandler() {
       }),
     [session],
   );
-  return log && <LogImportDialog given={log} onClose={() => setLog(undefined)} />;
+  return log && <LogImportDialog logFile={log} onClose={() => setLog(undefined)} />;
 }

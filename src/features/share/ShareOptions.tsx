@@ -47,8 +47,8 @@ const PICTURE_SIZE = { width: 1200, height: 630 };
 
 /** Renders the current moment and its caption as a PNG. */
 async function renderPicture(snapshot: SessionState): Promise<Blob> {
-  const { world, scenario, viewMicros, stoppedBecause: why, meant: at } = snapshot;
-  const renderer = await createClipRenderer({ world, scenario, presetOf: getLoadedPreset, viewMicros }, PICTURE_SIZE);
+  const { world, scenario, viewMicros, stoppedBecause: why, highlightedAddresses: at } = snapshot;
+  const renderer = await createClipRenderer({ world, scenario, getPreset: getLoadedPreset, viewMicros }, PICTURE_SIZE);
   try {
     if (why !== undefined) await renderer.lookAt(viewMicros, { why, at });
     renderer.draw();

@@ -16,7 +16,7 @@ export type TimelineBands = {
   /** Leadership bands, drawn at the full height of the bar. */
   readonly leaders: readonly PlacedBand[];
   /** Problem bands, drawn along the bottom edge, or at full height in a world without leaders. */
-  readonly troubles: readonly PlacedBand[];
+  readonly problems: readonly PlacedBand[];
   /** Events without a duration. */
   readonly marks: readonly PlacedBand[];
 };
@@ -48,7 +48,7 @@ export function layoutTimelineBands(
   const faultBands = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));
   return {
     leaders: placeBands(leaders, leaders),
-    troubles: placeBands(faultBands, [], createLaneAllocator()),
+    problems: placeBands(faultBands, [], createLaneAllocator()),
     marks: placeBands(marks, []),
   };
 }

@@ -14,15 +14,15 @@ export type DiscProps = {
   /** It was leader when it crashed, so its crown is drawn fallen. */
   readonly wasLeader?: boolean;
   /** It is a non-voter, or is joining or leaving. */
-  readonly isGuest?: boolean;
+  readonly isProvisionalMember?: boolean;
   /** The countdown ring for an election timeout or a lease. */
   readonly ring?: (GaugeSpan & { readonly tone: Tone }) | undefined;
   /** A candidate's votes: received and required. */
   readonly votes?: { readonly has: number; readonly needs: number } | undefined;
   /** The status label, or alternatives from longest to shortest. */
-  readonly says: string | readonly string[];
+  readonly label: string | readonly string[];
   /** The colour of the status label. */
-  readonly saysTone?: Tone | undefined;
+  readonly labelTone?: Tone | undefined;
   /** "term 2", "token 34". */
   readonly number?: string | undefined;
   readonly numberHue?: number | undefined;
@@ -57,7 +57,7 @@ export const disc: Shape<DiscProps> = {
     const centre = getCentre(body);
     const thickness = RING_THICKNESS * body.width;
     const outer = body.width / 2 - thickness / 2;
-    const { isDead, isLeader, isGuest, ring, votes } = props;
+    const { isDead, isLeader, isProvisionalMember, ring, votes } = props;
     const { fill, stroke } = getColours(props);
     const px = Math.min(24 * unit, body.width * 0.25);
     if (isPill)
@@ -72,7 +72,7 @@ export const disc: Shape<DiscProps> = {
       fill,
       stroke,
       strokeWidth: (isLeader ? 3 : 2) * unit,
-      ...((isDead || isGuest) && { strokeDasharray: `${5 * unit} ${4 * unit}` }),
+      ...((isDead || isProvisionalMember) && { strokeDasharray: `${5 * unit} ${4 * unit}` }),
     });
     const above = { x: centre.x, y: centre.y - px * 0.72 };
     if (isDead) painter.cross(above, px / unit / 4);
@@ -129,8 +129,8 @@ function drawLabels(props: DiscProps, { box: area, anchor }: LabelPlacement, pai
   const x = anchor === 'middle' ? area.x + area.width / 2 : anchor === 'start' ? area.x : area.x + area.width;
   const line = area.height / 2;
   const textOptions = { anchor, widthPx: area.width, isStrong: true };
-  const tone = props.saysTone ?? 'soft';
-  painter.text({ x, y: area.y + line * 0.5 }, props.says, { ...textOptions, px: 16 * unit, tone });
+  const tone = props.labelTone ?? 'soft';
+  painter.text({ x, y: area.y + line * 0.5 }, props.label, { ...textOptions, px: 16 * unit, tone });
   const number = props.number ?? '';
   painter.text({ x, y: area.y + line * 1.5 }, number, {
     ...textOptions,

@@ -3,7 +3,7 @@ import type { Shape } from '../sceneDescription.ts';
 
 export type DispatcherProps = {
   /** The status label: alternatives from longest to shortest. */
-  readonly says: readonly string[];
+  readonly label: readonly string[];
   /** The number of jobs not yet assigned to a worker. */
   readonly waiting: number;
   readonly isDead: boolean;
@@ -20,7 +20,7 @@ export const dispatcher: Shape<DispatcherProps> = {
     const side = box.height - 44 * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
-  draw({ says: label, waiting, isDead }, { box, body, size }, painter) {
+  draw({ label, waiting, isDead }, { box, body, size }, painter) {
     const { unit } = painter;
     const { x, y, width, height } = body;
     const quarter = width / 4;

@@ -10,7 +10,7 @@ export type FloorProps = {
   /** Ids of jobs that are still falling. Their slots are reserved but left empty. */
   readonly falling: readonly number[];
   /** The label shown while there are lost jobs. */
-  readonly says: string;
+  readonly label: string;
   readonly emptyText: string;
 };
 
@@ -25,7 +25,7 @@ export const floor: Shape<FloorProps> = {
   // An empty floor occupies only its label, so a question card may cover the rest.
   getOccupiedBox: ({ jobs }, box, unit) =>
     jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
-  draw({ jobs, falling, says: label, emptyText }, { box }, painter) {
+  draw({ jobs, falling, label, emptyText }, { box }, painter) {
     const { unit } = painter;
     const y = box.y + box.height - 24 * unit;
     const step = (CARD.width + 14) * unit;

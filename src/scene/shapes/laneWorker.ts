@@ -9,7 +9,7 @@ export type LaneWorkerProps = {
   /** Used when the full name does not fit: "W3". */
   readonly shortName: string;
   /** A note on anything unusual, such as "4× slower". Otherwise empty. */
-  readonly says: string;
+  readonly label: string;
   readonly tone: Tone;
   readonly job?: JobAppearance | undefined;
   readonly work?: GaugeSpan | undefined;
@@ -42,7 +42,7 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       ? { ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }
       : box,
   draw(
-    { name, shortName, says: label, tone, job, work, queue, widest = 1, isDead, isStarting, gate },
+    { name, shortName, label, tone, job, work, queue, widest = 1, isDead, isStarting, gate },
     { box, body, size },
     painter,
   ) {

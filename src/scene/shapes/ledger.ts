@@ -8,7 +8,7 @@ export type LedgerRow = {
   readonly job: JobAppearance;
   readonly token: number;
   /** "→ worker 2", or the reason for a rejected write: "33 is older than 34". */
-  readonly says: readonly string[];
+  readonly label: readonly string[];
   readonly isRefused: boolean;
   /** The write was accepted despite being stale. */
   readonly isStale?: boolean;
@@ -46,7 +46,7 @@ function drawRow(row: LedgerRow, box: Box, painter: Painter): void {
   const y = box.y + box.height / 2;
   const x = box.x + 72 * unit;
   const right = box.x + box.width - 4 * unit;
-  const label = box.width < 226 * unit ? row.says.toReversed() : row.says;
+  const label = box.width < 226 * unit ? row.label.toReversed() : row.label;
   if (row.isRefused || row.isStale) {
     const background = {
       x: box.x + 5 * unit,

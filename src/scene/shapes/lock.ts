@@ -4,7 +4,7 @@ import type { Shape } from '../sceneDescription.ts';
 export type LockProps = {
   readonly title: string;
   /** The status label: alternatives from longest to shortest. */
-  readonly says: readonly string[];
+  readonly label: readonly string[];
   readonly hue?: number | undefined;
   /** The lease by the lock service's own clock, if the service decides expiry. */
   readonly lease?: GaugeSpan | undefined;
@@ -18,7 +18,7 @@ export const lock: Shape<LockProps> = {
     { name: 'small', width: [128, 190], height: [52, 60] },
     { name: 'slim', width: [112, 128], height: [52, 60] },
   ],
-  draw({ title, says: label, hue, lease, isDead }, { box }, painter) {
+  draw({ title, label, hue, lease, isDead }, { box }, painter) {
     const { unit } = painter;
     const y = box.y + box.height / 2;
     const hasKey = box.width > 170 * unit;

@@ -10,7 +10,7 @@ export type LogRow = {
   readonly firstIndex: number;
   readonly terms: readonly number[];
   /** The server knows that entries up to this index will never be deleted. */
-  readonly safeIndex: number;
+  readonly commitIndex: number;
 };
 export type LogsProps = {
   readonly title: string;
@@ -76,10 +76,10 @@ export const logs: Shape<LogsProps> = {
   },
 };
 
-function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, painter: Painter): void {
+function drawCell(index: number, term: number, { commitIndex, isDead }: LogRow, at: Box, painter: Painter): void {
   const { unit } = painter;
   const hue = getTermHue(term);
-  const isSafe = index <= safeIndex;
+  const isSafe = index <= commitIndex;
   painter.box(
     at,
     isDead

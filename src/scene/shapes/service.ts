@@ -3,13 +3,13 @@ import type { Shape } from '../sceneDescription.ts';
 export type ServiceProps = {
   readonly title: string;
   /** The status label: alternatives from longest to shortest. */
-  readonly says: readonly string[];
+  readonly label: readonly string[];
   /** The number of calls in progress. */
   readonly busy: number;
   /** The concurrency limit. */
-  readonly most: number;
+  readonly maxConcurrency: number;
   /** The service is unavailable. */
-  readonly isOut: boolean;
+  readonly isUnavailable: boolean;
 };
 
 /** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
@@ -19,7 +19,7 @@ export const serviceShape: Shape<ServiceProps> = {
     { name: 'small', width: [140, 340], height: [70, 76] },
     { name: 'slim', width: [132, 140], height: [70, 76] },
   ],
-  draw({ title, says: label, busy, most: maxConcurrency, isOut: isUnavailable }, { box }, painter) {
+  draw({ title, label, busy, maxConcurrency, isUnavailable }, { box }, painter) {
     const { unit } = painter;
     const x = box.x + 12 * unit;
     const widthPx = box.width - 24 * unit;

@@ -7,7 +7,7 @@ import type { Shape } from '../sceneDescription.ts';
 export type WorkerProps = {
   readonly name: string;
   /** The status label. */
-  readonly says: string;
+  readonly label: string;
   readonly tone: Tone;
   readonly job?: JobAppearance | undefined;
   /** The current job's progress, shown on the border. */
@@ -26,7 +26,7 @@ export const worker: Shape<WorkerProps> = {
     { name: 'card', width: [46, 62], height: [34, 46] },
     { name: 'small card', width: [38, 46], height: [32, 34] },
   ],
-  draw({ name, says: label, tone, job, work, inLine: queueLength = 0, isDead }, { body, size }, painter) {
+  draw({ name, label, tone, job, work, inLine: queueLength = 0, isDead }, { body, size }, painter) {
     const { unit } = painter;
     const scale = size === 'card' ? 0.74 : size === 'small card' ? 0.62 : 1;
     const isWide = size === 'wide';

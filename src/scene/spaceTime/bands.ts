@@ -12,13 +12,13 @@ export type LaneBand = {
   readonly id: number;
   readonly address: Address;
   /** The process's status during the band. */
-  readonly standing: LaneStatus;
+  readonly status: LaneStatus;
   readonly from: number;
   readonly to: number;
   /** The band's position across the time axis. */
   readonly across: number;
   /** The label. Undefined if none fits. */
-  readonly words: string | undefined;
+  readonly label: string | undefined;
 };
 
 /** Padding on each side of a band's label, in layout units. */
@@ -45,20 +45,20 @@ export function getLaneBands(
       return;
     const from = Math.max(lanes.start, at(band.sinceMicros));
     const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
-    const { says: labels } = band.status;
+    const { labels } = band.status;
     const px = lanes.fontPx - 2;
     const hasLabel = lanes.bandPx >= MIN_LABELLED_BAND_PX;
     const availablePx = to - from - 2 * BAND_LABEL_PADDING * lanes.unit;
     const label = hasLabel
       ? labels.find((candidate) => fitText([candidate], availablePx, px, true) === candidate)
       : undefined;
-    bands.push({ id: band.id, address, standing: band.status, from, to, across, words: label });
+    bands.push({ id: band.id, address, status: band.status, from, to, across, label });
   };
   for (const { changes } of segments)
     for (const { id, address, atMicros, status } of changes) {
       if (atMicros >= last) break;
       const before = open.get(address);
-      if (before?.status.says[0] === status?.says[0]) continue;
+      if (before?.status.labels[0] === status?.labels[0]) continue;
       end(address, atMicros);
       if (status !== undefined) open.set(address, { id, status, sinceMicros: atMicros });
     }
@@ -68,7 +68,7 @@ export function getLaneBands(
 
 /** The bounding boxes of the bands' labels. */
 export const getBandLabelBoxes = (lanes: LaneLayout, bands: readonly LaneBand[]): readonly Box[] =>
-  bands.flatMap(({ from, across, words: label }) => {
+  bands.flatMap(({ from, across, label }) => {
     if (label === undefined) return [];
     const width = estimateTextWidth(label, lanes.fontPx - 2, true);
     const { x, y } = toDiagramPoint(lanes, from + BAND_LABEL_PADDING * lanes.unit + width / 2, across);

@@ -41,7 +41,7 @@ export type CausalChain = {
   /** The messages that connect the steps. */
   readonly links: readonly ChainMessage[];
   /** The intervals to highlight on lanes. */
-  readonly stays: readonly ChainInterval[];
+  readonly intervals: readonly ChainInterval[];
   readonly addresses: ReadonlySet<Address>;
 };
 
@@ -168,7 +168,7 @@ export function buildCausalChain(
   const addresses = new Set<Address>();
   for (const { address } of [...numbers, ...notes, ...intervals]) if (address !== undefined) addresses.add(address);
   for (const { from, to } of links.values()) addresses.add(from).add(to);
-  return { numbers, notes, links: [...links.values()], stays: intervals, addresses };
+  return { numbers, notes, links: [...links.values()], intervals, addresses };
 }
 
 /** The message that reached a process at the given time. */
@@ -193,7 +193,7 @@ export function getChainTimeSpan({
   numbers,
   notes,
   links,
-  stays: intervals,
+  intervals,
 }: CausalChain): readonly [Micros, Micros] | undefined {
   const instants = [
     ...[...numbers, ...notes].map(({ atMicros }) => atMicros),
@@ -206,7 +206,7 @@ export function getChainTimeSpan({
 /** A label on a chain: a step number, or the duration of a silence. `size` is its width. */
 export type ChainLabel = {
   readonly kind: 'number' | 'silence';
-  readonly words: string;
+  readonly text: string;
   readonly step: number;
   readonly along: number;
   readonly across: number;
@@ -229,9 +229,9 @@ export function placeChainLabels(chain: CausalChain, lanes: LaneLayout, window: 
     if (across === undefined || along < start - 1 || along > end + 1) continue;
     const isTaken = () => labels.some((label) => label.across === across && Math.abs(label.along - along) < size);
     while (isTaken()) along += size;
-    labels.push({ kind: 'number', words: String(step + 1), step, along, across, size });
+    labels.push({ kind: 'number', text: String(step + 1), step, along, across, size });
   }
-  for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
+  for (const { address, fromMicros, toMicros, isSilence } of chain.intervals) {
     const across = lanes.positions.get(address);
     if (!isSilence || across === undefined) continue;
     const [from, to] = [Math.max(start, at(fromMicros)), Math.min(end, at(toMicros))];
@@ -241,7 +241,7 @@ export function placeChainLabels(chain: CausalChain, lanes: LaneLayout, window: 
       const availablePx =
         lanes.axis === 'x' ? to - from - 2 * size : Math.max(0, 2 * Math.min(across - 4, lanes.bottom - across));
       if (width > availablePx || to <= from) continue;
-      labels.push({ kind: 'silence', words: text, step: 0, along: (from + to) / 2, across, size: width });
+      labels.push({ kind: 'silence', text, step: 0, along: (from + to) / 2, across, size: width });
       break;
     }
   }
@@ -273,7 +273,7 @@ export function getChainBoxes(
   };
   for (const { from, to, sentMicros, endMicros } of chain.links)
     line(at(sentMicros), lanes.positions.get(from) ?? 0, at(endMicros), lanes.positions.get(to) ?? 0);
-  for (const { address, fromMicros, toMicros } of chain.stays) {
+  for (const { address, fromMicros, toMicros } of chain.intervals) {
     const across = lanes.positions.get(address) ?? 0;
     line(at(fromMicros), across, at(toMicros), across);
   }

@@ -5,7 +5,7 @@ import type { SceneDescription } from '../sceneDescription.ts';
 /** A process's status, shown as a band on its lane: "leads term 2", "job 3". */
 export type LaneStatus = {
   /** Label alternatives, from longest to shortest. */
-  readonly says: readonly string[];
+  readonly labels: readonly string[];
   readonly hue?: number;
   readonly tone?: Tone;
   /** The process is not running. */
@@ -20,7 +20,7 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
    * The status of a running process, if it deserves a band. Called again after each significant trace entry of the
    * process.
    */
-  standing(process: ProcessView<W>): LaneStatus | undefined;
+  getStatus(process: ProcessView<W>): LaneStatus | undefined;
   /** The legend: each message symbol, with its label in `says`. */
   readonly legend: readonly { readonly appearance: MessageAppearance; readonly says: string }[];
   /** A glossary of terms used on the bands and above the diagram. */

@@ -75,7 +75,7 @@ export function scrollToPlayhead(
 }
 
 /** A labelled tick on the time axis. */
-export type TimeTick = { readonly atMicros: Micros; readonly words: string };
+export type TimeTick = { readonly atMicros: Micros; readonly label: string };
 
 /** Ticks at round times within a window, about `maxCount` of them. */
 export function getTimeTicks({ fromMicros, toMicros }: TimeWindow, maxCount: number): readonly TimeTick[] {
@@ -85,7 +85,7 @@ export function getTimeTicks({ fromMicros, toMicros }: TimeWindow, maxCount: num
   const step = ((ticks[1] ?? 1) - (ticks[0] ?? 0)) * (unit / 1_000_000);
   let digits = 0;
   for (let rest = step; digits < 6 && (rest < 0.99 || Math.abs(rest - Math.round(rest)) > 0.001); rest *= 10) digits++;
-  return ticks.map((at) => ({ atMicros: Math.round(at * unit), words: formatTick(at * unit, digits, toMicros) }));
+  return ticks.map((at) => ({ atMicros: Math.round(at * unit), label: formatTick(at * unit, digits, toMicros) }));
 }
 
 /** "0.75" or "5 s"; "1:05" once the window reaches one minute. */

@@ -183,7 +183,7 @@ export class TraceSegment {
     const process = view.process(address);
     if (process === undefined && !this.statusLabels.has(address)) return;
     const status = process && this.getLaneStatus(process);
-    const label = status?.says[0];
+    const label = status?.labels[0];
     if (this.statusLabels.has(address) && this.statusLabels.get(address) === label) return;
     this.statusLabels.set(address, label);
     this.changes.push({ id, address, atMicros, status });
@@ -193,7 +193,7 @@ export class TraceSegment {
     if (process.status === 'crashed') return CRASHED;
     if (process.status === 'paused') return PAUSED;
     // A process has no data before it boots.
-    return process.data === undefined ? undefined : this.world.standing?.(process);
+    return process.data === undefined ? undefined : this.world.getStatus?.(process);
   }
 }
 
@@ -215,5 +215,5 @@ function getMessageRank(appearance: MessageAppearance | undefined): number {
   return appearance.isMinor ? RANK_MINOR : RANK_ORDINARY;
 }
 
-const CRASHED: LaneStatus = { says: ['crashed'], tone: 'failed', isDown: true };
-const PAUSED: LaneStatus = { says: ['paused'], tone: 'suspect', isDown: true };
+const CRASHED: LaneStatus = { labels: ['crashed'], tone: 'failed', isDown: true };
+const PAUSED: LaneStatus = { labels: ['paused'], tone: 'suspect', isDown: true };

@@ -76,7 +76,7 @@ function performEffects(run: Run, slot: ProcessSlot, effects: readonly Effect[],
         const id = run.emit('diskSynced', slot.address, causeId, {});
         performEffects(run, slot, effect.then, id);
         if (!run.isPresent(slot)) return;
-        if (slot.process.hearsDiskSynced === true) {
+        if (slot.process.receivesDiskSynced === true) {
           syncedIds ??= [];
           syncedIds.push(id);
         }
@@ -108,7 +108,7 @@ function getFactData({ kind: _, ...data }: Fact): Fields {
 /** Performs the effects that were waiting for a write to become durable. */
 export function afterSync(run: Run, slot: ProcessSlot, then: readonly Effect[], syncedId: number): void {
   performEffects(run, slot, then, syncedId);
-  if (slot.process.hearsDiskSynced === true) notifySynced(run, slot, syncedId);
+  if (slot.process.receivesDiskSynced === true) notifySynced(run, slot, syncedId);
 }
 
 function notifySynced(run: Run, slot: ProcessSlot, syncedId: number): void {

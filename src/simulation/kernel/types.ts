@@ -91,7 +91,7 @@ export interface Process<S = unknown, D = unknown> {
   /** The state as shown by the page, the CLI and the inspector. */
   inspect(state: S): Json;
   /** Whether the process receives `diskSynced` events. The trace records the sync either way. */
-  readonly hearsDiskSynced?: boolean;
+  readonly receivesDiskSynced?: boolean;
 }
 
 /** A message in transit. `id` is that of its `messageSent` entry; duplicates share it and differ in `copy`. */

@@ -44,7 +44,7 @@ export function machineProcess<D>({
       const { outbox: _, ...data } = context;
       return data as Json;
     },
-    hearsDiskSynced: machine.events.includes('diskSynced'),
+    receivesDiskSynced: machine.events.includes('diskSynced'),
   };
 }
 

@@ -39,7 +39,7 @@ export const faultPeriodsMetric: Metric<FaultPeriods, FaultWorld, Kind> = {
   entryKinds: KINDS,
   start: { over: emptyVector(), lasting: new Map() },
   step,
-  figures: () => [],
+  getValues: () => [],
   bands: ({ over, lasting }) => [...over, ...lasting.values()].sort((a, b) => a.fromMicros - b.fromMicros),
 };
 

@@ -54,7 +54,7 @@ export type Band = {
 export interface Metric<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
   extends Fold<S, W, Kind> {
   /** The metric values at the given time. */
-  figures(state: S, nowMicros: Micros): readonly MetricValue[];
+  getValues(state: S, nowMicros: Micros): readonly MetricValue[];
   series?(state: S): readonly ChartSeries[];
   /** For the timeline and the list of leaders, the oldest first. Later ones are drawn over earlier ones. */
   bands?(state: S): readonly Band[];

@@ -50,17 +50,17 @@ export type Hindsight<W extends WorldTypes = WorldTypes> = {
    */
   isUnfinished?(scenario: ScenarioOf<W>, work: number): boolean;
   /** Process kinds of which one instance can be shut down while the others continue. */
-  readonly replaceable: readonly ProcessKind<W>[];
+  readonly replaceableKinds: readonly ProcessKind<W>[];
   /** Whether a process still does useful work despite a broken link, and so should not be shut down. */
   isStillUseful?(address: Address, view: WorldView<W>): boolean;
   /** World-specific commands that end a fault. */
   readonly repairs?: readonly { readonly words: string; readonly command: CommandOf<W> }[];
   /** The ids of the metrics that measure the cost of a change. */
-  readonly prices: readonly string[];
+  readonly costMetricIds: readonly string[];
   /** By invariant id, the metric that counts its violations. Other invariants are simply violated or not. */
   readonly violationMetricIds: { readonly [invariantId: string]: string };
   /** The process kinds to examine for weak points. */
-  readonly exposed: readonly ProcessKind<W>[];
+  readonly faultTargetKinds: readonly ProcessKind<W>[];
   /** How long the other processes wait for a silent one before they act. */
   waitMs(parameters: W['params']): number;
 };

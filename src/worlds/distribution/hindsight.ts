@@ -20,10 +20,10 @@ export const hindsight: Hindsight<Distribution> = {
     { setting: 'scaleEveryMs', values: [1_000] },
   ],
   usefulWork: { kind: 'clientAnswered', data: { isDone: true } },
-  replaceable: ['worker'],
-  prices: ['refused', 'workerSeconds', 'calls', 'takenOut'],
+  replaceableKinds: ['worker'],
+  costMetricIds: ['refused', 'workerSeconds', 'calls', 'takenOut'],
   // A change that only delays the loss doesn't count as a fix.
   violationMetricIds: { noJobLost: 'lost' },
-  exposed: ['dispatcher', 'worker'],
+  faultTargetKinds: ['dispatcher', 'worker'],
   waitMs: ({ healthCheckMs, unhealthyAfter }) => healthCheckMs * unhealthyAfter || DEFAULT_DETECTION_MS,
 };

@@ -35,7 +35,7 @@ const VISIT_KINDS: readonly Kind[] = ['itemCreated', 'jobDispatched', 'workStart
 /** The scene: uploads → dispatcher → workers, each with its own queue → album. */
 export const stage: SceneDescription<Distribution> = {
   id: 'distribution',
-  lostMicros: 400_000,
+  lostMessageVisibleMicros: 400_000,
 
   bands(context, axis) {
     const { view } = context;
@@ -53,7 +53,7 @@ export const stage: SceneDescription<Distribution> = {
             isDead: view.process(CLIENTS)?.status === 'crashed',
           })),
         ],
-        joinsNext: true,
+        sharesRowWithNext: true,
       },
       {
         groups: [
@@ -62,7 +62,7 @@ export const stage: SceneDescription<Distribution> = {
             const { status } = view.process(DISPATCHER)!;
             const labels = outside > 0 ? [`${outside} outside`] : waiting > 0 ? [`${waiting} waiting`] : [''];
             return {
-              says: status === 'up' ? labels : [status],
+              label: status === 'up' ? labels : [status],
               waiting: waiting + outside,
               isDead: status === 'crashed',
             };
@@ -150,7 +150,7 @@ export const stage: SceneDescription<Distribution> = {
     );
   },
 
-  visitedBy(entries) {
+  getVisitedProcesses(entries) {
     const visited: Address[] = [];
     for (const { kind, address } of entries)
       if (VISIT_KINDS.includes(kind) && visited.at(-1) !== address) visited.push(address);
@@ -186,7 +186,7 @@ function getDeskProps(view: View): DeskProps {
     isLast: itemCount > 0 && (getProcess(view, CLIENTS)?.data?.made ?? 0) >= itemCount,
     job: next && createJobAppearanceGetter(view)(next.job),
     comes: flight && { startMicros: flight.sentMicros, endMicros: flight.dueMicros },
-    then: then.map(({ job }) => createJobAppearanceGetter(view)(job)),
+    upcoming: then.map(({ job }) => createJobAppearanceGetter(view)(job)),
   };
 }
 
@@ -195,7 +195,7 @@ function getManualWorkerProps(address: Address, { view }: Moment): LaneWorkerPro
   const props = getWorkerProps(address, view);
   const incoming = getIncomingJobs(address, view).map((job) => ({
     ...createJobAppearanceGetter(view)(job),
-    isComing: true,
+    isInTransit: true,
   }));
   return { ...props, queue: [...props.queue, ...incoming] };
 }
@@ -225,7 +225,7 @@ function getWorkerProps(address: Address, view: View): LaneWorkerProps {
   return {
     name: `worker ${number}`,
     shortName: `W${number}`,
-    says: status === 'up' ? (slowFactor === 1 ? statusLabel : `${slowFactor}× slower`) : status,
+    label: status === 'up' ? (slowFactor === 1 ? statusLabel : `${slowFactor}× slower`) : status,
     tone: status === 'crashed' ? 'failed' : status === 'paused' || slowFactor > 1 ? 'suspect' : 'working',
     job: working && getAppearance(working),
     work:

@@ -23,14 +23,14 @@ export const hindsight: Hindsight<LeaderElection> = {
     { setting: 'idempotent' },
   ],
   usefulWork: { kind: 'effectApplied', data: { times: 1 } },
-  replaceable: ['coordinator', 'worker'],
-  prices: ['leaderlessMs'],
+  replaceableKinds: ['coordinator', 'worker'],
+  costMetricIds: ['leaderlessMs'],
   violationMetricIds: {
     noJobLost: 'jobsLost',
     eachJobTakesEffectOnce: 'jobsDoneTwice',
     noStaleWriteAccepted: 'staleWritesAccepted',
   },
-  exposed: ['broker', 'coordinator', 'lock-service', 'storage', 'worker'],
+  faultTargetKinds: ['broker', 'coordinator', 'lock-service', 'storage', 'worker'],
   waitMs({ strategy, leaseDurationMs, sessionTimeoutMs, lockDelayMs, failureTimeoutMs }) {
     if (strategy === 'lease') return leaseDurationMs;
     if (strategy === 'session') return sessionTimeoutMs;

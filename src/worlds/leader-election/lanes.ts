@@ -7,14 +7,14 @@ import type { LeaderElection } from './types.ts';
 export const lanes: LaneDescription<LeaderElection> = {
   shortName: (address) =>
     address === 'broker' ? 'job board' : (abbreviateAddress('coordinator', address) ?? shortName(address)),
-  standing({ kind, data }) {
+  getStatus({ kind, data }) {
     if (kind === 'worker') return getWorkingStatus(data?.task?.jobId);
     if (kind !== 'coordinator' || data === undefined) return undefined;
     const { role, token } = data;
-    if (role === 'campaigning') return { says: ['asks to lead', 'asks'], tone: 'suspect' };
+    if (role === 'campaigning') return { labels: ['asks to lead', 'asks'], tone: 'suspect' };
     if (role !== 'leading') return undefined;
-    if (token === undefined) return { says: ['leads'], tone: 'active' };
-    return { says: [`leads with token ${token}`, `token ${token}`], hue: getTermHue(token) };
+    if (token === undefined) return { labels: ['leads'], tone: 'active' };
+    return { labels: [`leads with token ${token}`, `token ${token}`], hue: getTermHue(token) };
   },
   legend: [
     { appearance: { form: 'card', job: { id: 1 }, label: '33', hue: getTermHue(33) }, says: 'a write, with its token' },

@@ -30,7 +30,7 @@ import type { LeaderElection, View } from './types.ts';
 /** The leader-election scene: the leader assigns jobs by writing to storage, which can check fencing tokens. */
 export const stage: SceneDescription<LeaderElection> = {
   id: 'leader-election',
-  lostMicros: 400_000,
+  lostMessageVisibleMicros: 400_000,
 
   bands({ view }) {
     const coordinators = getAddressesOfKind(view, 'coordinator');
@@ -185,8 +185,9 @@ function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, 
     hue: isLeader && token !== undefined ? getTermHue(token) : undefined,
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: ring && { ...ring, tone: isLeader ? 'active' : 'suspect' },
-    says: labels,
-    saysTone: isCrashed || isStaleLeader ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
+    label: labels,
+    labelTone:
+      isCrashed || isStaleLeader ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
     number: token === undefined ? '' : `token ${token}`,
     numberHue: token === undefined ? undefined : getTermHue(token),
   };
@@ -195,15 +196,15 @@ function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, 
 function getLockProps(view: View): LockProps {
   const title = 'lock service';
   const { status, clock } = view.process(LOCK_SERVICE)!;
-  if (status !== 'up') return { title, says: [status], isDead: status === 'crashed' };
+  if (status !== 'up') return { title, label: [status], isDead: status === 'crashed' };
   const grant = getDataOrDisk(getProcess(view, LOCK_SERVICE))?.grant;
-  if (grant === undefined) return { title, says: ['nobody holds it'], isDead: false };
+  if (grant === undefined) return { title, label: ['nobody holds it'], isDead: false };
   const { token, holder, renewedMicros, expiryMicros } = grant;
   // If standbys judge expiry by their own clocks, the countdown ring is drawn at each standby instead.
   const lease = isJudgedByService(view.parameters)
     ? { startMicros: toTrueTime(clock, renewedMicros), endMicros: toTrueTime(clock, expiryMicros) }
     : undefined;
-  return { title, says: [`${getShortName(holder)} holds ${token}`], hue: getTermHue(token), lease, isDead: false };
+  return { title, label: [`${getShortName(holder)} holds ${token}`], hue: getTermHue(token), lease, isDead: false };
 }
 
 const LEDGER_LABELS: {
@@ -231,7 +232,7 @@ function getLedgerProps(view: View): LedgerProps {
         token,
         isRefused: look === 'refused',
         isStale: look === 'stale',
-        says: LEDGER_LABELS[look](token, highest, parseAddress(by).number ?? 0),
+        label: LEDGER_LABELS[look](token, highest, parseAddress(by).number ?? 0),
       })),
   };
 }
@@ -243,7 +244,7 @@ function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerPro
   const work = timers.find((timer) => timer.work);
   return {
     name: `worker ${parseAddress(address).number}`,
-    says: status === 'up' ? (WORKER_LABELS[state] ?? state) : status,
+    label: status === 'up' ? (WORKER_LABELS[state] ?? state) : status,
     tone: status === 'crashed' ? 'failed' : status === 'paused' ? 'suspect' : data?.task ? 'working' : 'soft',
     job: data?.task && { id: data.task.jobId },
     work: data?.task && getTimerProgress(process, work),
@@ -256,16 +257,16 @@ function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit
   const { address } = process;
   switch (process.kind) {
     case 'coordinator': {
-      const { says: labels, number } = getCoordinatorProps(process, view);
+      const { label: labels, number } = getCoordinatorProps(process, view);
       const state = number ? `${labels[0]}, ${number}` : labels[0]!;
       return { state, role: state, holds: '' };
     }
     case 'lock-service':
-      return { state: getLockProps(view).says[0]!, holds: '' };
+      return { state: getLockProps(view).label[0]!, holds: '' };
     case 'storage':
       return { state: `highest token ${getLedgerProps(view).highest}`, holds: '' };
     case 'worker': {
-      const { says: labels, job } = getWorkerProps(process);
+      const { label: labels, job } = getWorkerProps(process);
       return job === undefined
         ? { state: labels, holds: '' }
         : { state: labels, holds: `job ${job.id}`, jobId: job.id };

@@ -29,10 +29,10 @@ export const hindsight: Hindsight<ReplicatedQueue> = {
     { setting: 'clockDriftBound', reach: 5 },
   ],
   usefulWork: { kind: 'operationReturned', data: { status: 'ok' } },
-  replaceable: ['server', 'worker'],
+  replaceableKinds: ['server', 'worker'],
   isStillUseful: (address, view) => listLeaders(view).includes(address) && isFollowed(view, address),
-  prices: ['operationLatencyMeanMs', 'leaderlessMs'],
+  costMetricIds: ['operationLatencyMeanMs', 'leaderlessMs'],
   violationMetricIds: { eachJobTakesEffectOnce: 'jobsDoneTwice' },
-  exposed: ['server', 'worker'],
+  faultTargetKinds: ['server', 'worker'],
   waitMs: ({ electionTimeoutMaxMs }) => electionTimeoutMaxMs,
 };

@@ -6,13 +6,13 @@ import type { ReplicatedQueue } from './types.ts';
 /** Labels and legend for the lanes view (the space-time diagram of all messages). */
 export const lanes: LaneDescription<ReplicatedQueue> = {
   shortName: (address) => abbreviateAddress('server', address) ?? shortName(address),
-  standing({ kind, state, data }) {
+  getStatus({ kind, state, data }) {
     if (kind !== 'server') return undefined;
     const term = data!.disk.currentTerm;
-    if (state === 'leader') return { says: [`leads term ${term}`, `term ${term}`], hue: getTermHue(term) };
-    if (state === 'preCandidate') return { says: ['asks “could I win?”', '“could I win?”'], tone: 'suspect' };
+    if (state === 'leader') return { labels: [`leads term ${term}`, `term ${term}`], hue: getTermHue(term) };
+    if (state === 'preCandidate') return { labels: ['asks “could I win?”', '“could I win?”'], tone: 'suspect' };
     if (state !== 'candidate') return undefined;
-    return { says: [`asks for votes in term ${term}`, 'asks for votes', 'asks'], tone: 'suspect' };
+    return { labels: [`asks for votes in term ${term}`, 'asks for votes', 'asks'], tone: 'suspect' };
   },
   legend: [
     { appearance: { form: 'dot', hue: getTermHue(1), isMinor: true }, says: 'heartbeat' },

@@ -26,7 +26,7 @@ type ServerProcess = RaftProcess<'server'>;
 /** The Raft scene: the servers in a ring, with their logs beside it. */
 export const stage: SceneDescription<ReplicatedQueue> = {
   id: 'replicated-queue',
-  lostMicros: 30_000,
+  lostMessageVisibleMicros: 30_000,
 
   bands({ view }) {
     const servers = getServerAddresses(view);
@@ -173,7 +173,7 @@ function getLogRow(process: ServerProcess, firstIndex: number): LogRow {
     isDead,
     firstIndex: from,
     terms: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map(({ term }) => term),
-    safeIndex: isDead ? 0 : (process.data?.commitIndex ?? 0),
+    commitIndex: isDead ? 0 : (process.data?.commitIndex ?? 0),
   };
 }
 
@@ -264,7 +264,7 @@ function getServerProps(address: Address, context: Moment): DiscProps {
     isLeader,
     isDead,
     wasLeader: isDead && state === 'leader',
-    isGuest: getMembershipLabel(address, context) !== undefined,
+    isProvisionalMember: getMembershipLabel(address, context) !== undefined,
     hue: isLeader ? getTermHue(term) : undefined,
     tone: isCampaigning || status === 'paused' ? 'suspect' : undefined,
     // All rings use the same scale, so the shortest arc is the timer that fires first.
@@ -274,8 +274,8 @@ function getServerProps(address: Address, context: Moment): DiscProps {
       tone: 'suspect',
     },
     votes: getVotes(process),
-    says: getStatusLabel(process, context),
-    saysTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
+    label: getStatusLabel(process, context),
+    labelTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: `term ${term}`,
     numberHue: getTermHue(term),
   };

@@ -32,10 +32,10 @@ export const hindsight: Hindsight<WorkQueue> = {
   // An imported log has a fixed set of jobs. Without a dead-letter queue, all of them must complete.
   isUnfinished: ({ start, parameters }, work) =>
     start !== undefined && parameters.maxReceiveCount === 0 && work < parameters.itemCount,
-  replaceable: ['worker'],
+  replaceableKinds: ['worker'],
   repairs: [{ words: 'Bring the photo store back', command: { do: 'recover' } }],
-  prices: ['attempts', 'deadLettered'],
+  costMetricIds: ['attempts', 'deadLettered'],
   violationMetricIds: { noJobLost: 'lost', eachJobTakesEffectOnce: 'duplicates' },
-  exposed: ['broker', 'worker'],
+  faultTargetKinds: ['broker', 'worker'],
   waitMs: ({ visibilityTimeoutMs }) => visibilityTimeoutMs,
 };

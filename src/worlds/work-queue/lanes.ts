@@ -5,8 +5,8 @@ import type { WorkQueue } from './types.ts';
 /** The lanes of the Messages view. */
 export const lanes: LaneDescription<WorkQueue> = {
   shortName,
-  standing({ kind, state, data }) {
-    if (state === 'outage') return { says: ['outage'], tone: 'failed', isDown: true };
+  getStatus({ kind, state, data }) {
+    if (state === 'outage') return { labels: ['outage'], tone: 'failed', isDown: true };
     if (kind !== 'worker' || !state.startsWith('working')) return undefined;
     return getWorkingStatus(data?.holding?.item.id);
   },

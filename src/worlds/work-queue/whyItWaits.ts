@@ -180,8 +180,8 @@ function delivered(message: QueueMessage, run: RunHistory<WorkQueue>): Waits {
   }
   if (ended !== undefined) {
     const did = { workFinished: 'has done it', workFailed: 'has failed it', deliveryIgnored: 'did not expect it' };
-    const isComing = run.run.end.inFlight().some(({ from, to }) => from === holder && to === BROKER);
-    if (isComing) return { because: [because(`${name} ${did[ended.kind]}, and is telling the queue.`, ended)] };
+    const isInTransit = run.run.end.inFlight().some(({ from, to }) => from === holder && to === BROKER);
+    if (isInTransit) return { because: [because(`${name} ${did[ended.kind]}, and is telling the queue.`, ended)] };
     const text = `${name} ${did[ended.kind]}, but the queue has not heard so.`;
     return { because: [because(text, ended), findObstacle(BROKER, holder, run), hidden] };
   }

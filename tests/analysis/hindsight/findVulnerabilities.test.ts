@@ -38,7 +38,7 @@ function getInvariantResult(scenario: Scenario, promise: string) {
 const getVulnerableFraction = (strips: readonly VulnerabilityStrip[], address: string, { untilMs }: Scenario): number =>
   strips
     .find((strip) => strip.address === address)!
-    .stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0) /
+    .periods.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0) /
   (1_000 * untilMs);
 
 const withoutRule = (rule: string): Scenario => withParameter(getScenario('elect'), rule, false);
@@ -51,21 +51,25 @@ test.each<readonly [string, SingleFault, Scenario]>([
   ['Raft without a rule', 'crash', withoutRule('voteSurvivesRestart')],
 ])('%s, %s: each vulnerable period has a scenario that violates the invariant', (_, fault, scenario) => {
   const strips = getStrips(scenario, fault, 80);
-  const all = strips.flatMap(({ stretches }) => stretches);
+  const all = strips.flatMap(({ periods }) => periods);
   expect(all.length).toBeGreaterThan(0);
   for (const { promise, violationMicros, ...stretch } of all) {
     const checked = checkScenario(JSON.parse(exportScenario(stretch.scenario, getWorld(scenario.world)!)), catalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
     const { kept, brokenAtMs } = getInvariantResult(checked.value, promise);
-    expect([stretch.triedMicros, kept, brokenAtMs]).toEqual([stretch.triedMicros, false, violationMicros / 1_000]);
+    expect([stretch.injectedMicros, kept, brokenAtMs]).toEqual([
+      stretch.injectedMicros,
+      false,
+      violationMicros / 1_000,
+    ]);
   }
   // Without the fault, the invariant holds for just as long.
   const untilMs = Math.max(...all.map((stretch) => stretch.scenario.untilMs));
   for (const promise of new Set(all.map((stretch) => stretch.promise)))
     expect(getInvariantResult({ ...scenario, untilMs }, promise).kept).toBe(true);
   // A process's periods are in order, and each contains its trial.
-  for (const { stretches } of strips) {
-    const times = stretches.flatMap(({ fromMicros, triedMicros, toMicros }) => [fromMicros, triedMicros, toMicros]);
+  for (const { periods } of strips) {
+    const times = periods.flatMap(({ fromMicros, injectedMicros, toMicros }) => [fromMicros, injectedMicros, toMicros]);
     expect(times).toEqual(times.toSorted((one, other) => one - other));
   }
 });
@@ -76,8 +80,8 @@ test.each(['pause', 'cut'] as const)(
     const scenario = getScenario('exponential');
     const world = getWorld(scenario.world)!;
     const forMs = getFaultDurationMs(scenario, hindsightByWorld[world.id]!);
-    const harms = getStrips(scenario, fault, 100).flatMap(({ address: target, stretches }) =>
-      stretches.flatMap(({ fromMicros, toMicros, promise }) =>
+    const harms = getStrips(scenario, fault, 100).flatMap(({ address: target, periods }) =>
+      periods.flatMap(({ fromMicros, toMicros, promise }) =>
         [0.1, 0.8].map((part) => {
           const atMicros = Math.ceil(fromMicros + part * (toMicros - fromMicros));
           const faulty = withFault(scenario, { fault, target, atMicros, forMs }, trialEndMs(scenario, forMs));
@@ -92,7 +96,7 @@ test.each(['pause', 'cut'] as const)(
 test('an invariant that is violated even without the fault is not reported', () => {
   const scenario = getScenario('dead-worker');
   expect(getInvariantResult(scenario, 'noJobLost').kept).toBe(false);
-  const all = getStrips(scenario, 'cut', 60).flatMap(({ stretches }) => stretches);
+  const all = getStrips(scenario, 'cut', 60).flatMap(({ periods }) => periods);
   expect(all.filter(({ promise }) => promise === 'noJobLost')).toEqual([]);
 });
 
@@ -101,20 +105,20 @@ test('the first report comes early, and each later one has more trials', () => {
   const trials = reports.map((report) => report.trials);
   expect(trials[0]).toBeLessThan(150);
   expect(trials).toEqual([...new Set(trials)].toSorted((one, other) => one - other));
-  expect(reports[0]!.strips.some(({ stretches }) => stretches.length > 0)).toBe(true);
+  expect(reports[0]!.strips.some(({ periods }) => periods.length > 0)).toBe(true);
 });
 
 test.each(SINGLE_FAULTS)(
   'no %s violates an invariant with idempotent results, or in Raft with all its rules',
   (fault) => {
     for (const scenario of [getScenario('idempotent'), getScenario('elect')])
-      expect(getStrips(scenario, fault).flatMap(({ stretches }) => stretches)).toEqual([]);
+      expect(getStrips(scenario, fault).flatMap(({ periods }) => periods)).toEqual([]);
   },
 );
 
 test('Raft is vulnerable without one of its rules', () => {
   const promises = (rule: string, fault: SingleFault) => [
-    ...new Set(getStrips(withoutRule(rule), fault).flatMap(({ stretches }) => stretches.map((one) => one.promise))),
+    ...new Set(getStrips(withoutRule(rule), fault).flatMap(({ periods }) => periods.map((one) => one.promise))),
   ];
   expect(promises('voteSurvivesRestart', 'crash')).toEqual(['diskReturnsWhatWasAcknowledged']);
   expect(promises('refusesStaleTerm', 'pause')).toEqual(['committedNeverRewritten']);
@@ -133,7 +137,7 @@ test('a worker is vulnerable only between its result and its acknowledgement, th
   expect(share).toBeGreaterThan(0.02);
   expect(share).toBeLessThan(0.04);
   // A late fault causes its violation after the run's end.
-  const last = strips.find(({ address }) => address === 'broker')!.stretches.at(-1)!;
+  const last = strips.find(({ address }) => address === 'broker')!.periods.at(-1)!;
   expect(last.toMicros).toBe(1_000 * scenario.untilMs);
   expect(last.violationMicros).toBeGreaterThan(last.toMicros);
 });

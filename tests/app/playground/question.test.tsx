@@ -166,7 +166,7 @@ it('shows how a real outage differed, and links to its report', async () => {
   expect(screen.queryByText('What was different')).toBeNull();
   act(() => session.getState().seek(1_500_000));
   await userEvent.click(await screen.findByText('What was different'));
-  const { report, different } = findOutage('cloudflare-2020')!;
+  const { report, differences: different } = findOutage('cloudflare-2020')!;
   expect(screen.getByText(different)).toBeVisible();
   expect(screen.getByRole('link', { name: report.title })).toHaveAttribute('href', report.url);
 });

@@ -22,12 +22,12 @@ export type LessonData = Pick<RunSheet, 'questions' | 'runSheet'> & {
 
 /** The data of every workshop, loaded from the worlds' folders. */
 export const lessonData: readonly LessonData[] = lessons.map((lesson) => {
-  const { questions, runSheet, shortSheet } = sheets[lesson.world]!;
+  const { questions, runSheet, shortRunSheet } = sheets[lesson.world]!;
   return {
     lesson,
     questions,
     runSheet,
-    shortSheets: shortSheet === undefined ? [] : [shortSheet],
+    shortSheets: shortRunSheet === undefined ? [] : [shortRunSheet],
     names: names[lesson.world] ?? [],
     challenge: challenges[lesson.world]!,
   };

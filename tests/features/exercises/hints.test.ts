@@ -21,7 +21,7 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
       for (let next = getNextHint(exercise, given, grading); next; next = getNextHint(exercise, given, grading))
         given.push(next);
       expect(new Set(given)).toEqual(new Set(hints));
-      const isAboutPassing = given.map(({ about }) => about === passing.id);
+      const isAboutPassing = given.map(({ checkId: about }) => about === passing.id);
       expect(isAboutPassing).toEqual(isAboutPassing.toSorted());
     }
   },

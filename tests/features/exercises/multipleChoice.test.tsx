@@ -16,14 +16,15 @@ it('grades the clicked version, and opens its failing run shortly before the fai
       <MultipleChoice exercise={exercise} />
     </LessonHostContext>,
   );
-  const getCard = (version: string) => within(screen.getAllByRole('listitem')[exercise.four.indexOf(version)]!);
+  const getCard = (version: string) =>
+    within(screen.getAllByRole('listitem')[exercise.multipleChoiceIds.indexOf(version)]!);
   await userEvent.click(getCard(exercise.starter.id).getByRole('button'));
   await getCard(exercise.starter.id).findByRole('button', { name: 'See it happen' });
   const [run] = opened;
   expect(run).toMatchObject({ rule: { name: exercise.rule }, code: exercise.starter.code });
   expect(run!.opensAtMs).toBeGreaterThan(0);
   await userEvent.click(
-    screen.getAllByRole('button', { pressed: false }).at(exercise.four.indexOf(exercise.solution.id))!,
+    screen.getAllByRole('button', { pressed: false }).at(exercise.multipleChoiceIds.indexOf(exercise.solution.id))!,
   );
   await screen.findByText(/^This one keeps every promise/);
 });

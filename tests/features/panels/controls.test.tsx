@@ -73,8 +73,8 @@ describe('Controls', () => {
     act(() => session.getState().seek(4 * SECOND));
     await userEvent.click(screen.getByRole('button', { name: /^Chance/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Another seed' }));
-    const { scenario, opened, runA } = session.getState();
+    const { scenario, opened, previousRun } = session.getState();
     expect(scenario.seed).toBe(opened.seed + 1);
-    expect(runA?.scenario.seed).toBe(opened.seed);
+    expect(previousRun?.scenario.seed).toBe(opened.seed);
   });
 });

@@ -43,7 +43,7 @@ describe('the log grid of Figure 7', () => {
     const session = createTestSession('figure-7');
     renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(390 * MS));
-    const narrated = session.getState().tell({ address: 'server-7' });
+    const narrated = session.getState().queryEventLog({ address: 'server-7' });
     const discarded = narrated.find(({ entry }) => entry.kind === 'entriesDiscarded')!.entry;
     act(() => session.getState().seek(discarded.atMicros));
     const struck = (words: RegExp) => getCells(7).filter((cell) => words.test(cell.ariaLabel ?? ''));

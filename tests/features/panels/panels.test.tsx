@@ -127,7 +127,7 @@ describe('Log', () => {
     renderWithSession(session, <Log />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().seek(6 * SECOND));
-    const narrated = session.getState().tell({ untilMicros: 6 * SECOND });
+    const narrated = session.getState().queryEventLog({ untilMicros: 6 * SECOND });
     const important = narrated.filter(({ sentence }) => sentence.level !== 'detail');
     expect(screen.getAllByRole('listitem')).toHaveLength(important.length);
     await userEvent.selectOptions(screen.getByRole('combobox'), 'Everything');
@@ -160,7 +160,7 @@ describe('Inspector', () => {
     renderWithSession(session, <Inspector />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().select({ kind: 'item', id: 3 }));
-    const narrated = session.getState().tell({ itemId: 3 });
+    const narrated = session.getState().queryEventLog({ itemId: 3 });
     const rows = screen.getAllByRole('listitem');
     expect(rows).toHaveLength(narrated.length);
     await userEvent.click(within(rows.at(-1)!).getByRole('button'));

@@ -15,7 +15,7 @@ import { arbitraryUserRun } from './userRuns.ts';
 function getDisplayedData(world: World, scenario: Scenario, run: Instant): unknown {
   const figures = new Map(
     world.metrics.flatMap((one) =>
-      one.figures(run.fold(one), run.nowMicros).map((figure) => [figure.id, figure] as const),
+      one.getValues(run.fold(one), run.nowMicros).map((figure) => [figure.id, figure] as const),
     ),
   );
   return {

@@ -76,7 +76,7 @@ describe('the disk', () => {
     const cast = {
       deaf: stubProcess(),
       keen: stubProcess({
-        hearsDiskSynced: true,
+        receivesDiskSynced: true,
         on: (event) => (event.type === 'diskSynced' ? [note('heardIt')] : []),
       }),
     };
@@ -123,7 +123,7 @@ describe('the disk', () => {
   });
 
   it('completes writes while the process is paused, but `then` and diskSynced wait for the resume', () => {
-    const world = createKernelHarness({ cast: { a: stubProcess({ hearsDiskSynced: true }) }, diskSyncMs: 5 })
+    const world = createKernelHarness({ cast: { a: stubProcess({ receivesDiskSynced: true }) }, diskSyncMs: 5 })
       .tell('a', persist('kept', note('durable')))
       .runFor(1)
       .pause('a')
@@ -165,7 +165,7 @@ describe('the disk', () => {
 
   it('ignores writes and sync notifications after `leave`', () => {
     const world = createKernelHarness({
-      cast: { a: stubProcess({ hearsDiskSynced: true }), b: stubProcess() },
+      cast: { a: stubProcess({ receivesDiskSynced: true }), b: stubProcess() },
       present: onlyWhile('a'),
     })
       .set('a', false)

@@ -203,7 +203,7 @@ describe('the environment', () => {
 describe('a snapshot', () => {
   const createBusyRun = () =>
     createKernelHarness({
-      cast: { a: stubProcess({ hearsDiskSynced: true }), b: stubProcess(), c: stubProcess() },
+      cast: { a: stubProcess({ receivesDiskSynced: true }), b: stubProcess(), c: stubProcess() },
       diskSyncMs: 7,
       hash: true,
       latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(50) },

@@ -70,7 +70,7 @@ describe('when participants cast the votes', () => {
     expect(same.map(({ voter }) => voter)).toEqual(['server-2', 'server-5', 'server-4']);
     const votes = session
       .getState()
-      .tell({})
+      .queryEventLog({})
       .filter(({ entry }) => entry.kind === 'voteGranted');
     expect(new Set(votes.map(({ entry }) => entry.address))).toEqual(new Set(['server-2']));
   });

@@ -112,7 +112,7 @@ describe('the timeline bands', () => {
     const { simulation, tape, troublesNow } = recordTimeline(11, actions);
     simulation.runUntil(msToMicros(1_400));
     const bands = [...termTimeline.bands!(tape()), ...troublesNow()];
-    const { leaders, troubles: wrong } = layoutTimelineBands(bands, 1_400_000, 2_000_000);
+    const { leaders, problems: wrong } = layoutTimelineBands(bands, 1_400_000, 2_000_000);
     expect(leaders[0]?.from).toBe(0);
     expect(leaders.at(-1)?.to).toBe(0.7);
     for (let i = 1; i < leaders.length; i++) expect(leaders[i]!.from).toBe(leaders[i - 1]!.to);

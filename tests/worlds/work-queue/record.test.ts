@@ -126,7 +126,7 @@ const pictureOfRun = (scenario: Scenario) => {
   const room = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
   const options = { drops: [], fold: <S>(id: string) => frame.fold<S>(id) };
   const picture = buildScene(stage, layoutScene(stage, view, options, room as never), view, 5_000_000, options);
-  return JSON.stringify([picture.nodes, picture.furniture]);
+  return JSON.stringify([picture.nodes, picture.staticObjects]);
 };
 
 test('on the stage, recorded jobs are cards without a photo, with generic wording', () => {

@@ -27,7 +27,7 @@ export type CaptionProps = {
 export function Caption({ link, hasPicture = true, isHidden = false }: CaptionProps) {
   const session = useSessionStore();
   const isPlaying = useSession((state) => state.playing);
-  const hasRunA = useSession((state) => state.runA !== undefined);
+  const hasPreviousRun = useSession((state) => state.previousRun !== undefined);
   const notice = useNotice(link);
   const latest = useCaptionLine();
   const watch = useSession(({ scenario }) => scenario.watch);
@@ -43,7 +43,7 @@ export function Caption({ link, hasPicture = true, isHidden = false }: CaptionPr
   const isEarlier = notice === undefined && line?.isEarlier;
   const about = notice === undefined ? line?.about : undefined;
   const isCompared = useSession(({ scenario }) => scenario.compare !== undefined);
-  const canSwapRuns = hasRunA && (notice !== undefined || !isPlaying);
+  const canSwapRuns = hasPreviousRun && (notice !== undefined || !isPlaying);
   if (isHidden) return null;
   return (
     // Don't announce every caption while the user steps through a paused run.
@@ -60,8 +60,8 @@ export function Caption({ link, hasPicture = true, isHidden = false }: CaptionPr
         >
           {text !== undefined && (
             <p className={styles.text}>
-              {notice === undefined && line?.meant && line.meant.length > 0 && (
-                <VisuallyHidden>{`About ${line.meant.map((address) => withDisplayNames(world, address)).join(' and ')}: `}</VisuallyHidden>
+              {notice === undefined && line?.highlightedAddresses && line.highlightedAddresses.length > 0 && (
+                <VisuallyHidden>{`About ${line.highlightedAddresses.map((address) => withDisplayNames(world, address)).join(' and ')}: `}</VisuallyHidden>
               )}
               {isEarlier && <span className={styles.earlier}>Earlier: </span>}
               {withNonBreakingHyphens(text)}
@@ -103,8 +103,9 @@ const withNonBreakingHyphens = (text: string): string => text.replace(/\b-(?=\d+
 
 /** Opens run A next to the run that replaced it, at the same time. */
 function openBesideRunA(session: Session): void {
-  const { runA, scenario, viewMicros, open } = session.getState();
-  if (runA !== undefined) open(sideBySide(runA.scenario, scenario, { first: 'Before', second: 'Now' }), { viewMicros });
+  const { previousRun, scenario, viewMicros, open } = session.getState();
+  if (previousRun !== undefined)
+    open(sideBySide(previousRun.scenario, scenario, { first: 'Before', second: 'Now' }), { viewMicros });
 }
 
 function useCaptionLine(): CaptionLine | undefined {

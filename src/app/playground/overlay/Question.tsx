@@ -23,7 +23,7 @@ export type QuestionProps = {
   /** The stage shows the picture view, so the `watch` hint applies. */
   readonly hasPicture?: boolean;
   /** The picture, used to position the card where it covers no process. Not used on a phone. */
-  readonly sceneController?: Pick<SceneController, 'quietPlace'> | undefined;
+  readonly sceneController?: Pick<SceneController, 'findFreeArea'> | undefined;
   /** The portal target for the chip on a phone, or null while there is none. */
   readonly chipSlot?: HTMLElement | null | undefined;
   /** Start collapsed to a chip, because the user is reading about something else. */
@@ -251,7 +251,7 @@ function Card({
       element.style.cssText = `inset: 0 auto auto 0; width: ${width}rem; max-height: none`;
       return { width: element.offsetWidth, height: element.offsetHeight };
     });
-    const place = sceneController.quietPlace(sizes);
+    const place = sceneController.findFreeArea(sizes);
     element.style.cssText = place
       ? `inset: ${place.y}px auto auto ${place.x}px; width: ${place.width}px; min-height: ${place.height}px; max-height: calc(100% - ${place.y}px); --row: 4.5rem`
       : '';

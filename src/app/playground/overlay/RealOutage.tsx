@@ -10,7 +10,7 @@ export type RealOutageProps = { readonly preset: string | undefined };
 export function RealOutage({ preset }: RealOutageProps) {
   const outage = findOutage(preset);
   if (outage === undefined) return null;
-  const { at, date, report, different } = outage;
+  const { company: at, date, report, differences: different } = outage;
   const round = getLoadedPreset(onCallPreset(outage.preset));
   return (
     <>

@@ -19,7 +19,7 @@ export type RuleNoteProps = {
 /** Shows what makes the decisions in a run with a custom rule: participants' votes, or code. */
 export default function RuleNote({ code, sceneController }: RuleNoteProps) {
   const isVoted = useSession(({ scenario }) => scenario.rule?.name === CAST_VOTE.name);
-  return isVoted ? <Votes show={sceneController} /> : <CodeNote code={code} />;
+  return isVoted ? <Votes overlayHost={sceneController} /> : <CodeNote code={code} />;
 }
 
 /**

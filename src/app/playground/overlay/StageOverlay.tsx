@@ -22,7 +22,7 @@ export type StageOverlayProps = {
   /** The stage shows the picture view. */
   readonly hasPicture: boolean;
   /** The picture under the overlay, once it has rendered. */
-  readonly sceneController: Pick<SceneController, 'quietPlace'> | undefined;
+  readonly sceneController: Pick<SceneController, 'findFreeArea'> | undefined;
   /** The portal target for the question's chip on a phone, or null while there is none. */
   readonly chipSlot: HTMLElement | null;
   /** The user is writing a rule, so the question is hidden. */

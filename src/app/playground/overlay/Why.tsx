@@ -25,7 +25,7 @@ export type WhyProps = {
   /** The open *Why?* query: its subject, its loading state and its answer. */
   readonly query: WhyQuery;
   /** The picture, used to position the card where it covers the least. */
-  readonly sceneController?: Pick<SceneController, 'quietPlace'> | undefined;
+  readonly sceneController?: Pick<SceneController, 'findFreeArea'> | undefined;
   /** On a phone, the card is a bottom sheet that covers the controls instead of the stage. */
   readonly isSheet?: boolean;
   /** Opens another run in a new history entry, optionally at a given time. */

@@ -103,8 +103,8 @@ export class Narrator {
   }
 
   private showJob(itemId: number): void {
-    const { tell, viewMicros } = this.session.getState();
-    const last = tell({ itemId, untilMicros: viewMicros }).findLast(isNoteworthy);
+    const { queryEventLog, viewMicros } = this.session.getState();
+    const last = queryEventLog({ itemId, untilMicros: viewMicros }).findLast(isNoteworthy);
     if (last === undefined) return;
     const { entry, sentence } = last;
     const side = getFirstSideLabel(this.session.getState());
@@ -140,11 +140,13 @@ export class Narrator {
 
   /** Compares both outcomes once the current run has caught up with the one it replaced. */
   private getComparisonLines(state: SessionState, before: SessionState): readonly CaptionLine[] {
-    if (state.runA !== before.runA) {
+    if (state.previousRun !== before.previousRun) {
       const { atMicros } = before.frontier;
       const isLong = atMicros - state.viewMicros >= MIN_COMPARISON_MS * 1_000 * state.speed;
       this.replacedRun =
-        state.runA !== undefined && isLong ? { atMicros, headline: formatOutcome(before, before.frontier) } : undefined;
+        state.previousRun !== undefined && isLong
+          ? { atMicros, headline: formatOutcome(before, before.frontier) }
+          : undefined;
     }
     const { replacedRun } = this;
     if (replacedRun === undefined || state.viewMicros < replacedRun.atMicros) return [];
@@ -165,11 +167,11 @@ const getFirstSideLabel = ({ scenario }: SessionState): string | undefined => sc
 
 /** The reason for an automatic pause, if it is new. */
 function getPauseLines(
-  { viewMicros, stoppedBecause, meant }: SessionState,
+  { viewMicros, stoppedBecause, highlightedAddresses }: SessionState,
   before: Pick<SessionState, 'stoppedBecause'>,
 ): readonly CaptionLine[] {
   if (stoppedBecause === undefined || stoppedBecause === before.stoppedBecause) return [];
-  return [{ id: `stop ${viewMicros}`, text: stoppedBecause, meant, isAnnouncement: true }];
+  return [{ id: `stop ${viewMicros}`, text: stoppedBecause, highlightedAddresses, isAnnouncement: true }];
 }
 
 /** Dropped messages are skipped because the stage already shows them. */

@@ -5,7 +5,7 @@ export type CaptionLine = {
   readonly id: string | number;
   readonly text: string;
   /** The processes that it refers to, for screen readers. The picture highlights them. */
-  readonly meant?: readonly string[];
+  readonly highlightedAddresses?: readonly string[];
   /** The run is paused at a later time, when the sentence may no longer be true. */
   readonly isEarlier?: boolean;
   /** An announcement, which takes priority over the track's captions. */

@@ -6,13 +6,13 @@ import type { OverlayHost } from '../../panels/positionOverlay.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { VoteCard } from './VoteCard.tsx';
 
-type VotesProps = { readonly show: OverlayHost | undefined };
+type VotesProps = { readonly overlayHost: OverlayHost | undefined };
 
 /**
  * Shows the open vote request in a run where people vote as the servers. The local user or the live participants answer
  * it.
  */
-export function Votes({ show: overlayHost }: VotesProps) {
+export function Votes({ overlayHost }: VotesProps) {
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const presenter = usePresenter();

@@ -61,7 +61,7 @@ export function RepairResults({ query, isSheet, onOpen }: HindsightProps & { rea
 }
 
 function FixRow({
-  row: { words, when, prices, fromMicros, untilMicros, late },
+  row: { words, when, costs: prices, fromMicros, untilMicros, late },
   toFraction,
   own,
   onPress,

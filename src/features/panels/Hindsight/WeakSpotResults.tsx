@@ -48,12 +48,12 @@ export function WeakSpotResults({ query, isSheet, onOpen }: HindsightProps & { r
           <li key={strip.name} className={styles.strip}>
             <span className={styles.rowLabel}>{strip.name}</span>
             <span className={styles.weak}>
-              {strip.stretches.map((period) => (
+              {strip.periods.map((period) => (
                 <VulnerablePeriodButton
                   key={period.fromMicros}
                   stretch={period}
                   untilMicros={untilMicros}
-                  onPress={() => onOpen(period.scenario, Math.max(0, period.hitMicros - LEAD_IN_MICROS))}
+                  onPress={() => onOpen(period.scenario, Math.max(0, period.faultMicros - LEAD_IN_MICROS))}
                 />
               ))}
             </span>
@@ -80,13 +80,13 @@ function VulnerablePeriodButton({
   return <button type="button" className={styles.red} style={style} aria-label={name} title={name} onClick={onPress} />;
 }
 
-function describeVulnerableShare({ stretches }: VulnerabilityStripView, untilMicros: number, isOver: boolean): string {
-  const vulnerableMicros = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
+function describeVulnerableShare({ periods }: VulnerabilityStripView, untilMicros: number, isOver: boolean): string {
+  const vulnerableMicros = periods.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
   if (vulnerableMicros === 0) return isOver ? 'none found' : '';
   return `${formatShare(vulnerableMicros / untilMicros)} of the time`;
 }
 
-const hasWeakSpots = ({ strips }: WeakSpotQuery): boolean => strips.some(({ stretches }) => stretches.length > 0);
+const hasWeakSpots = ({ strips }: WeakSpotQuery): boolean => strips.some(({ periods }) => periods.length > 0);
 
 function describeStatus(query: WeakSpotQuery): string {
   const { state } = query;

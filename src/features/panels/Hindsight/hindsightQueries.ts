@@ -25,13 +25,13 @@ export function queryRepairs(session: Session, invariantId: string, isPrefetch =
   const status = frontier.promises.find(({ id }) => id === invariantId);
   if (status?.verdict.kind !== 'broken') return;
   if (isCached(session, invariantId)) {
-    if (!isPrefetch) showQuery(session, { isAhead: isPrefetch });
+    if (!isPrefetch) showQuery(session, { isPrefetch });
     return;
   }
   const { title, verdict } = status;
   startRepairSearch(
     session,
-    { promise: invariantId, title, breaksMicros: verdict.atMicros, isAhead: isPrefetch },
+    { promise: invariantId, title, breaksMicros: verdict.atMicros, isPrefetch },
     getSessionRun(session),
   );
 }
@@ -39,7 +39,7 @@ export function queryRepairs(session: Session, invariantId: string, isPrefetch =
 /** Starts the search for changes that would have kept the invariant in this run. */
 export function startRepairSearch(
   session: Session,
-  about: Pick<RepairQuery, 'promise' | 'title' | 'breaksMicros' | 'isAhead' | 'tried'>,
+  about: Pick<RepairQuery, 'promise' | 'title' | 'breaksMicros' | 'isPrefetch' | 'tried'>,
   run: Scenario,
 ): void {
   const { world } = session.getState();
@@ -58,7 +58,7 @@ export function startRepairSearch(
 
 /** Asks at which times a single fault would break an invariant that currently holds. */
 export function queryWeakSpots(session: Session, fault: SingleFault): void {
-  const initial = { question: 'weak', fault, strips: [], isAhead: false } as const;
+  const initial = { question: 'weak', fault, strips: [], isPrefetch: false } as const;
   const run = getSessionRun(session);
   startQuery<WeakSpotQuery>(session, initial, run, async (update) => {
     return requestDedicatedAnalysis({ kind: 'weak', fault, scenario: run }, (message) => {
@@ -96,7 +96,7 @@ function startQuery<Query extends HindsightQuery>(
 ): void {
   closeHindsight();
   const initial = { ...start, scenario: session.getState().scenario, run, state: 'looking' } as unknown as Query;
-  if (start.isAhead) setHindsightQuery(initial);
+  if (start.isPrefetch) setHindsightQuery(initial);
   else showQuery(session, initial);
   let isCancelled = false;
   let stopSearch = () => {};
@@ -133,5 +133,5 @@ export function closeHindsight(): void {
 
 /** Cancels a prefetch that the user has not asked for. */
 export function cancelHindsightPrefetch(): void {
-  if (getHindsightQuery()?.isAhead) closeHindsight();
+  if (getHindsightQuery()?.isPrefetch) closeHindsight();
 }

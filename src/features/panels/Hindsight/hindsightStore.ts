@@ -15,7 +15,7 @@ type BaseQuery = {
   /** The search is running, has finished, or has failed. */
   readonly state: 'looking' | 'over' | 'failed';
   /** The answer is being prefetched: the user has not asked yet. */
-  readonly isAhead: boolean;
+  readonly isPrefetch: boolean;
 };
 
 /** "What would have saved it?" */
@@ -61,7 +61,7 @@ export function setHindsightQuery(query: HindsightQuery | undefined): void {
 /** The user's question about the current run. It survives opening a run from the answer, and shows again on return. */
 export function useHindsightQuery(): HindsightQuery | undefined {
   const scenario = useSession((state) => state.scenario);
-  const query = useHindsightStore((state) => (state.query?.isAhead ? undefined : state.query));
+  const query = useHindsightStore((state) => (state.query?.isPrefetch ? undefined : state.query));
   return query !== undefined && isSameScenario(query.scenario, scenario) ? query : undefined;
 }
 

@@ -42,7 +42,9 @@ function EventHistory({
 }) {
   const session = useSessionStore();
   useFrame(1_000);
-  const rows = session.getState().tell(itemId === undefined ? { address, last: MAX_HISTORY_ROWS } : { itemId });
+  const rows = session
+    .getState()
+    .queryEventLog(itemId === undefined ? { address, last: MAX_HISTORY_ROWS } : { itemId });
   if (rows.length === 0) return <p className={shared.soft}>Nothing yet.</p>;
   return <EventList moments={rows.map(toEventListItem)} />;
 }

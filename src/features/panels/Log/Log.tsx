@@ -19,8 +19,8 @@ export function Log() {
   const session = useSessionStore();
   const { eventCount } = useFrame(250);
   const [level, setLevel] = useState<Level>('worth');
-  const { tell, viewMicros } = session.getState();
-  const rows = tell({ last: MAX_ROWS, untilMicros: viewMicros })
+  const { queryEventLog, viewMicros } = session.getState();
+  const rows = queryEventLog({ last: MAX_ROWS, untilMicros: viewMicros })
     .filter(
       ({ sentence: { level: rowLevel } }) =>
         level === 'all' || rowLevel === level || (level === 'worth' && rowLevel !== 'detail'),

@@ -20,7 +20,7 @@ export type MessagesProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets: Viewport['insets'];
   /** Receives the means to position an overlay so that it does not cover the answer. */
-  readonly onShow?: ((notify: Pick<SceneController, 'quietPlace'>) => void) | undefined;
+  readonly onController?: ((notify: Pick<SceneController, 'findFreeArea'>) => void) | undefined;
 };
 
 /** The Messages view: a sequence diagram of the run, with a lane for each process. */
@@ -34,7 +34,7 @@ export default function Messages(props: MessagesProps) {
   );
 }
 
-function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly world: LaneWorld }) {
+function WorldMessages({ world, insets, onController }: MessagesProps & { readonly world: LaneWorld }) {
   const session = useSessionStore();
   const heading = useId();
   const box = useRef<HTMLElement>(null);
@@ -68,10 +68,10 @@ function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly wor
     const { size, insets } = viewport;
     const bottom = insets.bottom + legend.current!.offsetHeight;
     diagram.resize({ ...viewport, insets: { ...insets, bottom } }, size.width > size.height ? 'x' : 'y');
-    const notify = () => onShow?.({ quietPlace: diagram.quietPlace });
+    const notify = () => onController?.({ findFreeArea: diagram.findFreeArea });
     notify();
     return diagram.store.subscribe(notify);
-  }, [diagram, viewport, onShow]);
+  }, [diagram, viewport, onController]);
 
   useEffect(() => diagram?.setAnswer(steps, queriedId), [diagram, steps, queriedId]);
 

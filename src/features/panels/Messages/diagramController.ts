@@ -404,7 +404,7 @@ export function createDiagramController(
     window: () => window,
     lanes: () => lanes,
     /** Finds a position for an overlay that does not cover the causal chain. Undefined if there is none. */
-    quietPlace(sizes: readonly Size[]): Box | undefined {
+    findFreeArea(sizes: readonly Size[]): Box | undefined {
       if (chain === undefined || lanes === undefined || messageLines === undefined) return undefined;
       const { size, unit, insets } = viewport!;
       const margin = OVERLAY_MARGIN * unit;

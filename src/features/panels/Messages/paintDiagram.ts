@@ -178,7 +178,7 @@ export function getAxisTicks(
   const { start, end, axis, unit } = lanes;
   const { at } = createTimeScale(lanes, window);
   return getTimeTicks(window, (end - start) / (TICK_SPACING[axis] * unit))
-    .map(({ atMicros, words }) => ({ along: at(atMicros), label: words }))
+    .map(({ atMicros, label: words }) => ({ along: at(atMicros), label: words }))
     .filter(({ along }) => along >= start && along <= end);
 }
 
@@ -233,7 +233,7 @@ const getBandFill = ({ hue, tone = 'waiting' }: LaneStatus): string =>
 const getBandStroke = ({ hue, tone = 'waiting' }: LaneStatus): string =>
   hue === undefined ? `var(--state-${tone})` : getStrokeColour(hue);
 
-function paintBand(painter: LanePainter, { standing, from, to, across }: LaneBand): void {
+function paintBand(painter: LanePainter, { status: standing, from, to, across }: LaneBand): void {
   const { ctx, lanes, unit } = painter;
   const { bandPx } = lanes;
   painter.fill(getBandFill(standing));
@@ -262,7 +262,7 @@ function paintBand(painter: LanePainter, { standing, from, to, across }: LaneBan
 
 function paintBandLabel(
   painter: LanePainter,
-  { standing, words, from, to, across }: LaneBand,
+  { status: standing, label: words, from, to, across }: LaneBand,
   labels: readonly ChainLabel[],
 ): void {
   if (words === undefined) return;
@@ -292,7 +292,7 @@ function paintNames(painter: LanePainter, { lanes, bands }: DiagramContent): voi
   for (const { address, at, name } of lanes.lanes) {
     if (name === undefined) continue;
     const last = bands.findLast((band) => band.address === address && band.to > lanes.end - 1);
-    const textColour = last?.standing.tone === 'failed' ? 'var(--state-failed-text)' : 'var(--ink)';
+    const textColour = last?.status.tone === 'failed' ? 'var(--state-failed-text)' : 'var(--ink)';
     if (isWide) painter.text(name, lanes.start - 12 * unit, at, textColour);
     else painter.text(name, at, lanes.start - 12 * unit, textColour);
   }
@@ -360,7 +360,7 @@ export function paintChain(painter: LanePainter, chain: CausalChain, window: Tim
   const getLanePosition = (address: string) => lanes.positions.get(address) ?? lanes.top;
   painter.clipped(() => {
     ctx.lineCap = 'round';
-    for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
+    for (const { address, fromMicros, toMicros, isSilence } of chain.intervals) {
       const across = getLanePosition(address);
       painter.stroke(isSilence ? 'var(--state-suspect)' : 'var(--ink)', (isSilence ? 7 : 4) * unit);
       painter.line(at(fromMicros), across, at(toMicros), across);
@@ -410,8 +410,8 @@ export function paintChainLabels(painter: LanePainter, labels: readonly ChainLab
       painter.stroke('var(--surface)', 2.5 * unit);
       ctx.stroke();
       painter.font(14 * unit, 700);
-      painter.text(label.words, x, y, 'var(--surface)');
-    } else paintPill(painter, { x, y }, label.size, label.words, 'suspect');
+      painter.text(label.text, x, y, 'var(--surface)');
+    } else paintPill(painter, { x, y }, label.size, label.text, 'suspect');
   }
 }
 

@@ -22,13 +22,17 @@ export type StageProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets?: Viewport['insets'];
   /** Called with the scene controller, and again with a new one after each resize. */
-  readonly onShow?: ((controller: SceneController) => void) | undefined;
+  readonly onController?: ((controller: SceneController) => void) | undefined;
 };
 
 const NO_INSETS: Viewport['insets'] = { top: 0, bottom: 0 };
 
 /** Renders a world's stage from its scene description. */
-export function WorldStage({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: SceneDescription }) {
+export function WorldStage({
+  world,
+  insets = NO_INSETS,
+  onController,
+}: StageProps & { readonly world: SceneDescription }) {
   const box = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
   const heading = useId();
@@ -39,7 +43,7 @@ export function WorldStage({ world, insets = NO_INSETS, onShow }: StageProps & {
         <h2 id={heading}>Who is doing what?</h2>
       </VisuallyHidden>
       <i ref={ruler} className={styles.ruler} aria-hidden="true" />
-      {viewport && <StageContent world={world} viewport={viewport} onShow={onShow} />}
+      {viewport && <StageContent world={world} viewport={viewport} onController={onController} />}
     </section>
   );
 }
@@ -47,21 +51,21 @@ export function WorldStage({ world, insets = NO_INSETS, onShow }: StageProps & {
 function StageContent({
   world,
   viewport,
-  onShow,
+  onController,
 }: {
   readonly world: SceneDescription;
   readonly viewport: Viewport;
-  readonly onShow: StageProps['onShow'];
+  readonly onController: StageProps['onController'];
 }) {
   const session = useSessionStore();
   const controller = useMemo(() => createSceneController(session, world, viewport), [session, world, viewport]);
-  useLayoutEffect(() => onShow?.(controller), [onShow, controller]);
+  useLayoutEffect(() => onController?.(controller), [onController, controller]);
   useEffect(() => session.subscribe(controller.renew), [session, controller]);
-  const { size, unit, ground, furniture, nodes } = useStore(controller.store);
+  const { size, unit, ground, staticObjects, nodes } = useStore(controller.store);
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
   const cutOff = useCutPreview();
   const remarkTargets = useRemarkTargets();
-  const stopTargets = useSession((state) => state.meant);
+  const stopTargets = useSession((state) => state.highlightedAddresses);
   const highlighted = remarkTargets ?? stopTargets;
   const hasHighlight = remarkTargets === undefined && highlighted.length > 0;
   const svg = useRef<SVGSVGElement>(null);
@@ -80,7 +84,7 @@ function StageContent({
       >
         <SvgMarks marks={ground} />
         <g className={styles.inside}>
-          {furniture.map((object) => (
+          {staticObjects.map((object) => (
             <SvgMarks key={object.key} marks={object.marks} />
           ))}
         </g>

@@ -58,7 +58,7 @@ export function createClipPane(
 
   return {
     draw(ctx, dimmedOpacity) {
-      const { viewMicros, playing, meant } = session.getState();
+      const { viewMicros, playing, highlightedAddresses } = session.getState();
       controller.renew();
       const scene = controller.picture();
       if (scene !== sentScene) client.adopt(scene);
@@ -66,12 +66,12 @@ export function createClipPane(
       client.draw({ viewMicros, isStepped: false, isMoving: playing, areNodesMoving: false });
       if (label !== undefined) drawHeader(ctx);
       ctx.translate(0, top);
-      const highlighted = scene.nodes.filter(({ address }) => meant.includes(address));
+      const highlighted = scene.nodes.filter(({ address }) => highlightedAddresses.includes(address));
       const otherOpacity = highlighted.length === 0 ? 1 : dimmedOpacity;
       const drawSprites = () => ctx.drawImage(spriteCanvas, 0, 0, stageSize.width, stageSize.height);
       ctx.globalAlpha = otherOpacity;
       paintMarks(ctx, scene.ground, resolve);
-      for (const { marks } of scene.furniture) paintMarks(ctx, marks, resolve);
+      for (const { marks } of scene.staticObjects) paintMarks(ctx, marks, resolve);
       for (const node of scene.nodes) {
         ctx.globalAlpha = highlighted.includes(node) ? 1 : otherOpacity;
         paintMarks(ctx, node.marks, resolve);

@@ -8,7 +8,7 @@ import { type ClipPane, createClipPane } from './clipPane.ts';
 import { createStyleResolver } from './styleResolver.ts';
 
 /** The run to record, and the time at which to start. */
-export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'presetOf' | 'viewMicros'>;
+export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros'>;
 
 /**
  * The logical stage width, which is scaled to the output size: a narrower stage makes everything larger. Comparisons

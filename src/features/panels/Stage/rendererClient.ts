@@ -166,9 +166,9 @@ export function createRendererClient(
      */
     paintShapes(motion: AnimationLevel): number {
       sentShapes ??= { turn: ++lastTurn };
-      const { furniture, nodes } = currentScene!;
+      const { staticObjects, nodes } = currentScene!;
       const groups = [
-        ...furniture.map((item) => toGroupMark(item)),
+        ...staticObjects.map((item) => toGroupMark(item)),
         ...nodes.map((item) => toGroupMark(item, item.body)),
       ];
       const changes = diffMarks(sentShapes.groups, groups);

@@ -16,14 +16,14 @@ import type { Scene, SceneNode, SceneObject, Viewport } from '../../../scene/sce
 import type { Address, InFlight } from '../../../simulation/kernel/types.ts';
 
 /** The part of a scene that React renders. Only events change it, and never all of it. */
-export type SceneElements = Pick<Scene, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;
+export type SceneElements = Pick<Scene, 'size' | 'unit' | 'ground' | 'staticObjects' | 'nodes'>;
 
 /** While the canvas draws the shapes, the nodes' accessible names are updated at this interval. */
 const LABEL_UPDATE_INTERVAL_MS = 1_000;
 /** The margin between the stage's edge and an overlay, in units. */
 const OVERLAY_MARGIN = 8;
 
-const LISTS = ['ground', 'furniture', 'nodes'] as const;
+const LISTS = ['ground', 'staticObjects', 'nodes'] as const;
 
 type SceneInputs = Pick<SessionState, 'frame' | 'selection' | 'playing' | 'speed' | 'scenario'>;
 
@@ -37,8 +37,8 @@ export function createSceneController(session: Session, world: SceneDescription,
   let scene = build(inputs);
   let areShapesOnCanvas = () => false;
   const store = createStore<SceneElements>(() => {
-    const { size, unit, ground, furniture, nodes } = scene;
-    return { size, unit, ground, furniture, nodes };
+    const { size, unit, ground, staticObjects, nodes } = scene;
+    return { size, unit, ground, staticObjects, nodes };
   });
   /** The scene that the store's elements come from, and when they were published. */
   let published = { scenario: session.getState().scenario, scene, atMs: performance.now(), includesMarks: true };
@@ -46,7 +46,7 @@ export function createSceneController(session: Session, world: SceneDescription,
   function build(state: SceneInputs): Scene {
     const { frame, selection, playing, speed } = state;
     const { view } = frame;
-    const { viewMicros, tell } = session.getState();
+    const { viewMicros, queryEventLog } = session.getState();
     const options: SceneOptions = {
       selection,
       speed: playing ? speed : undefined,
@@ -55,7 +55,9 @@ export function createSceneController(session: Session, world: SceneDescription,
       isCompared: state.scenario.compare !== undefined,
       visited:
         selection?.kind === 'item'
-          ? world.visitedBy?.(tell({ itemId: selection.id, untilMicros: viewMicros }).map(({ entry }) => entry))
+          ? world.getVisitedProcesses?.(
+              queryEventLog({ itemId: selection.id, untilMicros: viewMicros }).map(({ entry }) => entry),
+            )
           : undefined,
     };
     const key = getLayoutKey(world, view, viewport);
@@ -93,11 +95,13 @@ export function createSceneController(session: Session, world: SceneDescription,
       !includesMarks && scenario === published.scenario && atMs - published.atMs < LABEL_UPDATE_INTERVAL_MS;
     if (isThrottled && ground === elements.ground && haveSameBoxes(elements.nodes, scene.nodes)) return;
     published = { scenario, scene, atMs, includesMarks };
-    const furniture = includesMarks ? reuseUnchanged(elements.furniture, scene.furniture) : elements.furniture;
+    const staticObjects = includesMarks
+      ? reuseUnchanged(elements.staticObjects, scene.staticObjects)
+      : elements.staticObjects;
     const nodes = includesMarks
       ? reuseUnchanged(elements.nodes, scene.nodes)
       : withPreviousMarks(elements.nodes, scene.nodes);
-    const next = { size, unit, ground, furniture, nodes };
+    const next = { size, unit, ground, staticObjects, nodes };
     if (LISTS.every((list) => isSameList(elements[list], next[list]))) return;
     store.setState(next);
   }
@@ -112,7 +116,7 @@ export function createSceneController(session: Session, world: SceneDescription,
     isCurrentWorld: () => session.getState().scenario.world === world.id,
     picture: () => scene,
     /** Finds a position for an overlay that covers no node, between the action buttons and the caption. */
-    quietPlace(sizes: readonly Size[]): Box | undefined {
+    findFreeArea(sizes: readonly Size[]): Box | undefined {
       const { size, unit, insets } = viewport;
       const margin = OVERLAY_MARGIN * unit;
       const height = size.height - insets.top - insets.bottom;

@@ -23,7 +23,7 @@ export function renderStillFrame(
   const options: SceneOptions = { drops: getRecentDrops(frame), fold: (id) => frame.fold(id) };
   const plan = layoutScene(stage, frame.view, options, { size, unit: 1, insets: { top: 0, bottom: 0 } });
   const scene = buildScene(stage, plan, frame.view, atMicros, options);
-  const objects = [...scene.furniture, ...scene.nodes];
+  const objects = [...scene.staticObjects, ...scene.nodes];
   const marks = [
     ...scene.ground,
     ...objects.flatMap((object) => object.marks),

@@ -19,13 +19,13 @@ export type StatesProps = MessagesProps & {
 };
 
 /** The state machine of one kind of process, with all processes of that kind as tokens. */
-export default function States({ insets, onShow, canSeek = true }: StatesProps) {
+export default function States({ insets, onController, canSeek = true }: StatesProps) {
   const section = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
   const viewport = useViewport(section, ruler, insets);
   const { kinds, shown } = useChartKinds();
   // The chart leaves no free place for the question's card.
-  useEffect(() => onShow?.({ quietPlace: () => undefined }), [onShow]);
+  useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
   return (
     <section
       ref={section}

@@ -22,7 +22,11 @@ export function Bands() {
   const untilMicros = useSession((state) => state.untilMicros);
   const bar = useRef<HTMLDivElement>(null);
   const { widthPx, letterPx } = useBarSize(bar);
-  const { leaders, troubles, marks } = layoutTimelineBands(getBands(world, frontier), frontierMicros, untilMicros);
+  const {
+    leaders,
+    problems: troubles,
+    marks,
+  } = layoutTimelineBands(getBands(world, frontier), frontierMicros, untilMicros);
   const all = [...leaders, ...troubles, ...marks];
   const describe = ({ band }: PlacedBand) => describeBand(world, band, frontierMicros);
 

@@ -43,7 +43,7 @@ export async function encodeGif(renderer: ClipRenderer, onProgress: (fraction: n
 
 /** Builds one palette for the whole clip from its first frame and one halfway through the rest of the run. */
 async function buildPalette(renderer: ClipRenderer, pixels: () => Uint8ClampedArray) {
-  const { viewMicros, untilMicros, stoppedBecause: why, meant: at } = renderer.session.getState();
+  const { viewMicros, untilMicros, stoppedBecause: why, highlightedAddresses: at } = renderer.session.getState();
   renderer.draw();
   const first = pixels();
   await renderer.lookAt((viewMicros + untilMicros) / 2);

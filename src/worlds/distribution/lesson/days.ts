@@ -5,7 +5,7 @@ export type PolicyBenchmark = {
   readonly figure: string;
   /** The metric's label. */
   readonly says: string;
-  readonly isMoreBetter?: true;
+  readonly isHigherBetter?: true;
 };
 
 const wait = { figure: 'longestWaitMs', says: 'longest wait, in seconds' } as const;
@@ -24,6 +24,6 @@ export const policyBenchmarks: readonly PolicyBenchmark[] = [
     title: 'More jobs than capacity, no limit',
     figure: 'inTime',
     says: 'photos in time',
-    isMoreBetter: true,
+    isHigherBetter: true,
   },
 ];

@@ -86,7 +86,7 @@ export const runSheet: readonly RunSheetRow[] = [
   },
 ];
 
-export const shortSheet: readonly RunSheetRow[] = [
+export const shortRunSheet: readonly RunSheetRow[] = [
   { fromMinute: 0, minutes: 6, stage: 'context', do: 'Play one round.', presets: ['be-the-dispatcher'] },
   {
     fromMinute: 6,

@@ -34,7 +34,7 @@ const TOTAL_LABELS: readonly (readonly [keyof Totals, string])[] = [
 /** The metrics and charts of the distribution world. */
 export const distributionMetric: Metric<DistributionLedger, Distribution> = {
   ...distributionLedger,
-  figures: getMetricValues,
+  getValues: getMetricValues,
   series: ({ buckets }) => charts(buckets),
   jobPlaces: getDistributionJobPlaces,
   bands: ({ tracker }) =>

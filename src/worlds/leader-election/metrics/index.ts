@@ -44,7 +44,7 @@ type AddMetric = (
 /** All metric values and charts of the leader-election world. */
 export const leaderElectionMetric: Metric<LeaderElectionLedger, LeaderElection> = {
   ...leaderElectionLedger,
-  figures: getMetricValues,
+  getValues: getMetricValues,
   series: (ledger) => getLeaderElectionSeries(ledger.buckets),
   jobPlaces: getLeaderElectionJobPlaces,
 };

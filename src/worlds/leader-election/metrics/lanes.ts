@@ -50,7 +50,7 @@ export const leadershipLanes: Metric<LeadershipLanes, LeaderElection> = {
   entryKinds: ACTING_KINDS,
   start: { beliefs: [], overlaps: [], acting: [] },
   step,
-  figures: () => [],
+  getValues: () => [],
   bands,
 };
 

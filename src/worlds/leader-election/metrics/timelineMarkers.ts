@@ -27,5 +27,5 @@ export const electionTimelineMarkers: Metric<LeadershipTimeline, LeaderElection>
   entryKinds: [...MARKER_KINDS.keys()],
   start: EMPTY_LEADERSHIP_TIMELINE,
   step: (tape, { kind, atMicros }) => addMoment(tape, { atMicros, kind: MARKER_KINDS.get(kind)! }),
-  figures: () => [],
+  getValues: () => [],
 };

@@ -110,7 +110,7 @@ export const runSheet: readonly RunSheetRow[] = [
 ];
 
 /** The run sheet for a 20-minute “Kill the leader” session that needs no preparation. */
-export const shortSheet: readonly RunSheetRow[] = [
+export const shortRunSheet: readonly RunSheetRow[] = [
   {
     fromMinute: 0,
     minutes: 5,

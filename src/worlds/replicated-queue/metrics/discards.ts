@@ -26,7 +26,7 @@ export const recentDiscards: Metric<readonly Discard[], ReplicatedQueue, 'entrie
   entryKinds: ['entriesDiscarded'],
   start: [],
   step: (discards, entry, view) => [...discards.slice(-(MAX_DISCARDS - 1)), toDiscard(entry, view)],
-  figures: () => [],
+  getValues: () => [],
 };
 
 function toDiscard({ address, atMicros, data }: RaftTraceEntry<'entriesDiscarded'>, view: RaftView): Discard {

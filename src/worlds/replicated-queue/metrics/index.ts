@@ -52,7 +52,7 @@ type AddMetric = (
 /** All metrics and charts of the replicated queue. */
 export const replicatedQueueMetric: Metric<ReplicatedQueueLedger, ReplicatedQueue> = {
   ...replicatedQueueLedger,
-  figures: getMetricValues,
+  getValues: getMetricValues,
   series: (ledger) => getReplicatedQueueSeries(ledger.buckets),
   jobPlaces: getReplicatedQueueJobPlaces,
 };

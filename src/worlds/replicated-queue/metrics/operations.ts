@@ -53,7 +53,7 @@ export const recentOperations: Metric<RecentOperations, ReplicatedQueue, Kind> =
   entryKinds: ['operationInvoked', 'operationReturned', 'operationUnknown', 'operationRetried', 'crashed', 'left'],
   start: { nextSerial: 0, bySerial: emptyMap(), open: emptyMap() },
   step,
-  figures: () => [],
+  getValues: () => [],
 };
 
 /** In invocation order. */

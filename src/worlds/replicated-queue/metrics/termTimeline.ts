@@ -28,7 +28,7 @@ export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
   entryKinds: [...LEADER_CHANGE_KINDS, 'messageDropped', 'committed'],
   start: EMPTY_LEADERSHIP_TIMELINE,
   step,
-  figures: () => [],
+  getValues: () => [],
   bands: ({ periods }) => {
     const all = periods.toArray();
     return all.map(({ fromMicros, leader, term, because }, k): Band => {

@@ -40,7 +40,7 @@ const COUNTERS: readonly (readonly [name: keyof Totals, label: string])[] = [
 /** The metrics and charts of the work-queue world. */
 export const workQueueMetric: Metric<WorkQueueLedger, WorkQueue, LedgerKind> = {
   ...workQueueLedger,
-  figures: getMetricValues,
+  getValues: getMetricValues,
   series: ({ buckets }) => getCharts(buckets),
   jobPlaces: getWorkQueueJobPlaces,
   bands: ({ tracker }) => tracker.losses.map(toLossBand),

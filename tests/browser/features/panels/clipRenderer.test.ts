@@ -55,7 +55,11 @@ test('playback pauses at a remark, and resumes on play', async () => {
   setSpeed(0.1);
   play();
   for (let frame = 0; frame < 40; frame++) film.advance(50);
-  expect(film.session.getState()).toMatchObject({ playing: false, viewMicros: AT_MICROS, meant: ['server-4'] });
+  expect(film.session.getState()).toMatchObject({
+    playing: false,
+    viewMicros: AT_MICROS,
+    highlightedAddresses: ['server-4'],
+  });
   play();
   film.advance(50);
   expect(film.session.getState()).toMatchObject({ viewMicros: AT_MICROS + 5_000, stoppedBecause: undefined });

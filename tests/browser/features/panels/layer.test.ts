@@ -22,8 +22,8 @@ function* sampleMarks(preset: string, count: number): Generator<readonly Mark[]>
     seek(Math.round((untilMicros * step) / (count + 1)));
     while (session.getState().pendingSeekMicros !== undefined) session.getState().advance(16);
     show.renew();
-    const { furniture, nodes } = show.picture();
-    yield [...furniture, ...nodes].flatMap(({ marks }) => marks);
+    const { staticObjects, nodes } = show.picture();
+    yield [...staticObjects, ...nodes].flatMap(({ marks }) => marks);
   }
 }
 

@@ -94,8 +94,8 @@ it('sends only the shapes that changed, and nothing if none did', () => {
       deltaLength += JSON.stringify(changes).length;
       fullLength += JSON.stringify(groups).length;
     }
-    const { furniture, nodes } = show.picture();
-    expect(groups.map(({ marks }) => marks)).toEqual([...furniture, ...nodes].map(({ marks }) => marks));
+    const { staticObjects, nodes } = show.picture();
+    expect(groups.map(({ marks }) => marks)).toEqual([...staticObjects, ...nodes].map(({ marks }) => marks));
     canvas.paintShapes('all');
     expect(take('shapes')).toEqual([]);
   }

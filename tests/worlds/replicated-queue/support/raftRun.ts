@@ -59,7 +59,7 @@ export class RaftRun {
   metric(id: string): number | undefined {
     const collector = replicatedQueue.metrics[0]!;
     const state = this.simulation.foldState(collector.id);
-    return collector.figures(state, this.nowMicros).find((one) => one.id === id)?.value;
+    return collector.getValues(state, this.nowMicros).find((one) => one.id === id)?.value;
   }
 
   get operations(): readonly ClientOperation[] {

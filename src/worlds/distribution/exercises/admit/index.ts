@@ -91,7 +91,7 @@ export const admit: Exercise<Distribution> = {
   task: 'For thirty seconds, twice as many customers come as you can serve. Nobody waits longer than five seconds. Do you let everybody in?',
   lesson: 'By turning people away, you serve three times as many in time.',
   ...parseRuleVersions(versions, text, ADMIT.name, '\n'),
-  four: ['solution', 'up-to-hundred', 'only-without-queue', 'starter'],
+  multipleChoiceIds: ['solution', 'up-to-hundred', 'only-without-queue', 'starter'],
   situations: [{ ...rush, id: 'rush', label: 'Twice as many customers as you can serve' }],
   checks: [
     {
@@ -128,8 +128,11 @@ export const admit: Exercise<Distribution> = {
     },
   },
   hints: [
-    { about: 'many-in-time', says: 'Look at a job from the rush. When was it done, and when did its customer leave?' },
-    { about: 'many-in-time', says: 'How long will the next one wait, with so many before it?' },
-    { about: 'many-in-time', says: 'Four workers work at the same time: divide.' },
+    {
+      checkId: 'many-in-time',
+      text: 'Look at a job from the rush. When was it done, and when did its customer leave?',
+    },
+    { checkId: 'many-in-time', text: 'How long will the next one wait, with so many before it?' },
+    { checkId: 'many-in-time', text: 'Four workers work at the same time: divide.' },
   ],
 };

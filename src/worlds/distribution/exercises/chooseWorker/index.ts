@@ -69,7 +69,7 @@ export const chooseWorker: Exercise<Distribution> = {
   task: 'You are the dispatcher. One day a worker is slow, another day a worker fails every job. Taking turns is fair to the workers. Is it fair to the customers?',
   lesson: 'A worker with a short queue may be fast, or it may fail every job.',
   ...parseRuleVersions(versions, text, CHOOSE_WORKER.name, '\n'),
-  four: ['starter', 'shortest-queue', 'solution', 'at-random'],
+  multipleChoiceIds: ['starter', 'shortest-queue', 'solution', 'at-random'],
   situations: [
     {
       id: 'slow-worker',
@@ -120,14 +120,14 @@ export const chooseWorker: Exercise<Distribution> = {
     },
   },
   hints: [
-    { about: 'short-waits', says: 'Whose queue grows?' },
+    { checkId: 'short-waits', text: 'Whose queue grows?' },
     {
-      about: 'short-waits',
-      says: '`workers.toSorted((a, b) => a.waiting - b.waiting)[0]` is the worker with the shortest queue.',
+      checkId: 'short-waits',
+      text: '`workers.toSorted((a, b) => a.waiting - b.waiting)[0]` is the worker with the shortest queue.',
     },
     {
-      about: 'few-failures',
-      says: 'Which worker soon has an empty queue again, whatever you give it? `worker.failed` tells you.',
+      checkId: 'few-failures',
+      text: 'Which worker soon has an empty queue again, whatever you give it? `worker.failed` tells you.',
     },
   ],
 };

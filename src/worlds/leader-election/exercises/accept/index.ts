@@ -54,7 +54,7 @@ export const accept: Exercise<LeaderElection> = {
   question: 'Whose write do you accept?',
   task: 'The old leader was paused in the middle of a write. Now it continues, and doesn’t know that it was replaced. You are the storage. You see only writes, one after another.',
   ...parseRuleVersions(versions, text, ACCEPT.name),
-  four: ['solution', 'only-higher', 'starter', 'by-time'],
+  multipleChoiceIds: ['solution', 'only-higher', 'starter', 'by-time'],
   situations: [
     {
       id: 'paused',
@@ -89,10 +89,10 @@ export const accept: Exercise<LeaderElection> = {
   },
   hints: [
     {
-      about: 'no-late-write',
-      says: 'Look at the write that arrives at 13.8 s, and at the one before it. What is different?',
+      checkId: 'no-late-write',
+      text: 'Look at the write that arrives at 13.8 s, and at the one before it. What is different?',
     },
-    { about: 'no-late-write', says: 'It was sent only a moment ago, so its time is new. What is old?' },
-    { about: 'leader-can-work', says: 'A leader writes many times with the same token.' },
+    { checkId: 'no-late-write', text: 'It was sent only a moment ago, so its time is new. What is old?' },
+    { checkId: 'leader-can-work', text: 'A leader writes many times with the same token.' },
   ],
 };

@@ -96,7 +96,7 @@ export const mayStillAct: Exercise<LeaderElection> = {
   question: 'Am I still the leader?',
   task: 'You hold a lease, and renew it every 0.8 s. Now the lock service doesn’t answer any more. Your rule is asked ten times a second: may I still act?',
   ...parseRuleVersions(versions, text, MAY_STILL_ACT.name),
-  four: ['other-clock', 'starter', 'solution', 'from-answer'],
+  multipleChoiceIds: ['other-clock', 'starter', 'solution', 'from-answer'],
   situations: [
     createSituation({ id: 'link-down', label: 'The link is down', untilMs: 15_000, script: [linkDown] }),
     createSituation({
@@ -141,10 +141,10 @@ export const mayStillAct: Exercise<LeaderElection> = {
   },
   hints: [
     {
-      about: 'link-down',
-      says: 'The lock service gives the lease to another coordinator after 4 s. When do you stop?',
+      checkId: 'link-down',
+      text: 'The lock service gives the lease to another coordinator after 4 s. When do you stop?',
     },
-    { about: 'late-answers', says: 'Your answer took 2 s to arrive. From when does the lock service count?' },
-    { about: 'wrong-clock', says: 'If your clock is slow, four of your seconds are five of theirs.' },
+    { checkId: 'late-answers', text: 'Your answer took 2 s to arrive. From when does the lock service count?' },
+    { checkId: 'wrong-clock', text: 'If your clock is slow, four of your seconds are five of theirs.' },
   ],
 };

@@ -67,7 +67,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
   question: 'Who gets your vote?',
   task: 'A server wants to lead, and asks you for your vote. If you say yes to everybody, two servers soon have a majority. There is a second way to go wrong, and it loses data.',
   ...parseRuleVersions(versions, text, GRANT_VOTE.name),
-  four: ['longer-log', 'starter', 'any-log', 'solution'],
+  multipleChoiceIds: ['longer-log', 'starter', 'any-log', 'solution'],
   situations: [
     {
       id: 'two-candidates',
@@ -149,11 +149,11 @@ export const grantVote: Exercise<ReplicatedQueue> = {
   ],
   randomFaults: createRandomFaultsCheck((run) => findSecondLeader(run) ?? committedEntryLost(run)),
   hints: [
-    { about: 'one-leader', says: 'Whom did server 2 vote for in term 1? And whom else?' },
-    { about: 'survives-a-return', says: 'Server 5 was down for a while. Which entries does it not have?' },
+    { checkId: 'one-leader', text: 'Whom did server 2 vote for in term 1? And whom else?' },
+    { checkId: 'survives-a-return', text: 'Server 5 was down for a while. Which entries does it not have?' },
     {
-      about: 'survives-a-long-old-log',
-      says: 'Server 5 has the longest log, but it ends in term 2. Which log knows what the last majority decided?',
+      checkId: 'survives-a-long-old-log',
+      text: 'Server 5 has the longest log, but it ends in term 2. Which log knows what the last majority decided?',
     },
   ],
 };

@@ -42,7 +42,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
   question: 'When is an entry safe?',
   task: 'You are the leader. An entry is on three of five servers, and three are a majority. Do you tell the client that it is done?',
   ...parseRuleVersions(versions, text, IS_COMMITTED.name),
-  four: ['two-copies', 'solution', 'all-servers', 'starter'],
+  multipleChoiceIds: ['two-copies', 'solution', 'all-servers', 'starter'],
   situations: [
     { id: 'old-entry', label: 'An entry of an old term', preset: 'figure-8', untilMs: 650 },
     {
@@ -81,11 +81,11 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
   ],
   randomFaults: createRandomFaultsCheck(committedEntryLost),
   hints: [
-    { about: 'committed-stays', says: 'Entry 2 is x = 1. On how many servers is it when it is overwritten?' },
-    { about: 'committed-stays', says: 'Which server overwrites it, and why could that server win the election?' },
+    { checkId: 'committed-stays', text: 'Entry 2 is x = 1. On how many servers is it when it is overwritten?' },
+    { checkId: 'committed-stays', text: 'Which server overwrites it, and why could that server win the election?' },
     {
-      about: 'committed-stays',
-      says: 'In which term was x = 1 written? Which term does the leader lead when it counts the copies?',
+      checkId: 'committed-stays',
+      text: 'In which term was x = 1 written? Which term does the leader lead when it counts the copies?',
     },
   ],
 };

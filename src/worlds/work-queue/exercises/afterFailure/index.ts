@@ -108,8 +108,8 @@ export const afterFailure: Exercise<WorkQueue> = {
   question: 'What happens after a failed attempt?',
   task: 'Your rule has three bad days: the photo store is down for six seconds, one file is broken for good, and twelve jobs fail together. It can’t tell them apart: all it sees is a failed attempt. Decide what happens next: `retryNow()`, `retryAfter(ms)` or `giveUp()`.',
   ...parseRuleVersions(versions, text, AFTER_FAILURE.name, '\n'),
-  ruleOf: generateRule,
-  four: ['without-random', 'solution', 'starter', 'without-end'],
+  generateFromSettings: generateRule,
+  multipleChoiceIds: ['without-random', 'solution', 'starter', 'without-end'],
   situations: [
     {
       id: 'outage',
@@ -184,16 +184,16 @@ export const afterFailure: Exercise<WorkQueue> = {
   },
   hints: [
     {
-      about: 'survives-the-outage',
-      says: 'How long is the store down? How long do your five attempts last, together?',
+      checkId: 'survives-the-outage',
+      text: 'How long is the store down? How long do your five attempts last, together?',
     },
     {
-      about: 'does-not-come-back-together',
-      says: '`retryAfter(2000)` waits two seconds. If all jobs wait equally long, when do they meet again?',
+      checkId: 'does-not-come-back-together',
+      text: '`retryAfter(2000)` waits two seconds. If all jobs wait equally long, when do they meet again?',
     },
     {
-      about: 'does-not-come-back-together',
-      says: '`wait * failed.random` spreads them out. It also halves the waits, so allow more attempts.',
+      checkId: 'does-not-come-back-together',
+      text: '`wait * failed.random` spreads them out. It also halves the waits, so allow more attempts.',
     },
   ],
 };

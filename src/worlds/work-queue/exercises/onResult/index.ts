@@ -68,7 +68,7 @@ export const onResult: Exercise<WorkQueue> = {
   question: 'Has this one been saved already?',
   task: 'The queue may deliver a job twice. You can’t stop that. You can make sure that it doesn’t matter. The album already checks for duplicates, but it checks the wrong thing.',
   ...parseRuleVersions(versions, text, ON_RESULT.name, '\n'),
-  four: ['by-photo', 'starter', 'by-worker', 'solution'],
+  multipleChoiceIds: ['by-photo', 'starter', 'by-worker', 'solution'],
   situations: [
     {
       id: 'slow-work',
@@ -127,8 +127,8 @@ export const onResult: Exercise<WorkQueue> = {
     },
   },
   hints: [
-    { about: 'saves-nothing-twice', says: 'Job 1 is delivered twice. What do its two results have in common?' },
-    { about: 'saves-every-job', says: 'What is different for two customers who both upload beach.jpg?' },
-    { about: 'saves-every-job', says: '`const key = result.…`' },
+    { checkId: 'saves-nothing-twice', text: 'Job 1 is delivered twice. What do its two results have in common?' },
+    { checkId: 'saves-every-job', text: 'What is different for two customers who both upload beach.jpg?' },
+    { checkId: 'saves-every-job', text: '`const key = result.…`' },
   ],
 };

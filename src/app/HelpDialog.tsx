@@ -24,7 +24,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
       {[...sections, GLOBAL_SHORTCUTS].map((section) => (
         <section key={section.title} className={styles.section}>
           <h3 className={styles.title}>{section.title}</h3>
-          <dl className={styles.keys}>
+          <dl>
             {section.rows.map((row) => (
               <div key={row.what} className={styles.row}>
                 <dt>

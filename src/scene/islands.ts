@@ -38,7 +38,7 @@ export type PipelineIsland = { readonly island: Island; readonly bands: readonly
 
 /**
  * Splits a pipeline into one island per side. Each smaller side goes at the end nearer to its members' original
- * position. `widthOf` returns the most width that some bands can use. Returns undefined unless every process is on a
+ * position. `getWidth` returns the most width that some bands can use. Returns undefined unless every process is on a
  * side.
  */
 export function splitPipeline(

@@ -50,7 +50,7 @@ export function LadderTable() {
     ...lines.flatMap((line) => Object.keys(TONES).map((metricId) => getMetric(line, metricId))),
   );
   return (
-    <div className={styles.ladder}>
+    <div>
       <p className={styles.muted}>{`All runs use seed ${preset.seed}.`}</p>
       {errorMessage && <p role="alert">{`The runs failed to start: ${errorMessage}`}</p>}
       <table className={styles.strip}>

@@ -45,7 +45,7 @@ export function sampleUniform({ minMicros, maxMicros }: Distribution & { kind: '
 
 /**
  * A duration in whole microseconds, 0 or more.
- * @param u gives the next draw in [0, 1); it is called exactly `drawsOf(distribution)` times
+ * @param u gives the next draw in [0, 1); it is called exactly `getDrawCount(distribution)` times
  */
 export function sample(distribution: Distribution, u: () => number): Micros {
   switch (distribution.kind) {

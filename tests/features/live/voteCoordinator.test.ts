@@ -10,7 +10,7 @@ const scenario: Scenario = { ...election, rule: { name: 'castVote', decisions: [
 const open = () => createSession({ world: getWorld('replicated-queue')!, scenario, now: () => 0 });
 const getVotes = (session: Session) => session.getState().scenario.rule!.decisions;
 
-/** Plays until the run stays paused, calling `onPause` at each pause. */
+/** Plays until the run stays paused, calling `update` at each pause. */
 async function play(session: Session, update: () => unknown): Promise<void> {
   session.getState().play();
   for (;;) {

@@ -21,6 +21,6 @@ test.each([
   [{ sinceMicros: 1_500_000 }, 'since', '0:01.500'],
   [{ delayMicros: 1_500_000 }, 'delay', '1.5 s'],
   [{ votes: [] }, 'votes', 'none'],
-])('shows %o as “%s: %s”', (data, label, words) => {
-  expect(toDataRows(data, 0)).toMatchObject([{ label, words }]);
+])('shows %o as “%s: %s”', (data, label, text) => {
+  expect(toDataRows(data, 0)).toMatchObject([{ label, text }]);
 });

@@ -15,7 +15,7 @@ export const LIVE_LIMITS = {
   /** Maximum number of text answers per participant. */
   maxTextAnswers: 12,
   maxQueuedActions: 20,
-  /** Maximum age of a queued action. An older one would surprise whoever sent it. */
+  /** Maximum age of a queued action. An older one would surprise its sender. */
   maxActionAgeMs: 10_000,
   /**
    * Cooldown between one participant's faults. It grows with the number of participants, to keep the picture readable.

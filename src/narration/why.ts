@@ -30,7 +30,7 @@ export type Question = {
   readonly about: Thing;
   /** The moment that is asked about. */
   readonly atMicros: Micros;
-  /** How far the run has come for whoever asks: nothing later explains anything. */
+  /** The run time at which the question is asked. Later events are not used in the answer. */
   readonly knownMicros: Micros;
   /** When this person acted. */
   readonly ownMicros?: readonly Micros[];
@@ -85,7 +85,7 @@ export type Answer = {
 };
 
 /** Counting what would have helped. */
-const SENTENCES_MOST = 3;
+const MAX_SENTENCES = 3;
 
 /** The answer, and how to find out what would have helped: that takes a second run. */
 export function why(
@@ -98,7 +98,7 @@ export function why(
   if (reason === undefined) return undefined;
   const steps = stepsOf(reason.because);
   if (steps.length === 0) return undefined;
-  const answer = { question: reason.question, steps: steps.slice(0, SENTENCES_MOST) };
+  const answer = { question: reason.question, steps: steps.slice(0, MAX_SENTENCES) };
   return {
     answer,
     withRemedy(rerun) {
@@ -107,7 +107,7 @@ export function why(
       for (const { proves, ...remedy } of reason.remedies ?? []) {
         const text = proves(new RunHistory(rerun(remedy)), asItIs);
         if (text === undefined) continue;
-        return { ...answer, steps: steps.slice(0, SENTENCES_MOST - 1), remedy: { ...remedy, text } };
+        return { ...answer, steps: steps.slice(0, MAX_SENTENCES - 1), remedy: { ...remedy, text } };
       }
       return answer;
     },

@@ -4,7 +4,7 @@ import type { Parameters, Scenario } from './types.ts';
  * The simulation's version, incremented whenever any scenario's trace changes. Links carry it as `e`, so that a link
  * whose run may have changed opens with a notice.
  */
-export const ENGINE_VERSION = 3;
+export const ENGINE_VERSION = 4;
 
 /**
  * Describes the runs whose results changed in engine version `since`: a whole world, or only some presets or settings.

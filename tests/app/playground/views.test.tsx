@@ -56,7 +56,7 @@ describe('the view switch', () => {
     await chart();
     expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/^Where is wedding-1.jpg\?$/);
     expect(document.body).toHaveTextContent(preset('naive').question!);
-    await waitFor(() => expect(location.hash).toBe('#/play?s=naive&r=3&view=states&e=3'));
+    await waitFor(() => expect(location.hash).toBe('#/play?s=naive&r=3&view=states&e=4'));
   });
 
   it('follows the V key, from the last view back to the first', async () => {
@@ -93,11 +93,11 @@ describe('the view in a link', () => {
     open('s=naive&sel=worker-2&view=states');
     await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
     const link = await within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
-    expect(link).toHaveDisplayValue(/#\/play\?s=naive&r=3&sel=worker-2&view=states&e=3$/);
+    expect(link).toHaveDisplayValue(/#\/play\?s=naive&r=3&sel=worker-2&view=states&e=4$/);
   });
 
   it('is ignored by a comparison', async () => {
-    open('s=herd&vs=herd-with-jitter&view=states&e=3');
+    open('s=herd&vs=herd-with-jitter&view=states&e=4');
     await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
     const link = await within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
     expect(link).not.toHaveDisplayValue(/view=/);
@@ -111,6 +111,6 @@ describe('the view in a link', () => {
     act(() => follow('s=poison&view=chart'));
     await screen.findByText(/view is "chart": expected picture, messages or states/);
     const back = screen.getByRole('link', { name: /as you left it/ });
-    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=3');
+    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=4');
   });
 });

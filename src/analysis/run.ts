@@ -3,12 +3,11 @@ import { createSimulation, type Simulation } from '../simulation/kernel/simulati
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Decider, Json, StopKind, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
 import type { Band, MetricValue } from '../simulation/metrics/metric.ts';
-import { HOUR_MS } from '../simulation/scenarios/commands.ts';
-import { MAX_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import type { MetricId } from '../worlds/metricIds.ts';
+import { getEventLimit } from './getEventLimit.ts';
 
 export type RunOptions = {
   /** Keep the digest of the whole trace. */
@@ -17,7 +16,7 @@ export type RunOptions = {
   readonly onEntry?: (entry: TraceEntry, view: WorldView) => void;
   /** Overrides the decisions recorded in the scenario. */
   readonly decider?: Decider | undefined;
-  /** Defaults to `MAX_EVENTS` if the run is longer than an hour. Scripts rely on any shorter run reaching its end. */
+  /** Defaults to the limit of a plain run; see `getEventLimit`. */
   readonly maxEvents?: number;
 };
 
@@ -76,7 +75,7 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
     folds: [...world.checkers, ...world.metrics],
     ...(options.onEntry && { onEntry: options.onEntry }),
     hash: options.hash === true,
-    maxEvents: options.maxEvents ?? (scenario.untilMs > HOUR_MS ? MAX_EVENTS : Number.POSITIVE_INFINITY),
+    maxEvents: options.maxEvents ?? getEventLimit(scenario, 'run'),
   });
 }
 

@@ -1,11 +1,11 @@
 import { findFixes } from '../analysis/fixes/findFixes.ts';
 import { findWorstHarm, summarizeRun } from '../analysis/fixes/summary.ts';
+import { getEventLimit } from '../analysis/getEventLimit.ts';
 import { type InvariantResult, runScenario } from '../analysis/run.ts';
 import { formatDuration } from '../format/format.ts';
 import { type Fix, type FixReport, SHOWN_FIXES } from '../narration/fix.ts';
 import { describeCheckers } from '../simulation/invariants/checker.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
-import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import {
@@ -57,7 +57,9 @@ export const savedCommand: CliCommand = {
 };
 
 const findViolations = (scenario: Scenario, world: World): readonly InvariantResult[] =>
-  runScenario(scenario, world, { maxEvents: MAX_ANALYSED_EVENTS }).promises.filter(({ kept }) => kept === false);
+  runScenario(scenario, world, { maxEvents: getEventLimit(scenario, 'analysis') }).promises.filter(
+    ({ kept }) => kept === false,
+  );
 
 const getFinalReport = (...args: Parameters<typeof findFixes>): FixReport => [...findFixes(...args)].at(-1)!;
 

@@ -1,7 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
+import { getEventLimit } from '../../src/analysis/getEventLimit.ts';
 import { createLocalWorker } from '../../src/analysis/localWorker.ts';
 import { narrateWithinLimit } from '../../src/analysis/narrate.ts';
 import { runScenario } from '../../src/analysis/run.ts';
+import { findViolation } from '../../src/analysis/violations.ts';
 import { type AnalysisResponse, createWorkerHandler } from '../../src/analysis/worker.ts';
 import { main } from '../../src/cli/main.ts';
 import { createSession } from '../../src/playback/session.ts';
@@ -36,6 +38,40 @@ test('a plain run of up to an hour has no event limit, as in 1.2.0', () => {
   expect(runScenario({ ...scenario, untilMs: 20_000 }, world).events).toBeGreaterThan(5_000);
 });
 
+async function runCommand(command: string, until: string) {
+  let error = '';
+  const status = await main([...command.split(' '), 'kill-the-leader-scripted', '--until-ms', until], {
+    createWorker: () => createLocalWorker(getWorld),
+    stdout: { write: () => true, once: () => {} },
+    stderr: {
+      write(text) {
+        error += text;
+        return true;
+      },
+      once: () => {},
+    },
+  });
+  return { status, error };
+}
+
+// The statuses are those of 1.2.0. `saved` exits with 1 if no guarantee is violated.
+test.each([
+  ['why --about server-1', 0],
+  ['tell --short', 0],
+  ['saved --guarantee electionSafety', 1],
+])('`%s` has no event limit in a run of up to an hour', async (command, status) => {
+  expect(await runCommand(command, '4s')).toMatchObject({ status, error: expect.not.stringContaining('limit') });
+});
+
+test('a search for a violation has no event limit in a run of up to an hour', () => {
+  expect(findViolation({ ...scenario, untilMs: 4_000 }, world, 'electionSafety')).toBeUndefined();
+});
+
+test.each(['run', 'analysis'] as const)('the limit of a %s applies only beyond an hour', (purpose) => {
+  expect(getEventLimit({ ...scenario, untilMs: 3_600_000 }, purpose)).toBe(Number.POSITIVE_INFINITY);
+  expect(getEventLimit({ ...scenario, untilMs: 3_600_001 }, purpose)).toBe({ run: 5_000, analysis: 1_000 }[purpose]);
+});
+
 describe('a day of Raft', () => {
   test.each([
     ['run', '5,000'],
@@ -45,18 +81,7 @@ describe('a day of Raft', () => {
     ['why --at 12h', '1,000'],
     ['saved', '1,000'],
   ])('stops `%s` with one sentence', async (command, limit) => {
-    let error = '';
-    const status = await main([...command.split(' '), 'kill-the-leader', '--until-ms', '1d'], {
-      createWorker: () => createLocalWorker(getWorld),
-      stdout: { write: () => true, once: () => {} },
-      stderr: {
-        write(text) {
-          error += text;
-          return true;
-        },
-        once: () => {},
-      },
-    });
+    const { status, error } = await runCommand(command, '1d');
     expect(status).toBe(2);
     expect(error).toMatch(new RegExp(`^This run reaches the limit of ${limit} events at [\\d.]+ s: shorten it.*\\n$`));
   });

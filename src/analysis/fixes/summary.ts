@@ -4,11 +4,11 @@ import { EventLimitError } from '../../simulation/kernel/simulation.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { isKind } from '../../simulation/kernel/trace.ts';
 import type { Micros, TraceEntry } from '../../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
 import { type Harm, invariantHarm } from '../../simulation/scenarios/harm.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
 import { hindsightByWorld } from '../../worlds/hindsight.ts';
 import { outcomeRulesByWorld } from '../../worlds/narration.ts';
+import { getEventLimit } from '../getEventLimit.ts';
 import { toRecordedRun } from '../record.ts';
 import { getBands, getInvariantResults, getMetricValues, startRun } from '../run.ts';
 import { findViolation } from '../violations.ts';
@@ -45,7 +45,7 @@ export function summarizeRun(
   scenario: Scenario,
   world: World,
   focus?: Focus,
-  maxEvents = MAX_ANALYSED_EVENTS,
+  maxEvents = getEventLimit(scenario, 'analysis'),
 ): RunSummary {
   const { harms, work, loadMetricId, intendedKinds = [] } = hindsightByWorld[world.id]!;
   const rules = outcomeRulesByWorld[world.id]!;

@@ -36,16 +36,33 @@ export function formatProcesses(
   return all.length === 2 ? all.join(` ${conjunction} `) : formatList(all);
 }
 
-/** Formats a duration: "146 ms", "4.8 seconds", "12 minutes", "5 minutes 30 seconds". */
+/** From here on, a duration is told in minutes. */
+const LONG_SPAN_MS = 300_000;
+
+/** Formats a duration: "146 ms", "4.8 seconds", "5 minutes 30 seconds", "1 hour 15 minutes". */
 export function formatSpan(ms: number): string {
-  if (ms < 999.5) return `${Math.round(ms)} ms`;
-  if (ms >= 3_600_000) return ms < 5_400_000 ? '1 hour' : `${Math.round(ms / 3_600_000)} hours`;
-  if (ms >= 300_000) {
-    const whole = Math.round(ms / 1_000);
-    return `${Math.floor(whole / 60)} minutes${whole % 60 === 0 ? '' : ` ${formatSpan((whole % 60) * 1_000)}`}`;
-  }
-  const seconds = Math.round(ms / 100) / 10;
-  return seconds === 1 ? '1 second' : `${seconds} seconds`;
+  const stepMs = ms < 1_000 ? 1 : ms < LONG_SPAN_MS ? 100 : 1_000;
+  return formatExactSpan(Math.round(ms / stepMs) * stepMs);
+}
+
+/** Formats two durations that a sentence compares. If rounding would make different ones equal, both are exact. */
+export function formatSpanPair(firstMs: number, secondMs: number): readonly [string, string] {
+  const format = firstMs !== secondMs && formatSpan(firstMs) === formatSpan(secondMs) ? formatExactSpan : formatSpan;
+  return [format(firstMs), format(secondMs)];
+}
+
+function formatExactSpan(ms: number): string {
+  const micros = Math.round(ms * 1_000);
+  if (ms < 1_000) return `${micros / 1_000} ms`;
+  const minutes = ms < LONG_SPAN_MS ? 0 : Math.floor(micros / 60_000_000);
+  const parts = {
+    hour: Math.floor(minutes / 60),
+    minute: minutes % 60,
+    second: (micros - minutes * 60_000_000) / 1_000_000,
+  };
+  return Object.entries(parts)
+    .flatMap(([unit, count]) => (count === 0 ? [] : `${count} ${unit}${count === 1 ? '' : 's'}`))
+    .join(' ');
 }
 
 /** Formats a delay: "3 seconds later", "at once". */

@@ -9,7 +9,7 @@ import {
   unknownCause,
 } from '../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
-import { formatProcesses, formatSpan, timeLink } from '../../../narration/wording.ts';
+import { formatProcesses, formatSpan, formatSpanPair, timeLink } from '../../../narration/wording.ts';
 import type { Address, Micros } from '../../../simulation/kernel/values.ts';
 import { getBaseLatencyMs } from '../geography.ts';
 import { getMajoritySize } from '../protocol/quorum.ts';
@@ -150,10 +150,8 @@ export function explainStalledElection(
   const writes = parameters.answersAfterSync ? 2 : 0;
   const voteMs = 2 * oneWayMs + writes * parameters.diskSyncMs;
   if (voteMs < parameters.electionTimeoutMinMs) return undefined;
-  const timeout = formatSpan(parameters.electionTimeoutMinMs);
-  return cite(
-    `Collecting votes takes at least ${formatSpan(voteMs)}, but an election timeout can run out after ${timeout}.`,
-  );
+  const [voting, timeout] = formatSpanPair(voteMs, parameters.electionTimeoutMinMs);
+  return cite(`Collecting votes takes at least ${voting}, but an election timeout can run out after ${timeout}.`);
 }
 
 export function explainLeaderElected(elected: Elected, run: RaftHistory): RaftReason {

@@ -2,7 +2,7 @@ import { formatCounted } from '../../../format/format.ts';
 import { agree } from '../../../narration/captionContext.ts';
 import { type CaptionRule, Priority, type Sentence, unchanged } from '../../../narration/captionRule.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
-import { formatOrdinal, formatSpan } from '../../../narration/wording.ts';
+import { formatOrdinal, formatSpanPair } from '../../../narration/wording.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { getMemberState, getSilentMembers, isMember } from '../members.ts';
@@ -188,9 +188,9 @@ export const groupRules: readonly CaptionRule[] = [
     },
     format({ data: { records } }, run) {
       const exceeded = run.last('pollIntervalExceeded');
-      const { maxPollIntervalMs } = run.parameters;
+      const [batch, interval] = formatSpanPair(getBatchMs(records.length, run), run.parameters.maxPollIntervalMs);
       return {
-        text: `A batch of ${formatCounted(records.length, 'record')} takes ${formatSpan(getBatchMs(records.length, run))}, but the max poll interval is ${formatSpan(maxPollIntervalMs)}.`,
+        text: `A batch of ${formatCounted(records.length, 'record')} takes ${batch}, but the max poll interval is ${interval}.`,
         holds: run.untilNext('parameterChanged'),
         about: exceeded && aboutEntry(exceeded),
       };

@@ -2,7 +2,7 @@ import { joinSentences } from '../../../narration/lostContact.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
 import type { Reason } from '../../../narration/why.ts';
-import { formatSpan, timeLink } from '../../../narration/wording.ts';
+import { formatSpan, formatSpanPair, timeLink } from '../../../narration/wording.ts';
 import { microsToMs } from '../../../simulation/kernel/time.ts';
 import type { TraceEntry } from '../../../simulation/kernel/types.ts';
 import { findDowntime, type Sentences, UNKNOWN_CAUSE } from '../../shared/faultExplanations.ts';
@@ -138,7 +138,8 @@ function explainExpiryDuringWork(
     const text = `${Worker} began job ${itemId} ${timeLink(started)}, with only ${remaining} of its visibility timeout left.`;
     return [cite(text, delivery, started, expired)];
   }
-  const progress = ended === undefined ? 'had not finished' : `needed ${formatSpan(workMs)} for`;
-  const text = `${Worker} ${progress} job ${itemId}, but its visibility timeout was only ${formatSpan(timeoutMs)}.`;
+  const [needed, timeout] = formatSpanPair(workMs, timeoutMs);
+  const progress = ended === undefined ? 'had not finished' : `needed ${needed} for`;
+  const text = `${Worker} ${progress} job ${itemId}, but its visibility timeout was only ${timeout}.`;
   return [cite(text, delivery, ended)];
 }

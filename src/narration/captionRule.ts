@@ -10,7 +10,7 @@ export type Sentence = {
   readonly text: string;
   /** Whether every clause of `text` is still true. Omitted if nothing later can contradict it. */
   readonly holds?: () => boolean;
-  /** Replaces `text` once that no longer holds, so it must stay true forever. Without it, the caption ends. */
+  /** Shown instead of `text` if that holds too briefly to be read, so it must stay true forever. */
   readonly past?: string;
   /** What the *Why?* button beside it asks about. */
   readonly about?: Subject;

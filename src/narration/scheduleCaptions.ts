@@ -11,6 +11,9 @@ const SLOWDOWN_BUDGET = 0.5;
 /** Moments that are closer together than this factor can separate count as one. */
 const MIN_FACTOR = 0.002;
 const MAX_JOINED_LENGTH = 120;
+/** How many times a sentence is told with other numbers, until the next action. Counters show the rest. */
+const MAX_REPEATS = 3;
+const MAX_KEY_REPEATS = 5;
 
 const getDisplayMs = ({ text, about }: CaptionCandidate): number =>
   // *Why?* stands beside a leaderless caption, and there must be time to press it.
@@ -109,15 +112,18 @@ export function scheduleCaptions(
   }
 
   const counts = new Map<string, number>();
+  const getCount = (key: string) => counts.get(key) ?? 0;
   const texts = new Set<string>();
-  for (const candidate of candidates.toSorted((a, b) => b.priority - a.priority || a.atMs - b.atMs)) {
+  for (const { candidate, repeatKey } of withRepeatKeys(candidates).toSorted(
+    (a, b) => b.candidate.priority - a.candidate.priority,
+  )) {
     const { priority, ruleId, side, text, past, maxCount = Infinity } = candidate;
-    const key = `${side}/${ruleId}`;
-    const count = counts.get(key) ?? 0;
-    if (priority < Priority.Violation && count >= maxCount) continue;
+    const ruleKey = `${side}/${ruleId}`;
+    const maxRepeats = priority < Priority.Key ? MAX_REPEATS : MAX_KEY_REPEATS;
+    if (priority < Priority.Violation && (getCount(ruleKey) >= maxCount || getCount(repeatKey) >= maxRepeats)) continue;
     if (priority < Priority.Key && texts.has(past ?? text)) continue;
     if (!tryInsert(candidate) && !tryInsertDelayed(candidate) && !tryAppend(candidate)) continue;
-    counts.set(key, count + 1);
+    for (const key of [ruleKey, repeatKey]) counts.set(key, getCount(key) + 1);
     texts.add(past ?? text);
   }
 
@@ -135,14 +141,24 @@ export function scheduleCaptions(
       remainingMs -= costMs;
       slowdowns.push({ fromMs: atMs, toMs: Math.min(endMs, trueUntilMs), factor: spanMs / MIN_DISPLAY_MS });
     }
-    // A present tense that would only flash is skipped.
-    const isFlash = !isSlowed && candidate.past !== undefined && (trueUntilMs - atMs) / speed < MIN_GLANCE_MS * 2;
-    const switchMs = isFlash ? atMs : Math.min(endMs, trueUntilMs);
-    if (switchMs > atMs) captions.push(toCaption(candidate, candidate.text, atMs, switchMs));
-    if (candidate.past !== undefined && (isFlash || (endMs - switchMs) / speed >= MIN_GLANCE_MS * 2))
-      captions.push(toCaption(candidate, candidate.past, switchMs, endMs));
+    // A sentence is told once: in the past tense if the present would turn false before it can be read.
+    const isBrief = !isSlowed && trueUntilMs < endMs && (trueUntilMs - atMs) / speed < MIN_DISPLAY_MS;
+    if (isBrief && candidate.past !== undefined) captions.push(toCaption(candidate, candidate.past, atMs, endMs));
+    else if (Math.min(endMs, trueUntilMs) > atMs)
+      captions.push(toCaption(candidate, candidate.text, atMs, Math.min(endMs, trueUntilMs)));
   }
   return { captions, slowdowns };
+}
+
+/** Sorts by time. Sentences share a key if they differ only in their numbers, and no action lies between them. */
+function withRepeatKeys(candidates: readonly CaptionCandidate[]) {
+  let actionCount = 0;
+  return candidates
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .map((candidate) => {
+      if (candidate.priority === Priority.Action) actionCount++;
+      return { candidate, repeatKey: `${actionCount}/${candidate.text.replace(/\d+(?:[.,]\d+)*/g, '#')}` };
+    });
 }
 
 const toCaption = (

@@ -1,12 +1,6 @@
 import process from 'node:process';
 import { median, range } from 'd3-array';
-import {
-  getHistoryVerdict,
-  keyValueModel,
-  listAppendModel,
-  type Model,
-  mutexModel,
-} from '../src/simulation/invariants/linearizability/index.ts';
+import { getHistoryVerdict, keyValueModel, type Model } from '../src/simulation/invariants/linearizability/index.ts';
 import {
   buildHistory,
   createRandomInt,
@@ -14,6 +8,8 @@ import {
   type Program,
   type Workload,
 } from '../tests/simulation/invariants/linearizability/histories.ts';
+import { listAppendModel } from '../tests/simulation/invariants/linearizability/models/listAppend.ts';
+import { mutexModel } from '../tests/simulation/invariants/linearizability/models/mutex.ts';
 import {
   listInputs,
   lists,

@@ -6,7 +6,6 @@ import {
   findProcessFault,
   getEntryIdAt,
   getParametersAt,
-  type ProcessFault,
 } from './activeFaults.ts';
 import {
   findArrival,
@@ -116,22 +115,6 @@ export function explainDrops(
     explainTotalLoss(run, last.data.messageId) ??
     cite(`${what} ${timeLink(last)}, at a loss rate of ${formatShare(rate)}.`, ...lost)
   );
-}
-
-/** A crash or pause that took up much of the period, even if it has ended. */
-export function findOutage(address: Address, period: Period, run: RunHistory): ProcessFault | undefined {
-  return run.last(['crashed', 'paused'], (fault) => {
-    if (fault.address !== address || fault.atMicros > period.untilMicros) return false;
-    const end = run.first(
-      ['crashed', 'restarted', 'resumed'],
-      (entry) => entry.address === address && entry.id > fault.id,
-    );
-    const overlapMs = getPeriodMs({
-      sinceMicros: Math.max(fault.atMicros, period.sinceMicros),
-      untilMicros: Math.min(end?.atMicros ?? period.untilMicros, period.untilMicros),
-    });
-    return overlapMs > MIN_SHARE_OF_SILENCE * getPeriodMs(period);
-  });
 }
 
 /** What kept one process's messages from another during a period. `others` are impediments that only the world knows. */

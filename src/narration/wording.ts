@@ -65,9 +65,6 @@ function formatExactSpan(ms: number): string {
     .join(' ');
 }
 
-/** Formats a delay: "3 seconds later", "at once". */
-export const formatDelay = (ms: number): string => (ms < 0.5 ? 'at once' : `${formatSpan(ms)} later`);
-
 const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 export function formatOrdinal(count: number): string {
   return ORDINALS[count] ?? withOrdinalSuffix(count);

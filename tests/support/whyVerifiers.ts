@@ -196,16 +196,6 @@ function getBestConnectivity({ view }: RunSoFar) {
   return found;
 }
 
-/** A leader that can exchange messages with a majority. */
-export const findRaftLeader = (run: Pick<RunSoFar, 'view'>): Address | undefined =>
-  run.view.addresses().find((one) => {
-    const { kind, status, state, data } = run.view.process(one)!;
-    if (kind !== 'server' || status !== 'up' || state !== 'leader') return false;
-    const { voters } = (data as Server).configuration;
-    const heard = voters.filter((other) => run.view.process(other)?.status === 'up' && canTalk(one, other, run.view));
-    return heard.length * 2 > voters.length;
-  });
-
 /** The processes that hold waiting jobs. While one is down, no job progresses. */
 const HUBS: readonly Address[] = ['broker', 'dispatcher'];
 

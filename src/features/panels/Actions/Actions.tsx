@@ -66,5 +66,3 @@ export function Actions() {
     </Panel>
   );
 }
-
-export default Actions;

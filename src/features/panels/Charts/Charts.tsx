@@ -14,7 +14,7 @@ const MARGIN = { left: 2.75, right: 0.75, top: 0.5, bottom: 1.25 };
 const HEIGHT = 7;
 
 /** The Charts panel: metrics over simulated time, with a cursor at the playhead. */
-function Charts() {
+export function Charts() {
   const series = useSession((state) => state.series);
   const baseline = useSession((state) => state.baseline);
   const titles = useMemo(() => [...new Set(series.map(({ chart }) => chart))], [series]);
@@ -184,5 +184,3 @@ function DataTable({ series, title }: Omit<ChartProps, 'baseline'>) {
     </details>
   );
 }
-
-export default Charts;

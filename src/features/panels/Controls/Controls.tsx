@@ -179,5 +179,3 @@ const BACKGROUND_PARAMETERS: ReadonlySet<string> = new Set([
 function differs(a: Json | undefined, b: Json | undefined): boolean {
   return a !== b && JSON.stringify(a) !== JSON.stringify(b);
 }
-
-export default Controls;

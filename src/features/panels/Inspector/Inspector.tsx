@@ -169,8 +169,6 @@ function describeAnomalies({ heldCount, pausedUntilMicros, slowFactor, clock }: 
   ];
 }
 
-export default Inspector;
-
 /** The machine's descriptions of a process's current state and its ancestors, outermost first. */
 export function describeState(process: ProcessView): readonly string[] {
   const machine = getMachineProcess(process)?.machine;

@@ -132,5 +132,3 @@ function toSentence(text: string): string {
   const capitalised = capitalize(text);
   return capitalised.endsWith('.') ? capitalised : `${capitalised}.`;
 }
-
-export default Invariants;

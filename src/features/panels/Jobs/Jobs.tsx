@@ -82,5 +82,3 @@ function ActionButton({ action: { label, command } }: { readonly action: JobActi
     </Button>
   );
 }
-
-export default Jobs;

@@ -24,5 +24,3 @@ export function Leadership() {
     </Panel>
   );
 }
-
-export default Leadership;

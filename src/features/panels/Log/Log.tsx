@@ -39,5 +39,3 @@ export function Log() {
     </Panel>
   );
 }
-
-export default Log;

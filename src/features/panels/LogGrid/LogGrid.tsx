@@ -231,5 +231,3 @@ function getEventCell({ target }: SyntheticEvent): Cell | undefined {
   const cell = (target as Element).closest<HTMLElement>('[data-index]');
   return cell === null ? undefined : { row: Number(cell.dataset.row), index: Number(cell.dataset.index) };
 }
-
-export default LogGrid;

@@ -242,8 +242,6 @@ function findAdjacentOperation(lanes: readonly ClientLane[], serial: number, key
   return others.sort((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x))[0]?.operation.serial;
 }
 
-export default Operations;
-
 /** Whether the history up to this frame is linearizable, and if not, which operations violate it. */
 function getLinearizabilityStatus(frame: Frame): LinearizabilityStatus {
   const lamp = frame.invariants.find(({ id }) => id === LINEARIZABLE);

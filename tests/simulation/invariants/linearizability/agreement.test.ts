@@ -2,12 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   getHistoryVerdict,
-  jobQueueModel,
   keyValueModel,
-  listAppendModel,
   type Model,
-  mutexModel,
-  sequentialModel,
   startHistory,
 } from '../../../../src/simulation/invariants/linearizability/index.ts';
 import {
@@ -19,6 +15,10 @@ import {
   type Program,
   type Workload,
 } from './histories.ts';
+import { jobQueueModel } from './models/jobQueue.ts';
+import { listAppendModel } from './models/listAppend.ts';
+import { mutexModel } from './models/mutex.ts';
+import { sequentialModel } from './models/sequential.ts';
 import { listInputs, lists, lockInputs, locks, queue, queueInputs, registerInputs, registers } from './programs.ts';
 import { isLinearizableByAllOrders, isLinearizableByWingGong } from './wingGong.ts';
 

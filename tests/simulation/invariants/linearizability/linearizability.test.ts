@@ -3,22 +3,17 @@ import {
   abandon,
   complete,
   getHistoryVerdict,
-  type JobQueueInput,
-  type JobQueueOutput,
-  jobQueueModel,
   type KeyValueInput,
   type KeyValueOutput,
   keyValueModel,
-  type ListAppendInput,
-  type ListAppendOutput,
-  listAppendModel,
-  type MutexInput,
-  mutexModel,
   openOperations,
   startHistory,
 } from '../../../../src/simulation/invariants/linearizability/index.ts';
 import { InvariantError } from '../../../../src/simulation/kernel/invariant.ts';
 import { applyEvent, buildHistory, createRandomInt, generateHistory, type HistoryEvent } from './histories.ts';
+import { type JobQueueInput, type JobQueueOutput, jobQueueModel } from './models/jobQueue.ts';
+import { type ListAppendInput, type ListAppendOutput, listAppendModel } from './models/listAppend.ts';
+import { type MutexInput, mutexModel } from './models/mutex.ts';
 import { registerInputs, registers } from './programs.ts';
 
 /** Builds the call and return events of hand-written operations. */

@@ -1,15 +1,9 @@
 /** Sequential implementations of the models' objects, written independently of them, and input generators. */
-import type {
-  JobQueueInput,
-  JobQueueOutput,
-  KeyValueInput,
-  KeyValueOutput,
-  ListAppendInput,
-  ListAppendOutput,
-  MutexInput,
-  MutexOutput,
-} from '../../../../src/simulation/invariants/linearizability/index.ts';
+import type { KeyValueInput, KeyValueOutput } from '../../../../src/simulation/invariants/linearizability/index.ts';
 import type { Program, Workload } from './histories.ts';
+import type { JobQueueInput, JobQueueOutput } from './models/jobQueue.ts';
+import type { ListAppendInput, ListAppendOutput } from './models/listAppend.ts';
+import type { MutexInput, MutexOutput } from './models/mutex.ts';
 
 type Inputs<I> = Workload<I>['input'];
 

@@ -1,4 +1,4 @@
-import { type Model, UNKNOWN } from '../model.ts';
+import { type Model, UNKNOWN } from './model.ts';
 
 /** An operation on a register. Each key is a separate register. */
 export type KeyValueInput =

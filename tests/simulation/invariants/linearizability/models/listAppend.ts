@@ -1,5 +1,5 @@
-import { isSameList } from '../../../../utils/values.ts';
-import { type Model, UNKNOWN } from '../model.ts';
+import { type Model, UNKNOWN } from '../../../../../src/simulation/invariants/linearizability/index.ts';
+import { isSameList } from '../../../../../src/utils/values.ts';
 
 /** An operation on a list. If each value is appended once, a read reveals lost and duplicated values. */
 export type ListAppendInput =

@@ -32,7 +32,12 @@ import { readReleases } from '../support/releasedNames.ts';
 /* What each release wrote to localStorage and sessionStorage must still load, with nothing lost. */
 
 type Entries = { readonly [key: string]: string };
-type Released = { readonly stored: Entries; readonly sessionStorage?: Entries };
+type Released = {
+  readonly stored: Entries;
+  readonly sessionStorage?: Entries;
+  /** By preset: the indexes of its right answers. */
+  readonly rightAnswers?: { readonly [preset: string]: readonly number[] };
+};
 
 const challenges = Object.values(
   import.meta.glob<Challenge>('../../src/worlds/*/lesson/challenge.ts', { eager: true, import: 'challenge' }),
@@ -82,7 +87,7 @@ function expectToRejoinWithSecret(text: string): Promise<void> {
 
 function expectPlayedRuns(text: string): void {
   const { workshop, played, bets } = JSON.parse(text);
-  const runs = played.map((run: { ask: string }) => ({ ...run, bets: bets[run.ask] }));
+  const runs = played.map((run: { ask: string }) => ({ ...run, bets: bets[run.ask] ?? [] }));
   expect(openSessionLog(workshop).runs()).toMatchObject(runs);
 }
 
@@ -95,8 +100,8 @@ function expectSubmission(text: string): void {
   expect(JSON.parse(request!.body as string)).toMatchObject({ name, bets, sentences, results });
 }
 
-/** Every release stored the same position: the fourth card of Observe in Workshop 1, ten minutes after the start. */
-const RELEASED_CLOCK = {
+/** Releases up to 1.2.0 stored a card instead of a clock: the fourth of Observe in Workshop 1, ten minutes after the start. */
+const CARD_CLOCK = {
   lesson: '01-work-queues',
   step: 'exponential',
   startedAtMs: 1798276200000 - 600_000,
@@ -112,15 +117,17 @@ const LIVE_CHECKS: { readonly [name: string]: Check } = {
   phone: (text) => expectToRejoin('any-workshop', JSON.parse(text)),
   lead: (text, workshop) => expectToRejoin(workshop, JSON.parse(text)),
   position: (text, workshop) => {
-    const { hash, historyState } = JSON.parse(text);
+    const { hash, historyState, clock = CARD_CLOCK } = JSON.parse(text);
     history.replaceState(null, '', location.pathname);
     restorePosition(workshop);
     expect(location.hash).toBe(hash);
-    expect(getLessonClock()).toEqual(RELEASED_CLOCK);
+    expect(getLessonClock()).toEqual(clock);
     expect(getSavedViewMs()).toBe(historyState.viewMs);
-    expect(getLessonPosition()).toMatchObject(historyState.lesson);
-    expect(renderHook(useStepState).result.current).toEqual({ id: RELEASED_CLOCK.step });
-    expect(renderHook(useIsParticipantRun).result.current).toBe(historyState.isParticipantRun);
+    expect(getLessonPosition()).toEqual(historyState.lesson && expect.objectContaining(historyState.lesson));
+    expect(renderHook(useStepState).result.current).toEqual(
+      clock === CARD_CLOCK ? { id: clock.step } : historyState.step,
+    );
+    expect(renderHook(useIsParticipantRun).result.current).toBe(historyState.isParticipantRun ?? false);
   },
 };
 
@@ -135,11 +142,13 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise
   'lockstep.projected': async (text) => {
     // The module reads the storage when it loads.
     vi.resetModules();
+    const { tab, clock = CARD_CLOCK } = JSON.parse(text);
     history.replaceState(null, '', '#/learn/01-work-queues?stage=observe&s=exponential');
     const reloaded = await import('../../src/features/presenter/projectorStore.ts');
-    expect(reloaded.getTabId()).toBe(JSON.parse(text).tab);
-    expect(reloaded.getLessonClock()).toEqual(RELEASED_CLOCK);
-    expect(history.state.step).toEqual({ id: RELEASED_CLOCK.step });
+    expect(reloaded.getTabId()).toBe(tab);
+    expect(reloaded.getLessonClock()).toEqual(clock);
+    // Later releases keep the step in the history entry themselves.
+    if (clock === CARD_CLOCK) expect(history.state.step).toEqual({ id: clock.step });
   },
   'lockstep.played': expectPlayedRuns,
   'lockstep.said': expectSubmission,
@@ -176,6 +185,15 @@ describe.each(releases)('localStorage of %s', (_, { stored }) => {
     for (const { link } of readDrafts()) expect(readLink(link, catalogue), link).toMatchObject({ ok: true });
   });
 });
+
+test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(
+  'the right answers of %s keep their positions, because a bet is stored as an index',
+  (_, { rightAnswers }) => {
+    const getRightIndexes = (id: string) =>
+      getLoadedPreset(id)?.answers?.flatMap(({ right }, index) => (right ? [index] : []));
+    expect(Object.fromEntries(Object.keys(rightAnswers!).map((id) => [id, getRightIndexes(id)]))).toEqual(rightAnswers);
+  },
+);
 
 // Joining a live session changes module state permanently, so these run last.
 describe.each(releases.filter(([, { stored }]) => Object.entries(stored).some(isLiveEntry)))(

@@ -3,6 +3,7 @@ import { CHECKED_STACKS } from '../../src/config-reader/types.ts';
 import { stageIds } from '../../src/curriculum/lesson.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
 import { isPlayed, type Step } from '../../src/curriculum/step.ts';
+import { getSections } from '../../src/curriculum/stepSections.ts';
 import { getSettingsTable } from '../../src/curriculum/verdictSettings.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { isOnCall } from '../../src/simulation/scenarios/onCall.ts';
@@ -133,7 +134,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }
   });
 
   it('keeps the released section ids and text fields', () => {
-    const sections = steps.flatMap((step) => step.sections ?? []);
+    const sections = [...getSections(content).keys()];
     const fields = steps.flatMap((step) => (step.kind === 'ask' && step.field) || []);
     for (const [, { names }] of releases) {
       const { pieces = [], guesses = [] } = names.lessons?.[lesson.id] ?? {};

@@ -92,7 +92,12 @@ test.each([
 /* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
 const RELEASED = join(import.meta.dirname, '../../laws/released');
 const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));
-const ENGINES: { readonly [file: string]: number } = { '1.0.0.json': 1, '1.1.0.json': 2, '1.2.0.json': 2 };
+const ENGINES: { readonly [file: string]: number } = {
+  '1.0.0.json': 1,
+  '1.1.0.json': 2,
+  '1.2.0.json': 2,
+  '1.3.0.json': 3,
+};
 
 it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {
   const now = readDigests(join(RELEASED, '../hashes.json'));

@@ -1,0 +1,49 @@
+import { describe, expect, test } from 'vitest';
+import { findLinkedStep } from '../../src/app/playground/lesson/findStep.ts';
+import { parseRoute } from '../../src/app/route.ts';
+import { getLessonPath, type PlacedStep } from '../../src/curriculum/lessonPath.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
+import { queryToLink } from '../../src/state/queryLink.ts';
+import { workshopLoaders } from '../../src/worlds/lessonLoaders.ts';
+import { lessons } from '../../src/worlds/lessons.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+import { readReleases } from '../support/releasedNames.ts';
+
+/* Released links to a workshop's stages and steps. A step may get other text, another run or another place. */
+
+type LinksById = { readonly [id: string]: string };
+type Released = {
+  /** A step's link is the page's URL at that step, so it includes the run. */
+  readonly workshops?: { readonly [lesson: string]: { readonly stages: LinksById; readonly steps: LinksById } };
+};
+
+async function openLink(link: string): Promise<PlacedStep> {
+  const route = parseRoute(link);
+  if (route.page !== 'lesson') throw new Error(`${link} opens no workshop`);
+  const opened = parseLessonQuery(new URLSearchParams([...route.query, ['lesson', route.lesson]]))!;
+  const { world } = lessons.find(({ id }) => id === opened.id)!;
+  return findLinkedStep(getLessonPath(await workshopLoaders[world]!()), opened);
+}
+
+const workshops = readReleases<Released>('released').flatMap(([file, release]) =>
+  Object.entries(release.workshops ?? {}).map(([lesson, links]) => [lesson, file, links] as const),
+);
+
+describe.each(workshops)('%s of %s', (lesson, _, { stages, steps }) => {
+  test('every stage link opens that stage', async () => {
+    for (const [id, link] of Object.entries(stages)) expect((await openLink(link)).stage, link).toBe(id);
+  });
+
+  test('every step link opens that step, with and without its run', async () => {
+    for (const [id, link] of Object.entries(steps)) {
+      expect((await openLink(link)).step.id).toBe(id);
+      expect((await openLink(`#/learn/${lesson}?step=${id}`)).step.id).toBe(id);
+    }
+  });
+
+  test('the run in every step link opens', () => {
+    for (const link of Object.values(steps))
+      expect(readLink(queryToLink(parseRoute(link).query), catalogue), link).toMatchObject({ ok: true });
+  });
+});

@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { runCli } from '../support/runCli.ts';
+
+/*
+ * CI pipelines read the exit status and the JSON of `check`. Statuses, settings, finding ids, refusals and the fields'
+ * names and types stay. Texts, fixes and replays may change, and fields and findings may be added.
+ */
+
+type Linked = { readonly link: string | null };
+type Output = {
+  readonly settings: object;
+  readonly findings: readonly (Linked & { readonly id: string; readonly fixes: readonly Linked[] })[];
+  readonly refusals: readonly { readonly reason: string; readonly lines: readonly number[] }[];
+};
+type Released = { readonly line: string; readonly input: string; readonly status: number; readonly output: Output };
+
+async function check({ line, input }: Released): Promise<Pick<Released, 'status' | 'output'>> {
+  const { status, stdout } = await runCli(line.split(' '), input);
+  return { status, output: JSON.parse(stdout) };
+}
+
+/** Each field's path and type, such as `.findings[].id: string`. A null has no type of its own. */
+function listFields(value: unknown, path = ''): readonly string[] {
+  if (value === null) return [];
+  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => listFields(item, `${path}[]`))];
+  if (typeof value !== 'object') return [`${path}: ${typeof value}`];
+  return Object.entries(value).flatMap(([name, child]) => listFields(child, `${path}.${name}`));
+}
+
+const getFindingIds = ({ findings }: Output) => findings.map(({ id }) => id);
+
+describe.each(readReleases<readonly Released[]>('released/check-output'))('%s', (_, cases) => {
+  test.each(cases.map((released) => [released.line, released] as const))('%s keeps its result', async (_, released) => {
+    const { status, output } = await check(released);
+    const { settings, refusals } = released.output;
+    expect(status).toBe(released.status);
+    expect(findMissingNames(Object.keys(output), Object.keys(released.output))).toEqual([]);
+    expect(findMissingNames(getFindingIds(output), getFindingIds(released.output))).toEqual([]);
+    expect(output).toMatchObject({ settings, refusals: refusals.map(({ reason, lines }) => ({ reason, lines })) });
+  });
+
+  // Compared over all cases, because a corrected result may no longer need an optional field.
+  test('every field keeps its name and type', async () => {
+    const current = await Promise.all(cases.map(check));
+    const listAll = (results: typeof current) => [...new Set(results.flatMap(({ output }) => listFields(output)))];
+    expect(findMissingNames(listAll(current), listAll([...cases]))).toEqual([]);
+  });
+
+  test('every replay link that it printed still opens', () => {
+    const links = cases
+      .flatMap(({ output }) => output.findings.flatMap((finding) => [finding, ...finding.fixes]))
+      .flatMap(({ link }) => link ?? []);
+    expect(links).not.toEqual([]);
+    for (const link of links) expect(readLink(link, catalogue), link).toMatchObject({ ok: true });
+  });
+});

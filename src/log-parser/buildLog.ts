@@ -2,31 +2,31 @@ import { formatCounted } from '../format/format.ts';
 import { createClock } from './clock.ts';
 import type { ClockFormat } from './dates.ts';
 import type { AttemptOutcome, QueueLog } from './log.ts';
-import { findLostWorkers } from './lostWorkers.ts';
+import { listLostWorkers, markLostAttempts } from './lostWorkers.ts';
 import { detectOutages, isInOutage, type LoggedOutage } from './outages.ts';
 import { markRunningAttempts } from './runningAttempts.ts';
 import { resolveOverlap, type StartedAttempt } from './startedAttempt.ts';
 import type { StartedJobs } from './startedJobs.ts';
-import { WorkerAssignment } from './workers.ts';
+import { type Lane, mergeThreads, nameWorkers, ThreadAssignment } from './workers.ts';
 
-/** Assigns each attempt to a worker, and resolves overlaps with earlier attempts. */
-function assignWorkers(inOrder: readonly StartedAttempt[], precisionMs: number, warnings: string[]): WorkerAssignment {
-  const workers = new WorkerAssignment(precisionMs);
+/** Assigns each attempt to a thread, and resolves overlaps with earlier attempts. */
+function assignThreads(inOrder: readonly StartedAttempt[], precisionMs: number, warnings: string[]): readonly Lane[] {
+  const assignment = new ThreadAssignment(precisionMs);
   const lastAttemptByJob = new Map<number, StartedAttempt>();
   let overlapCount = 0;
   for (const attempt of inOrder) {
     const before = lastAttemptByJob.get(attempt.job);
     if (before !== undefined && resolveOverlap(attempt, before, precisionMs)) overlapCount++;
     lastAttemptByJob.set(attempt.job, attempt);
-    workers.assign(attempt);
+    assignment.assign(attempt);
   }
   if (overlapCount > 0)
     warnings.push(
       `A second worker got ${formatCounted(overlapCount, 'job')} while the first was still at work. We end the first attempt there.`,
     );
   if (inOrder.length > 0 && inOrder.every(({ worker }) => worker === undefined))
-    warnings.push(`The file names no workers. We take as many as the jobs need: ${workers.names.length}.`);
-  return workers;
+    warnings.push(`The file names no workers. We take as many as the jobs need: ${assignment.threads.length}.`);
+  return assignment.threads;
 }
 
 const isKept = ({ fate }: StartedAttempt): boolean => fate !== 'omitted';
@@ -54,8 +54,12 @@ export function buildLog(
   markRunningAttempts(started, inOrder, precisionMs);
   // Assigning workers spreads out attempts with the same rounded start, in an order that the file doesn't have.
   const loggedStarts = new Map(precisionMs > 1 ? inOrder.map((attempt) => [attempt, attempt.startMs]) : []);
-  const workers = assignWorkers(inOrder.filter(isKept), precisionMs, warnings);
-  const lostWorkers = findLostWorkers(started, workers, warnings);
+  const threads = assignThreads(inOrder.filter(isKept), precisionMs, warnings);
+  markLostAttempts(started, threads, warnings);
+  const workers = nameWorkers(mergeThreads(threads, precisionMs));
+  const workerNumbers = new Map<StartedAttempt, number>();
+  for (const [index, { attempts }] of workers.entries())
+    for (const attempt of attempts) workerNumbers.set(attempt, index + 1);
   const outages = detectOutages(
     inOrder.flatMap((attempt) => {
       const { job, startMs, endMs, end } = attempt;
@@ -69,7 +73,7 @@ export function buildLog(
     name,
     arrivedMs,
     attempts: attempts.filter(isKept).map((attempt) => ({
-      worker: workers.getWorkerNumber(attempt),
+      worker: workerNumbers.get(attempt)!,
       startMs: attempt.startMs,
       workMs: (attempt.endMs ?? attempt.startMs) - attempt.startMs,
       end: getOutcome(attempt, outages),
@@ -86,9 +90,9 @@ export function buildLog(
     );
   return {
     jobs: recorded,
-    workers: workers.names,
+    workers: workers.map(({ name }) => name),
     outages,
-    lostWorkers,
+    lostWorkers: listLostWorkers(workers),
     lengthMs: inOrder.reduce((a, { startMs, endMs = startMs }) => Math.max(a, endMs), recorded.at(-1)!.arrivedMs),
     precisionMs,
     clock: createClock(zeroMs, clockFormat),

@@ -1,6 +1,7 @@
 import { formatCounted } from '../format/format.ts';
 import { fillMissingStarts } from './missingStarts.ts';
 import type { ParsedAttempt } from './parsedAttempt.ts';
+import { groupByJob } from './reusedIds.ts';
 import { checkTimes, countMissingAttempts } from './timeChecks.ts';
 
 export type ParsedJob = {
@@ -13,26 +14,6 @@ export type ParsedJob = {
 };
 
 const NEVER = Number.POSITIVE_INFINITY;
-
-/** Groups attempts by job, in order. An id may be reused for a new job once the old one is done. */
-function groupByJob(parsed: readonly ParsedAttempt[]): readonly (readonly ParsedAttempt[])[] {
-  const jobs: ParsedAttempt[][] = [];
-  const latestById = new Map<string, ParsedAttempt[]>();
-  const getTime = ({ startedMs, arrivedMs }: ParsedAttempt) => startedMs ?? arrivedMs ?? NEVER;
-  for (const attempt of parsed.toSorted((a, b) => getTime(a) - getTime(b) || 0)) {
-    const same = latestById.get(attempt.job);
-    const before = same?.at(-1);
-    const isNew = before?.end === 'done' && attempt.arrivedMs !== undefined && attempt.arrivedMs >= before.endedMs!;
-    if (same && !isNew) {
-      same.push(attempt);
-      continue;
-    }
-    const job = [attempt];
-    jobs.push(job);
-    latestById.set(attempt.job, job);
-  }
-  return jobs;
-}
 
 const hasStarted = ({ startedMs }: ParsedAttempt): boolean => startedMs !== undefined;
 

@@ -36,7 +36,7 @@ export type LostWorker = { readonly worker: number; readonly atMs: number; reado
 /** A queue's history, with jobs in order of arrival. Times are whole milliseconds since the first arrival. */
 export type QueueLog = {
   readonly jobs: readonly RecordedJob[];
-  /** Worker names from the file. A worker that runs two jobs at once is listed twice. */
+  /** As many as were at work at once. Each has the first name that the file gives it. */
   readonly workers: readonly string[];
   readonly outages: readonly LoggedOutage[];
   readonly lostWorkers: readonly LostWorker[];

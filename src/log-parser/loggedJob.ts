@@ -11,9 +11,11 @@ export class LoggedJob {
   private seenMs: number | undefined;
   private open: readonly OpenAttempt[] = [];
   private hasAttempts = false;
+  private isWaiting = false;
   isDone = false;
 
   private arrivedMs: number | undefined;
+  private requeuedMs: number | undefined;
 
   constructor(
     private readonly job: string,
@@ -35,6 +37,9 @@ export class LoggedJob {
 
   arrive(atMs: number): void {
     this.arrivedMs ??= atMs;
+    const isFirstSinceAttempt = this.hasAttempts && !this.isRunning && !this.isWaiting;
+    if (isFirstSinceAttempt) this.requeuedMs = atMs;
+    this.isWaiting = true;
   }
 
   markSeen(atMs: number): void {
@@ -73,9 +78,18 @@ export class LoggedJob {
   }
 
   private close(attempt: OpenAttempt | undefined, known: Partial<ParsedAttempt>): void {
-    const { job, arrivedMs, seenMs: notBeforeMs } = this;
-    this.attempts.push({ job, arrivedMs, startedMs: attempt?.atMs, notBeforeMs, worker: attempt?.worker, ...known });
+    const { job, arrivedMs, requeuedMs, seenMs: notBeforeMs } = this;
+    this.attempts.push({
+      job,
+      arrivedMs,
+      requeuedMs,
+      startedMs: attempt?.atMs,
+      notBeforeMs,
+      worker: attempt?.worker,
+      ...known,
+    });
     this.open = this.open.filter((candidate) => candidate !== attempt);
     this.hasAttempts = true;
+    this.isWaiting = false;
   }
 }

@@ -2,7 +2,7 @@ import { formatCounted } from '../format/format.ts';
 import type { LostWorker } from './log.ts';
 import { median } from './median.ts';
 import type { StartedAttempt } from './startedAttempt.ts';
-import type { WorkerAssignment } from './workers.ts';
+import type { Lane } from './workers.ts';
 
 /** Beyond this, assume that the log omits end times, not that workers crashed. */
 const MAX_INFERRED_CRASHES = 100;
@@ -12,31 +12,32 @@ const MAX_INFERRED_CRASHES = 100;
  * job's attempts. If there are too many, those that were retried fail after the median duration, and the others are
  * omitted.
  */
-export function findLostWorkers(
+export function markLostAttempts(
   jobs: readonly (readonly StartedAttempt[])[],
-  workers: WorkerAssignment,
+  threads: readonly Lane[],
   warnings: string[],
-): readonly LostWorker[] {
+): void {
   const durations = jobs.flat().flatMap(({ startMs, endMs }) => (endMs === undefined ? [] : [endMs - startMs]));
   const medianMs = median(durations);
+  const nextOnThreadMs = new Map<StartedAttempt, number | undefined>();
+  for (const { attempts } of threads)
+    for (const [index, attempt] of attempts.entries())
+      if (attempt.endMs === undefined) nextOnThreadMs.set(attempt, attempts[index + 1]?.startMs);
   const lost = jobs.flatMap((attempts) =>
     attempts.flatMap((attempt, index) => {
       const next = attempts[index + 1];
-      const restartMs = workers.getNextAttempt(attempt)?.startMs;
       if (attempt.endMs !== undefined || attempt.fate !== undefined) return [];
       // If nothing ever ends, an attempt hangs until just before its job is delivered again.
       const workMs = durations.length > 0 ? medianMs : Math.max(1, (next?.startMs ?? 0) - attempt.startMs - 2);
-      const crashMs = Math.min(attempt.startMs + workMs, restartMs ?? Number.POSITIVE_INFINITY);
-      return [{ attempt, next, crashMs, restartMs }];
+      const limits = [nextOnThreadMs.get(attempt), next?.startMs, attempt.replacedMs].flatMap((ms) => ms ?? []);
+      return [{ attempt, next, crashMs: Math.max(attempt.startMs, Math.min(attempt.startMs + workMs, ...limits)) }];
     }),
   );
-  for (const { attempt } of lost) attempt.fate = 'lost';
-  if (lost.length <= MAX_INFERRED_CRASHES)
-    return lost.map(({ attempt, crashMs, restartMs }) => ({
-      worker: workers.getWorkerNumber(attempt),
-      atMs: crashMs,
-      restartMs,
-    }));
+  for (const { attempt, crashMs } of lost) {
+    attempt.fate = 'lost';
+    attempt.crashMs = crashMs;
+  }
+  if (lost.length <= MAX_INFERRED_CRASHES) return;
   let retriedCount = 0;
   for (const { attempt, next, crashMs } of lost)
     if (next === undefined) attempt.fate = 'omitted';
@@ -47,5 +48,17 @@ export function findLostWorkers(
     }
   if (retriedCount > 0)
     warnings.push(`${formatCounted(retriedCount, 'attempt has', 'attempts have')} no end. We take the usual time.`);
-  return [];
+}
+
+/** The crash of each lost attempt's worker, in order of time. `workers` are in order of their numbers. */
+export function listLostWorkers(workers: readonly Lane[]): readonly LostWorker[] {
+  return workers
+    .flatMap(({ attempts }, index) =>
+      attempts.flatMap(({ fate, startMs, endMs, crashMs = startMs }, position) =>
+        fate === 'lost' && endMs === undefined
+          ? [{ worker: index + 1, atMs: Math.max(startMs, crashMs), restartMs: attempts[position + 1]?.startMs }]
+          : [],
+      ),
+    )
+    .sort((a, b) => a.atMs - b.atMs);
 }

@@ -7,6 +7,8 @@ import type { ImportReport } from './importReport.ts';
 export type ParsedAttempt = {
   readonly job: string;
   readonly arrivedMs?: number | undefined;
+  /** The latest time at which its id was enqueued again, if `arrivedMs` is that of an earlier attempt. */
+  readonly requeuedMs?: number | undefined;
   readonly startedMs?: number | undefined;
   readonly endedMs?: number | undefined;
   /** A lower bound for the start, if the file doesn't give it. */
@@ -15,7 +17,11 @@ export type ParsedAttempt = {
   readonly isRounded?: boolean | undefined;
   /** A shutdown interrupted it, and put its job back in the queue. */
   readonly isRequeued?: boolean | undefined;
+  /** It failed, and the system says that it won't retry. */
+  readonly isLastAttempt?: boolean | undefined;
   readonly worker?: string | undefined;
+  /** The process, if `worker` is one of its threads. */
+  readonly process?: string | undefined;
   /** The attempt number according to the file. */
   readonly attemptNumber?: number | undefined;
   /** Undefined if the file doesn't say. */

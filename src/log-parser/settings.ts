@@ -48,7 +48,7 @@ export type InferredQueue = {
   readonly givenUpCount: number;
 };
 
-/** `WorkerAssignment` makes up these names, for as many workers as the jobs need. */
+/** `nameWorkers` makes up these names, for as many workers as the jobs need. */
 const UNNAMED_WORKER = /^worker(?: · \d+)?$/;
 
 /** Infers the `work-queue` parameters that produced the log, as far as possible. */

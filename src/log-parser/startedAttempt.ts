@@ -6,6 +6,8 @@ export type StartedAttempt = {
   /** Undefined if the file has no end for it. */
   endMs: number | undefined;
   readonly worker: string | undefined;
+  /** The process, if `worker` is one of its threads. */
+  readonly process?: string | undefined;
   end: 'done' | 'failed' | undefined;
   /** A shutdown interrupted it, and put its job back in the queue. */
   readonly isRequeued?: boolean | undefined;
@@ -15,6 +17,12 @@ export type StartedAttempt = {
    * replayed without inventing its end.
    */
   fate?: 'running' | 'lost' | 'omitted';
+  /** Without an end: when a new worker first appeared after its process's last line. */
+  replacedMs?: number | undefined;
+  /** If it is `lost`: when its worker is assumed to have crashed. */
+  crashMs?: number;
+  /** The logged end, if a redelivery has moved `endMs` before it. Its worker was busy until then. */
+  busyUntilMs?: number;
 };
 
 /** Tolerance for clock and rounding errors. With coarse timestamps, it is twice their resolution instead. */
@@ -38,6 +46,7 @@ export function resolveOverlap(attempt: StartedAttempt, previous: StartedAttempt
   const isRedelivered = readyMs > attempt.startMs + getToleranceMs(precisionMs);
   delayStart(attempt, isRedelivered ? previous.startMs : readyMs, precisionMs);
   if (!isRedelivered) return false;
+  previous.busyUntilMs = readyMs;
   previous.endMs = attempt.startMs;
   previous.end = 'failed';
   return true;

@@ -39,12 +39,14 @@ export function toStartedJobs(parsed: readonly ParsedAttempt[], warnings: string
     name,
     arrivedMs: toRelativeMs(arrivedMs),
     unseen,
-    attempts: attempts.map(({ startedMs, endedMs, worker, end = 'done', error, isRequeued }, index): StartedAttempt => {
+    attempts: attempts.map((attempt, index): StartedAttempt => {
+      const { startedMs, endedMs, worker, process, end = 'done', error, isRequeued } = attempt;
       return {
         job,
         startMs: toRelativeMs(startedMs!),
         endMs: endedMs === undefined ? undefined : toRelativeMs(endedMs),
         worker,
+        process,
         // An attempt that was followed by a retry counts as failed, whatever the worker reported.
         end: endedMs === undefined ? undefined : index < attempts.length - 1 ? 'failed' : end,
         error: shortenError(error),

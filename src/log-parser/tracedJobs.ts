@@ -17,6 +17,9 @@ export class TracedJobs {
   readonly jobs: TracedJob[] = [];
   /** The attempts that sent their job to the queue again. They have failed, whatever their status says. */
   readonly requeued = new Set<Span>();
+  /** For each attempt whose job has been sent again, when that last happened. */
+  readonly resentMs = new Map<Span, number>();
+  private readonly lastResendByJob = new Map<TracedJob, Span>();
   private readonly jobBySpan = new Map<Span, TracedJob>();
   private readonly jobByMessage = new Map<string, TracedJob>();
   private readonly spanById = new Map<string, Span>();
@@ -60,15 +63,16 @@ export class TracedJobs {
     );
   }
 
-  /** A retry that keeps the message's id. BullMQ never sends retries, but may reuse the id of a finished job. */
+  /** A retry that keeps the message's id; BullMQ never sends those. The id of a job that is done may be reused. */
   private findResent(send: Span): TracedJob | undefined {
     const job = this.jobByMessage.get(getMessageKey(send));
     const last = job?.attempts.at(-1);
-    if (last === undefined) return job;
+    if (job === undefined || last === undefined) return job;
+    this.lastResendByJob.set(job, send);
     if (send.library === 'bullmq') return last.isFailed || send.startMs < last.endMs ? job : undefined;
     const isDuringAttempt = send.parentId === last.id || send.startMs < last.endMs;
     if (isDuringAttempt && send.queue === last.queue) this.requeued.add(last);
-    return job;
+    return isDuringAttempt || last.isFailed || this.requeued.has(last) ? job : undefined;
   }
 
   /**
@@ -86,7 +90,10 @@ export class TracedJobs {
   }
 
   private addAttempt(work: Span): void {
-    this.register(work, this.jobByMessage.get(getMessageKey(work)) ?? this.findFirstDelivery(work)).attempts.push(work);
+    const job = this.register(work, this.jobByMessage.get(getMessageKey(work)) ?? this.findFirstDelivery(work));
+    job.attempts.push(work);
+    const resend = this.lastResendByJob.get(job);
+    if (resend !== undefined) this.resentMs.set(work, resend.endMs);
   }
 
   private findFirstDelivery(work: Span): TracedJob {

@@ -95,6 +95,7 @@ export function parseTraceAttempts(values: readonly unknown[], warnings: string[
       attempts.push({
         job: job.send?.messageId || job.attempts[0]!.messageId || job.name,
         arrivedMs: job.send?.endMs,
+        requeuedMs: traced.resentMs.get(span),
         startedMs: span.startMs,
         endedMs: span.endMs,
         worker: span.worker || undefined,

@@ -1,90 +1,158 @@
 import { LogParseError } from './logParseError.ts';
 import { delayStart, getToleranceMs, type StartedAttempt } from './startedAttempt.ts';
 
-type Worker = { readonly name: string; freeAtMs: number; last?: StartedAttempt };
+/*
+ * Attempts are first assigned to threads, by the names in the file. Restarts bring new names, so the threads are then
+ * merged into as many workers as were at work at once.
+ */
+
+/** A sequence of attempts that don't overlap: a thread or a worker. */
+export type Lane = { readonly name: string; readonly attempts: StartedAttempt[] };
 
 /** The most that the stage can show. */
 export const MAX_WORKERS = 100;
 
-/**
- * Assigns attempts to workers. A worker that runs two jobs at once counts as two. If the file names none, workers are
- * added as needed.
- */
-export class WorkerAssignment {
-  private readonly all: Worker[] = [];
-  private readonly byName = new Map<string, Worker[]>();
-  private readonly workerByAttempt = new Map<StartedAttempt, Worker>();
-  private ordered: readonly Worker[] | undefined;
-  private readonly nextByAttempt = new Map<StartedAttempt, StartedAttempt>();
+function checkRoomForWorker(count: number): void {
+  if (count >= MAX_WORKERS)
+    throw new LogParseError(
+      'columns',
+      `More than ${MAX_WORKERS} workers are at work at once in this file: expected at most ${MAX_WORKERS}.`,
+    );
+}
+
+/** An attempt occupies at least 1 ms, so that zero-length attempts stay ordered. */
+const getFreeMs = ({ startMs, endMs, crashMs, busyUntilMs = 0 }: StartedAttempt): number =>
+  Math.max(endMs ?? crashMs ?? Number.POSITIVE_INFINITY, startMs + 1, busyUntilMs);
+
+type Thread = Lane & { freeAtMs: number };
+
+/** Assigns attempts to threads. A name that runs two jobs at once has two. Without names, threads are added as needed. */
+export class ThreadAssignment {
+  readonly threads: Thread[] = [];
+  private readonly byName = new Map<string, Thread[]>();
 
   constructor(private readonly precisionMs: number) {}
 
-  /** Assigns an attempt to a worker. Call it in order of start time. */
+  /** Call it in order of start time. */
   assign(attempt: StartedAttempt): void {
-    const worker = this.findFreeWorker(attempt) ?? this.addWorker(attempt.worker ?? '');
-    if (worker.last?.endMs !== undefined) delayStart(attempt, worker.freeAtMs, this.precisionMs);
-    else if (worker.last !== undefined) this.nextByAttempt.set(worker.last, attempt);
-    worker.last = attempt;
-    // An attempt occupies at least 1 ms, so that zero-length attempts stay ordered.
-    worker.freeAtMs = Math.max(attempt.endMs ?? Number.POSITIVE_INFINITY, attempt.startMs + 1);
-    this.workerByAttempt.set(attempt, worker);
+    const thread = this.findFreeThread(attempt) ?? this.addThread(attempt.worker ?? '');
+    if (thread.attempts.at(-1)?.endMs !== undefined) delayStart(attempt, thread.freeAtMs, this.precisionMs);
+    thread.attempts.push(attempt);
+    thread.freeAtMs = getFreeMs(attempt);
   }
 
-  private findFreeWorker({ job, worker, startMs }: StartedAttempt): Worker | undefined {
+  private findFreeThread({ job, worker, startMs }: StartedAttempt): Thread | undefined {
     const same = this.byName.get(worker ?? '') ?? [];
-    // Without names, a job that is delivered again replaces its lost attempt, and needs no further worker.
-    const lost =
-      worker === undefined ? same.find(({ last }) => last?.job === job && last.endMs === undefined) : undefined;
+    const findOpen = (matches: (last: StartedAttempt) => boolean) =>
+      same.find(({ attempts }) => attempts.at(-1)!.endMs === undefined && matches(attempts.at(-1)!));
+    // Without names, a job that is delivered again replaces its lost attempt, and needs no further thread.
+    const lost = worker === undefined ? findOpen((last) => last.job === job) : undefined;
     const free = lost ?? same.find(({ freeAtMs }) => freeAtMs <= startMs);
     if (free !== undefined) return free;
     // Millisecond durations with whole-second timestamps make consecutive jobs seem to overlap.
     const latestMs = startMs + (worker === undefined ? this.precisionMs : getToleranceMs(this.precisionMs));
     const soon = same.find(({ freeAtMs }) => freeAtMs <= latestMs && same.every((other) => freeAtMs <= other.freeAtMs));
-    // A worker that starts a new attempt without ending its last one has lost that one.
-    return (
-      soon ??
-      (worker === undefined
-        ? undefined
-        : same.find(({ last }) => last?.endMs === undefined && last?.fate !== 'running'))
+    // A thread that starts a new attempt without ending its last one has lost that one.
+    return soon ?? (worker === undefined ? undefined : findOpen((last) => last.fate !== 'running'));
+  }
+
+  private addThread(name: string): Thread {
+    const same = this.byName.get(name) ?? [];
+    checkRoomForWorker(same.length);
+    const thread: Thread = { name, attempts: [], freeAtMs: 0 };
+    this.threads.push(thread);
+    this.byName.set(name, [...same, thread]);
+    return thread;
+  }
+}
+
+type Turn = { readonly attempt: StartedAttempt; readonly thread: Lane; readonly isThreadsLast: boolean };
+
+type Worker = { readonly turns: Turn[]; freeAtMs: number };
+
+/** Whether the overlap between a worker's last attempt and the next may come from rounding alone. */
+function mayFollow({ turns, freeAtMs }: Worker, { startMs }: StartedAttempt, precisionMs: number): boolean {
+  const { attempt: last, isThreadsLast } = turns.at(-1)!;
+  if (freeAtMs - startMs >= Math.max(precisionMs, 2)) return false;
+  // Two threads that start in the same second, and both work again later, probably ran in parallel.
+  return isThreadsLast || last.endMs === last.startMs || last.startMs < startMs;
+}
+
+/** Lower is better. A thread keeps its worker, and a new thread replaces one that is gone. */
+function rankWorker({ turns }: Worker, thread: Lane): number {
+  const last = turns.at(-1);
+  if (last === undefined) return 2;
+  if (last.thread === thread) return 0;
+  const hasCrashed = last.attempt.fate === 'lost';
+  if (last.isThreadsLast) return hasCrashed ? 1 : 3;
+  return hasCrashed ? 5 : 4;
+}
+
+function findLowest<Item>(items: readonly Item[], getValue: (item: Item) => number): Item | undefined {
+  return items.length === 0 ? undefined : items.reduce((a, b) => (getValue(b) < getValue(a) ? b : a));
+}
+
+/** The largest number of attempts that certainly ran at once. */
+function countWorkers(turns: readonly Turn[], precisionMs: number): number {
+  const workers: Worker[] = [];
+  for (const turn of turns) {
+    const attempt = { ...turn.attempt };
+    let worker = findLowest(
+      workers.filter((other) => other.freeAtMs <= attempt.startMs || mayFollow(other, attempt, precisionMs)),
+      ({ freeAtMs }) => freeAtMs,
     );
+    if (worker === undefined) {
+      checkRoomForWorker(workers.length);
+      worker = { turns: [], freeAtMs: 0 };
+      workers.push(worker);
+    }
+    delayStart(attempt, worker.freeAtMs, precisionMs);
+    worker.turns.push(turn);
+    worker.freeAtMs = getFreeMs(attempt);
   }
+  return workers.length;
+}
 
-  private addWorker(name: string): Worker {
-    if (this.all.length === MAX_WORKERS)
-      throw new LogParseError(
-        'columns',
-        `More than ${MAX_WORKERS} workers are at work in this file: expected at most ${MAX_WORKERS}.`,
-      );
-    const worker: Worker = { name, freeAtMs: 0 };
-    this.all.push(worker);
-    this.ordered = undefined;
-    this.byName.set(name, [...(this.byName.get(name) ?? []), worker]);
-    return worker;
-  }
+/** Merges threads into as many workers as were at work at once. Each worker has the name of its first thread. */
+export function mergeThreads(threads: readonly Lane[], precisionMs: number): readonly Lane[] {
+  if (threads.every(({ name }) => name === '')) return threads;
+  const turns = threads
+    .flatMap((thread) =>
+      thread.attempts
+        .filter(({ fate }) => fate !== 'omitted')
+        .map((attempt, index, kept): Turn => ({ attempt, thread, isThreadsLast: index === kept.length - 1 })),
+    )
+    .sort((a, b) => a.attempt.startMs - b.attempt.startMs || getFreeMs(a.attempt) - getFreeMs(b.attempt) || 0);
+  const count = countWorkers(turns, precisionMs);
+  if (count === threads.length) return threads;
 
-  getWorkerNumber(attempt: StartedAttempt): number {
-    return this.inOrder.indexOf(this.workerByAttempt.get(attempt)!) + 1;
+  const workers = Array.from({ length: count }, (): Worker => ({ turns: [], freeAtMs: 0 }));
+  const readyMsByJob = new Map<number, number>();
+  for (const turn of turns) {
+    const { attempt, thread } = turn;
+    delayStart(attempt, readyMsByJob.get(attempt.job) ?? 0, precisionMs);
+    const free = workers.filter(({ freeAtMs }) => freeAtMs <= attempt.startMs);
+    const worker =
+      findLowest(free, (other) => rankWorker(other, thread)) ?? findLowest(workers, ({ freeAtMs }) => freeAtMs)!;
+    delayStart(attempt, worker.freeAtMs, precisionMs);
+    worker.turns.push(turn);
+    worker.freeAtMs = getFreeMs(attempt);
+    readyMsByJob.set(attempt.job, attempt.endMs ?? attempt.startMs);
   }
+  return workers
+    .filter((worker) => worker.turns.length > 0)
+    .map((worker) => ({ name: worker.turns[0]!.thread.name, attempts: worker.turns.map(({ attempt }) => attempt) }));
+}
 
-  /** If all names end in numbers, workers are sorted by them: “worker-3” is worker 3. */
-  private get inOrder(): readonly Worker[] {
-    const trailingNumber = ({ name }: Worker) => Number(/(?<!\d)\d+$/.exec(name)?.[0]);
-    this.ordered ??= this.all.every((worker) => trailingNumber(worker) > 0)
-      ? this.all.toSorted((a, b) => trailingNumber(a) - trailingNumber(b))
-      : this.all;
-    return this.ordered;
-  }
-
-  /** The same worker's next attempt, after one without an end. */
-  getNextAttempt(attempt: StartedAttempt): StartedAttempt | undefined {
-    return this.nextByAttempt.get(attempt);
-  }
-
-  get names(): readonly string[] {
-    return this.inOrder.map((worker) => {
-      const same = this.byName.get(worker.name)!;
-      const name = worker.name || 'worker';
-      return same.length === 1 ? name : `${name} · ${same.indexOf(worker) + 1}`;
-    });
-  }
+/** Gives each worker a unique name. If all names end in numbers, they set the order: “worker-3” is worker 3. */
+export function nameWorkers(workers: readonly Lane[]): readonly Lane[] {
+  const trailingNumber = ({ name }: Lane) => Number(/(?<!\d)\d+$/.exec(name)?.[0]);
+  const ordered = workers.every((worker) => trailingNumber(worker) > 0)
+    ? workers.toSorted((a, b) => trailingNumber(a) - trailingNumber(b))
+    : workers;
+  return ordered.map((worker) => {
+    const same = workers.filter(({ name }) => name === worker.name);
+    const name = worker.name || 'worker';
+    return { name: same.length === 1 ? name : `${name} · ${same.indexOf(worker) + 1}`, attempts: worker.attempts };
+  });
 }

@@ -9,7 +9,7 @@ const OUTPUTS: { readonly [system: string]: readonly [output: string, attempts: 
 9f3c1d2e01,"12/24/2026, 9:00:00.120 AM","12/24/2026, 9:00:01.480 AM",35.2,web-1,false
 9f3c1d2e01,"12/24/2026, 9:00:00.120 AM","12/24/2026, 9:00:11.490 AM",1534.5,web-2,true
 `,
-    ['9f3c1d2e01 web-1 1360+35 failed', '9f3c1d2e01 web-2 11370+1535 done'],
+    ['9f3c1d2e01 web-1 1360+35 failed', '9f3c1d2e01 web-1 11370+1535 done'],
   ],
   'Azure Functions': [
     `"timestamp [UTC]",message
@@ -52,7 +52,7 @@ worker-1  | Traceback (most recent call last):
 worker-2  | 15:40:15 invoices: invoices.render(76) (30b52bf0)
 worker-2  | 15:40:17 invoices: Job OK (30b52bf0)
 `,
-    ['30b52bf0 worker-1 0+3000 failed', '30b52bf0 worker-2 3000+2000 done'],
+    ['30b52bf0 worker-1 0+3000 failed', '30b52bf0 worker-1 3000+2000 done'],
   ],
   'Hangfire on PostgreSQL': [
     `jobid,name,createdat,data
@@ -64,7 +64,7 @@ worker-2  | 15:40:17 invoices: Job OK (30b52bf0)
 5,Processing,2026-12-24 15:00:03.733+00,"{""ServerId"": ""web-1:4100:2f0c"", ""WorkerId"": ""9e20b6d4"", ""StartedAt"": ""2026-12-24T15:00:03.7330000Z""}"
 5,Succeeded,2026-12-24 15:00:04.133+00,"{""Latency"": ""5"", ""SucceededAt"": ""2026-12-24T15:00:04.1330000Z"", ""PerformanceDuration"": ""400""}"
 `,
-    ['5 1c7f3a52 5+400 failed', '5 9e20b6d4 2410+400 done'],
+    ['5 1c7f3a52 5+400 failed', '5 1c7f3a52 2410+400 done'],
   ],
   'Hangfire on SQL Server': [
     `JobId,Name,CreatedAt,Data
@@ -104,7 +104,7 @@ app-1  | 2026-12-24T09:00:00.520000000Z 09:00:00.520 [info] {"args":{},"attempt"
 2026-12-24 09:00:33.020,0f6d1c2e,started,1798102800120,2026/12/24/[$LATEST]77aa
 2026-12-24 09:00:34.020,0f6d1c2e,done,,2026/12/24/[$LATEST]77aa
 `,
-    ['0f6d1c2e 2026/12/24/[$LATEST]5f1b 1360+1535 failed', '0f6d1c2e 2026/12/24/[$LATEST]77aa 32900+1000 done'],
+    ['0f6d1c2e 2026/12/24/[$LATEST]5f1b 1360+1535 failed', '0f6d1c2e 2026/12/24/[$LATEST]5f1b 32900+1000 done'],
   ],
   'Any other queue': [logSources.at(-1)!.code, ['4711 a 1360+1535 done']],
 };

@@ -103,7 +103,7 @@ describe('ambiguous input that the user resolves', () => {
   });
 });
 
-test('a reused id is a new job only if it arrived after the old one was done', () => {
+test('with arrival times, a reused id is a new job only if it arrived after the old one was done', () => {
   const file = (again: string) =>
     [
       'job,worker,created,started,ended,status',
@@ -111,7 +111,7 @@ test('a reused id is a new job only if it arrived after the old one was done', (
       `1,b,2026-12-23 10:00:${again},2026-12-23 10:00:04.5,2026-12-23 10:00:05.5,done`,
     ].join('\n');
   expect(parseOrThrow(file('03.5')).jobs).toHaveLength(2);
-  expect(formatAttempts(parseOrThrow(file('00.5')))).toEqual(['1 a 1000+1000 failed', '1 b 4000+1000 done']);
+  expect(formatAttempts(parseOrThrow(file('00.5')))).toEqual(['1 a 1000+1000 failed', '1 a 4000+1000 done']);
 });
 
 test('parses old and new Sidekiq formats', () => {

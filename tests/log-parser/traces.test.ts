@@ -52,7 +52,7 @@ test('a republished message is a failed attempt at the same job', () => {
     // The file ends before it is redelivered.
     { id: 's4', of: 'p3', kind: 'publish', ms: [410, 415] },
   ]);
-  expect(attempts).toEqual(['s1, a 10+100 failed, b 190+100 done', 's3, a 310+100 failed']);
+  expect(attempts).toEqual(['s1, a 10+100 failed, a 190+100 done', 's3, a 310+100 failed']);
 });
 
 test('reads the busiest queue, and treats messages to other queues as other jobs', () => {

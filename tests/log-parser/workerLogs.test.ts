@@ -43,7 +43,7 @@ test('finds the event and worker columns in a worker’s JSON log', () => {
     line(3_001, 32, 'thumbnail done'),
     ...others.flat(),
   ];
-  expect(parseAttempts(lines).slice(0, 2)).toEqual(['7 31 100+500 failed', '7 32 2600+400 done']);
+  expect(parseAttempts(lines).slice(0, 2)).toEqual(['7 31 100+500 failed', '7 31 2600+400 done']);
 });
 
 test('parses RQ logs, with or without Docker Compose prefixes', () => {

@@ -3,7 +3,6 @@ import { NOT_ABOUT_A_JOB, UNMATCHED_FAILURE } from './events.ts';
 import type { LineCounter } from './lineCounter.ts';
 import { identifyLostJobs } from './lostJobs.ts';
 import { findSilentFailures } from './silentFailures.ts';
-import { ThreadSlots } from './threads.ts';
 import type { TimedEvent } from './types.ts';
 
 type Attempt = { -readonly [Key in keyof ParsedAttempt]: ParsedAttempt[Key] } & {
@@ -22,6 +21,7 @@ type Track = {
   open: Attempt[];
   lastEnded?: Attempt;
   arrivedMs?: number;
+  requeuedMs?: number;
   /** The time of the latest event: a lower bound for a start that isn't logged. */
   seenMs?: number;
   hasAttempts?: boolean;
@@ -55,7 +55,6 @@ class Pairing {
   private readonly byAttempt = new Map<string, Track>();
   private readonly byOrder = new Map<string, Track>();
   private readonly latestByThread = new Map<string, Attempt>();
-  private readonly slots = new Map<string | undefined, ThreadSlots>();
 
   constructor(private readonly counter: LineCounter) {}
 
@@ -77,7 +76,18 @@ class Pairing {
     this.byJob.clear();
     this.byAttempt.clear();
     for (const attempt of drain(this.attempts)) {
-      const { start, job, arrivedMs, notBeforeMs, worker, attemptNumber, isRequeued } = attempt;
+      const {
+        start,
+        job,
+        arrivedMs,
+        requeuedMs,
+        notBeforeMs,
+        worker,
+        process,
+        attemptNumber,
+        isRequeued,
+        isLastAttempt,
+      } = attempt;
       const { startedMs, endedMs, isRounded } = getTimes(attempt);
       const end = attempt.isFailure ? 'failed' : attempt.end;
       const error = end === 'done' ? undefined : attempt.error;
@@ -86,12 +96,15 @@ class Pairing {
         parsed.push({
           job,
           arrivedMs,
+          requeuedMs,
           startedMs,
           endedMs,
           notBeforeMs,
           isRounded,
           isRequeued,
+          isLastAttempt,
           worker,
+          process,
           attemptNumber,
           end,
           error,
@@ -124,6 +137,7 @@ class Pairing {
     // An id may be reused for a new job once the old one is done.
     const track: Track = before === undefined || before.lastEnded?.end === 'done' ? { open: [] } : before;
     track.arrivedMs ??= arrivedMs ?? atMs;
+    if (track.hasAttempts) track.requeuedMs = arrivedMs ?? atMs;
     // A retry may arrive before its failure is logged, and then says nothing about when that attempt began.
     if (!track.unanswered) track.seenMs = Math.max(atMs, track.seenMs ?? atMs);
     track.unanswered = (track.unanswered ?? 0) + 1;
@@ -145,6 +159,7 @@ class Pairing {
       (attemptId ?? jobId) !== undefined &&
       (mayFailSilently || (track.open[0]?.startedMs ?? timed.atMs) < timed.atMs - SAME_END_MS);
     if (isLost || track.open.length >= MAX_OPEN) track.open.shift();
+    if (track.lastEnded !== undefined) track.requeuedMs = timed.event.arrivedMs ?? track.requeuedMs;
     const attempt = this.createAttempt(timed, track, timed);
     track.open.push(attempt);
     track.seenMs = timed.atMs;
@@ -163,6 +178,7 @@ class Pairing {
       attempt.isTentativeEnd = event.isTentative;
     } else if (end === 'failed') attempt.end = end;
     attempt.isRequeued ||= event.isRequeued;
+    attempt.isLastAttempt ||= event.isLastAttempt;
     track.lastEnded = attempt;
     track.seenMs = atMs + (event.retryInMs ?? 0);
     if (track.unanswered && repeated === undefined) track.unanswered--;
@@ -170,7 +186,6 @@ class Pairing {
     if (!attempt.start?.event.mayFailSilently) attempt.start = undefined;
     // An emptied array keeps its capacity.
     if (track.open.length === 0) track.open = [];
-    if (end === 'failed' && event.thread !== undefined) this.getSlots(timed).vacate(event.thread);
   }
 
   private addDetails(timed: TimedEvent): void {
@@ -202,6 +217,7 @@ class Pairing {
 
   private createAttempt(timed: TimedEvent, track: Track, start: TimedEvent | undefined): Attempt {
     const { jobId, attemptId, jobType = 'job', thread } = timed.event;
+    const process = getProcess(timed);
     const attempt: Attempt = {
       job: jobId ?? attemptId ?? `${jobType} ${this.attempts.length + 1}`,
       start,
@@ -209,7 +225,9 @@ class Pairing {
       startedMs: start?.atMs,
       notBeforeMs: track.seenMs === undefined ? undefined : Math.min(track.seenMs, timed.atMs),
       arrivedMs: track.arrivedMs,
-      worker: thread === undefined ? getProcess(timed) : this.getSlots(timed).occupy(thread),
+      requeuedMs: track.requeuedMs,
+      worker: thread === undefined || process === undefined ? (thread ?? process) : `${process} ${thread}`,
+      process: thread === undefined ? undefined : (process ?? ''),
     };
     track.hasAttempts = true;
     this.attempts.push(attempt);
@@ -239,13 +257,6 @@ class Pairing {
     }
     if (waitMs !== undefined && attempt.startedMs !== undefined) attempt.arrivedMs ??= attempt.startedMs - waitMs;
     this.latestByThread.set(getThreadKey(timed), attempt);
-  }
-
-  private getSlots(timed: TimedEvent): ThreadSlots {
-    const process = getProcess(timed);
-    const slots = this.slots.get(process) ?? new ThreadSlots(process);
-    this.slots.set(process, slots);
-    return slots;
   }
 }
 

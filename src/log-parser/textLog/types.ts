@@ -30,7 +30,7 @@ export type JobEvent = {
   readonly jobType?: string;
   /** The process or thread. The reader combines it with the line's `source`. */
   readonly worker?: string;
-  /** A thread of `worker`, in a system that replaces a thread after a failure. Its successor is the same worker. */
+  /** A thread of the process that `worker` names. */
   readonly thread?: string;
   /** The line may be the application's own. Such a start counts only if it ends; such an end yields to a later one. */
   readonly isTentative?: boolean;
@@ -48,6 +48,8 @@ export type JobEvent = {
   readonly retryInMs?: number;
   /** With `failed`: a shutdown interrupted the job, and put it back in the queue. */
   readonly isRequeued?: boolean;
+  /** With `failed`: the system won't retry the job. */
+  readonly isLastAttempt?: boolean;
   readonly durationMs?: number;
   readonly arrivedMs?: number;
   readonly attemptNumber?: number;

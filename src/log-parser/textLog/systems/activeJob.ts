@@ -12,6 +12,8 @@ const ENQUEUED_AT = /^[^)]{0,200}\) (?:enqueued )?at (.{1,40})/;
 /** Ruby's default log format. */
 const PID = /^[DIWEF], \[\S{1,40} #(\d{1,10})\]/;
 const CAUSE = /due to an? (.*)/;
+/** Older versions write “Performed” and then enqueue the retry, within this time. */
+const MAX_RETRY_NOTICE_MS = 5_000;
 
 /**
  * `rescued`: a retry or discard notice has ended the attempt, and its closing line is still to come. `closed`: that line
@@ -26,12 +28,13 @@ function parseCause(text: string): string | undefined {
 
 function createParser(): LineParser {
   const states = new Map<string, State>();
+  const doneAtMs = new Map<string, number>();
   const started = new Set<string>();
   const scheduledMs = new Map<string, number>();
   /** Before Rails 7, a notice names only the class. It follows a line about its job. */
   const latestByClass = new Map<string, string>();
 
-  return ({ message }): JobEvent | 'ignored' | undefined => {
+  return ({ message, atMs = 0 }): JobEvent | 'ignored' | undefined => {
     const match = PHRASE.exec(message);
     if (!match) return undefined;
     const [phrase, verb, jobType = '', namedId] = match;
@@ -41,6 +44,12 @@ function createParser(): LineParser {
     const worker = PID.exec(message)?.[1];
     const isNotice = verb === 'Retrying' || verb === 'Stopped retrying' || verb === 'Discarded';
     const jobId = loggedId ?? (isNotice ? latestByClass.get(jobType) : undefined);
+    const isAfterDone = states.get(jobId ?? '') === 'done' && atMs - doneAtMs.get(jobId ?? '')! > MAX_RETRY_NOTICE_MS;
+    // The id may be reused, so the line's own arrival time counts again.
+    if (isAfterDone && (verb === 'Enqueued' || verb === 'Performing')) {
+      states.delete(jobId!);
+      scheduledMs.delete(jobId!);
+    }
     const state = jobId === undefined ? undefined : states.get(jobId);
     const setState = (next: State) => jobId !== undefined && states.set(jobId, next);
     if (jobId !== undefined && (state || verb !== 'Enqueued')) latestByClass.set(jobType, jobId);
@@ -76,6 +85,7 @@ function createParser(): LineParser {
     }
     const type = verb === 'Performed' ? 'done' : 'failed';
     setState(type);
+    if (type === 'done' && jobId !== undefined) doneAtMs.set(jobId, atMs);
     const error = type === 'failed' ? raised?.trimEnd().replace(/:$/, '') : undefined;
     return { type, jobId, jobType, worker, durationMs, error };
   };

@@ -47,6 +47,8 @@ function parseOutcome({ fields }: LogLine, text: string): JobEvent | undefined {
     worker,
     error,
     retryInMs,
+    // Celery logs a failure that it will retry as “retry”. A killed task may be delivered again.
+    isLastAttempt: verb?.startsWith('raised') && !/^(?:TimeLimitExceeded|Terminated|WorkerLostError)\b/.test(rest),
     mayRepeat: /^(?:TimeLimitExceeded|Terminated)\b/.test(rest),
   };
 }

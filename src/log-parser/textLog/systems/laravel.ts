@@ -45,6 +45,7 @@ function parseJson({ fields }: LogLine): JobEvent | undefined {
     jobType: getText(fields, 'job'),
     attemptNumber: getNumber(fields, 'attempts'),
     durationMs: seconds === undefined ? undefined : seconds * 1000,
+    isLastAttempt: getText(fields, 'status') === 'failed',
     error: type === 'failed' ? (getText(fields, 'message') ?? getText(fields, 'exception')) : undefined,
   };
 }
@@ -52,7 +53,7 @@ function parseJson({ fields }: LogLine): JobEvent | undefined {
 function parseText(text: string): JobEvent | undefined {
   const [, jobId, word = '', jobType] = OLD_LINE.exec(text) ?? PLAIN_OLD_LINE.exec(text) ?? [];
   const oldType = TYPES[word];
-  if (oldType) return { type: oldType, jobId, jobType, mayFailSilently: true };
+  if (oldType) return { type: oldType, jobId, jobType, mayFailSilently: true, isLastAttempt: oldType === 'failed' };
 
   const type = TYPES[STATUS.exec(text)?.[1] ?? ''];
   const job = type && (NAME_AND_ID.exec(text) ?? PLAIN_NAME.exec(text));

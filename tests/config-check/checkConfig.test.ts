@@ -20,6 +20,18 @@ test('a batch that just fits gets its margin', () => {
   expect(getIds(createInput('kafka-java', {}, 601))).toEqual(['rebalance-loop']);
 });
 
+test.each([
+  { renewDeadlineMs: 13_000, retryPeriodMs: 2_000, ids: [] },
+  { renewDeadlineMs: 13_001, retryPeriodMs: 2_000, ids: ['two-leaders'] },
+  { renewDeadlineMs: 10_000, retryPeriodMs: 5_000, ids: [] },
+  { renewDeadlineMs: 10_000, retryPeriodMs: 5_001, ids: ['two-leaders'] },
+])(
+  'client-go’s lease of 15 s must cover the renew deadline $renewDeadlineMs plus the retry period $retryPeriodMs',
+  ({ ids, ...settings }) => {
+    expect(getIds(createInput('client-go', { leaseDurationMs: 15_000, ...settings }, 10))).toEqual(ids);
+  },
+);
+
 test('only Java’s cooperative assignor needs a batch to fit into the session', () => {
   const settings = { assignor: 'cooperativeSticky', commit: 'after' };
   expect(getIds(createInput('kafka-java', settings, 100))).toEqual(['cooperative-session']);

@@ -69,13 +69,20 @@ type Case = {
   jobMs: number;
   longestJobMs?: number;
   fails: boolean;
+  /** Just below or just above a threshold. */
+  isBoundary?: boolean;
 };
 
 /** Multiples of a threshold. */
-const FACTORS = [0.5, 0.97, 1.01, 3];
+const BOUNDARY_FACTORS = [0.97, 1.01];
+const FACTORS = [0.5, ...BOUNDARY_FACTORS, 3];
 
 const around = (thresholdMs: number, create: (ms: number) => Omit<Case, 'fails'>): Case[] =>
-  FACTORS.map((factor) => ({ ...create(Math.round(thresholdMs * factor)), fails: factor > 1 }));
+  FACTORS.map((factor) => ({
+    ...create(Math.round(thresholdMs * factor)),
+    fails: factor > 1,
+    isBoundary: BOUNDARY_FACTORS.includes(factor),
+  }));
 
 const SHORT = { maxPollIntervalMs: 20_000, sessionTimeoutMs: 10_000 };
 const KAFKA: readonly (readonly [CheckedStack, Settings & { maxPollRecords: number }])[] = [
@@ -159,8 +166,21 @@ const GRID: readonly Case[] = [
 ];
 
 describe('on both sides of each threshold', () => {
-  const failing = sample(GRID.filter(({ fails }) => fails)).map((one) => [JSON.stringify(one), one] as const);
-  const passing = sample(GRID.filter(({ fails }) => !fails)).map((one) => [JSON.stringify(one), one] as const);
+  const select = (cases: readonly Case[]) =>
+    [...cases.filter(({ isBoundary }) => isBoundary), ...sample(cases.filter(({ isBoundary }) => !isBoundary))].map(
+      ({ isBoundary: _, ...testCase }) => [JSON.stringify(testCase), testCase] as const,
+    );
+  const failing = select(GRID.filter(({ fails }) => fails));
+  const passing = select(GRID.filter(({ fails }) => !fails));
+
+  // Only the replays are slow enough to be sampled.
+  test('every case has its finding exactly if it fails', () => {
+    const misjudged = GRID.filter(({ id, stack, settings, jobMs, longestJobMs, fails }) => {
+      const { findings } = checkConfig(createInput(stack, settings, jobMs, longestJobMs));
+      return findings.some((finding) => finding.id === id) !== fails;
+    });
+    expect(misjudged).toEqual([]);
+  });
 
   test.each(failing)('the replay fails, and each fix’s replay is clean: %s', (_, { id, stack, settings, ...times }) => {
     const report = checkConfig(createInput(stack, settings, times.jobMs, times.longestJobMs));

@@ -129,3 +129,12 @@ it('a crash keeps only committed rows, and a late connect does not revive a sess
   expect(send('a', { kind: 'connect', seq: 1 }, COMMIT)).toMatchObject({ kind: 'error', code: '08003' });
   expect(row('photos')).toEqual({ id: 1, status: 'new' });
 });
+
+it('a late close does not end a newer session', () => {
+  const { send, row } = setUp();
+  const { sessionId } = send('a', { kind: 'connect', seq: 20 });
+  send('a', { ...BEGIN, seq: 21, sessionId }, { ...takeIfNew('a'), seq: 22, sessionId });
+  send('a', { kind: 'close', seq: 19 });
+  expect(send('a', { ...COMMIT, seq: 23, sessionId })).toMatchObject({ kind: 'result', seq: 23 });
+  expect(row('photos')?.owner).toBe('a');
+});

@@ -61,3 +61,20 @@ test.each(['several-at-once', 'whole-batch', 'poison-with-limit', 'herd', 'at-mo
     expect(findFalseCaptions(scenario, captions)).toEqual([]);
   },
 );
+
+test.each([
+  ['The queue ran empty: 14 done, 6 lost.', true],
+  ['The queue ran empty: 14 done, 5 lost.', false],
+  ['The queue ran empty: 14 done, 7 lost.', false],
+  ['The queue ran empty: 13 done, 6 lost.', false],
+  ['The queue ran empty: 15 done, 5 lost.', false],
+  ['The queue ran empty: 14 done.', false],
+  ['The queue ran empty: 14 done, 6 lost, 1 in the dead-letter queue.', false],
+  ['The first 14 jobs are done.', false],
+  ['The first 20 jobs are done.', false],
+])('after more jobs have ended in naive, the verifier judges “%s” as %s', (text, isTrue) => {
+  const scenario = catalogue.presets.find(({ preset }) => preset === 'naive')!;
+  const outcome = narrate(scenario, getWorld(scenario.world)!).captions.find(({ ruleId }) => ruleId === 'outcome')!;
+  const caption = { ...outcome, text, atMs: scenario.untilMs, untilMs: scenario.untilMs + 1 };
+  expect(findFalseCaptions(scenario, [caption])).toEqual(isTrue ? [] : [expect.stringContaining('is false')]);
+});

@@ -26,6 +26,31 @@ const worksOn = (truth: GroundTruth, who: string, job: string) =>
 const ignoresSignal = (truth: GroundTruth, address: string) =>
   truth.isUp(address) && truth.has('signalIgnored', { address });
 
+type Outcome = 'done' | 'lost' | 'dead';
+
+const OUTCOMES: { readonly [kind: string]: Outcome | 'open' } = {
+  itemCreated: 'open',
+  effectApplied: 'done',
+  jobLost: 'lost',
+  itemDeadLettered: 'dead',
+};
+
+/** Whether, at some moment so far, no job was open and the counts were exactly these. */
+function hasRunEmpty(truth: GroundTruth, counts: { readonly [outcome in Outcome]: number }): boolean {
+  const jobs = new Map<unknown, Outcome | 'open'>();
+  const count = (outcome: string) => [...jobs.values()].filter((state) => state === outcome).length;
+  const total = counts.done + counts.lost + counts.dead;
+  // Losses are added after the other entries of a step, so restore the trace's order.
+  const entries = truth.entries.toSorted((a, b) => a.id - b.id);
+  return entries.some(({ kind, data }) => {
+    const outcome = OUTCOMES[kind];
+    const id = data.itemId ?? data.jobId;
+    if (outcome === undefined) return false;
+    if (jobs.get(id) !== 'done') jobs.set(id, outcome);
+    return jobs.size === total && Object.entries(counts).every(([state, expected]) => count(state) === expected);
+  });
+}
+
 export const workQueueVerifiers: readonly CaptionVerifier[] = [
   verifier('It was working on job #', hasJobEntry('workStarted')),
   verifier(
@@ -155,9 +180,9 @@ export const workQueueVerifiers: readonly CaptionVerifier[] = [
       truth.jobs('itemDeadLettered', { reason: 'another job of its batch failed' }).size >= Number(count),
   ),
   verifier(
-    '(?:The first # jobs are done|The queue ran empty: # done(?:, # lost)?)',
-    (truth, all, done, lost = '0') =>
-      truth.metric('completions') >= Number(all ?? done) && truth.metric('lost') >= Number(lost),
+    '(?:The first # jobs are done|The queue ran empty: # done(?:, # lost)?(?:, # in the dead-letter queue)?)',
+    (truth, all, done, lost = '0', dead = '0') =>
+      hasRunEmpty(truth, { done: Number(all ?? done), lost: Number(lost), dead: Number(dead) }),
   ),
   // These counts also appear in the headline.
   verifier(

@@ -7,8 +7,11 @@ import {
   getPositionMicros,
   getShareLink,
   LAPTOP,
+  node,
   PHONE,
   panel,
+  pause,
+  play,
   primaryButton,
   scrubTo,
   test,
@@ -26,11 +29,27 @@ async function step(page: Page, app: number): Promise<void> {
   await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(atMicros + ROUND_TRIP_MICROS);
 }
 
+/** Pauses for the check, because a playing picture is painted on a canvas, and only a paused one is in the DOM. */
+async function expectInDatabase(page: Page, text: string): Promise<void> {
+  await pause(page);
+  await node(page, 'database').getByText(text, { exact: true }).waitFor();
+  await play(page);
+}
+
 test('on a phone a user loses a like by hand, asks why and steps the fix to its end', async ({ open }) => {
   const { page } = await open('#/play?s=lose-a-like', PHONE);
   await waitForPlayground(page);
   await betAndRun(page, 1);
-  for (const app of [2, 2, 1, 1, 2, 2, 1]) await step(page, app);
+  for (const app of [2, 1]) {
+    await step(page, app);
+    await step(page, app);
+    await expectInDatabase(page, `app ${app} reads 10`);
+  }
+  await step(page, 2);
+  await expectInDatabase(page, 'app 2 writes 11');
+  await step(page, 2);
+  await node(page, 'app-2', 'has committed').waitFor({ state: 'attached' });
+  await step(page, 1);
   await action(page, 'Step app 1').tap();
   await panel(page).getByRole('heading', { name: 'Lost update' }).waitFor();
   expect(await panel(page).innerText()).toMatch(/1 like lost\s+Your bet was right/);

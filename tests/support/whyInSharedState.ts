@@ -109,6 +109,10 @@ const jobs = [
   templateVerifier('No result was saved', (context) => !has('effectApplied', context)),
   templateVerifier('So it dropped the job|The inbox already had|The job’s row was no longer free', 'jobSkipped'),
   templateVerifier('It repeated its transaction after an error', 'programRestarted'),
+  templateVerifier('It repeated the unconfirmed upload after its restart', (context) => {
+    const jobIds = find('uploadStarted', context).map(({ data }) => data.itemId);
+    return new Set(jobIds).size < jobIds.length;
+  }),
   templateVerifier('Nothing else recorded that|The committed likes were on that disk', 'diskWiped'),
   templateVerifier('{who} sent a “(?<kind>[a-zA-Z]+)” message to {other} {at}', (context, groups) =>
     find('messageSent', context, groups).some(({ data }) => data.message.kind === groups.kind),

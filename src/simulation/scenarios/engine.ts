@@ -18,6 +18,8 @@ export type Correction = {
   readonly settings?: { readonly [parameter: string]: readonly Parameters[string][] };
   /** Affected if any of these parameters differs from the given value, at any time and on either side. */
   readonly others?: Parameters;
+  /** Affected if a script on either side has one of these commands. */
+  readonly commands?: readonly string[];
 };
 
 export const CORRECTIONS: readonly Correction[] = [
@@ -30,15 +32,23 @@ export const CORRECTIONS: readonly Correction[] = [
   { since: 3, world: 'work-queue', presets: ['whole-batch'] },
   // The cooperative assignor follows the Java client. With any settings, a group that empties begins a generation.
   { since: 3, world: 'streams' },
+  // The web app confirms an upload after its commit, and a worker with an inbox is faster.
+  { since: 4, world: 'shared-state', settings: { task: ['upload'] } },
+  // Each `like` counts, and so do quick steps into the next like of an app that has several.
+  { since: 4, world: 'shared-state', settings: { task: ['count'] }, commands: ['like'] },
+  { since: 4, world: 'shared-state', settings: { task: ['count'] }, commands: ['step'], others: { itemCount: 2 } },
+  { since: 4, world: 'shared-state', settings: { apps: [1] }, commands: ['step'] },
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */
 export function isCorrected(scenario: Scenario, engine: number, corrections = CORRECTIONS): boolean {
   return corrections.some(
-    ({ since, world, presets, settings, others }) =>
+    ({ since, world, presets, settings, others, commands }) =>
       engine < since &&
       world === scenario.world &&
       (presets === undefined || presets.includes(scenario.preset ?? '')) &&
+      (commands === undefined ||
+        getSides(scenario).some(({ script }) => script?.some((entry) => commands.includes(entry.do)))) &&
       (settings === undefined ||
         Object.keys(settings).some((name) => isEverSet(scenario, name, (value) => settings[name]!.includes(value)))) &&
       (others === undefined ||
@@ -46,13 +56,13 @@ export function isCorrected(scenario: Scenario, engine: number, corrections = CO
   );
 }
 
-function isEverSet(
-  { parameters, script, compare }: Scenario,
-  name: string,
-  matches: (value: Parameters[string]) => boolean,
-): boolean {
-  const sides = [{ parameters, script }, ...(compare ? [compare.first, compare.second] : [])];
-  return sides.some(
+const getSides = ({ parameters, script, compare }: Scenario) => [
+  { parameters, script },
+  ...(compare ? [compare.first, compare.second] : []),
+];
+
+function isEverSet(scenario: Scenario, name: string, matches: (value: Parameters[string]) => boolean): boolean {
+  return getSides(scenario).some(
     (side) =>
       (side.parameters?.[name] !== undefined && matches(side.parameters[name])) ||
       side.script?.some((entry) => entry.do === 'set' && entry.parameter === name && matches(entry.value!)),

@@ -2,7 +2,6 @@ import { type ChunkedVector, emptyVector } from '../../simulation/kernel/chunked
 import { emptyMap, type PersistentMap } from '../../simulation/kernel/persistentMap.ts';
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, Fold, Micros } from '../../simulation/kernel/types.ts';
-import { hasResult } from '../shared/doneJobs.ts';
 import { getCurrentLine } from './protocol/app.ts';
 import { DATABASE } from './protocol/constants.ts';
 import { type App, getApps, getDatabase, getQueue } from './queries.ts';
@@ -11,18 +10,24 @@ import type { AnyEntry, Entry, Kind, SharedState, View } from './types.ts';
 
 export type Loss = Readonly<{ itemId: number; atMicros: Micros; entryId: number; by: Address; because: string }>;
 
+/** `isSaved` is whether the job has had a committed row. Only a saved job can be forgotten. */
+type OpenJob = Readonly<{ arrivedMicros: Micros; isSaved: boolean }>;
+
 export type JobTracker = Readonly<{
   /** How many jobs have had a committed row. */
   saved: number;
-  /** The saved jobs that can still get a result, with the time of their commit. */
-  open: PersistentMap<number, Micros>;
-  /** The open jobs that only an app's memory or a message in flight still leads to. */
+  /** The uploads and time slots that are neither done nor forgotten. */
+  open: PersistentMap<number, OpenJob>;
+  done: PersistentMap<number, true>;
+  /** The saved, open jobs that only an app's memory or a message in flight still leads to. */
   atRisk: readonly number[];
   forgotten: PersistentMap<number, Loss>;
   losses: ChunkedVector<Loss>;
 }>;
 
 export const TRACKED_KINDS: readonly Kind[] = [
+  'itemCreated',
+  'slotDue',
   'rowCommitted',
   'jobDeleted',
   'effectApplied',
@@ -33,13 +38,17 @@ export const TRACKED_KINDS: readonly Kind[] = [
   'diskWiped',
 ];
 
-/** Finds the saved jobs that no process will ever do. It reads the processes' state, not what they report. */
+/**
+ * Tracks each job from its arrival, and finds the saved jobs that no process will ever do. For that it reads the
+ * processes' state, not what they report.
+ */
 export const jobTracker: Fold<JobTracker, SharedState> = {
   id: 'jobTracker',
   entryKinds: TRACKED_KINDS,
-  start: { saved: 0, open: emptyMap(), atRisk: [], forgotten: emptyMap(), losses: emptyVector() },
+  start: { saved: 0, open: emptyMap(), done: emptyMap(), atRisk: [], forgotten: emptyMap(), losses: emptyVector() },
   step(before, entry, view) {
-    const tracker = track(before, entry, view);
+    if (entry.kind === 'itemCreated' || entry.kind === 'slotDue') return trackArrival(before, entry);
+    const tracker = track(before, entry);
     // An app that keeps running lets go of a job only when it gets an answer.
     const isUnaffected = entry.kind === 'stateEntered' && entry.data.from !== 'waiting';
     return isUnaffected || tracker.atRisk.length === 0 ? tracker : checkJobsAtRisk(tracker, entry, view);
@@ -49,17 +58,43 @@ export const jobTracker: Fold<JobTracker, SharedState> = {
 export const isJobSaved = ({ table, before }: Entry<'rowCommitted'>['data']): boolean =>
   before === undefined && (table === 'photos' || table === 'runs');
 
-function track(tracker: JobTracker, { kind, data, atMicros }: AnyEntry, view: View): JobTracker {
-  const { saved, open, atRisk, forgotten } = tracker;
-  if (kind === 'diskWiped') return { ...tracker, atRisk: [...open.keys()].sort((a, b) => a - b) };
+export const getSavedOpenJobIds = ({ open }: JobTracker): number[] =>
+  [...open.keys()].filter((itemId) => open.get(itemId)!.isSaved).sort((a, b) => a - b);
+
+const isClosed = ({ done, forgotten }: JobTracker, itemId: number): boolean =>
+  done.has(itemId) || forgotten.has(itemId);
+
+/** Each app reports a time slot, and a late one may do so after the job has ended. Only the first report counts. */
+function trackArrival(
+  tracker: JobTracker,
+  { data: { itemId }, atMicros }: Entry<'itemCreated' | 'slotDue'>,
+): JobTracker {
+  if (tracker.open.has(itemId) || isClosed(tracker, itemId)) return tracker;
+  return { ...tracker, open: tracker.open.set(itemId, { arrivedMicros: atMicros, isSaved: false }) };
+}
+
+function track(tracker: JobTracker, { kind, data, atMicros }: AnyEntry): JobTracker {
+  const { saved, open, done, atRisk, forgotten } = tracker;
+  if (kind === 'diskWiped') return { ...tracker, atRisk: getSavedOpenJobIds(tracker) };
   if (kind === 'effectApplied')
-    return { ...tracker, open: open.delete(data.itemId), forgotten: forgotten.delete(data.itemId) };
+    return {
+      ...tracker,
+      open: open.delete(data.itemId),
+      done: done.set(data.itemId, true),
+      forgotten: forgotten.delete(data.itemId),
+    };
   if (kind !== 'rowCommitted' && kind !== 'jobDeleted') return tracker;
   const { itemId } = data;
-  if (itemId === undefined || atRisk.includes(itemId) || forgotten.has(itemId)) return tracker;
-  if (open.has(itemId)) return { ...tracker, atRisk: [...atRisk, itemId] };
-  if (kind !== 'rowCommitted' || !isJobSaved(data) || hasResult(view)(itemId)) return tracker;
-  return { ...tracker, saved: saved + 1, open: open.set(itemId, atMicros), atRisk: [...atRisk, itemId] };
+  if (itemId === undefined || atRisk.includes(itemId) || isClosed(tracker, itemId)) return tracker;
+  const { arrivedMicros = atMicros, isSaved = false } = open.get(itemId) ?? {};
+  if (isSaved) return { ...tracker, atRisk: [...atRisk, itemId] };
+  if (kind !== 'rowCommitted' || !isJobSaved(data)) return tracker;
+  return {
+    ...tracker,
+    saved: saved + 1,
+    open: open.set(itemId, { arrivedMicros, isSaved: true }),
+    atRisk: [...atRisk, itemId],
+  };
 }
 
 function checkJobsAtRisk(tracker: JobTracker, entry: AnyEntry, view: View): JobTracker {

@@ -1,4 +1,4 @@
-import type { Process } from '../../simulation/kernel/types.ts';
+import type { Parameters, Process } from '../../simulation/kernel/types.ts';
 import type { ProcessDescription } from '../../simulation/scenarios/types.ts';
 import { createFixedProducer } from '../shared/fixedProducer.ts';
 import { resultStore } from '../shared/resultStore.machine.ts';
@@ -9,25 +9,39 @@ import { database } from './protocol/database.machine.ts';
 import { queue } from './protocol/queue.machine.ts';
 import type { SharedState } from './types.ts';
 
-const createProducer = (submitTo: string) =>
+const BACKLOG_UPLOADS = 20;
+const BACKLOG_RETRANSMIT_MS = 30_000;
+
+const createProducer = (submitTo: string, submitTimeoutMs = RETRANSMIT_MS) =>
   createFixedProducer<Params>({
     submitTo,
     arrivals: 'even',
     burstSize: 1,
     producers: 1,
-    submitTimeoutMs: RETRANSMIT_MS,
+    submitTimeoutMs,
     submitAttempts: 120,
     itemSize: 'constant',
     poisonProbability: 0,
     poisonItems: [],
   });
 
-const [toDatabase, toWebApp] = [createProducer(DATABASE), createProducer(WEB_APP)];
+const toDatabase = createProducer(DATABASE);
+const toWebApp = createProducer(WEB_APP);
+const toBusyWebApp = createProducer(WEB_APP, BACKLOG_RETRANSMIT_MS);
+
+/**
+ * The web app confirms an upload only after its commit. The producer backs off while many are unconfirmed, because its
+ * retries would otherwise outnumber all other messages.
+ */
+function selectProducer({ task }: Parameters, unconfirmed: number) {
+  if (task !== 'upload') return toDatabase;
+  return unconfirmed < BACKLOG_UPLOADS ? toWebApp : toBusyWebApp;
+}
 
 /** It reads the task at each event, because a script may change that at time 0, just after the boot. */
 const producer: typeof toDatabase = {
   ...toDatabase,
-  handle: (state, event, env) => (env.parameters.task === 'upload' ? toWebApp : toDatabase).handle(state, event, env),
+  handle: (state, event, env) => selectProducer(env.parameters, state.context.pending.length).handle(state, event, env),
 };
 
 const onlyIf = (isNeeded: (params: Params) => boolean, process: Process) => ({

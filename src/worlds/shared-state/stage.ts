@@ -4,7 +4,9 @@ import type { SceneDescription } from '../../scene/sceneDescription.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { getStoredReplyFace } from '../shared/sceneHelpers.ts';
 import { formatSharedStateMessage } from './messageSummaries.ts';
+import { WEB_APP } from './protocol/constants.ts';
 import type { SharedStateMessage } from './protocol/messages.ts';
+import { getApp } from './queries.ts';
 import { arrange, getLinks } from './scene/arrangement.ts';
 import { getAppHue } from './scene/context.ts';
 import { describeNode } from './scene/descriptions.ts';
@@ -48,7 +50,10 @@ export const stage: SceneDescription<SharedState> = {
 function getMessageAppearance(message: SharedStateMessage, from: Address, view: View): MessageAppearance | undefined {
   switch (message.kind) {
     case 'submit':
-      return { form: 'card', job: { id: message.item.id } };
+      // The producer repeats an upload until its commit. More cards would look like more uploads.
+      return message.tries > 1 && getApp(view, WEB_APP)?.data?.uploads.get(message.item.id)
+        ? { form: 'dot', isMinor: true }
+        : { form: 'card', job: { id: message.item.id } };
     case 'sendJob':
     case 'store':
       return { form: 'card', job: { id: message.itemId } };

@@ -89,6 +89,20 @@ test.each([
   });
 });
 
+test.each([
+  ['s=outbox', true],
+  ['s=two-claim-one&set=task:upload', true],
+  ['s=atomic-update&do=like@5000', true],
+  ['s=lose-a-like&set=itemCount:4&do=step:app-1@500', true],
+  ['s=lose-a-like&set=apps:1&do=step:app-1@500', true],
+  ['s=lose-a-like&do=step:app-1@500', false],
+  ['s=atomic-update', false],
+  ['s=unique-key', false],
+])('whether the link %s of engine 3 shows a notice is %s', (query, hasNotice) => {
+  const opened = readLink(`#/play?${query}&e=3`, catalogue);
+  expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
+});
+
 /* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
 const RELEASED = join(import.meta.dirname, '../../laws/released');
 const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));

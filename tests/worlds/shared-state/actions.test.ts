@@ -38,3 +38,35 @@ it.each([
   const script = [{ atMs: 0, do: 'set', parameter: 'task', value: to }];
   expect(new WorldRun(world, { task: from, itemCount: 2 }, script).runUntil(20_000).metric('completions')).toBe(2);
 });
+
+const LIKES = { task: 'count', counting: 'atomic', itemCount: 2 } as const;
+const pressLike = (...times: number[]) => times.map((atMs) => ({ atMs, do: 'like' }));
+
+it.each([
+  { name: 'in quick succession', settings: {}, script: pressLike(10_000, 10_300, 10_600, 10_900), likes: 2 + 8 },
+  { name: 'at one instant', settings: {}, script: pressLike(10_000, 10_000, 10_000), likes: 2 + 6 },
+  { name: 'before the regular likes have ended', settings: { itemCount: 6 }, script: pressLike(0, 500), likes: 6 + 4 },
+  {
+    name: 'while an app is paused',
+    settings: {},
+    script: [{ atMs: 9_000, do: 'pause', target: 'app-1', forMs: 3_000 }, ...pressLike(10_000, 10_300)],
+    likes: 2 + 4,
+  },
+  {
+    name: 'before a crash, which drops only the like that has begun',
+    settings: { apps: 1, itemCount: 1 },
+    script: [
+      ...pressLike(10_000, 10_100, 10_200),
+      { atMs: 10_500, do: 'crash', target: 'app-1' },
+      { atMs: 11_000, do: 'restart', target: 'app-1' },
+    ],
+    likes: 1 + 2,
+  },
+])('each “Like again” counts $name', ({ settings, script, likes }) => {
+  expect(new WorldRun(world, { ...LIKES, ...settings }, script).runUntil(40_000).metric('likesCounted')).toBe(likes);
+});
+
+it.each(['claim', 'upload'])('each quick “Upload a photo” counts in %s', (task) => {
+  const script = [1_000, 1_000, 1_001, 1_300].map((atMs) => ({ atMs, do: 'submit' }));
+  expect(new WorldRun(world, { task, itemCount: 1 }, script).runUntil(40_000).metric('jobsDone')).toBe(1 + 4);
+});

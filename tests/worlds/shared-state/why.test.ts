@@ -89,10 +89,17 @@ const INCIDENTS: readonly { name: string; scenario?: Scenario; says: string; cau
   },
   {
     name: 'a crash of the worker before the inbox’s commit',
-    scenario: load('inbox', { script: crash('worker', 11_700) }),
+    scenario: load('inbox', { script: crash('worker', 10_950) }),
     says: 'can’t undo work outside the transaction',
     causes: ['crash'],
     fix: 'idempotent=true',
+  },
+  {
+    name: 'a crash of the web app between its send and its commit',
+    scenario: load('job-before-commit', { parameters: { itemCount: 1 }, script: crash('web-app', 6_700) }),
+    says: 'committed its row only',
+    causes: ['crash', 'publishing'],
+    fix: 'publishing=outbox',
   },
   {
     name: 'a crash of the database under row locks',
@@ -189,4 +196,13 @@ test.each([
 test('a timeout that lets no like commit is no fix for a wiped counter', () => {
   const script = ['crash', 'wipeDisk', 'restart'].map((verb) => ({ atMs: 5_000, do: verb, target: 'database' }));
   expect(JSON.stringify(ask(load('atomic-update', { script })))).not.toContain('idleTimeoutMs');
+});
+
+test('a job that the web app sends before and after its crash is blamed on the repeated upload', () => {
+  // The worker is paused, so that both deliveries find the row.
+  const script = [{ atMs: 4_000, do: 'pause', target: 'worker', forMs: 9_000 }, ...crash('web-app', 6_700)];
+  const scenario = load('job-before-commit', { parameters: { itemCount: 1 }, script });
+  const answer = ask(scenario)!;
+  expect(formatAnswer(answer).join(' ')).toContain('It repeated the unconfirmed upload after its restart');
+  expect(findFalseClaims(answer, runUpTo(scenario, world, scenario.untilMs * 1_000))).toEqual([]);
 });

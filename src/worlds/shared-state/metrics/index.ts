@@ -5,6 +5,7 @@ import { type Metric, type MetricIdOf, toLossBand } from '../../../simulation/me
 import { type Chart, createSeriesSelector } from '../../../simulation/metrics/series.ts';
 import { count, duration } from '../../../simulation/metrics/values.ts';
 import { doneJobs, hasResult } from '../../shared/doneJobs.ts';
+import { getSavedOpenJobIds } from '../jobTracker.ts';
 import { getLostLikes } from '../likeTracker.ts';
 import { getApps } from '../queries.ts';
 import type { SharedState, View } from '../types.ts';
@@ -38,7 +39,11 @@ function getValues(totals: SharedStateTotals, nowMicros: Micros) {
   const { counts, jobs, likes } = totals;
   const countOlder = (times: readonly Micros[], seconds: number) =>
     times.filter((sinceMicros) => nowMicros - sinceMicros > secondsToMicros(seconds)).length;
-  const overdue = countOlder([...jobs.open.values(), ...totals.unsavedJobs.values()], OVERDUE_SECONDS);
+  const openJobs = [...jobs.open.values()];
+  const overdue = countOlder(
+    openJobs.map((job) => job.arrivedMicros),
+    OVERDUE_SECONDS,
+  );
   const stuckLikes = countOlder([...totals.openLikes.values()], STUCK_LIKE_SECONDS);
   return [
     count('arrivals', 'Saved jobs', jobs.saved),
@@ -49,7 +54,7 @@ function getValues(totals: SharedStateTotals, nowMicros: Micros) {
     count('likesCommitted', 'Likes committed', likes.confirmed),
     count('likesCounted', 'Likes counted', likes.counted),
     ...counters.getValues(counts),
-    count('unfinished', 'Unfinished jobs', jobs.open.size, 'now'),
+    count('unfinished', 'Unfinished jobs', openJobs.filter((job) => job.isSaved).length, 'now'),
     count('overdue', `Unfinished after ${OVERDUE_SECONDS} s`, overdue, 'now'),
     count('stuckLikes', `Likes not committed after ${STUCK_LIKE_SECONDS} s`, stuckLikes, 'now'),
     count('outboxLength', 'Rows in the outbox', totals.outboxLength, 'now'),
@@ -60,10 +65,10 @@ function getValues(totals: SharedStateTotals, nowMicros: Micros) {
 }
 
 function getJobLocations(view: View, { jobs }: SharedStateTotals): readonly JobLocation[] {
-  const waiting = [...jobs.open.keys()].sort((a, b) => a - b).map((id) => ({ id }));
+  const waiting = getSavedOpenJobIds(jobs).map((id) => ({ id }));
   const held = getApps(view).flatMap(({ address, data }) => {
     const id = data?.variables.itemId;
-    return id !== undefined && jobs.open.has(id) ? [{ id, who: address }] : [];
+    return id !== undefined && jobs.open.get(id)?.isSaved ? [{ id, who: address }] : [];
   });
   const forgotten = [...jobs.forgotten.values()]
     .sort((a, b) => a.entryId - b.entryId)

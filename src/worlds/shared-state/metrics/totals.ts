@@ -41,8 +41,6 @@ export type Bucket = Readonly<{ completions: number; duplicates: number; lost: n
 export type SharedStateTotals = Readonly<{
   jobs: JobTracker;
   likes: LikeTracker;
-  /** The uploads and time slots that no process has taken up yet, with their time of arrival. */
-  unsavedJobs: PersistentMap<number, Micros>;
   /** By app, when it began the like that it has not committed. Likes by hand take as long as the learner wants. */
   openLikes: PersistentMap<Address, Micros>;
   counts: typeof counters.zero;
@@ -58,11 +56,10 @@ export type SharedStateTotals = Readonly<{
 
 export const sharedStateTotals: Fold<SharedStateTotals, SharedState> = {
   id: 'sharedStateTotals',
-  entryKinds: [...TRACKED_KINDS, ...counters.entryKinds, 'itemCreated', 'uploadStarted', 'slotDue'],
+  entryKinds: [...TRACKED_KINDS, ...counters.entryKinds],
   start: {
     jobs: jobTracker.start,
     likes: likeTracker.start,
-    unsavedJobs: emptyMap(),
     openLikes: emptyMap(),
     counts: counters.zero,
     outboxLength: 0,
@@ -79,7 +76,6 @@ export const sharedStateTotals: Fold<SharedStateTotals, SharedState> = {
     return {
       jobs: TRACKED_KINDS.includes(entry.kind) ? jobTracker.step(totals.jobs, entry, view) : totals.jobs,
       likes: likeTracker.step(totals.likes, entry, view),
-      unsavedJobs: trackUnsavedJobs(totals.unsavedJobs, entry),
       openLikes: view.parameters.byHand ? totals.openLikes : trackLikes(totals.openLikes, entry),
       counts,
       outboxLength: countRows(committed, 'outbox'),
@@ -91,12 +87,6 @@ export const sharedStateTotals: Fold<SharedStateTotals, SharedState> = {
     };
   },
 };
-
-function trackUnsavedJobs(waiting: PersistentMap<number, Micros>, { kind, data, atMicros }: AnyEntry) {
-  if (kind === 'itemCreated' || kind === 'slotDue') return waiting.set(data.itemId, atMicros);
-  const isTaken = kind === 'uploadStarted' || kind === 'rowCommitted' || kind === 'jobSkipped';
-  return isTaken && data.itemId !== undefined ? waiting.delete(data.itemId) : waiting;
-}
 
 function trackLikes(open: PersistentMap<Address, Micros>, { kind, data, address, atMicros }: AnyEntry) {
   if (kind === 'likeStarted') return open.set(address, atMicros);

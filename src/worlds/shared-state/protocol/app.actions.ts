@@ -5,6 +5,7 @@ import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
 import { type AppData, type AppSpec, getCurrentLine, NEW_APP } from './app.ts';
+import { hasInput } from './appTriggers.actions.ts';
 import { DATABASE, RELAY, REST_MS, RETRANSMIT_MS, STAGGER_MS, WEB_APP, WORKER } from './constants.ts';
 import type { AppReply } from './messages.ts';
 import { PROGRAMS, selectProgram, type Variables } from './programs.ts';
@@ -20,8 +21,8 @@ const START_RETRANSMIT: Effect = { kind: 'startTimer', name: 'retransmit', after
 const STOP_RETRANSMIT: Effect = { kind: 'cancelTimer', name: 'retransmit' };
 
 /** Request numbers start from the clock, like TCP's, so they keep rising across restarts. */
-export const boot = (_: AppData, { env, disk = NEW_APP.inputs }: EventOf<AppSpec, 'boot'>): Result => ({
-  data: { program: selectProgram(env.address, env.parameters), inputs: disk, seq: env.elapsedMicros },
+export const boot = (_: AppData, { env, disk = NEW_APP.likes }: EventOf<AppSpec, 'boot'>): Result => ({
+  data: { program: selectProgram(env.address, env.parameters), likes: disk, seq: env.elapsedMicros },
 });
 
 // ————— requests —————
@@ -120,7 +121,6 @@ const moveTo = (
   variables,
   pending: undefined,
   blockedBy: undefined,
-  queuedSteps: lineIndex === undefined ? 0 : app.queuedSteps,
 });
 
 export function finishLine(app: AppData, event: SuccessEvent): Result {
@@ -129,13 +129,17 @@ export function finishLine(app: AppData, event: SuccessEvent): Result {
   const { ifRow, ifNoRow } = getCurrentLine(app);
   const found = message.kind === 'result' ? message.row : message.kind === 'queueReply' && message.job;
   const jump = found ? ifRow : ifNoRow;
-  const next = jump ? lines.findIndex(({ name }) => name === jump.to) : app.lineIndex! + 1;
+  const variables = readVariables(app, event);
+  const next = lines.findIndex(({ name, runsIf }, index) =>
+    jump ? name === jump.to : index > app.lineIndex! && (runsIf?.(variables) ?? true),
+  );
   const effects: Effect[] = [STOP_RETRANSMIT];
   if (jump?.skips)
     effects.push({ kind: 'note', fact: { kind: 'jobSkipped', itemId: app.variables.itemId!, reason: jump.skips } });
-  if (jump?.to === 'end' || next === lines.length)
-    return { data: moveTo(app, message, trigger ? undefined : 0, {}), effects };
-  return { data: moveTo(app, message, next, readVariables(app, event)), effects };
+  if (next !== -1) return { data: moveTo(app, message, next, variables), effects };
+  // Queued steps carry over to the next pass only if that starts at once.
+  const queuedSteps = hasInput(app, event) ? app.queuedSteps : 0;
+  return { data: { ...moveTo(app, message, trigger ? undefined : 0, {}), queuedSteps }, effects };
 }
 
 function readVariables(app: AppData, { message, env }: SuccessEvent): Variables {
@@ -143,16 +147,17 @@ function readVariables(app: AppData, { message, env }: SuccessEvent): Variables 
   const line = getCurrentLine(app);
   const row = message.kind === 'result' ? message.row : undefined;
   if (row === undefined || line.kind !== 'sql' || line.into === undefined) return app.variables;
+  if (line.into === 'hasInserted') return { ...app.variables, hasInserted: true };
   return line.into === 'itemId'
     ? { itemId: row.id }
     : { counter: row, save: askLearnerRule(env, SAVE, () => ({ row })) };
 }
 
-/** After an error, nothing that the app has read counts any more. It keeps only the upload or the slot. */
+/** An error invalidates what the app has read. It keeps its upload or slot, and whether it has a job to send. */
 export function restartProgram(app: AppData, { message }: EventOf<AppSpec, 'error'>): Result {
-  const { itemId } = app.variables;
+  const { itemId, hasInserted } = app.variables;
   return {
-    data: moveTo(app, message, 0, PROGRAMS[app.program].trigger ? { itemId } : {}),
+    data: moveTo(app, message, 0, PROGRAMS[app.program].trigger ? { itemId, hasInserted } : {}),
     effects: [STOP_RETRANSMIT, { kind: 'note', fact: { kind: 'programRestarted', code: message.code, itemId } }],
   };
 }

@@ -41,6 +41,7 @@ const appSetup = setup({
     takeInput: action(triggers.takeInput),
     addLike: action(triggers.addLike),
     acceptUpload: on('submit').action(triggers.acceptUpload),
+    confirmUpload: action(triggers.confirmUpload),
     scheduleSlot: action(triggers.scheduleSlot),
     startSlot: action(triggers.startSlot),
   },
@@ -107,7 +108,7 @@ const config: ConfigOf<typeof appSetup> = {
       description: 'Waits for an answer. The database holds it back while the row is locked.',
       entry: 'sendRequest',
       on: {
-        result: FINISH_LINE,
+        result: { ...FINISH_LINE, actions: ['confirmUpload', 'finishLine'] },
         queueReply: FINISH_LINE,
         stored: FINISH_LINE,
         blocked: { guard: 'isAwaited', actions: 'noteLock' },
@@ -144,14 +145,14 @@ export const appMachine = appSetup.createMachine(config);
 
 export const app = machineProcess<AppData>({
   machine: appMachine,
-  inspect: ({ program, lineIndex, variables, pending, blockedBy, inputs }, state) => ({
+  inspect: ({ program, lineIndex, variables, pending, blockedBy, uploadQueue }, state) => ({
     state,
     program,
     lineIndex,
     variables,
     request: pending?.message,
     blockedBy,
-    waitingUploads: inputs.uploads.size,
+    waitingUploads: uploadQueue.size,
   }),
   keyFacts: ({ program, lineIndex, variables, blockedBy }) => ({
     Line: lineIndex === undefined ? undefined : lineIndex + 1,

@@ -15,16 +15,19 @@ export type AppSpec = {
   facts: AppFact;
   commands: AppCommand;
   timers: 'rest' | 'retransmit' | 'work' | 'slot';
-  disk: AppInputs;
+  disk: LikeCounts;
 };
 
-/** What customers have asked for. It outlives a crash, but a like or an upload that the app has begun does not. */
-export type AppInputs = Readonly<{
-  likesStarted: number;
-  uploads: PersistentDeque<number>;
-  /** To recognise a repeated `submit`. */
-  acceptedUploads: PersistentMap<number, true>;
+/** The likes that are still to add survive a crash. A like that the app has begun does not. */
+export type LikeCounts = Readonly<{
+  /** How many of its share of `itemCount` the app has begun. */
+  started: number;
+  /** How many `like` commands it has not begun yet. */
+  extra: number;
 }>;
+
+/** `from` and `key` address the confirmation. */
+export type Upload = Readonly<{ from: Address; key: SubmitRequest['key']; isConfirmed: boolean }>;
 
 /** A line that has run, with the variables that it ran with. */
 export type LineResult = Readonly<{ lineIndex: number; seq: number; variables: Variables; reply: AppReply }>;
@@ -46,9 +49,11 @@ export type AppData = Readonly<{
   queuedSteps: number;
   /** Whether the next rest is the first since connecting or since a time slot began. */
   isStarting: boolean;
-  inputs: AppInputs;
-  /** Set by the command `like`. */
-  hasExtraLike: boolean;
+  likes: LikeCounts;
+  /** The uploads that it has not begun. They are only in memory: after a crash, the producer submits them again. */
+  uploadQueue: PersistentDeque<number>;
+  /** The uploads since its start, to recognise a repeated `submit`. */
+  uploads: PersistentMap<number, Upload>;
 }>;
 
 export const NEW_APP: AppData = {
@@ -62,8 +67,9 @@ export const NEW_APP: AppData = {
   blockedBy: undefined,
   queuedSteps: 0,
   isStarting: true,
-  inputs: { likesStarted: 0, uploads: emptyDeque(), acceptedUploads: emptyMap() },
-  hasExtraLike: false,
+  likes: { started: 0, extra: 0 },
+  uploadQueue: emptyDeque(),
+  uploads: emptyMap(),
 };
 
 export const getCurrentLine = ({ program, lineIndex = 0 }: AppData): Line => PROGRAMS[program].lines[lineIndex]!;

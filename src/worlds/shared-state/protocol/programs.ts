@@ -11,6 +11,8 @@ export type Variables = Readonly<{
   /** The job: a photo's id, or the number of a time slot. */
   itemId?: number;
   messageId?: number;
+  /** Whether the web app has inserted the upload's row. A repeated upload finds it already there. */
+  hasInserted?: boolean;
   /** The counter, as it was read. */
   counter?: Row;
   save?: SaveDecision;
@@ -20,8 +22,12 @@ export type Variables = Readonly<{
 type Jump = Readonly<{ to: 'read' | 'commit' | 'delete' | 'end'; skips?: SkipReason }>;
 
 export type Line = Readonly<
-  { name?: Jump['to']; ifRow?: Jump; ifNoRow?: Jump; restMs?: number } & (
-    | { kind: 'sql'; into?: 'itemId' | 'counter'; getStatement(variables: Variables, params: Params): Statement }
+  { name?: Jump['to']; ifRow?: Jump; ifNoRow?: Jump; restMs?: number; runsIf?(variables: Variables): boolean } & (
+    | {
+        kind: 'sql';
+        into?: 'itemId' | 'counter' | 'hasInserted';
+        getStatement(variables: Variables, params: Params): Statement;
+      }
     | { kind: 'work'; product: 'thumbnail' | 'collage' }
     | { kind: 'sendJob' | 'takeJob' | 'deleteJob' }
   )
@@ -106,6 +112,8 @@ const INSERT_UNIQUE_SLOT = sql(
 const insertId = (table: TableName, options?: Partial<SqlLine>): Line =>
   sql((variables) => ({ kind: 'insert', table, values: { id: getId(variables) } }), options);
 
+/** The row's key makes an upload idempotent: one that is repeated after its commit gets no second job. */
+const INSERT_PHOTO = insertId('photos', { into: 'hasInserted', ifNoRow: { to: 'commit' } });
 const SEND_JOB: Line = { kind: 'sendJob' };
 const TAKE_JOB: Line = { kind: 'takeJob', ifNoRow: END };
 const DELETE_JOB: Line = { kind: 'deleteJob', name: 'delete' };
@@ -118,6 +126,12 @@ const FIND_PHOTO = sql((variables) => ({ kind: 'select', table: 'photos', where:
  * run is replayed with an outbox.
  */
 const OUTBOX_REST = { restMs: REST_MS / 2 - LINK_MS };
+
+/**
+ * The inbox adds three statements to each job. With full rests, a job would take the worker 5.5 s, and it would fall
+ * behind the default load of one upload in 5 s. With these it takes 4.5 s.
+ */
+const INBOX_REST = { restMs: 50 };
 
 const programs = {
   'count.readThenWrite': { trigger: 'like', lines: readAndSave((row) => ({ set: { likes: plusOne(row?.likes) } })) },
@@ -135,11 +149,14 @@ const programs = {
   'claim.skipLocked': { lines: [BEGIN, selectNew('skipLocked'), MAKE_THUMBNAIL, mark('done'), COMMIT] },
   'schedule.checkFirst': { trigger: 'slot', lines: [FIND_SLOT, INSERT_SLOT, MAKE_COLLAGE] },
   'schedule.uniqueKey': { trigger: 'slot', lines: [INSERT_UNIQUE_SLOT, MAKE_COLLAGE] },
-  'upload.afterCommit': { trigger: 'upload', lines: [BEGIN, insertId('photos'), COMMIT, SEND_JOB] },
-  'upload.beforeCommit': { trigger: 'upload', lines: [BEGIN, insertId('photos'), SEND_JOB, COMMIT] },
+  'upload.afterCommit': {
+    trigger: 'upload',
+    lines: [BEGIN, INSERT_PHOTO, COMMIT, { ...SEND_JOB, runsIf: ({ hasInserted }) => hasInserted === true }],
+  },
+  'upload.beforeCommit': { trigger: 'upload', lines: [BEGIN, INSERT_PHOTO, SEND_JOB, COMMIT] },
   'upload.outbox': {
     trigger: 'upload',
-    lines: [BEGIN, insertId('photos'), insertId('outbox', OUTBOX_REST), { ...COMMIT, ...OUTBOX_REST }],
+    lines: [BEGIN, INSERT_PHOTO, insertId('outbox', OUTBOX_REST), { ...COMMIT, ...OUTBOX_REST }],
   },
   relay: {
     lines: [
@@ -153,11 +170,11 @@ const programs = {
     lines: [
       TAKE_JOB,
       FIND_PHOTO,
-      BEGIN,
-      insertId('inbox', { ifNoRow: { to: 'commit', skips: 'inInbox' } }),
+      { ...BEGIN, ...INBOX_REST },
+      insertId('inbox', { ...INBOX_REST, ifNoRow: { to: 'commit', skips: 'inInbox' } }),
       MAKE_THUMBNAIL,
-      COMMIT,
-      DELETE_JOB,
+      { ...COMMIT, ...INBOX_REST },
+      { ...DELETE_JOB, ...INBOX_REST },
     ],
   },
 } satisfies Record<string, Program>;

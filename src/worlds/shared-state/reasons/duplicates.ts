@@ -129,6 +129,7 @@ export function describeRedelivery(itemId: number, firstId: number, secondId: nu
     return withFaults(steps, findAppFaults(first.data.to, run, first.id, second.id), run);
   }
   const { by } = sent.data;
+  const isResubmitted = (run.last('uploadStarted', isAbout(itemId, resent.id))?.id ?? 0) > sent.id;
   const steps = [
     cite(
       `${run.capitalisedName(by)} queued job ${itemId} ${timeLink(sent)}, and again ${timeLink(resent)}.`,
@@ -138,7 +139,7 @@ export function describeRedelivery(itemId: number, firstId: number, secondId: nu
     cite(
       by === RELAY
         ? 'The send and the delete are two separate steps, and the outbox still had a row for the job.'
-        : 'It repeated its transaction after an error, and a send can’t be taken back.',
+        : `It repeated ${isResubmitted ? 'the unconfirmed upload after its restart' : 'its transaction after an error'}, and a send can’t be taken back.`,
     ),
   ];
   return withFaults(steps, findAppFaults(by, run, findRequest(sent, run).id, resent.id), run);

@@ -38,6 +38,8 @@ export const CORRECTIONS: readonly Correction[] = [
   { since: 4, world: 'shared-state', settings: { task: ['count'] }, commands: ['like'] },
   { since: 4, world: 'shared-state', settings: { task: ['count'] }, commands: ['step'], others: { itemCount: 2 } },
   { since: 4, world: 'shared-state', settings: { apps: [1] }, commands: ['step'] },
+  // The later jobs arrive at a rate that the workers can sustain.
+  { since: 4, world: 'work-queue', presets: ['delete-after'] },
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */

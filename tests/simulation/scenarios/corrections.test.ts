@@ -95,6 +95,7 @@ test.each([
   ['s=atomic-update&do=like@5000', true],
   ['s=lose-a-like&set=itemCount:4&do=step:app-1@500', true],
   ['s=lose-a-like&set=apps:1&do=step:app-1@500', true],
+  ['s=delete-after', true],
   ['s=lose-a-like&do=step:app-1@500', false],
   ['s=atomic-update', false],
   ['s=unique-key', false],

@@ -24,7 +24,10 @@ import { readReleases } from '../../support/releasedNames.ts';
 const FOLDER = join(import.meta.dirname, 'links');
 
 /** The presets that a correction gave new timing after a release. Their links must open with a notice. */
-const RETIMED: { readonly [file: string]: readonly string[] } = { '1.2.0.jsonl': ['whole-batch'] };
+const RETIMED: { readonly [file: string]: readonly string[] } = {
+  '1.2.0.jsonl': ['whole-batch'],
+  '1.3.0.jsonl': ['delete-after'],
+};
 
 function withoutTiming({ world, seed, parameters }: Partial<Scenario>): object {
   const { visibilityTimeoutMs: _, ...others } = parameters ?? {};

@@ -10,7 +10,11 @@ export const deleteAfter = workQueueScenario('delete-after', {
   seed: naive.seed,
   watch: 'Watch job 1.',
   parameters: { ...naiveParameters, retryStrategy: 'requeue' },
-  script: [unlimitedJobsFrom(settledAtMs)],
+  script: [
+    // With their retries, the workers can't keep up with the first jobs' rate for long.
+    { atMs: settledAtMs, do: 'set', parameter: 'arrivalRatePerSecond', value: 1 },
+    unlimitedJobsFrom(settledAtMs),
+  ],
   panels: ['controls', 'promises'],
   shownWhen: { figure: 'completions', min: itemCount },
   question: `${100 * failureProbability}% of the attempts fail and are retried. How many deliveries do ${itemCount} jobs need?`,

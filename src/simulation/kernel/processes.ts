@@ -56,7 +56,7 @@ export function deliverNotices(run: KernelRun): void {
 export function boot(run: KernelRun, slot: ProcessSlot, entryKind: 'started' | 'restarted', causeId: number): void {
   slot.stateName = '';
   slot.version = run.version;
-  const outcome = slot.process.boot(slot.disk, getProcessEnv(run, slot));
+  const outcome = slot.process.boot(slot.disk ?? slot.idCounters, getProcessEnv(run, slot));
   slot.state = outcome.state;
   const id = run.emit(entryKind, slot.address, causeId, { process: slot.program });
   recordStateChange(run, slot, id);
@@ -184,6 +184,7 @@ export function shutDown(run: KernelRun, slot: ProcessSlot, causeId: number, sto
   const notice = stop === 'killed' ? getNotice(run, slot.address, { kind: 'killed' }) : undefined;
   const wasScaledIn = slot.termination?.reason === 'scaleIn';
   setStatus(slot, 'crashed', run.nowMicros);
+  slot.idCounters = slot.process.getIdCounters?.(slot.state);
   slot.state = undefined;
   slot.timers = new Map();
   slot.mailbox = [];

@@ -100,6 +100,11 @@ export interface Process<S = unknown, D = unknown> {
   getData(state: S): unknown;
   /** The state as shown by the page, the CLI and the inspector. */
   inspect(state: S): Json;
+  /**
+   * What a process that numbers jobs boots from after a crash if its disk is empty. Job ids identify jobs to metrics and
+   * invariants, so no fault may reset their counters. This is not in the trace.
+   */
+  getIdCounters?(state: S): D | undefined;
   /** Whether the process receives `diskSynced` events. The trace records the sync either way. */
   readonly receivesDiskSynced?: boolean;
 }

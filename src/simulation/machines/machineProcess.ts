@@ -14,6 +14,8 @@ export type MachineProcessOptions<D> = {
   readonly inspect?: (data: D, state: string) => Json;
   /** Up to six values that the States view and the inspector show first. */
   readonly keyFacts?: (data: D) => KeyFacts;
+  /** See `Process.getIdCounters`. The machine gets the result as the `disk` of its `boot` event. */
+  readonly getIdCounters?: (data: D) => unknown;
 };
 
 export type MachineProcess<D> = Process<FlatState<MachineContext<D>>, unknown> & {
@@ -29,6 +31,7 @@ export function machineProcess<D>({
   machine,
   inspect,
   keyFacts = () => ({}),
+  getIdCounters,
 }: MachineProcessOptions<D>): MachineProcess<D> {
   const flat = compileMachine<MachineContext<D>>(machine);
   return {
@@ -39,6 +42,7 @@ export function machineProcess<D>({
     stateName: (state) => state.node.name,
     lastTransitions: (state) => state.lastTransitions,
     getData: (state) => state.context,
+    getIdCounters: (state) => getIdCounters?.(state.context),
     inspect: ({ context, node }) => {
       if (inspect !== undefined) return inspect(context, node.name);
       const { outbox: _, ...data } = context;

@@ -20,6 +20,8 @@ export type Correction = {
   readonly others?: Parameters;
   /** Affected if a script on either side has one of these commands. */
   readonly commands?: readonly string[];
+  /** Narrows `commands` to those whose target is a process of this kind. */
+  readonly targetKind?: string;
 };
 
 export const CORRECTIONS: readonly Correction[] = [
@@ -40,17 +42,27 @@ export const CORRECTIONS: readonly Correction[] = [
   { since: 4, world: 'shared-state', settings: { apps: [1] }, commands: ['step'] },
   // The later jobs arrive at a rate that the workers can sustain.
   { since: 4, world: 'work-queue', presets: ['delete-after'] },
+  // The broker recognises a repeated `forward` that a later one has overtaken.
+  { since: 4, world: 'streams', settings: { onFailure: ['deadLetter', 'retryTopic'] } },
+  // Job ids are not reused after a restart or a wiped disk.
+  { since: 4, world: 'distribution', commands: ['restart'], targetKind: 'clients' },
+  { since: 4, world: 'replicated-queue', commands: ['wipeDisk'], targetKind: 'client' },
+  ...['work-queue', 'leader-election', 'streams', 'shared-state'].map((world) => ({
+    since: 4,
+    world,
+    commands: ['wipeDisk'],
+    targetKind: 'producer',
+  })),
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */
 export function isCorrected(scenario: Scenario, engine: number, corrections = CORRECTIONS): boolean {
   return corrections.some(
-    ({ since, world, presets, settings, others, commands }) =>
+    ({ since, world, presets, settings, others, commands, targetKind }) =>
       engine < since &&
       world === scenario.world &&
       (presets === undefined || presets.includes(scenario.preset ?? '')) &&
-      (commands === undefined ||
-        getSides(scenario).some(({ script }) => script?.some((entry) => commands.includes(entry.do)))) &&
+      (commands === undefined || hasCommand(scenario, commands, targetKind)) &&
       (settings === undefined ||
         Object.keys(settings).some((name) => isEverSet(scenario, name, (value) => settings[name]!.includes(value)))) &&
       (others === undefined ||
@@ -62,6 +74,16 @@ const getSides = ({ parameters, script, compare }: Scenario) => [
   { parameters, script },
   ...(compare ? [compare.first, compare.second] : []),
 ];
+
+/** A target may be an address or a role: `producer`, `producer-2`, `any-producer`. */
+const hasCommand = (scenario: Scenario, commands: readonly string[], targetKind: string | undefined): boolean =>
+  getSides(scenario).some(({ script }) =>
+    script?.some(
+      (entry) =>
+        commands.includes(entry.do) &&
+        (targetKind === undefined || String(entry.target).split('-').includes(targetKind)),
+    ),
+  );
 
 function isEverSet(scenario: Scenario, name: string, matches: (value: Parameters[string]) => boolean): boolean {
   return getSides(scenario).some(

@@ -83,7 +83,7 @@ export function scheduleArrival(producer: ProducerData, { env }: Event): Result 
   return { effects: [nextArrivalTimer(producer, env)] };
 }
 
-const toDisk = ({ made, madeByHand, record }: ProducerDisk): ProducerDisk => ({
+export const toDisk = ({ made, madeByHand, record }: ProducerDisk): ProducerDisk => ({
   made,
   madeByHand,
   ...(record && { record }),

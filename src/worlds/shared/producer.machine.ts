@@ -62,6 +62,7 @@ export const producerMachine = producerSetup.createMachine(config);
 /** A producer as a process. Its disk keeps the number of jobs that it has created. */
 export const producer = machineProcess<ProducerData>({
   machine: producerMachine,
+  getIdCounters: actions.toDisk,
   keyFacts: ({ made, madeByHand, submitted, pending, givenUp }) => ({
     Created: made + madeByHand,
     Confirmed: submitted,

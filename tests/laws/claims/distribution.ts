@@ -54,16 +54,12 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
     (truth, count) => truth.findEntries('jobHeldBack').length >= Number(count),
   ),
   verifier('Job # had to wait outside', hasJobEntry('jobHeldBack')),
-  verifier(`Job # had to wait for ${DURATION}`, (truth, job, duration) =>
-    // Restarted clients reuse job ids.
-    truth
-      .findEntries('itemCreated', { itemId: Number(job) })
-      .some((created) =>
-        truth
-          .findEntries('workStarted', { itemId: Number(job) })
-          .some(({ atMicros }) => isAbout(duration, (atMicros - created.atMicros) / 1_000)),
-      ),
-  ),
+  verifier(`Job # had to wait for ${DURATION}`, (truth, job, duration) => {
+    const [created] = truth.findEntries('itemCreated', { itemId: Number(job) });
+    return truth
+      .findEntries('workStarted', { itemId: Number(job) })
+      .some(({ atMicros }) => isAbout(duration, (atMicros - created!.atMicros) / 1_000));
+  }),
   verifier('@ had nothing to do', haveEntry('jobStolen')),
   verifier('@ failed job #', (truth, who, job) =>
     truth.has('workFailed', { address: parseProcess(who), itemId: Number(job) }),

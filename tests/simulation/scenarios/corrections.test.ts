@@ -99,6 +99,15 @@ test.each([
   ['s=lose-a-like&do=step:app-1@500', false],
   ['s=atomic-update', false],
   ['s=unique-key', false],
+  ['s=retry-topic', true],
+  ['s=hot-key&set=onFailure:deadLetter', true],
+  ['s=hot-key', false],
+  ['s=dead-worker&do=crash:clients@4000,restart:clients@5000', true],
+  ['s=dead-worker&do=restart:worker-2@5000', false],
+  ['s=naive&do=crash:producer-1@4000,wipeDisk:producer-1@5000', true],
+  ['s=naive&do=crash:producer-1@4000,restart:producer-1@5000', false],
+  ['s=kill-the-leader&do=crash:client-1@400,wipeDisk:client-1@500', true],
+  ['s=kill-the-leader&do=crash:server-1@400,wipeDisk:server-1@500', false],
 ])('whether the link %s of engine 3 shows a notice is %s', (query, hasNotice) => {
   const opened = readLink(`#/play?${query}&e=3`, catalogue);
   expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);

@@ -269,6 +269,16 @@ describe('a request that is resent because its reply was lost', () => {
     expect(run.facts('recordForwarded')).toHaveLength(1);
   });
 
+  it.each(['deadLetter', 'retryTopic'] as const)(
+    'with %s, ignores a forward that a later one overtook',
+    (onFailure) => {
+      const parameters = { onFailure, consumers: 1, poisonItems: [2, 3], poisonFailures: 1 };
+      const run = start(parameters, [{ atMs: 0, do: 'delay', kind: 'forward', byMs: 20_000 }]).runUntil(40_000);
+      expect(countSent(run, 'forward')).toBe(3);
+      expect(run.facts('recordForwarded')).toMatchObject([{ itemId: 2 }, { itemId: 3 }]);
+    },
+  );
+
   it('appends a submitted record only once', () => {
     const run = start({ itemCount: 1 }, [loseReply('submitted')]).runUntil(20_000);
     expect(countSent(run, 'submit')).toBe(2);

@@ -29,8 +29,9 @@ function nextArrivalTimer(made: number, env: Env): Effect {
     : { kind: 'startTimer', name: 'arrival', afterMicros };
 }
 
-export function boot(_: ClientsData, { env }: Event): Result {
-  return { data: NEW_CLIENTS, effects: [nextArrivalTimer(0, env)] };
+export function boot(_: ClientsData, { env, disk: idCounters }: EventOf<ClientsSpec, 'boot'>): Result {
+  const data = { ...NEW_CLIENTS, ...idCounters };
+  return { data, effects: [nextArrivalTimer(data.made, env)] };
 }
 
 export function scheduleArrival({ made }: ClientsData, { env }: Event): Result {

@@ -9,7 +9,7 @@ const { types, action, on } = typedMachine<ClientsSpec>();
 const clientsSetup = setup({
   types,
   actions: {
-    boot: action(actions.boot),
+    boot: on('boot').action(actions.boot),
     scheduleArrival: action(actions.scheduleArrival),
     uploadJob: action(actions.uploadJob),
     uploadManualJob: action(actions.uploadManualJob),
@@ -47,6 +47,7 @@ export const clientsMachine = clientsSetup.createMachine(config);
 
 export const clients = machineProcess<ClientsData>({
   machine: clientsMachine,
+  getIdCounters: ({ made, madeByHand }): ClientsSpec['disk'] => ({ made, madeByHand }),
   inspect: ({ made, madeByHand, waiting }) => ({ uploaded: made + madeByHand, waiting: waiting.size }),
   keyFacts: ({ made, madeByHand, waiting }) => ({ Uploaded: made + madeByHand, 'Still waiting': waiting.size }),
 });

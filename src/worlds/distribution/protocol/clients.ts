@@ -13,7 +13,7 @@ export type ClientsSpec = {
   facts: ClientFact;
   commands: SubmitCommand;
   timers: 'arrival' | 'wait' | 'pause';
-  disk: never;
+  disk: Pick<ClientsData, 'made' | 'madeByHand'>;
 };
 
 /** All clients together, as one process. */

@@ -58,12 +58,13 @@ export function forward({ topics }: BrokerData, { message, from, env }: EventOf<
   const { key, to, record } = message;
   const { itemId, failures } = record;
   const reply: Effect = { kind: 'send', to: from, message: { kind: 'forwarded', key, itemId } };
-  if (topics.forwardKeys[from] === key) return { effects: [reply] };
+  const requestId = `${from}:${key}` as const;
+  if (topics.forwarded.has(requestId)) return { effects: [reply] };
   const { retryLog, deadLetters } = topics;
   const copy = { ...record, appendedMicros: env.elapsedMicros };
   const disk: BrokerDisk = {
     ...topics,
-    forwardKeys: { ...topics.forwardKeys, [from]: key },
+    forwarded: topics.forwarded.set(requestId, true),
     retryLog:
       to === 'retryTopic' ? retryLog.append({ ...copy, partition: RETRY_TOPIC, offset: retryLog.endIndex }) : retryLog,
     deadLetters: to === 'deadLetters' ? deadLetters.append(copy) : deadLetters,

@@ -29,8 +29,8 @@ export type BrokerDisk = {
   readonly deadLetters: ChunkedVector<LogRecord>;
   /** The ids of the appended photos, to recognise a repeated `submit`. */
   readonly appended: PersistentMap<number, true>;
-  /** The key of each consumer's latest `forward`, to recognise a repeat. */
-  readonly forwardKeys: { readonly [consumer: Address]: string };
+  /** The sender and key of every `forward`, because a repeat may arrive after later requests. */
+  readonly forwarded: PersistentMap<`${Address}:${string}`, true>;
 };
 
 export type FetchRequest = Extract<ConsumerToBroker, { kind: 'fetch' }>;
@@ -48,7 +48,7 @@ export const EMPTY_TOPICS: BrokerDisk = {
   retryLog: EMPTY_LOG,
   deadLetters: emptyVector(),
   appended: emptyMap(),
-  forwardKeys: {},
+  forwarded: emptyMap(),
 };
 
 export const getLog = ({ logs, retryLog }: BrokerDisk, partition: Partition): Log =>

@@ -14,15 +14,19 @@ import { formatJobs, formatOrdinal, formatSpan } from '../../narration/wording.t
 import { parseAddress } from '../../simulation/kernel/addresses.ts';
 import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
+import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
 import { CLIENTS, DISPATCHER, getCopyId } from './protocol/index.ts';
 import { CONNECTION_FAILURES } from './sentences.ts';
-import type { AnyEntry, Distribution, Entry, JobEntry } from './types.ts';
+import type { AnyEntry, Distribution, Entry, JobEntry, Kind } from './types.ts';
 
 type DistributionCaptionContext = CaptionContext<Distribution>;
 const rule = createRuleBuilder<Distribution>();
 
-const RATE_WINDOW_SECONDS = 2;
+/** Load is measured over the last few job times, because in a shorter window a single retry looks like a high rate. */
+const LOAD_WINDOW_JOBS = 4;
+const MIN_LOAD_WINDOW_MS = 2_000;
+const SATURATED_UTILIZATION = 0.9;
 const LONG_WAIT_MS = 2_000;
 
 const getJobId = ({ data }: JobEntry): number => data.itemId;
@@ -52,6 +56,31 @@ function getWaitMs(started: Entry<'workStarted'>, run: DistributionCaptionContex
 function getAttemptMs(failed: Entry<'workFailed'>, run: DistributionCaptionContext): number {
   const started = run.last('workStarted', ({ address, id }) => address === failed.address && id < failed.id);
   return getEntryMs(failed) - getEntryMs(started ?? failed);
+}
+
+/**
+ * Whether, of late, the workers were saturated and finished more attempts than new jobs arrived, but fewer than new jobs
+ * and retries together.
+ */
+function isOverloadedByRetries(run: DistributionCaptionContext, minRetriesPerJob: number): boolean {
+  const windowMs = Math.max(MIN_LOAD_WINDOW_MS, LOAD_WINDOW_JOBS * run.parameters.processingMs);
+  const fromMs = run.nowMs - windowMs;
+  const getRecent = (kind: Kind): readonly AnyEntry[] => {
+    const entries = run.all(kind);
+    return entries.slice(entries.findLastIndex((entry) => getEntryMs(entry) <= fromMs) + 1);
+  };
+  const newJobs = getRecent('itemCreated').length;
+  const retries = getRecent('jobRetried').length;
+  const finished = getRecent('workFinished').length;
+  if (retries < minRetriesPerJob * newJobs || finished <= newJobs || finished >= newJobs + retries) return false;
+
+  // Each attempt adds its end minus its start, both measured from the window's start. One that a crash ended only subtracts.
+  const sumOffsetsMs = (kind: Kind) => sumBy(getRecent(kind), (entry) => getEntryMs(entry) - fromMs);
+  const workers = getProcesses(run.view, 'worker').filter(({ status }) => status !== 'crashed');
+  const working = workers.filter(({ data }) => data?.working !== undefined).length;
+  const busyMs =
+    working * windowMs + sumOffsetsMs('workFinished') + sumOffsetsMs('workFailed') - sumOffsetsMs('workStarted');
+  return workers.length > 0 && busyMs >= SATURATED_UTILIZATION * workers.length * windowMs;
 }
 
 /** The first event of its kind is a key moment. After that, the count is reported each time it doubles. */
@@ -257,20 +286,10 @@ export const captionRules: readonly CaptionRule[] = [
     maxCount: 1,
     priority: () => Priority.High,
     format(_, run) {
-      const getRate = (kind: 'itemCreated' | 'jobRetried') => {
-        const entries = run.all(kind);
-        const older = entries.findLastIndex((entry) => getEntryMs(entry) <= run.nowMs - RATE_WINDOW_SECONDS * 1_000);
-        return (entries.length - older - 1) / RATE_WINDOW_SECONDS;
-      };
-      const getCapacity = () => (run.parameters.workers * 1_000) / run.parameters.processingMs;
-      const isOverloaded = (retriesPerJob: number) =>
-        getRate('jobRetried') >= retriesPerJob * getRate('itemCreated') &&
-        getRate('itemCreated') + getRate('jobRetried') > getCapacity() &&
-        getRate('itemCreated') < getCapacity();
-      if (!isOverloaded(2)) return undefined;
+      if (!isOverloadedByRetries(run, 2)) return undefined;
       return {
         text: 'The workers could handle the new jobs, but the retries overload them.',
-        holds: () => isOverloaded(1),
+        holds: () => isOverloadedByRetries(run, 1),
       };
     },
   }),

@@ -36,6 +36,17 @@ const JOBS = String.raw`(jobs? \d+(?:(?:, | and )\d+)*|\d+ jobs)`;
 const isNth = (kind: string) => (truth: GroundTruth, job: string, ordinal: string) =>
   truth.findEntries(kind)[parseOrdinal(ordinal) - 1]?.data.itemId === Number(job);
 
+/** The time that all workers together have spent on jobs since `fromMicros`. */
+function getBusyMicros(truth: GroundTruth, fromMicros: number): number {
+  const ends = ['workFinished', 'workFailed', 'crashed']
+    .flatMap((kind) => truth.findEntries(kind))
+    .toSorted((a, b) => a.id - b.id);
+  return truth.findEntries('workStarted').reduce((sum, start) => {
+    const end = ends.find(({ id, address }) => id > start.id && address === start.address);
+    return sum + Math.max(0, (end?.atMicros ?? truth.view.nowMicros) - Math.max(start.atMicros, fromMicros));
+  }, 0);
+}
+
 export const distributionVerifiers: readonly CaptionVerifier[] = [
   verifier(
     'At least # jobs wait for @',
@@ -107,10 +118,17 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
   verifier(String.raw`Job # (?:is|was) sent to a worker again: its (\w+)`, (truth, job, ordinal) =>
     truth.has('jobDispatched', { itemId: Number(job), attempt: parseOrdinal(ordinal) }),
   ),
-  verifier(
-    'the retries overload them',
-    (truth) => truth.findEntries('jobRetried').at(-1)!.atMicros > (truth.nowMs - 2_000) * 1_000,
-  ),
+  verifier('The workers could handle the new jobs, but the retries overload them', (truth) => {
+    const windowMicros = Math.max(2_000, 4 * Number(truth.view.parameters.processingMs)) * 1_000;
+    const fromMicros = truth.view.nowMicros - windowMicros;
+    const count = (kind: string) => truth.findEntries(kind).filter(({ atMicros }) => atMicros > fromMicros).length;
+    const running = truth.processesOfKind('worker').filter(({ status }) => status !== 'crashed');
+    return (
+      getBusyMicros(truth, fromMicros) >= 0.9 * running.length * windowMicros &&
+      count('itemCreated') < count('workFinished') &&
+      count('workFinished') < count('itemCreated') + count('jobRetried')
+    );
+  }),
   verifier('job # is not retried', (truth, job) => !truth.memoryOrDisk('clients')?.waiting.has(Number(job))),
   verifier('Job # was sent to .*, and is lost', hasJobEntry('jobLost')),
   verifier(

@@ -1,4 +1,10 @@
 import { parseDurationMs } from '../format/parseDuration.ts';
+import {
+  DURATION_HINT,
+  describeMs,
+  formatDurationRange,
+  getTypedUnitMs,
+} from '../simulation/scenarios/durationRange.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, didYouMean, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 
@@ -130,7 +136,11 @@ export function parseIntegerOption(name: string, text: string, min: number, max:
 export function parseDurationOption(name: string, text: string, minMs: number, maxMs: number): Checked<number> {
   const ms = parseDurationMs(text);
   if (ms !== undefined && Number.isInteger(ms) && ms >= minMs && ms <= maxMs) return accept(ms);
-  const expected = `a whole number from ${minMs} to ${maxMs}, in milliseconds or with a unit (45s, 5m, 2h)`;
+  const unitMs = getTypedUnitMs(text);
+  const expected =
+    unitMs !== undefined && Number.isInteger(ms)
+      ? formatDurationRange(minMs, maxMs, unitMs)
+      : `a whole number from ${minMs} to ${describeMs(maxMs)}, ${DURATION_HINT}`;
   return refuse(name, `${name} is ${describeValue(text)}: expected ${expected}`);
 }
 

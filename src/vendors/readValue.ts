@@ -1,5 +1,5 @@
-import { formatLongDurationMs } from '../format/format.ts';
 import { parseDurationMs } from '../format/parseDuration.ts';
+import { formatDurationRange, getTypedUnitMs } from '../simulation/scenarios/durationRange.ts';
 import { checkParameter } from '../simulation/scenarios/parameters.ts';
 import type { Checked, ParameterDescription } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
@@ -26,7 +26,7 @@ export function readVendorValue(
 ): Checked<SettingValue> {
   const value = convert(row, text.trim());
   if (value !== undefined && checkParameter(parameter, value).ok) return accept(value);
-  return refuse(label, `${label} is ${describeValue(text)}: expected ${describeExpected(row, parameter)}`);
+  return refuse(label, `${label} is ${describeValue(text)}: expected ${describeExpected(row, parameter, text.trim())}`);
 }
 
 function convert({ unit, values = {} }: VendorRow, text: string): SettingValue | undefined {
@@ -59,10 +59,11 @@ function readDurationMs(unit: VendorUnit, text: string): number | undefined {
   return /[a-z]$/i.test(text) ? parseDurationMs(text) : undefined;
 }
 
-function describeExpected({ unit, values = {} }: VendorRow, parameter: ParameterDescription): string {
+function describeExpected({ unit, values = {} }: VendorRow, parameter: ParameterDescription, text: string): string {
   if (parameter.kind !== 'number') return formatAlternatives(Object.keys(values));
   const { min, max } = parameter;
   const form = DURATION_FORMS[unit];
   if (form === undefined) return `a whole number from ${min} to ${max}`;
-  return `${formatLongDurationMs(min)} to ${formatLongDurationMs(max)}, ${form.hint}`;
+  const unitMs = INTEGER.test(text) ? form.bareMs : getTypedUnitMs(text.replace(/^PT/i, ''));
+  return `${formatDurationRange(min, max, unitMs)}, ${form.hint}`;
 }

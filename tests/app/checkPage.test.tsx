@@ -43,7 +43,7 @@ it('links to a replay with the typed numbers, and shows margins once the setting
 
 it.each([
   { label: 'Usual job time', value: '400', error: /with its unit/ },
-  { label: 'Usual job time', value: '2h', error: /1 ms to 1 hour/ },
+  { label: 'Usual job time', value: '13h', error: /1 ms to 12 h\./ },
   { label: 'Longest job time', value: '10ms', error: /shorter than the usual/ },
   { label: 'max.poll.records', value: 'many', error: /expected a whole number/ },
 ])('explains $value at the field $label, and gives no result', async ({ label, value, error }) => {

@@ -378,7 +378,7 @@ describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
     [['run', 'evening', '--seed=1e3'], '--seed is "1e3": expected a whole number from 0 to 4294967295'],
     [
       ['run', 'evening', '--until-ms', '86400001'],
-      '--until-ms is "86400001": expected a whole number from 1 to 86400000, in milliseconds or with a unit (45s, 5m, 2h)',
+      '--until-ms is "86400001": expected a whole number from 1 to 86400000 (1 day), in milliseconds or with a unit (45s, 5m, 2h)',
     ],
     [['run', 'evening', '--set'], '--set has no value: expected name=value after it'],
     [['run', 'evening', '--set', 'bells'], '--set is "bells": expected name=value'],

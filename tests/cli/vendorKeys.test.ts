@@ -95,7 +95,7 @@ describe('--set with a vendor’s key', () => {
     },
     {
       line: 'naive --set VisibilityTimeout=50000',
-      error: 'VisibilityTimeout is "50000": expected 0 s to 12 h, in whole seconds or with a unit',
+      error: 'VisibilityTimeout is "50000": expected 0 s to 12 h (43200 s), in whole seconds or with a unit',
     },
     { line: 'naive --set VisibilityTimeout=1.5', error: 'VisibilityTimeout is "1.5": expected' },
     { line: 'defaults-kubernetes --set leaseDuration=15', error: ', with a unit (15s, 1m30s)' },

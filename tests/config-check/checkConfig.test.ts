@@ -65,7 +65,10 @@ test('a fix takes along a second key that the vendor requires', () => {
 });
 
 test.each([
-  { input: createInput('kubernetes', {}, 7_200_000), reason: '“Processing time” would be beyond its range' },
+  {
+    input: createInput('kafka-java', { maxPollRecords: 20_000 }, 100),
+    reason: '“Batch size” would be beyond its range',
+  },
   { input: createInput('kafka-java', { maxPollIntervalMs: 86_400_000 }, 600_000), reason: 'it would be longer than' },
 ])('a finding has no replay, and says that $reason', ({ input, reason }) => {
   const [finding] = checkConfig(input).findings;

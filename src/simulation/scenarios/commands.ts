@@ -8,6 +8,9 @@ export const HOUR_MS = 3_600_000;
 /** The limit on runs, pauses and delays. */
 export const DAY_MS = 24 * HOUR_MS;
 
+/** The limit on job times. It is the longest visibility timeout of Amazon SQS. */
+export const MAX_JOB_MS = 12 * HOUR_MS;
+
 /** The shortest duration a scenario can name: one microsecond. */
 const MIN_DURATION_MS = 0.001;
 

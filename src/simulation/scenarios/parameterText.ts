@@ -1,8 +1,7 @@
 import { parseDurationMs } from '../../format/parseDuration.ts';
 import type { Json } from '../kernel/types.ts';
-import { checkParameter } from './parameters.ts';
+import { checkParameter, isDuration, refuseDurationText } from './parameters.ts';
 import type { Checked, ParameterDescription } from './types.ts';
-import { refuse } from './validation.ts';
 
 const NUMBER = /^-?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 
@@ -13,9 +12,8 @@ const NUMBER = /^-?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 export function readParameterText(description: ParameterDescription, text: string, label?: string): Checked<Json> {
   const value = parseValue(description, text);
   const checked = checkParameter(description, value, label);
-  const isDuration = description.kind === 'number' && description.unit === 'ms';
-  if (checked.ok || !isDuration || typeof numberOrText(text) === 'number') return checked;
-  return refuse(checked.problem.where, `${checked.problem.sentence}, in milliseconds or with a unit (45s, 5m, 2h)`);
+  if (checked.ok || !isDuration(description) || typeof numberOrText(text) === 'number') return checked;
+  return refuseDurationText(description, text, label);
 }
 
 function parseValue(description: ParameterDescription, text: string): Json {

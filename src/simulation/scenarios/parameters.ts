@@ -1,5 +1,6 @@
 import { invariant } from '../kernel/invariant.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
+import { DURATION_HINT, describeMs, formatDurationRange, getTypedUnitMs } from './durationRange.ts';
 import type { Checked, ParameterDescription, World } from './types.ts';
 import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
 
@@ -45,8 +46,9 @@ export function checkParameter(
   value: unknown,
   label = `parameter ${description.name}`,
 ): Checked<Json> {
+  const describe = isDuration(description) ? describeMs : describeValue;
   const sentence = (name: string, given: unknown) =>
-    `${name} is ${describeValue(given)}: expected ${describeValidValues(description)}`;
+    `${name} is ${describe(given)}: expected ${describeValidValues(description)}`;
   const refused = (hint = '') => refuse(description.name, sentence(label, value) + hint);
   switch (description.kind) {
     case 'number':
@@ -72,15 +74,28 @@ export function checkParameter(
   }
 }
 
+type NumberParameter = Extract<ParameterDescription, { kind: 'number' }>;
+
+export const isDuration = (description: ParameterDescription): description is NumberParameter & { unit: 'ms' } =>
+  description.kind === 'number' && description.unit === 'ms';
+
+/** The refusal of a duration that was typed as other than a bare number. */
+export function refuseDurationText({ name, min, max }: NumberParameter, text: string, label = `parameter ${name}`) {
+  const unitMs = getTypedUnitMs(text);
+  const range = formatDurationRange(min === 0 ? MIN_NONZERO.ms! : min, max, unitMs);
+  const hint = unitMs === undefined ? `, ${DURATION_HINT}` : '';
+  return refuse(name, `${label} is ${describeValue(text)}: expected ${min === 0 ? '0, or ' : ''}${range}${hint}`);
+}
+
 /** Describes the valid values: `a number from 0 to 1`. */
 function describeValidValues(description: ParameterDescription): string {
   switch (description.kind) {
     case 'number': {
       const minNonzero = MIN_NONZERO[description.unit];
-      if (minNonzero !== undefined && description.min === 0)
-        return `0, or a number from ${minNonzero} to ${description.max}`;
+      const max = isDuration(description) ? describeMs(description.max) : description.max;
+      if (minNonzero !== undefined && description.min === 0) return `0, or a number from ${minNonzero} to ${max}`;
       const noun = requiresInteger(description) ? 'a whole number' : 'a number';
-      return `${noun} from ${description.min} to ${description.max}`;
+      return `${noun} from ${description.min} to ${max}`;
     }
     case 'boolean':
       return 'true or false';

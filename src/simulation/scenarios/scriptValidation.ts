@@ -5,6 +5,7 @@ import type { Fields, Json, Parameters } from '../kernel/types.ts';
 import { checkTarget, countProcesses, isAddress, REST } from './addresses.ts';
 import { checkFieldCombination, DAY_MS, getCommands } from './commands.ts';
 import { getSideScenario, SIDES } from './compare.ts';
+import { describeMs } from './durationRange.ts';
 import { isList } from './json.ts';
 import { checkParameter, fillParameters, findParameter } from './parameters.ts';
 import type { Checked, CommandDescription, FieldDescription, Scenario, ScenarioEntry, World } from './types.ts';
@@ -212,7 +213,8 @@ function checkNumber(field: FieldDescription, value: Json | undefined, where: st
     return accept(value);
   }
   const noun = isInteger ? 'a whole number' : 'a number';
-  return refuse(where, `${label} is ${describeValue(value)}: expected ${noun} from ${min} to ${max}`);
+  const describe = field.name.endsWith('Ms') ? describeMs : describeValue;
+  return refuse(where, `${label} is ${describe(value)}: expected ${noun} from ${min} to ${describe(max)}`);
 }
 
 function isPlainText(value: string): boolean {

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { isObject } from '../../utils/values.ts';
 import type { Command, Json } from '../kernel/types.ts';
 import { DAY_MS } from './commands.ts';
+import { describeMs } from './durationRange.ts';
 import { isJsonObject, type JsonObject } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import { unknownKey } from './plainCopy.ts';
@@ -58,7 +59,7 @@ const hasMicroPrecision = (value: number): boolean => /^[0-9]+(?:\.[0-9]{1,3})?$
 const ms = (min: number) =>
   number(
     (value) => value >= min && value <= DAY_MS && hasMicroPrecision(value),
-    `expected milliseconds from ${min} to ${DAY_MS}, with at most three decimals`,
+    `expected milliseconds from ${min} to ${describeMs(DAY_MS)}, with at most three decimals`,
   );
 
 const seed = number(

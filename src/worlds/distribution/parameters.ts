@@ -1,4 +1,4 @@
-import { HOUR_MS } from '../../simulation/scenarios/commands.ts';
+import { HOUR_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -49,7 +49,7 @@ const definitions = [
     processingMs: ms('Processing time', 'How long a worker takes for an ordinary job.', 1_000, {
       min: 1,
       sliderMax: 60_000,
-      max: HOUR_MS,
+      max: MAX_JOB_MS,
       step: 100,
       appliesToNew: 'attempts',
       role: 'workload',
@@ -86,7 +86,7 @@ const definitions = [
     failAfterMs: ms('A failing attempt takes', 'How long a broken worker needs to fail a job.', 200, {
       min: 1,
       sliderMax: 60_000,
-      max: HOUR_MS,
+      max: MAX_JOB_MS,
       step: 10,
       appliesToNew: 'attempts',
       role: 'workload',
@@ -112,7 +112,7 @@ const definitions = [
     // The longest idle timeout of an AWS Application Load Balancer.
     clientTimeoutMs: ms('Client timeout', 'After this time a client gives up.', 0, {
       sliderMax: 60_000,
-      max: 4_000_000,
+      max: MAX_JOB_MS,
       step: 100,
       words: { 0: 'for ever' },
       role: 'given',

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from '../../simulation/scenarios/commands.ts';
+import { DAY_MS, HOUR_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -251,7 +251,7 @@ const definitions = [
     ),
     processingMs: ms('Processing time', 'How long a worker needs for a job.', 1_000, {
       sliderMax: 600_000,
-      max: HOUR_MS,
+      max: MAX_JOB_MS,
       appliesToNew: 'attempts',
       role: 'workload',
       phrase: (value) => `a job takes ${value}`,

@@ -1,5 +1,5 @@
 import type { Env } from '../../simulation/kernel/types.ts';
-import { HOUR_MS } from '../../simulation/scenarios/commands.ts';
+import { HOUR_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -318,7 +318,7 @@ const definitions = [
     }),
     processingMs: ms('Processing time', 'How long a worker takes for a job.', 100, {
       sliderMax: 600_000,
-      max: HOUR_MS,
+      max: MAX_JOB_MS,
       step: 10,
       appliesToNew: 'attempts',
       role: 'workload',

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from '../../simulation/scenarios/commands.ts';
+import { DAY_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
 import { choice, count, group, ms, off, type ParamsOf } from '../../simulation/scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 import { arrivalParameters } from '../shared/arrivalParameters.ts';
@@ -150,7 +150,7 @@ const definitions = [
     },
     processingMs: ms('Processing time', 'How long the work on one job takes.', 2_000, {
       min: 1,
-      max: HOUR_MS,
+      max: MAX_JOB_MS,
       sliderMax: 60_000,
       role: 'workload',
       phrase: (value) => `a job takes ${value}`,

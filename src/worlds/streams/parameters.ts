@@ -1,3 +1,4 @@
+import { DAY_MS, HOUR_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
 import { choice, count, group, ms, numbers, off, type ParamsOf } from '../../simulation/scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 import { arrivalParameters } from '../shared/arrivalParameters.ts';
@@ -6,9 +7,6 @@ import { arrivalParameters } from '../shared/arrivalParameters.ts';
 export const TEACHING_PARTITIONS = 6;
 export const MAX_CONSUMERS = 12;
 export const DEFAULT_MAX_WAIT_MS = 15_000;
-
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 
 export const MAX_POLL_INTERVAL_MS = DAY_MS;
 
@@ -218,7 +216,7 @@ const definitions = [
   ...group('Work', {
     processingMs: ms('Processing time', 'How long a consumer needs for a record.', 300, {
       min: 1,
-      max: HOUR_MS,
+      max: MAX_JOB_MS,
       sliderMax: 60_000,
       step: 100,
       appliesToNew: 'attempts',

@@ -113,15 +113,15 @@ describe('an invalid file gives a one-sentence error', () => {
     [inputWith({ seed: undefined }), 'seed is missing: expected a whole number from 0 to 4294967295'],
     [
       inputWith({ untilMs: 86_400_001 }),
-      'untilMs is 86400001: expected milliseconds from 1 to 86400000, with at most three decimals',
+      'untilMs is 86400001: expected milliseconds from 1 to 86400000 (1 day), with at most three decimals',
     ],
     [
       inputWith({ untilMs: Number.NaN }),
-      'untilMs is NaN: expected milliseconds from 1 to 86400000, with at most three decimals',
+      'untilMs is NaN: expected milliseconds from 1 to 86400000 (1 day), with at most three decimals',
     ],
     [
       inputWith({ untilMs: 10.0001 }),
-      'untilMs is 10.0001: expected milliseconds from 1 to 86400000, with at most three decimals',
+      'untilMs is 10.0001: expected milliseconds from 1 to 86400000 (1 day), with at most three decimals',
     ],
     [inputWith({ speed: 0 }), 'speed is 0: expected a number from 0.01 to 1000'],
     [inputWith({ title: 'x'.repeat(201) }), `title is "${'x'.repeat(40)}…": expected text of 1 to 200 characters`],
@@ -220,7 +220,7 @@ describe('an invalid file gives a one-sentence error', () => {
     ],
     [
       entry({ do: 'pause', target: 'tower', forMs: -1 }),
-      'script entry 1 (pause), forMs is -1: expected a number from 0.001 to 86400000',
+      'script entry 1 (pause), forMs is -1: expected a number from 0.001 to 86400000 (1 day)',
     ],
     [
       entry({ do: 'skew', target: 'tower' }),

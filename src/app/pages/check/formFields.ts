@@ -1,6 +1,8 @@
 import { getDefaultFields, isSameField } from '../../../config-reader/fields.ts';
 import type { CheckedStack, ConfigField, Origin } from '../../../config-reader/types.ts';
 import { parseDurationMs } from '../../../format/parseDuration.ts';
+import { MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
+import { formatDurationRange, getTypedUnitMs } from '../../../simulation/scenarios/durationRange.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import { asSentence } from '../../../simulation/scenarios/validation.ts';
 import { formatVendorDefault } from '../../../vendors/formatDefault.ts';
@@ -80,8 +82,6 @@ export function describeOrigin(origin: Origin, row: VendorRow): string {
   }
 }
 
-const MAX_JOB_MS = 3_600_000;
-
 /** Has neither `ms` nor `error` while the field is empty. */
 export type JobTime = { readonly ms?: number; readonly error?: string };
 
@@ -90,7 +90,8 @@ export function readJobTime(text: string, usualMs = 0): JobTime {
   if (text.trim() === '') return {};
   const ms = /[a-z]\s*$/i.test(text) ? parseDurationMs(text) : undefined;
   if (ms === undefined) return { error: 'Enter a time with its unit, such as 400ms, 1s or 2m.' };
-  if (ms < 1 || ms > MAX_JOB_MS) return { error: 'Enter a time from 1 ms to 1 hour.' };
+  if (ms < 1 || ms > MAX_JOB_MS)
+    return { error: `Enter a time from ${formatDurationRange(1, MAX_JOB_MS, getTypedUnitMs(text))}.` };
   if (ms < usualMs) return { error: 'The longest job can’t be shorter than the usual one.' };
   return { ms: Math.round(ms) };
 }

@@ -68,7 +68,13 @@ describe.each([
 });
 
 test('drops an action whose target is gone once there are fewer processes', () => {
-  const { scenario } = shrink(getScenario('overtaken'), getWorld('streams')!, 'noJobLost')!;
+  const script = ['consumer-1', 'consumer-2'].map((target) => ({
+    atMs: 4_000,
+    do: 'terminate',
+    target,
+    forMs: 11_000,
+  }));
+  const { scenario } = shrink({ ...getScenario('overtaken'), script }, getWorld('streams')!, 'noJobLost')!;
   expect([scenario.parameters.consumers, scenario.script.map(({ target }) => target)]).toEqual([1, ['consumer-1']]);
 });
 

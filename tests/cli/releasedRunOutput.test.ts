@@ -12,7 +12,7 @@ type Released = {
   readonly [world: string]: { readonly fields: FieldsByGroup; readonly scenarios: readonly object[] };
 };
 
-/** A correction can move events past the end of a released scenario. These scenarios reach their names instead. */
+/** A correction can move events past the end of a released scenario, or change its script. These scenarios reach their names instead. */
 const AFTER_CORRECTIONS: { readonly [world: string]: readonly object[] } = {
   'work-queue': [
     {
@@ -24,6 +24,13 @@ const AFTER_CORRECTIONS: { readonly [world: string]: readonly object[] } = {
         { atMs: 35_000, do: 'restart', target: 'dead-letter-queue' },
         { atMs: 50_000, do: 'redrive', ratePerSecond: 5 },
       ],
+    },
+  ],
+  streams: [
+    {
+      format: 1,
+      preset: 'replay',
+      script: [{ atMs: 500, do: 'terminate', target: 'consumer-1', forMs: 100 }],
     },
   ],
 };

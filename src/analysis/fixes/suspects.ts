@@ -99,7 +99,10 @@ function formatTarget(effect: TraceEntry, run: RunHistory): string {
     return formatProcesses(smallest, run.name) || 'nobody';
   }
   if (isKind(effect, 'linkCut') || isKind(effect, 'linkSlowed')) {
-    const [from, to] = [run.name(effect.data.from), run.name(effect.data.to)];
+    // One command changes several links if it names a group.
+    const farEnds = run.all(effect.kind, ({ causeId }) => causeId === effect.causeId).map(({ data }) => data.to);
+    const from = run.name(effect.data.from);
+    const to = formatProcesses(farEnds, run.name);
     return effect.data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
   }
   // A world's command may be delivered to another process than its target.

@@ -52,6 +52,9 @@ function splitAddress(address: Address): AddressParts {
   return { kind: intern(match[1] as string), number: Number(match[2]) };
 }
 
+/** The group that stands for every process of a kind that a command doesn't name otherwise: `other-workers`. */
+export const getGroupName = (kind: string): string => `other-${kind}s`;
+
 /** Comparator for natural order. Returns 0 only for equal addresses. Kinds are compared by UTF-16 code unit. */
 export function compareAddresses(a: Address, b: Address): number {
   if (a === b) return 0;

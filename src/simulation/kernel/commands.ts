@@ -1,3 +1,4 @@
+import { getGroupName } from './addresses.ts';
 import { DEFAULT_DOWN_MS, DEFAULT_GAP_MS, startDeploy, terminate } from './deploy.ts';
 import { crash, pause, restart, resume, skew, slow, wipeDisk } from './faults.ts';
 import { isKernelCommand, isPoolCommand, type KernelCommand, type PoolCommand } from './kernelCommand.ts';
@@ -80,6 +81,10 @@ function resolve(run: KernelRun, target: string): Address | undefined {
   return resolved !== undefined && run.slots.has(resolved) ? resolved : undefined;
 }
 
+/** Empty if `target` is not a group. */
+const getGroupMembers = (run: KernelRun, target: string): readonly Address[] =>
+  run.addresses.filter((address) => getGroupName(run.getSlot(address).kind) === target);
+
 function commandDraw(run: KernelRun): number {
   return run.nextDraw(run.streams.named(`command:${run.nowMicros}`));
 }
@@ -119,6 +124,7 @@ function partition(run: KernelRun, command: CommandWith<'partition'>, causeId: n
     }
     const members: Address[] = [];
     for (const target of side) {
+      if (getGroupMembers(run, target).length > 0) continue;
       const address = run.slots.has(target) ? target : resolveUnused(run, target, taken);
       if (address === undefined) return noTargetReason(target);
       if (!run.slots.has(target) && taken.has(address)) return `${target} is ${address}, which is named already`;
@@ -127,8 +133,12 @@ function partition(run: KernelRun, command: CommandWith<'partition'>, causeId: n
     }
     sides.push(members);
   }
-  const rest = run.addresses.filter((address) => !taken.has(address));
-  const full = sides.map((side) => (side === REST ? rest : side));
+  // Groups take what the addresses and roles have left, and `rest` what the groups have left.
+  const grouped = named.map((side) =>
+    side.flatMap((target) => getGroupMembers(run, target)).filter((address) => !taken.has(address)),
+  );
+  const rest = run.addresses.filter((address) => !taken.has(address) && !grouped.flat().includes(address));
+  const full = sides.map((side, index) => (side === REST ? rest : [...side, ...grouped[index]!]));
   run.rules = [...others, { id, kind: 'partition', sides: full }];
   run.emit('partitioned', SCRIPT_ADDRESS, causeId, { id, sides: full });
   return undefined;
@@ -145,31 +155,36 @@ function resolveUnused(run: KernelRun, role: string, taken: ReadonlySet<Address>
   return address;
 }
 
-/** Resolves both ends of a link, or returns the reason why it can't. */
+/** Resolves both ends of a link, or returns the reason why it can't. A group gives several far ends. */
 function resolveLinkEnds(
   run: KernelRun,
   command: CommandWith<'cut' | 'slowLink' | 'mend'>,
-): { readonly from: Address; readonly to: Address } | string {
+): { readonly from: Address; readonly farEnds: readonly Address[] } | string {
   const from = resolve(run, command.from);
   if (from === undefined) return noTargetReason(command.from);
+  const others = getGroupMembers(run, command.to).filter((address) => address !== from);
+  if (others.length > 0) return { from, farEnds: others };
+  if (getGroupMembers(run, command.to).length > 0) return `${from} is the only one of its kind`;
   const to = resolve(run, command.to);
-  return to === undefined ? noTargetReason(command.to) : { from, to };
+  return to === undefined ? noTargetReason(command.to) : { from, farEnds: [to] };
 }
 
 function changeLink(run: KernelRun, command: CommandWith<'cut' | 'slowLink'>, causeId: number): string | undefined {
   const ends = resolveLinkEnds(run, command);
   if (typeof ends === 'string') return ends;
-  const { from, to } = ends;
-  if (from === to) return `both ends of the link are ${from} at this moment`;
+  const { from, farEnds } = ends;
+  if (farEnds.includes(from)) return `both ends of the link are ${from} at this moment`;
   const bothWays = command.bothWays !== false;
-  const id = nextRuleId(run, command.do);
-  if (command.do === 'cut') {
-    run.rules = [...run.rules, { id, kind: 'cut', from, to, bothWays }];
-    run.emit('linkCut', SCRIPT_ADDRESS, causeId, { id, from, to, bothWays });
-  } else {
-    const byMicros = msToMicros(command.byMs);
-    run.rules = [...run.rules, { id, kind: 'slowLink', from, to, byMicros, bothWays }];
-    run.emit('linkSlowed', SCRIPT_ADDRESS, causeId, { id, from, to, byMicros, bothWays });
+  for (const to of farEnds) {
+    const id = nextRuleId(run, command.do);
+    if (command.do === 'cut') {
+      run.rules = [...run.rules, { id, kind: 'cut', from, to, bothWays }];
+      run.emit('linkCut', SCRIPT_ADDRESS, causeId, { id, from, to, bothWays });
+    } else {
+      const byMicros = msToMicros(command.byMs);
+      run.rules = [...run.rules, { id, kind: 'slowLink', from, to, byMicros, bothWays }];
+      run.emit('linkSlowed', SCRIPT_ADDRESS, causeId, { id, from, to, byMicros, bothWays });
+    }
   }
   return undefined;
 }
@@ -178,14 +193,14 @@ function changeLink(run: KernelRun, command: CommandWith<'cut' | 'slowLink'>, ca
 function restoreLink(run: KernelRun, command: CommandWith<'mend'>, causeId: number): string | undefined {
   const ends = resolveLinkEnds(run, command);
   if (typeof ends === 'string') return ends;
-  const { from, to } = ends;
+  const { from, farEnds } = ends;
   const both = command.bothWays !== false;
   return removeRules(
     run,
     causeId,
     (rule) =>
       (rule.kind === 'cut' || rule.kind === 'slowLink') &&
-      ((rule.from === from && rule.to === to) || (both && rule.from === to && rule.to === from)),
+      ((rule.from === from && farEnds.includes(rule.to)) || (both && farEnds.includes(rule.from) && rule.to === from)),
   );
 }
 

@@ -1,3 +1,4 @@
+import { getGroupName } from '../kernel/addresses.ts';
 import type { Address, Json, Parameters } from '../kernel/types.ts';
 import type { Checked, ProcessDescription, World } from './types.ts';
 import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
@@ -36,6 +37,10 @@ export function isRole(world: World, text: string): boolean {
     return text.startsWith(role.slice(0, colon + 1)) && /^[1-9][0-9]{0,8}$/.test(text.slice(colon + 1));
   });
 }
+
+/** Whether a world has this group, such as `other-workers`. */
+export const isGroup = (world: World, value: Json | undefined): value is string =>
+  world.processes.some((part) => part.countParameter !== undefined && getGroupName(part.kind) === value);
 
 function rolePatterns(world: World): readonly string[] {
   const any = world.processes.filter((part) => part.countParameter !== undefined).map((part) => `any-${part.kind}`);

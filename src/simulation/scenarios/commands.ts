@@ -20,7 +20,7 @@ const target: FieldDescription = {
   sentence: 'Whom: an address such as worker-2, or a role that is looked up when it happens.',
 };
 
-const forMs: FieldDescription = {
+export const forMs: FieldDescription = {
   name: 'forMs',
   kind: 'number',
   optional: true,
@@ -31,7 +31,12 @@ const forMs: FieldDescription = {
 
 const endpointFields: readonly FieldDescription[] = [
   { name: 'from', kind: 'target', sentence: 'One end: an address or a role.' },
-  { name: 'to', kind: 'target', sentence: 'The other end.' },
+  {
+    name: 'to',
+    kind: 'target',
+    sentence: 'The other end. For several links, a group such as other-workers.',
+    allowsGroup: true,
+  },
   {
     name: 'bothWays',
     kind: 'boolean',
@@ -154,7 +159,11 @@ const kernelCommands: readonly CommandDescription[] = [
     label: 'Partition',
     sentence: 'Splits the network. The sides cannot reach each other.',
     fields: [
-      { name: 'sides', kind: 'sides', sentence: 'Two or more lists of addresses, roles and rest.' },
+      {
+        name: 'sides',
+        kind: 'sides',
+        sentence: 'Two or more lists of addresses, roles, groups such as other-workers, and rest.',
+      },
       { name: 'id', kind: 'text', optional: true, sentence: 'A name for the partition, to change or heal it later.' },
     ],
   },

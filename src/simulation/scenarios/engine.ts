@@ -44,6 +44,13 @@ export const CORRECTIONS: readonly Correction[] = [
   { since: 4, world: 'work-queue', presets: ['delete-after'] },
   // The broker recognises a repeated `forward` that a later one has overtaken.
   { since: 4, world: 'streams', settings: { onFailure: ['deadLetter', 'retryTopic'] } },
+  // Their scripts address all consumers, or all other coordinators, however many there are.
+  { since: 4, world: 'streams', presets: ['rebalance-loop', 'smaller-batches', 'overtaken', 'replay'] },
+  {
+    since: 4,
+    world: 'leader-election',
+    presets: ['two-leaders', 'cut-off-with-lease', 'naive-heartbeat', 'bully', 'github-2018', 'on-call-github-2018'],
+  },
   // Job ids are not reused after a restart or a wiped disk.
   { since: 4, world: 'distribution', commands: ['restart'], targetKind: 'clients' },
   { since: 4, world: 'replicated-queue', commands: ['wipeDisk'], targetKind: 'client' },

@@ -1,4 +1,5 @@
 import { capitalize, withArticle } from '../../utils/text.ts';
+import { getGroupName } from '../kernel/addresses.ts';
 import type { ProcessDescription, World } from './types.ts';
 
 type HasProcesses = { readonly processes: readonly Pick<ProcessDescription, 'kind' | 'label' | 'countParameter'>[] };
@@ -33,6 +34,8 @@ function getDisplayName({ processes }: HasProcesses, token: string): string | un
       if (token === kind) return `the ${label}`;
     } else if (token.startsWith(`${kind}-`) && /^[0-9]+$/.test(token.slice(kind.length + 1))) {
       return `${label} ${token.slice(kind.length + 1)}`;
+    } else if (token === getGroupName(kind)) {
+      return `the other ${label}s`;
     } else if (token.endsWith(`-${kind}`)) {
       const qualifier = token.slice(0, -kind.length - 1).replaceAll('-', ' ');
       if (qualifier === 'any') return `any ${label}`;

@@ -2,7 +2,7 @@ import { withArticle } from '../../utils/text.ts';
 import { parseAddress } from '../kernel/addresses.ts';
 import { isKernelCommand, isPoolCommand } from '../kernel/kernelCommand.ts';
 import type { Fields, Json, Parameters } from '../kernel/types.ts';
-import { checkTarget, countProcesses, isAddress, REST } from './addresses.ts';
+import { checkTarget, countProcesses, isAddress, isGroup, REST } from './addresses.ts';
 import { checkFieldCombination, DAY_MS, getCommands } from './commands.ts';
 import { getSideScenario, SIDES } from './compare.ts';
 import { describeMs } from './durationRange.ts';
@@ -154,6 +154,7 @@ function checkField(
   switch (field.kind) {
     case 'address':
     case 'target':
+      if (field.allowsGroup && isGroup(world, value)) return accept(value);
       return verb.do === 'terminate'
         ? checkPoolTarget(world, value, label, where)
         : checkTarget(world, value, label, where);
@@ -231,7 +232,8 @@ function checkSides(world: World, value: Json | undefined, where: string, label:
     for (const member of side) {
       const path = `${where}[${index}]`;
       const who = `${label}, side ${index + 1}`;
-      const checked = member === REST ? accept(REST) : checkTarget(world, member, who, path);
+      const checked =
+        member === REST || isGroup(world, member) ? accept(member) : checkTarget(world, member, who, path);
       if (!checked.ok) return checked;
       const name = checked.value;
       // An `any-` role may appear twice: it resolves to two different processes.

@@ -114,6 +114,8 @@ export type FieldDescription = {
     | 'item'
     | 'count';
   readonly optional?: true;
+  /** A target that may also be a group, such as `other-workers`. */
+  readonly allowsGroup?: true;
   readonly min?: number;
   readonly max?: number;
   readonly sentence: string;

@@ -1,5 +1,6 @@
 import type { CommandOf } from '../../simulation/kernel/types.ts';
 import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
+import { forMs } from '../../simulation/scenarios/commands.ts';
 import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
 import type { CommandDescription, World } from '../../simulation/scenarios/types.ts';
 import { createPlannedStopCommands } from '../shared/plannedStop.ts';
@@ -41,7 +42,12 @@ const commands: readonly (CommandDescription & Pick<CommandOf<Streams>, 'do'>)[]
     ],
     on: ['coordinator'],
   },
-  { do: 'stopAll', label: 'Stop all', sentence: 'Each consumer finishes its batch, commits and stops.', fields: [] },
+  {
+    do: 'stopAll',
+    label: 'Stop all',
+    sentence: 'Each consumer finishes its batch, commits and stops.',
+    fields: [forMs],
+  },
   { do: 'startAll', label: 'Start all', sentence: 'Each consumer that is down starts again.', fields: [] },
 ];
 

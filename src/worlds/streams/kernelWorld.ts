@@ -1,5 +1,12 @@
 import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Address, CommandOf, CommandOutcome, KernelWorld, LinkConditions } from '../../simulation/kernel/types.ts';
+import type {
+  Address,
+  Command,
+  CommandOf,
+  CommandOutcome,
+  KernelWorld,
+  LinkConditions,
+} from '../../simulation/kernel/types.ts';
 import { createProcessResolver } from '../../simulation/scenarios/processes.ts';
 import { clamp } from '../../utils/math.ts';
 import { streamsParameters } from './parameters.ts';
@@ -70,16 +77,18 @@ function perform(command: CommandOf<Streams>, view: View): CommandOutcome {
     case 'resetOffsets':
       return resetOffsets(command, view);
     case 'stopAll':
-      return forEach(getStoppableConsumers(view), 'terminate', 'no consumer is running');
+      return forEach(getStoppableConsumers(view), { ...command, do: 'terminate' }, 'no consumer is running');
     case 'startAll':
-      return forEach(getDownConsumers(view), 'restart', 'no consumer is down');
+      return forEach(getDownConsumers(view), { do: 'restart' }, 'no consumer is down');
     default:
       return { missed: `this world has no command ${command.do}` };
   }
 }
 
-const forEach = (consumers: readonly Consumer[], verb: 'terminate' | 'restart', missed: string): CommandOutcome =>
-  consumers.length === 0 ? { missed } : { expandsTo: consumers.map(({ address }) => ({ do: verb, target: address })) };
+const forEach = (consumers: readonly Consumer[], command: Command, missed: string): CommandOutcome =>
+  consumers.length === 0
+    ? { missed }
+    : { expandsTo: consumers.map(({ address }) => ({ ...command, target: address })) };
 
 /**
  * Like Kafka's `ConsumerGroupCommand`, it needs an empty group, because a member's next commit would undo the reset.

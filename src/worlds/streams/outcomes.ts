@@ -31,7 +31,7 @@ export const outcomeRules: OutcomeRules<Streams, StreamsMetricId> = {
   waitHarmId: 'longestWaitMs',
   getJobId: ({ data }) => ('itemId' in data ? data.itemId : undefined),
   faultCommands: {
-    stopAll: { describe: () => 'the stop of all consumers', end: 'permanent' },
+    stopAll: { describe: () => 'the stop of all consumers', end: 'restarted' },
     resetOffsets: { describe: () => 'the reset of the offsets', end: 'permanent' },
   },
 };

@@ -16,7 +16,11 @@ export type Streams = DefineWorld<{
   params: Params;
   messages: StreamsMessage;
   facts: JobFact | BrokerFact | CoordinatorFact | ConsumerFact | JobLostFact;
-  commands: SubmitCommand | ResetOffsetsCommand | PoolCommand | Readonly<{ do: 'stopAll' } | { do: 'startAll' }>;
+  commands:
+    | SubmitCommand
+    | ResetOffsetsCommand
+    | PoolCommand
+    | Readonly<{ do: 'stopAll'; forMs?: number } | { do: 'startAll' }>;
   processes: {
     producer: ProducerSpec;
     broker: BrokerSpec;

@@ -34,6 +34,25 @@ function withoutTiming({ world, seed, parameters }: Partial<Scenario>): object {
   return { world, seed, parameters: others };
 }
 
+/**
+ * Some presets listed their processes one by one, and now say "all" or "the others". This spells out the presets'
+ * entries for the released number of processes, so that the released scripts can still be compared exactly.
+ */
+function spellOutGroups({ preset, parameters, script }: Scenario): Scenario['script'] {
+  const list = (kind: string, first: number, last: unknown) =>
+    Array.from({ length: Number(last) - first + 1 }, (_, index) => `${kind}-${first + index}`);
+  return script.flatMap((entry) => {
+    if (entry.do === 'stopAll' && entry.forMs !== undefined)
+      return list('consumer', 1, parameters.consumers).map((target) => ({ ...entry, do: 'terminate', target }));
+    if (entry.to === 'other-coordinators')
+      return list('coordinator', 2, parameters.coordinators).map((to) => ({ ...entry, to }));
+    if (preset !== 'bully' || entry.do !== 'partition') return entry;
+    const high = list('coordinator', 4, parameters.coordinators);
+    const sides = (entry.sides as string[][]).map((side) => (side.join() === 'other-coordinators' ? high : side));
+    return { ...entry, sides };
+  });
+}
+
 type Released = {
   readonly link: string;
   readonly view: LinkView;
@@ -43,7 +62,9 @@ type Released = {
 };
 
 /** The fields that determine a run. Parameters added later take their defaults, and are not compared. */
-function getRunFields({ world, seed, untilMs, parameters, script, start, rule, compare }: Scenario): object {
+function getRunFields(scenario: Scenario): object {
+  const { world, seed, untilMs, parameters, start, rule, compare } = scenario;
+  const script = spellOutGroups(scenario);
   const ofSide = ({ seed, parameters, script }: Side) => ({ seed, parameters, script });
   const sides = compare && { first: ofSide(compare.first), second: ofSide(compare.second) };
   return { world, seed, untilMs, parameters, script, start, rule, compare: sides };
@@ -187,7 +208,10 @@ describe.each(readReleases<Released>('simulation/scenarios/links/pictures'))(
     test('opens the same run at the same moment', () => {
       const embedded = extractLinkFromPng(readFileSync(join(FOLDER, 'pictures', file.replace(/json$/, 'png'))));
       expect(embedded).toBe(link);
-      expect(readLink(embedded, catalogue)).toMatchObject({ ok: true, value: { view, scenario: opens } });
+      const opened = readLink(embedded, catalogue);
+      if (!opened.ok) throw new Error(opened.problem.sentence);
+      expect(opened.value.view).toMatchObject(view);
+      expect({ ...opened.value.scenario, script: spellOutGroups(opened.value.scenario) }).toMatchObject(opens);
     });
   },
 );

@@ -1,9 +1,8 @@
 import { FAULT_AT_MS, leaderElectionScenario } from './define.ts';
 
 const healAtMs = 14_000;
-const high = ['coordinator-4', 'coordinator-5'];
 const low = ['coordinator-1', 'coordinator-2', 'coordinator-3'];
-const coordinators = high.length + low.length;
+const coordinators = 5;
 
 export const bully = leaderElectionScenario('bully', {
   title: 'The bully algorithm',
@@ -16,7 +15,7 @@ export const bully = leaderElectionScenario('bully', {
     storageChecksTokens: false,
   },
   script: [
-    { atMs: FAULT_AT_MS, do: 'partition', sides: [high, low] },
+    { atMs: FAULT_AT_MS, do: 'partition', sides: [['other-coordinators'], low] },
     { atMs: healAtMs, do: 'heal' },
   ],
   headline: 'splitBrain',

@@ -5,14 +5,14 @@ import { cutOff, leaderElectionScenario } from './define.ts';
 const cutAtMs = 10_000;
 const restoreAtMs = 53_000;
 const failureTimeoutMs = 8_000;
-const others = ['coordinator-2', 'coordinator-3'];
+const others = ['other-coordinators'];
 
 export const github2018 = leaderElectionScenario('github-2018', {
   title: `GitHub 2018: ${formatSecondsInWords(restoreAtMs - cutAtMs)} apart`,
   watch: 'Watch what storage accepts.',
   parameters: {
     strategy: 'heartbeat',
-    coordinators: 1 + others.length,
+    coordinators: 3,
     failureTimeoutMs,
     heartbeatIntervalMs: 1_000,
     storageChecksTokens: false,

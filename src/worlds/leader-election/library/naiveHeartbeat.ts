@@ -3,8 +3,8 @@ import { cutOff, leaderElectionScenario } from './define.ts';
 const cutAtMs = 4_000;
 const restoreAtMs = 14_000;
 const failureTimeoutMs = 2_000;
-const others = ['coordinator-2', 'coordinator-3'];
-const coordinators = 1 + others.length;
+const others = ['other-coordinators'];
+const coordinators = 3;
 
 export const naiveHeartbeat = leaderElectionScenario('naive-heartbeat', {
   title: 'Heartbeats, and a network partition',

@@ -1,7 +1,7 @@
 import { cutOff, FAULT_AT_MS, leaderElectionScenario } from './define.ts';
 
 const restoreAtMs = 15_000;
-const others = ['coordinator-2', 'coordinator-3', 'lock-service'];
+const others = ['other-coordinators', 'lock-service'];
 const script = [...cutOff(FAULT_AT_MS, others), ...cutOff(restoreAtMs, others, 'mend')];
 
 export const twoLeaders = leaderElectionScenario('two-leaders', {

@@ -1,5 +1,5 @@
 import type { Preset } from '../../../simulation/scenarios/preset.ts';
-import type { Expectation, Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import type { Expectation, Scenario } from '../../../simulation/scenarios/types.ts';
 import type { StreamsMetricId } from '../metrics/index.ts';
 import type { Streams } from '../types.ts';
 
@@ -18,10 +18,6 @@ export function streamsScenario(id: string, preset: Preset<Streams, StreamsMetri
   const parameters = preset.parameters ?? {};
   return { ...DEFAULTS, script: [], ...preset, format: 1, world: 'streams', preset: id, parameters };
 }
-
-/** Stops every consumer cleanly, and starts them again later. */
-export const stopAll = (consumers: number, atMs: number, forMs: number): ScenarioEntry<Streams>[] =>
-  Array.from({ length: consumers }, (_, index) => ({ atMs, do: 'terminate', target: `consumer-${index + 1}`, forMs }));
 
 /** Expects these promises to break, and all others to hold, so that no second problem muddles the lesson. */
 export const breaksOnly = (...broken: (typeof PROMISE_IDS)[number][]): Expectation<never>[] =>

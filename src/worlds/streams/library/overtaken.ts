@@ -1,4 +1,4 @@
-import { breaksOnly, exactly, stopAll, streamsScenario } from './define.ts';
+import { breaksOnly, exactly, streamsScenario } from './define.ts';
 
 const EXPIRED = 5;
 const LOST = 17;
@@ -7,7 +7,7 @@ export const overtaken = streamsScenario('overtaken', {
   title: 'Away for too long',
   watch: 'Watch where the consumers resume when they are back.',
   parameters: { retentionMs: 8_000 },
-  script: stopAll(2, 4_000, 11_000),
+  script: [{ atMs: 4_000, do: 'stopAll', forMs: 11_000 }],
   untilMs: 40_000,
   headline: 'lost',
   actions: ['stop-all', 'reset-offsets', 'jobs'],

@@ -1,14 +1,15 @@
 import { formatSecondsInWords } from '../../../format/inWords.ts';
-import { breaksOnly, exactly, stopAll, streamsScenario } from './define.ts';
+import { breaksOnly, exactly, streamsScenario } from './define.ts';
 
 const DOWN_MS = 8_000;
+const STOP_ALL = { atMs: 3_000, do: 'stopAll', forMs: DOWN_MS } as const;
 const SLOW_RECORDS = { consumers: 3, processingMs: 1_200, maxPollIntervalMs: 5_000 };
 
 export const rebalanceLoop = streamsScenario('rebalance-loop', {
   title: 'A backlog after maintenance',
   watch: 'Watch the committed offsets once the consumers are back.',
   parameters: { ...SLOW_RECORDS, maxPollRecords: 4 },
-  script: stopAll(3, 3_000, DOWN_MS),
+  script: [STOP_ALL],
   headline: 'rebalances',
   actions: ['add-consumer', 'jobs', 'stop-all'],
   panels: ['charts', 'promises'],
@@ -38,7 +39,7 @@ export const smallerBatches = streamsScenario('smaller-batches', {
   title: 'Smaller batches',
   watch: 'Watch the committed offsets once the consumers are back.',
   parameters: { ...SLOW_RECORDS, maxPollRecords: 2 },
-  script: stopAll(3, 3_000, DOWN_MS),
+  script: [STOP_ALL],
   opensAtMs: 10_000,
   speed: 2,
   headline: 'rebalances',

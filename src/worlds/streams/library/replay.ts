@@ -1,4 +1,4 @@
-import { breaksOnly, exactly, stopAll, streamsScenario } from './define.ts';
+import { breaksOnly, exactly, streamsScenario } from './define.ts';
 
 const RECORDS = 8;
 const RESET_MS = 8_000;
@@ -7,7 +7,10 @@ export const replay = streamsScenario('replay', {
   title: 'Back to offset 0',
   watch: 'Watch the committed offsets, and the records before them.',
   parameters: { itemCount: RECORDS },
-  script: [...stopAll(2, 6_000, 3_000), { atMs: RESET_MS, do: 'resetOffsets' }],
+  script: [
+    { atMs: 6_000, do: 'stopAll', forMs: 3_000 },
+    { atMs: RESET_MS, do: 'resetOffsets' },
+  ],
   untilMs: 30_000,
   headline: 'duplicates',
   actions: ['stop-all', 'reset-offsets'],

@@ -12,7 +12,7 @@ export const ROOT = join(import.meta.dirname, '..');
  * Runs git in the project, and returns its output.
  * @param {string[]} args
  */
-export function git(...args) {
+function git(...args) {
   const { status, stdout, stderr } = spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
   if (status !== 0) throw new Error(`git ${args.join(' ')}: ${stderr.trim()}`);
   return stdout;

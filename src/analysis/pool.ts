@@ -21,7 +21,7 @@ const DEFAULT_QUEUE_DEPTH = 3;
  */
 const MAX_BUFFERED_RESULTS = 1_024;
 
-export type PoolWork<Line> = {
+type PoolWork<Line> = {
   /** The first message to each worker. */
   readonly open: AnalysisRequest;
   readonly count: number;
@@ -58,7 +58,7 @@ export const runSweep = (
 /**
  * Distributes jobs over a worker pool. Resolves after the last result is reported, and rejects on the first failure.
  */
-export async function runInPool<Line>(work: PoolWork<Line>, options: PoolOptions<Line>): Promise<void> {
+async function runInPool<Line>(work: PoolWork<Line>, options: PoolOptions<Line>): Promise<void> {
   const workers: AnalysisWorker[] = [];
   try {
     await new Promise<void>((resolve, reject) => coordinate(work, options, workers, resolve, reject));

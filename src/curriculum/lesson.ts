@@ -4,7 +4,7 @@ export const stageIds = ['context', 'observe', 'discuss', 'implement', 'test', '
 export type StageId = (typeof stageIds)[number];
 
 /** One stage of a lesson. */
-export type Stage = {
+type Stage = {
   readonly id: StageId;
   readonly title: string;
   /** The stage's purpose in one sentence, shown to the facilitator. */

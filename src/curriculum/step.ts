@@ -95,7 +95,7 @@ export type Step = ReadStep | AskStep | CodeStep | TestStep | RunStep | FixStep;
 export const isPlayed = (step: Step): step is RunStep | FixStep => step.kind === 'run' || step.kind === 'fix';
 
 /** In order. A step that isn't played has only `read`, and `verdict` if it has an answer. */
-export const PHASES = ['read', 'bet', 'run', 'verdict'] as const;
+const PHASES = ['read', 'bet', 'run', 'verdict'] as const;
 
 export type Phase = (typeof PHASES)[number];
 

@@ -19,10 +19,7 @@ export function isRunConditionMet(condition: RunCondition, run: ViewedRun): bool
 }
 
 /** The last script entry with this verb that took effect at or before the frame's time. */
-export function findLastAction(
-  verb: string,
-  { frame, marks }: Pick<ViewedRun, 'frame' | 'marks'>,
-): TimelineMark | undefined {
+function findLastAction(verb: string, { frame, marks }: Pick<ViewedRun, 'frame' | 'marks'>): TimelineMark | undefined {
   return marks.findLast(
     ({ command, missed, atMicros }) => command.do === verb && !missed && atMicros <= frame.atMicros,
   );

@@ -72,7 +72,7 @@ export function markParticipantRun(): void {
 export const useIsParticipantRun = (): boolean =>
   useSyncExternalStore(subscribeToLessonPosition, () => history.state?.isParticipantRun === true);
 
-export function subscribeToLessonPosition(listener: () => void): () => void {
+function subscribeToLessonPosition(listener: () => void): () => void {
   const unsubscribe = revisionStore.subscribe(listener);
   window.addEventListener('popstate', listener);
   return () => {

@@ -138,7 +138,7 @@ function arbitraryFault({ pool, hubs, intake, ownFaults }: FaultSpace, index: nu
 
 export type Incident = { readonly scenario: Scenario; readonly faults: readonly Script[] };
 
-export const withFaults = (scenario: Scenario, faults: readonly Script[]): Scenario => ({
+const withFaults = (scenario: Scenario, faults: readonly Script[]): Scenario => ({
   ...scenario,
   script: faults.flat().sort((a, b) => a.atMs - b.atMs),
 });

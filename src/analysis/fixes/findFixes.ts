@@ -25,7 +25,7 @@ const CAVEATS = {
 };
 
 /** The run that changes are tried on. With its random faults in the script, each trial meets the same faults. */
-export function toBaseScenario(scenario: Scenario, world: World): Scenario {
+function toBaseScenario(scenario: Scenario, world: World): Scenario {
   const replayOff = getReplayOff(scenario, world);
   if (Object.keys(replayOff).length === 0) return inlineRandomFaults(scenario, world);
   return { ...scenario, parameters: { ...scenario.parameters, ...replayOff } };

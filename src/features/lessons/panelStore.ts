@@ -16,7 +16,7 @@ export type PanelAction = {
  * How a phone shares its screen. `text`: the picture above the panel's text. `run`: a large picture above the timeline.
  * `full`: the panel alone, for an editor or a table.
  */
-export type PanelLayout = 'text' | 'run' | 'full';
+type PanelLayout = 'text' | 'run' | 'full';
 
 /** The buttons at the foot of the panel. They outlive its content, so they keep their place and the focus. */
 export type PanelControls = {

@@ -42,7 +42,7 @@ export async function loadStepScenario(run: StepRun): Promise<Checked<Scenario>>
 }
 
 /** Hook version of `loadStepScenario`. Undefined while the world is loading. */
-export function useCheckedStepScenario(run: StepRun | undefined): Checked<Scenario> | undefined {
+function useCheckedStepScenario(run: StepRun | undefined): Checked<Scenario> | undefined {
   const world = useMemo(() => run && getRunWorldId(run), [run]);
   const catalogue = useCatalogue(world?.ok ? world.value : undefined);
   return useMemo(() => {

@@ -19,7 +19,7 @@ export const isModelAccurate = ({ observedMs: reallyMs, simulatedMs, precisionMs
 type RetryCounts = { readonly attempts: number; readonly givenUp: number };
 
 /** What the retry policy led to, in the log and in the simulation. */
-export type RetryAccuracy = { readonly observed: RetryCounts; readonly simulated: RetryCounts };
+type RetryAccuracy = { readonly observed: RetryCounts; readonly simulated: RetryCounts };
 
 /** Each part is undefined if the log has nothing to compare it with. */
 export type ModelFit = { readonly waits: ModelAccuracy | undefined; readonly retries: RetryAccuracy | undefined };

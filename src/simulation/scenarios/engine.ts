@@ -24,7 +24,7 @@ export type Correction = {
   readonly targetKind?: string;
 };
 
-export const CORRECTIONS: readonly Correction[] = [
+const CORRECTIONS: readonly Correction[] = [
   { since: 2, world: 'replicated-queue' },
   { since: 2, world: 'leader-election', presets: ['defaults-consul'] },
   // Retention also applies to dead letters.

@@ -13,7 +13,7 @@ import {
 import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 import { arrivalParameters } from '../shared/arrivalParameters.ts';
 
-export const MAX_LEASE_MS = 600_000;
+const MAX_LEASE_MS = 600_000;
 
 const { arrivalRatePerSecond, arrivals, itemCount, producers } = arrivalParameters;
 

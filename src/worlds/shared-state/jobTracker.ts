@@ -8,7 +8,7 @@ import { type App, getApps, getDatabase, getQueue } from './queries.ts';
 import { getRow } from './sql/tables.ts';
 import type { AnyEntry, Entry, Kind, SharedState, View } from './types.ts';
 
-export type Loss = Readonly<{ itemId: number; atMicros: Micros; entryId: number; by: Address; because: string }>;
+type Loss = Readonly<{ itemId: number; atMicros: Micros; entryId: number; by: Address; because: string }>;
 
 /** `isSaved` is whether the job has had a committed row. Only a saved job can be forgotten. */
 type OpenJob = Readonly<{ arrivedMicros: Micros; isSaved: boolean }>;
@@ -55,7 +55,7 @@ export const jobTracker: Fold<JobTracker, SharedState> = {
   },
 };
 
-export const isJobSaved = ({ table, before }: Entry<'rowCommitted'>['data']): boolean =>
+const isJobSaved = ({ table, before }: Entry<'rowCommitted'>['data']): boolean =>
   before === undefined && (table === 'photos' || table === 'runs');
 
 export const getSavedOpenJobIds = ({ open }: JobTracker): number[] =>

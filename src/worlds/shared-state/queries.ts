@@ -9,7 +9,7 @@ import { getRow } from './sql/tables.ts';
 import type { SharedState, View } from './types.ts';
 
 /** The kinds of process that run a program. */
-export const APP_KINDS = ['app', WEB_APP, RELAY, WORKER] as const;
+const APP_KINDS = ['app', WEB_APP, RELAY, WORKER] as const;
 
 export type App = ProcessOf<SharedState, (typeof APP_KINDS)[number]>;
 

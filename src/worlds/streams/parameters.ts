@@ -8,7 +8,7 @@ export const TEACHING_PARTITIONS = 6;
 export const MAX_CONSUMERS = 12;
 export const DEFAULT_MAX_WAIT_MS = 15_000;
 
-export const MAX_POLL_INTERVAL_MS = DAY_MS;
+const MAX_POLL_INTERVAL_MS = DAY_MS;
 
 // No type annotation here: it would erase the names and types that `Params` is inferred from.
 const definitions = [
@@ -265,6 +265,3 @@ export type Params = ParamsOf<typeof definitions>;
 
 /** The time for a request and its answer, such as saving a result or committing. */
 export const getRoundTripMs = (linkMs: number): number => 2 * linkMs;
-
-/** The longest heartbeat interval that Kafka recommends: a third of the session timeout, rounded down to 100 ms. */
-export const getMaxHeartbeatMs = (sessionTimeoutMs: number): number => Math.floor(sessionTimeoutMs / 300) * 100;

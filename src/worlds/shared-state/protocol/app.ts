@@ -19,7 +19,7 @@ export type AppSpec = {
 };
 
 /** The likes that are still to add survive a crash. A like that the app has begun does not. */
-export type LikeCounts = Readonly<{
+type LikeCounts = Readonly<{
   /** How many of its share of `itemCount` the app has begun. */
   started: number;
   /** How many `like` commands it has not begun yet. */
@@ -30,7 +30,7 @@ export type LikeCounts = Readonly<{
 export type Upload = Readonly<{ from: Address; key: SubmitRequest['key']; isConfirmed: boolean }>;
 
 /** A line that has run, with the variables that it ran with. */
-export type LineResult = Readonly<{ lineIndex: number; seq: number; variables: Variables; reply: AppReply }>;
+type LineResult = Readonly<{ lineIndex: number; seq: number; variables: Variables; reply: AppReply }>;
 
 export type AppData = Readonly<{
   program: ProgramId;

@@ -7,7 +7,7 @@ import type { Row, Statement } from '../sql/statement.ts';
  * that of its request. A retransmission keeps its number, so the recipient executes it only once.
  */
 
-export type StatementRequest = Statement & Readonly<{ seq: number; sessionId: number }>;
+type StatementRequest = Statement & Readonly<{ seq: number; sessionId: number }>;
 
 export type DatabaseRequest =
   | StatementRequest

@@ -17,7 +17,7 @@ export type Database = Readonly<{
   waiters: readonly Waiter[];
 }>;
 
-export type RowChange = Readonly<{ table: TableName; id: number; before?: Row | undefined; row?: Row | undefined }>;
+type RowChange = Readonly<{ table: TableName; id: number; before?: Row | undefined; row?: Row | undefined }>;
 
 /** What became of a statement. `changes` are the writes that it committed. */
 export type Execution = Readonly<{

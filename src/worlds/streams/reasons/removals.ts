@@ -25,7 +25,7 @@ export const findRemoval = (
   run.last('memberRemoved', ({ id, data }) => data.consumer === consumer && id > afterId && id < beforeId);
 
 /** The overrun behind a removal. A static member sends no `leave`, so it ends in another timeout. */
-export function findOverrunBehind({ id, data }: RemovalEntry, run: StreamsHistory): Overrun | undefined {
+function findOverrunBehind({ id, data }: RemovalEntry, run: StreamsHistory): Overrun | undefined {
   if (data.reason === 'closed') return undefined;
   if (data.reason === 'pollTimeout') return run.last('pollIntervalExceeded', isAt(data.consumer, 0, id));
   const last = run.last(['pollIntervalExceeded', 'partitionsAssigned', 'crashed'], isAt(data.consumer, 0, id));

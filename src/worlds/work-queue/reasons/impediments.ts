@@ -106,7 +106,7 @@ export const findDeliveriesImpediments = (itemId: number, run: WorkQueueHistory,
 const MAX_DELIVERIES = 10;
 
 /** What kept the workers from taking jobs from the queue. */
-export function findPoolImpediments(run: WorkQueueHistory, fromId: number, toId = NOW): Impediments {
+function findPoolImpediments(run: WorkQueueHistory, fromId: number, toId = NOW): Impediments {
   const workers = [...new Set(run.all('started').map(({ address }) => address))].filter((address) =>
     address.startsWith('worker-'),
   );

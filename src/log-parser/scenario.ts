@@ -1,5 +1,5 @@
 import type { Parameters } from '../simulation/kernel/types.ts';
-import { DAY_MS } from '../simulation/scenarios/commands.ts';
+import { DAY_MS, MAX_JOB_MS } from '../simulation/scenarios/commands.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { clamp } from '../utils/math.ts';
 import { encodeRecord } from './encodeRecord.ts';
@@ -59,7 +59,7 @@ export function createScenarioFromLog(
     speed: clamp(Math.round(untilMs / TARGET_PLAYBACK_MS), 1, MAX_SPEED),
     parameters: {
       ...settings,
-      failAfterMs: Math.min(600_000, failAfterMs),
+      failAfterMs: Math.min(MAX_JOB_MS, failAfterMs),
       maxReceiveCount: hasDeadLetters ? Math.max(Number(settings.maxAttempts), maxAttemptCount(log)) : 0,
       asRecorded: canReplay(log, settings),
     },

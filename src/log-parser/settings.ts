@@ -1,4 +1,5 @@
 import type { Parameters } from '../simulation/kernel/types.ts';
+import { MAX_JOB_MS } from '../simulation/scenarios/commands.ts';
 import { clamp, sum, sumBy } from '../utils/math.ts';
 import { inferAttemptLimit } from './attemptLimit.ts';
 import { buildAttemptTimeline, type TimelineAttempt } from './attemptTimeline.ts';
@@ -66,7 +67,7 @@ export function inferQueue(log: QueueLog): InferredQueue {
     itemCount: log.jobs.length,
     ...backoff.settings,
     maxAttempts: limit.maxAttempts,
-    processingMs: clamp(Math.round(meanMs), 1, 600_000),
+    processingMs: clamp(Math.round(meanMs), 1, MAX_JOB_MS),
     visibilityTimeoutMs: Math.min(43_200_000, visibilityTimeoutMs(log, longestMs)),
     linkMs: betweenMs < 1 || log.precisionMs > 1 ? 0 : clamp(Math.round(betweenMs * 5) / 10, 1, 10_000),
     storeLinkMs: 0,

@@ -110,3 +110,8 @@ test('attempts missing from the file count towards the attempt limit', () => {
   const reading = readLog(['id,state,retry_count,created_on,started_on,completed_on', ...rows].join('\n'));
   expect(reading.ok && inferSettings(reading.log)).toMatchObject({ maxAttempts: 3 });
 });
+
+test('recovers a processing time of 75 minutes', () => {
+  const reading = readLog('id,started,finished\n1,2026-03-02T10:00:00Z,2026-03-02T11:15:00Z\n');
+  expect(reading.ok && inferSettings(reading.log).processingMs).toBe(4_500_000);
+});

@@ -20,6 +20,9 @@ afterAll(() => {
 // No server runs here, so read the page's static assets from disk.
 globalThis.fetch = async (url) => new Response(await readFile(join(import.meta.dirname, '../..', String(url))));
 
+// Save-Data stops the page from preloading after 1.5 s, which would add a status to the footer only in slow tests.
+Object.assign(navigator, { connection: { saveData: true } });
+
 // jsdom has no layout, so nothing ever intersects.
 globalThis.IntersectionObserver ??= class {
   observe() {}

@@ -24,8 +24,10 @@ function open(position: object, query = 's=naive', key = 'link-1'): void {
   render(<Playground query={new URLSearchParams(query)} />);
 }
 
+/** The panel is remounted when a step opens its run, so a wait must look it up again each time. */
 const panel = () => within(screen.getByRole('region', { name: 'Lesson' }));
-const press = async (name: string | RegExp) => userEvent.click(await panel().findByRole('button', { name }));
+const press = async (name: string | RegExp) =>
+  userEvent.click(await waitFor(() => panel().getByRole('button', { name })));
 
 beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/app/playground/lessonComponents.ts')]));
 
@@ -46,7 +48,7 @@ afterEach(() => {
 
 test('a reader gets the author’s text, marked as theirs, then the bet, and no editor', async () => {
   open({ card: 0 });
-  await panel().findByText('thumbnails');
+  await waitFor(() => panel().getByText('thumbnails'));
   panel().getByText('Platform team');
   expect(panel().queryByText(/^All 20/)).toBeNull();
   await press('Place your bet');
@@ -57,12 +59,12 @@ test('a reader gets the author’s text, marked as theirs, then the bet, and no 
 
 test('the text after a run is the verdict’s, without links, and the next words keep the run where it is', async () => {
   open({ card: 0 }, 's=naive&t=30000');
-  await panel().findByText('All 20 were [here](https://example.org).');
+  await waitFor(() => panel().getByText('All 20 were [here](https://example.org).'));
   expect(document.querySelector('a[href*="example.org"]')).toBeNull();
   const timeline = await screen.findByRole('slider', { name: 'Moment of the run' });
   await waitFor(() => expect(timeline).toHaveValue('30000000'));
   await press('Next');
-  await panel().findByText('Talk about it.');
+  await waitFor(() => panel().getByText('Talk about it.'));
   expect(getLessonPosition()).toEqual({ key: 'link-1', card: 1 });
   expect(timeline).toHaveValue('30000000');
 });
@@ -73,13 +75,13 @@ test.each([
   { position: { card: 39 }, place: '3 of 4' },
 ])('a position of version 1.2.0 opens: $position', async ({ position, place }) => {
   open(position);
-  expect(await panel().findByRole('navigation', { name: 'Steps' })).toHaveTextContent(place);
+  expect(await waitFor(() => panel().getByRole('navigation', { name: 'Steps' })).toHaveTextContent(place));
 });
 
 test('a lesson that is no longer saved leaves its run', async () => {
   open({ key: 'gone', card: 0 });
   await screen.findByText('This run’s lesson is no longer saved in this browser.');
-  await panel().findByRole('button', { name: /^Run it without a bet/ });
+  await waitFor(() => panel().getByRole('button', { name: /^Run it without a bet/ }));
 });
 
 test('the author opens the editor from the lesson, and the player shows each edit', async () => {
@@ -87,7 +89,7 @@ test('the author opens the editor from the lesson, and the player shows each edi
   await userEvent.click(await screen.findByRole('button', { name: 'Lesson editor' }));
   await userEvent.type(await screen.findByLabelText('What you say'), ' Now.');
   await press('Back to the lesson');
-  await panel().findByText('Talk about it. Now.');
+  await waitFor(() => panel().getByText('Talk about it. Now.'));
   expect(readLessons()[0]!.lesson.cards[1]).toEqual({ say: 'Talk about it. Now.' });
 });
 

@@ -34,6 +34,12 @@ type Released = {
 
 const SERVERS = { live, watch, lockstep: servePage };
 
+/** A correction can change a scenario's script, so that no entry has a field any more. These lines reach it instead. */
+const AFTER_CORRECTIONS: { readonly [line: string]: string } = {
+  // `stopAll` has replaced a `terminate` for each consumer, and has no target.
+  'open #/play?s=replay&r=9&e=2': 'open #/play?s=replay&r=9&do=terminate:consumer-1@1000&e=2',
+};
+
 describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers = [], exercises = {}, secretFile }) => {
   test.each(secretFile ? [secretFile] : [])('$path resumes the same session', ({ port, path, text, ...session }) => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-state-'));
@@ -66,7 +72,9 @@ describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers 
   test.each(Object.entries(terminal))('%s', async (line, { status, names }) => {
     const outcome = await runCommandLine(line);
     expect(outcome.status, outcome.said).toBe(status);
-    expect(names.filter((name) => !outcome.names.includes(name))).toEqual([]);
+    const corrected = AFTER_CORRECTIONS[line];
+    const reached = corrected === undefined ? outcome : await runCommandLine(corrected);
+    expect(names.filter((name) => !reached.names.includes(name))).toEqual([]);
     for (const [option] of line.matchAll(/ --[\w-]+(?: (?!--)\S+)?/g)) {
       // Without it, all 1,000 seeds would run.
       if (option.startsWith(' --seeds')) continue;

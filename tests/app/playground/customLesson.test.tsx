@@ -75,7 +75,7 @@ test.each([
   { position: { card: 39 }, place: '3 of 4' },
 ])('a position of version 1.2.0 opens: $position', async ({ position, place }) => {
   open(position);
-  expect(await waitFor(() => panel().getByRole('navigation', { name: 'Steps' })).toHaveTextContent(place));
+  expect(await waitFor(() => panel().getByRole('navigation', { name: 'Steps' }))).toHaveTextContent(place);
 });
 
 test('a lesson that is no longer saved leaves its run', async () => {

@@ -99,7 +99,7 @@ test('random faults have distinct times and are capped at 2,000', () => {
 });
 
 test.each([
-  ['s=elect&set=faultIntervalMs:0.1', 'faultIntervalMs is 0.1: expected 0, or a number from 1 to 60000'],
+  ['s=elect&set=faultIntervalMs:0.1', 'faultIntervalMs is 0.1: expected 0, or a number from 1 to 60000 (1 min)'],
   [
     's=naive&r=3&set=arrivalRatePerSecond:1e-310',
     'arrivalRatePerSecond is 1e-310: expected 0, or a number from 0.000001 to 200',

@@ -24,10 +24,8 @@ function open(position: object, query = 's=naive', key = 'link-1'): void {
   render(<Playground query={new URLSearchParams(query)} />);
 }
 
-/** The panel is remounted when a step opens its run, so a wait must look it up again each time. */
 const panel = () => within(screen.getByRole('region', { name: 'Lesson' }));
-const press = async (name: string | RegExp) =>
-  userEvent.click(await waitFor(() => panel().getByRole('button', { name })));
+const press = async (name: string | RegExp) => userEvent.click(await panel().findByRole('button', { name }));
 
 beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/app/playground/lessonComponents.ts')]));
 
@@ -48,7 +46,7 @@ afterEach(() => {
 
 test('a reader gets the author’s text, marked as theirs, then the bet, and no editor', async () => {
   open({ card: 0 });
-  await waitFor(() => panel().getByText('thumbnails'));
+  await panel().findByText('thumbnails');
   panel().getByText('Platform team');
   expect(panel().queryByText(/^All 20/)).toBeNull();
   await press('Place your bet');
@@ -59,12 +57,12 @@ test('a reader gets the author’s text, marked as theirs, then the bet, and no 
 
 test('the text after a run is the verdict’s, without links, and the next words keep the run where it is', async () => {
   open({ card: 0 }, 's=naive&t=30000');
-  await waitFor(() => panel().getByText('All 20 were [here](https://example.org).'));
+  await panel().findByText('All 20 were [here](https://example.org).');
   expect(document.querySelector('a[href*="example.org"]')).toBeNull();
   const timeline = await screen.findByRole('slider', { name: 'Moment of the run' });
   await waitFor(() => expect(timeline).toHaveValue('30000000'));
   await press('Next');
-  await waitFor(() => panel().getByText('Talk about it.'));
+  await panel().findByText('Talk about it.');
   expect(getLessonPosition()).toEqual({ key: 'link-1', card: 1 });
   expect(timeline).toHaveValue('30000000');
 });
@@ -75,13 +73,13 @@ test.each([
   { position: { card: 39 }, place: '3 of 4' },
 ])('a position of version 1.2.0 opens: $position', async ({ position, place }) => {
   open(position);
-  expect(await waitFor(() => panel().getByRole('navigation', { name: 'Steps' }))).toHaveTextContent(place);
+  expect(await panel().findByRole('navigation', { name: 'Steps' })).toHaveTextContent(place);
 });
 
 test('a lesson that is no longer saved leaves its run', async () => {
   open({ key: 'gone', card: 0 });
   await screen.findByText('This run’s lesson is no longer saved in this browser.');
-  await waitFor(() => panel().getByRole('button', { name: /^Run it without a bet/ }));
+  await panel().findByRole('button', { name: /^Run it without a bet/ });
 });
 
 test('the author opens the editor from the lesson, and the player shows each edit', async () => {
@@ -89,7 +87,7 @@ test('the author opens the editor from the lesson, and the player shows each edi
   await userEvent.click(await screen.findByRole('button', { name: 'Lesson editor' }));
   await userEvent.type(await screen.findByLabelText('What you say'), ' Now.');
   await press('Back to the lesson');
-  await waitFor(() => panel().getByText('Talk about it. Now.'));
+  await panel().findByText('Talk about it. Now.');
   expect(readLessons()[0]!.lesson.cards[1]).toEqual({ say: 'Talk about it. Now.' });
 });
 

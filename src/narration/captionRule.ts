@@ -12,6 +12,8 @@ export type Sentence = {
   readonly holds?: () => boolean;
   /** Shown instead of `text` if that holds too briefly to be read, so it must stay true forever. */
   readonly past?: string;
+  /** It is the run's result, which must stay on screen. So `past` is shown whenever `text` would end early. */
+  readonly isResult?: true;
   /** What the *Why?* button beside it asks about. */
   readonly about?: Subject;
   /** It only bridges the time until an action's result, so it gets no slowdown and any sentence may replace it. */

@@ -142,8 +142,9 @@ export function scheduleCaptions(
       slowdowns.push({ fromMs: atMs, toMs: Math.min(endMs, trueUntilMs), factor: spanMs / MIN_DISPLAY_MS });
     }
     // A sentence is told once: in the past tense if the present would turn false before it can be read.
-    const isBrief = !isSlowed && trueUntilMs < endMs && (trueUntilMs - atMs) / speed < MIN_DISPLAY_MS;
-    if (isBrief && candidate.past !== undefined) captions.push(toCaption(candidate, candidate.past, atMs, endMs));
+    const isBrief = !isSlowed && (trueUntilMs - atMs) / speed < MIN_DISPLAY_MS;
+    if (candidate.past !== undefined && trueUntilMs < endMs && (isBrief || candidate.isResult))
+      captions.push(toCaption(candidate, candidate.past, atMs, endMs));
     else if (Math.min(endMs, trueUntilMs) > atMs)
       captions.push(toCaption(candidate, candidate.text, atMs, Math.min(endMs, trueUntilMs)));
   }

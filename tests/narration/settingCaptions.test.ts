@@ -10,7 +10,7 @@ const withScript = (id: string, script: readonly ScenarioEntry[]) => ({ ...getPr
 test.each([
   { id: 'whole-batch', result: /^10 jobs (go|went) to the dead-letter queue/ },
   { id: 'deploy-mid-job', result: /^Job 1 is done/ },
-  { id: 'signal-ignored', result: /^All 16 jobs are done/ },
+  { id: 'signal-ignored', result: /^The first 16 jobs are done/ },
   { id: 'exponential', result: /^All 24 jobs are done/ },
 ])('$id ends on its result, although its script lets more jobs come', ({ id, result }) => {
   expect(getCaptions(getPreset(id)).at(-1)!.text).toMatch(result);

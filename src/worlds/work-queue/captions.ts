@@ -398,7 +398,7 @@ export const captionRules: readonly CaptionRule[] = [
       const text = describeOutcome(run);
       if (text === undefined) return undefined;
       const past = text.replace('queue is empty', 'queue ran empty').replace(/^All/, 'The first');
-      return { text, holds: () => describeOutcome(run) === text, past };
+      return { text, holds: () => describeOutcome(run) === text, past, isResult: true };
     },
   }),
 ];

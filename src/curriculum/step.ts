@@ -1,5 +1,7 @@
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { StageView } from '../simulation/scenarios/stageView.ts';
+import type { Choice } from './choice.ts';
+import type { Goal } from './goal.ts';
 
 /** The run beside a step. */
 export type StepRun = {
@@ -32,6 +34,8 @@ type StepBase = StepRun & {
   readonly more?: readonly Detour[];
   /** The ids by which custom lessons import this step, instead of its own. They are stored, so they must not change. */
   readonly sections?: readonly string[];
+  /** The ids of released steps that this one has absorbed. Links and saved progress that name them open this step. */
+  readonly replaces?: readonly string[];
   /** Written by the author of a custom lesson, so its links are rendered as plain text. */
   readonly isUntrusted?: true;
   /** That author's name. */
@@ -81,10 +85,12 @@ type PlayedStep = StepBase & {
   readonly skipsBet?: true;
   /** Replaces the text of the preset's verdict. */
   readonly after?: string;
+  /** The learner chooses this run from three fixes, instead of betting on it. */
+  readonly choice?: Choice;
 };
 
 /** Read, bet, run, verdict. */
-export type RunStep = PlayedStep & { readonly kind: 'run'; readonly say: string };
+export type RunStep = PlayedStep & { readonly kind: 'run'; readonly say: string; readonly goal?: Goal };
 
 /** Plays the fix of the previous step's verdict. That verdict has introduced it, so it starts with the bet. */
 export type FixStep = PlayedStep & { readonly kind: 'fix' };

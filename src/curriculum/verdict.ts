@@ -1,3 +1,4 @@
+import type { Evidence } from '../scene/result/evidence.ts';
 import type { StackId } from '../vendors/stacks.ts';
 
 /** The change that prevents what a run has shown. */
@@ -28,6 +29,8 @@ export type RunVerdict = {
   /** What a real system needs where it has no key: a call, a statement or a header. */
   readonly code?: { readonly vendor: string; readonly say: string };
   readonly fix?: Fix;
+  /** What the Result view draws. Without it, the verdict keeps the picture. */
+  readonly evidence?: Evidence;
 };
 
 /** By preset. They are not part of a scenario, so links and files don't carry them. */

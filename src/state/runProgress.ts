@@ -1,7 +1,7 @@
 import { isRunConditionMet, type ViewedRun } from '../playback/runCondition.ts';
 import type { SessionState } from '../playback/types.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { RunCondition, Scenario } from '../simulation/scenarios/types.ts';
 
 /** Whether playback has started. Until then, nothing on the page may give away the answer. */
 export function hasBegun({
@@ -19,3 +19,17 @@ export function hasBegun({
 export function isAnswerRevealed({ shownWhen }: Scenario, run: ViewedRun): boolean {
   return shownWhen === undefined ? run.viewMicros >= run.untilMicros : isRunConditionMet(shownWhen, run);
 }
+
+/** Decides a run that has no question of its own: a goal, or a wrong fix. */
+export type VerdictRule = {
+  /** All hold at once. In a comparison, they are about the second side. */
+  readonly when: readonly RunCondition[];
+  /** Ends the run without `when`. */
+  readonly missedWhen?: RunCondition;
+};
+
+export const isRuleMet = ({ when }: VerdictRule, run: ViewedRun): boolean =>
+  when.every((condition) => isRunConditionMet(condition, run));
+
+export const isRuleMissed = ({ missedWhen }: VerdictRule, run: ViewedRun): boolean =>
+  missedWhen !== undefined && isRunConditionMet(missedWhen, run);

@@ -5,7 +5,7 @@ import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { isStep } from '../../simulation/scenarios/stageActions.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { isAnswerRevealed } from '../../state/runProgress.ts';
+import { isAnswerRevealed, isRuleMet, isRuleMissed, type VerdictRule } from '../../state/runProgress.ts';
 import { findAwaitedAction, performStageAction } from '../panels/actions.ts';
 
 /** In wall time, at the scenario's speed. */
@@ -19,21 +19,29 @@ export type VerdictMoment = Pick<ValueSource, 'metrics' | 'secondMetrics'> & {
   readonly isRevealed: boolean;
 };
 
-const cache = new WeakMap<Scenario, VerdictMoment>();
+const cache = new WeakMap<Scenario, Map<VerdictRule | undefined, VerdictMoment>>();
 
 /**
- * Replays a run out of sight until it reveals its answer. So a verdict has the same numbers on every device, however
- * its viewer got there: by playing, by dragging the timeline, or by a link to a later moment.
+ * Replays a run out of sight until it reveals its answer, or until `rule` decides it. So a verdict has the same numbers
+ * on every device, however its viewer got there: by playing, by dragging the timeline, or by a link to a later moment.
  */
-export function playToVerdict(world: World, scenario: Scenario): VerdictMoment {
-  const cached = cache.get(scenario);
-  if (cached !== undefined) return cached;
+export function playToVerdict(world: World, scenario: Scenario, rule?: VerdictRule): VerdictMoment {
+  const moments = cache.get(scenario) ?? new Map<VerdictRule | undefined, VerdictMoment>();
+  const moment = moments.get(rule) ?? replay(world, scenario, rule);
+  cache.set(scenario, moments.set(rule, moment));
+  return moment;
+}
+
+function replay(world: World, scenario: Scenario, rule: VerdictRule | undefined): VerdictMoment {
   // A clock that stands still gives each seek all the time that it needs.
   const now = () => 0;
   const session = createSession({ world, scenario, now });
   const comparison = createComparison(session, { now });
+  const getJudged = () => (comparison.getState().second ?? session).getState();
+  const isRevealed = () => (rule ? isRuleMet(rule, getJudged()) : isAnswerRevealed(scenario, session.getState()));
+  const isMissed = () => rule !== undefined && isRuleMissed(rule, getJudged());
   let state = session.getState();
-  while (state.viewMicros < state.untilMicros && !isAnswerRevealed(scenario, state)) {
+  while (state.viewMicros < state.untilMicros && !isRevealed() && !isMissed()) {
     // The latest step may still bring the answer.
     const isMidStep = isStep(world, scenario.shownWhen?.after) && state.frame.view.inFlight().length > 0;
     const awaited = isMidStep ? undefined : findAwaitedAction(state);
@@ -44,13 +52,11 @@ export function playToVerdict(world: World, scenario: Scenario): VerdictMoment {
     // The run has hit the event limit.
     if (state.viewMicros === fromMicros) break;
   }
-  const moment = {
+  return {
     scenario: state.scenario,
     atMicros: state.viewMicros,
-    isRevealed: isAnswerRevealed(scenario, state),
+    isRevealed: isRevealed(),
     metrics: state.frame.metrics,
     secondMetrics: comparison.getState().second?.getState().frame.metrics,
   };
-  cache.set(scenario, moment);
-  return moment;
 }

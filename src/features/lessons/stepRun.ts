@@ -1,11 +1,13 @@
 import { useMemo } from 'react';
+import { getWrongFixInput, type WrongFix } from '../../curriculum/choice.ts';
+import { type Goal, getGoalInput } from '../../curriculum/goal.ts';
 import type { StepRun } from '../../curriculum/step.ts';
 import { type Catalogue, findPreset } from '../../simulation/scenarios/catalogue.ts';
 import type { JsonObject } from '../../simulation/scenarios/json.ts';
 import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
-import { loadCatalogue } from '../../state/catalogues.ts';
+import { getCatalogue, loadCatalogue } from '../../state/catalogues.ts';
 import { useCatalogue } from '../../state/useCatalogue.ts';
 import { getWorldIdFromInput } from '../../worlds/inputWorld.ts';
 import { getWorldIdOfPreset } from '../../worlds/worldIndex.ts';
@@ -56,3 +58,18 @@ export function useStepScenario(run: StepRun | undefined): Scenario | undefined 
   const checked = useCheckedStepScenario(run);
   return checked?.ok ? checked.value : undefined;
 }
+
+/** A built-in step's variant of its preset. The curriculum's tests check that each is valid. */
+function buildVariant(preset: Scenario, input: JsonObject): Scenario {
+  const checked = checkScenario(input, getCatalogue(preset.world));
+  if (!checked.ok) throw new Error(`A variant of ${preset.preset} is invalid: ${checked.problem.sentence}`);
+  return checked.value;
+}
+
+/** The run in which the learner tries a goal. The preset's world must be loaded. */
+export const getGoalScenario = (preset: Scenario, goal: Goal): Scenario =>
+  buildVariant(preset, getGoalInput(preset, goal));
+
+/** The run of a choice's wrong option. The preset's world must be loaded. */
+export const getWrongFixScenario = (preset: Scenario, fix: WrongFix): Scenario =>
+  buildVariant(preset, getWrongFixInput(preset, fix));

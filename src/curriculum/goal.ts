@@ -1,0 +1,42 @@
+import type { JsonObject } from '../simulation/scenarios/json.ts';
+import type { RunCondition, Scenario } from '../simulation/scenarios/types.ts';
+
+/** The learner causes the fault that the preset's script would. The goal replaces the bet. */
+export type Goal = {
+  /** An instruction: "Get two leaders at the same time." */
+  readonly say: string;
+  /** Differences from the preset, in the scenario format. They remove the scripted fault, and name one or two `actions`. */
+  readonly start: JsonObject;
+  /**
+   * What those actions add to the script, each by the fields that identify it: `{ do: 'crash' }`, or
+   * `{ do: 'set', parameter: 'processingMs' }`. The preset's verdict must be true of every run that meets the goal with
+   * these. A run with other changes doesn't count.
+   */
+  readonly commands: readonly ({ readonly do: string } & JsonObject)[];
+  /** The goal is met when all of these hold at once. */
+  readonly when: readonly RunCondition[];
+  /** Ends an attempt before its run ends, as a run by hand needs. */
+  readonly missedWhen?: RunCondition;
+  /** What is true of every attempt that fails: "There was never a second leader." Plain text. */
+  readonly missed: string;
+  readonly hint: string;
+};
+
+/** Removes what a preset says about its own script. */
+export const WITHOUT_QUESTION = {
+  question: null,
+  answers: null,
+  shownWhen: null,
+  offers: null,
+  expects: null,
+  stops: null,
+  watch: null,
+} as const;
+
+/** The run in which a goal is tried, as input for scenario validation. */
+export const getGoalInput = ({ preset = '' }: Scenario, { start }: Goal): JsonObject => ({
+  format: 1,
+  preset,
+  ...WITHOUT_QUESTION,
+  ...start,
+});

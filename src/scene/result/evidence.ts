@@ -1,0 +1,26 @@
+/**
+ * Which facts of a run the Result view draws, and in which form. It names no process, job or moment, so it also fits a
+ * learner's own run.
+ */
+export type Evidence = {
+  /** The kinds of fact to draw. */
+  readonly kinds: readonly string[];
+  /** Facts of this kind are highlighted, and their sentence stands above the drawing. */
+  readonly point?: string;
+  /** Stands above the drawing at the verdict, unless a highlighted fact has a sentence. Plain text. */
+  readonly title: string;
+  /** A preset to draw above the run, on the same axes. */
+  readonly before?: string;
+} & (
+  | {
+      readonly form: 'lanes';
+      readonly rows: 'process' | 'job';
+      /** Only the job of the highlighted fact. */
+      readonly oneJob?: true;
+      /** Each row counts the time from its own start. */
+      readonly fromStart?: true;
+      /** Only this much time before the playhead. */
+      readonly lastMs?: number;
+    }
+  | { readonly form: 'ledger'; readonly oneJob?: true }
+);

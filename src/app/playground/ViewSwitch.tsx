@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
-import { MenuButton, MessagesIcon, PictureIcon, Segmented, StatesIcon } from '../../ui/index.ts';
+import { MenuButton, MessagesIcon, PictureIcon, ResultIcon, Segmented, StatesIcon } from '../../ui/index.ts';
 import styles from './TopBar.module.css';
 
 type ViewOption = {
@@ -14,6 +14,7 @@ const OPTIONS: Readonly<Record<StageView, ViewOption>> = {
   picture: { label: 'Picture', sentence: 'Who is doing what?', Icon: PictureIcon },
   messages: { label: 'Messages', sentence: 'Who said what to whom, and when?', Icon: MessagesIcon },
   states: { label: 'States', sentence: 'Which state is each process in, and why?', Icon: StatesIcon },
+  result: { label: 'Result', sentence: 'What has happened so far?', Icon: ResultIcon },
 };
 
 const LABEL = 'The stage shows';

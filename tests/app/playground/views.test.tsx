@@ -109,7 +109,7 @@ describe('the view in a link', () => {
     const follow = open('s=naive&view=states');
     await chart();
     act(() => follow('s=poison&view=chart'));
-    await screen.findByText(/view is "chart": expected picture, messages or states/);
+    await screen.findByText(/view is "chart": expected picture, messages, states or result/);
     const back = screen.getByRole('link', { name: /as you left it/ });
     expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=4');
   });

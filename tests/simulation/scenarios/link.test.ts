@@ -38,7 +38,7 @@ const view: fc.Arbitrary<LinkView> = fc.record(
   {
     viewMs: fc.integer({ min: 0, max: 5_000_000 }).map((micros) => micros / 1000),
     selection: fc.constantFrom<LinkView['selection']>({ kind: 'address', id: 'bell-2' }, { kind: 'item', id: 12 }),
-    stageView: fc.constantFrom('messages', 'states'),
+    stageView: fc.constantFrom('messages', 'states', 'result'),
     panel: fc.constantFrom('log', 'queue'),
     theme: fc.constantFrom('light', 'dark', 'projector'),
     ui: fc.constant('room'),
@@ -200,7 +200,7 @@ describe('an invalid link gives a one-sentence error', () => {
     ['#/play?s=evening&e=0', 'the link\'s e (engine) is "0": expected a whole number from 1'],
     ['#/play?s=evening&t=-1', 'the link\'s t is "-1": expected milliseconds from 0 to 20000, the end of the run'],
     ['#/play?s=evening&sel=bell-201', 'the link\'s sel is "bell-201": expected an address such as worker-2'],
-    ['#/play?s=evening&view=chart', 'the link\'s view is "chart": expected picture, messages or states'],
+    ['#/play?s=evening&view=chart', 'the link\'s view is "chart": expected picture, messages, states or result'],
     ['#/play?s=evening&theme=darc', 'the link\'s theme is "darc": expected light, dark or projector'],
     ['#/play?s=evening&p=a.b', 'the link\'s p is "a.b": expected the name of a panel'],
     ['#/play?s=evening&until=x', 'the link\'s until is "x": expected milliseconds'],

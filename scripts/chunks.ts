@@ -53,7 +53,10 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // A library link loads these during its first run.
   verdict: ['app/playground/panel/WrittenVerdict.tsx'],
   ...Object.fromEntries(
-    WORLD_IDS.map((id) => [`verdicts-${id}`, [`worlds/${id}/lesson/verdicts.ts`, `worlds/${id}/harms.ts`]]),
+    WORLD_IDS.map((id) => [
+      `verdicts-${id}`,
+      ['lesson/verdicts', 'harms', 'facts'].map((file) => `worlds/${id}/${file}.ts`),
+    ]),
   ),
   reference: [
     'curriculum/reference/',

@@ -1,4 +1,5 @@
 import type { HarmRules } from '../failures/harmRules.ts';
+import type { WorldFacts } from '../scene/result/fact.ts';
 import type { SceneDescription } from '../scene/sceneDescription.ts';
 import type { LaneDescription } from '../scene/spaceTime/laneWorld.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
@@ -20,3 +21,10 @@ export const laneLoaders = byWorld(import.meta.glob<LaneDescription>('./*/lanes.
 
 /** What can go wrong in a world. */
 export const harmRuleLoaders = byWorld(import.meta.glob<HarmRules>('./*/harms.ts', { import: 'harmRules' }));
+
+/** What the Result view draws. Only the worlds that have facts are listed. */
+export const factLoaders: { readonly [world: string]: (() => Promise<WorldFacts>) | undefined } = byWorld(
+  import.meta.glob<WorldFacts>('./*/facts.ts', { import: 'facts' }),
+);
+
+export const hasFacts = (world: string): boolean => Object.hasOwn(factLoaders, world);

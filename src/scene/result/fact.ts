@@ -1,0 +1,45 @@
+import type { Address, Micros, Parameters, TraceEntry } from '../../simulation/kernel/types.ts';
+import type { Tone } from '../scene.ts';
+
+/** Something that happened in a run, in the learner's words. All text is plain. */
+export type Fact = {
+  /** Evidence selects facts by their kind. */
+  readonly kind: string;
+  /** What happened: "reply lost". In the ledger, it follows the process's name: "writes x=1". */
+  readonly label: string;
+  /** Replaces `label` where that doesn't fit. */
+  readonly shortLabel?: string;
+  readonly tone: Tone;
+  /** A fact without a process and a job concerns all: it is a band behind the lanes, and a divider in the ledger. */
+  readonly process?: Address;
+  readonly job?: number;
+  readonly fromMicros: Micros;
+  /** The end of a period, or the playhead while it lasts. */
+  readonly toMicros?: Micros;
+  /** How lanes draw it. By default, a period is a bar and a moment is a dot. A `total` stands at its row's end. */
+  readonly shape?: 'solid' | 'hatched' | 'line' | 'bracket' | 'cross' | 'total';
+  /** How it ended: "OK", "gets 1", "88 ms". */
+  readonly result?: string;
+  /** Its column in the ledger. By default, each process has its own. */
+  readonly column?: string;
+  /** With `fromStart`, the facts with the same start form a row of this name. */
+  readonly episode?: { readonly name: string; readonly startMicros: Micros };
+  /** The headline while this fact is highlighted. It must be true of every run that has the fact. */
+  readonly sentence?: string;
+  /** How bad it is, from 1. Without evidence, the view shows the worst fact. */
+  readonly severity?: number;
+};
+
+/** `trace` has the entries up to `untilMicros` that `isFactEntry` accepts. `parameters` are those at the start. */
+export type GetFacts = (trace: readonly TraceEntry[], untilMicros: Micros, parameters: Parameters) => Fact[];
+
+/** What a world's `facts.ts` exports as `facts`. The facts of faults are added for every world. */
+export type WorldFacts = {
+  /** Whether `getFacts` reads this entry. Most of a trace is heartbeats and timers, which no one has to keep. */
+  readonly isRelevant: (entry: TraceEntry) => boolean;
+  readonly getFacts: GetFacts;
+  /** As in the picture: "S1", "client 2". */
+  readonly getProcessName: (address: Address) => string;
+  /** The kinds to draw for a run without evidence, in lanes by process and by job. */
+  readonly defaultKinds: { readonly process: readonly string[]; readonly job: readonly string[] };
+};

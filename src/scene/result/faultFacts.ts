@@ -1,0 +1,109 @@
+import { formatDuration } from '../../format/format.ts';
+import { isKernelEntry, type KernelEntryKind } from '../../simulation/kernel/trace.ts';
+import type { Address, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
+import type { Fact } from './fact.ts';
+
+/** The kinds of fact that every world has. */
+export const FAULT_KINDS = ['crash', 'down', 'pause', 'partition', 'heal', 'linkFault', 'outage'] as const;
+
+const ENTRY_KINDS: ReadonlySet<string> = new Set([
+  ...(['crashed', 'restarted', 'paused', 'resumed', 'partitioned', 'healed'] satisfies KernelEntryKind[]),
+  ...(['linkCut', 'linkSlowed', 'linkMended'] satisfies KernelEntryKind[]),
+  ...['outageBegan', 'outageEnded'],
+]);
+
+export const isFaultEntry = ({ kind }: TraceEntry): boolean => ENTRY_KINDS.has(kind);
+
+/** Collects periods that one entry begins and a later one ends. Those still open last until the playhead. */
+export class Periods {
+  readonly #closed: Fact[] = [];
+  readonly #open = new Map<string, (toMicros: Micros) => Fact>();
+
+  /** Ends the open period with this key, if any. `describe` gets the new one's duration. */
+  begin(key: string, fromMicros: Micros, describe: (micros: Micros) => Omit<Fact, 'fromMicros' | 'toMicros'>): void {
+    this.end(key, fromMicros);
+    this.#open.set(key, (toMicros) => ({ ...describe(toMicros - fromMicros), fromMicros, toMicros }));
+  }
+
+  end(key: string, atMicros: Micros, changes?: Partial<Fact>): void {
+    const close = this.#open.get(key);
+    if (close !== undefined) this.#closed.push({ ...close(atMicros), ...changes });
+    this.#open.delete(key);
+  }
+
+  isOpen(key: string): boolean {
+    return this.#open.has(key);
+  }
+
+  getFacts(untilMicros: Micros): Fact[] {
+    return [...this.#closed, ...[...this.#open.values()].map((close) => close(untilMicros))];
+  }
+}
+
+export function getFaultFacts(
+  trace: readonly TraceEntry[],
+  untilMicros: Micros,
+  getName: (address: Address) => string,
+): Fact[] {
+  const periods = new Periods();
+  const moments: Fact[] = [];
+  for (const entry of trace) {
+    const { address: process, atMicros } = entry;
+    if (entry.kind === 'outageBegan')
+      periods.begin(`outage ${process}`, atMicros, () => ({ kind: 'outage', label: 'outage', tone: 'suspect' }));
+    if (entry.kind === 'outageEnded') periods.end(`outage ${process}`, atMicros);
+    if (!isKernelEntry(entry)) continue;
+    switch (entry.kind) {
+      case 'crashed': {
+        const isPlanned = entry.data.stop !== undefined;
+        const tone = isPlanned ? 'waiting' : 'failed';
+        const label = isPlanned ? 'stops' : 'crashes';
+        moments.push({ kind: 'crash', process, label, tone, shape: 'cross', fromMicros: atMicros });
+        periods.begin(process, atMicros, () => ({ kind: 'down', process, label: 'down', tone, shape: 'hatched' }));
+        break;
+      }
+      case 'paused':
+        periods.begin(process, atMicros, (micros) => ({
+          kind: 'pause',
+          process,
+          label: `paused for ${formatDuration(micros)}`,
+          shortLabel: 'paused',
+          tone: 'delayed',
+          shape: 'hatched',
+        }));
+        break;
+      case 'restarted':
+      case 'resumed':
+        periods.end(process, atMicros);
+        break;
+      case 'partitioned':
+        periods.begin(`rule ${entry.data.id}`, atMicros, () => ({
+          kind: 'partition',
+          label: 'network partition',
+          shortLabel: 'partition',
+          tone: 'suspect',
+        }));
+        break;
+      case 'healed':
+        periods.end(`rule ${entry.data.id}`, atMicros);
+        moments.push({ kind: 'heal', label: 'the network heals', tone: 'waiting', fromMicros: atMicros });
+        break;
+      case 'linkCut':
+      case 'linkSlowed': {
+        const { id, from, to } = entry.data;
+        const state = entry.kind === 'linkCut' ? 'down' : 'slow';
+        periods.begin(`rule ${id}`, atMicros, () => ({
+          kind: 'linkFault',
+          label: `link ${getName(from)}–${getName(to)} ${state}`,
+          shortLabel: `link ${state}`,
+          tone: 'suspect',
+        }));
+        break;
+      }
+      case 'linkMended':
+        periods.end(`rule ${entry.data.id}`, atMicros);
+        break;
+    }
+  }
+  return [...moments, ...periods.getFacts(untilMicros)];
+}

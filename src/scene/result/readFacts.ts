@@ -1,0 +1,21 @@
+import type { Micros, Parameters, TraceEntry } from '../../simulation/kernel/types.ts';
+import type { Fact, WorldFacts } from './fact.ts';
+import { getFaultFacts, isFaultEntry } from './faultFacts.ts';
+
+/** Whether `readFacts` needs this entry. Filter a trace once, so that reading its facts in each frame is cheap. */
+export const isFactEntry = (world: WorldFacts, entry: TraceEntry): boolean =>
+  isFaultEntry(entry) || world.isRelevant(entry);
+
+/** The facts of a run as known at `untilMicros`, ordered by their start. Later entries are ignored. */
+export function readFacts(
+  world: WorldFacts,
+  entries: readonly TraceEntry[],
+  untilMicros: Micros,
+  parameters: Parameters,
+): Fact[] {
+  const trace = entries.filter(({ atMicros }) => atMicros <= untilMicros);
+  return [
+    ...getFaultFacts(trace, untilMicros, world.getProcessName),
+    ...world.getFacts(trace, untilMicros, parameters),
+  ].sort((a, b) => a.fromMicros - b.fromMicros);
+}

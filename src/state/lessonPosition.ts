@@ -40,6 +40,12 @@ export type StepState = {
   readonly isReturn?: boolean;
   /** The user has gone on from the step's text to its bet or its answer, so a reload does too. */
   readonly isPastText?: boolean;
+  /** The user has asked to be shown how a goal is met, so its preset plays without a bet. */
+  readonly isSolution?: boolean;
+  /** The options of a choice whose verdicts the user has seen. */
+  readonly tried?: readonly number[] | undefined;
+  /** The user has opened the result of a choice's option. */
+  readonly isAtVerdict?: boolean;
 };
 
 /** What a history entry knows about its lesson, besides its URL. */
@@ -55,9 +61,11 @@ export function setLessonState({ lesson, step }: LessonState): void {
   updateHistoryState({ lesson, step });
 }
 
-export function setPastStepText(id: string, isPastText: boolean): void {
-  updateHistoryState({ step: { ...getStepState(), id, isPastText } });
+export function updateStepState(id: string, changes: Omit<StepState, 'id'>): void {
+  updateHistoryState({ step: { ...getStepState(), id, ...changes } });
 }
+
+export const setPastStepText = (id: string, isPastText: boolean): void => updateStepState(id, { isPastText });
 
 export function useStepState(): StepState | undefined {
   const json = useSyncExternalStore(subscribeToLessonPosition, () => JSON.stringify(getStepState()));

@@ -26,6 +26,8 @@ export type VerdictRule = {
   readonly when: readonly RunCondition[];
   /** Ends the run without `when`. */
   readonly missedWhen?: RunCondition;
+  /** The run's end decides nothing, because the next step by hand extends it. */
+  readonly isUntimed?: boolean;
 };
 
 export const isRuleMet = ({ when }: VerdictRule, run: ViewedRun): boolean =>

@@ -109,7 +109,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
           </div>
         </div>
         <div className={cx(styles.actions, isSmall && styles.small)}>
-          <ActionRow isOnStage={!isSmall} />
+          <ActionRow place={isSmall ? 'bottom' : 'stage'} />
         </div>
         <div className={styles.transport}>
           <PanelBoundary name="the transport">

@@ -10,7 +10,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { usePanelStore } from '../../features/lessons/panelStore.ts';
+import { usePanelHasActions, usePanelStore } from '../../features/lessons/panelStore.ts';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
 import { type OpenDrawer, setOpenDrawer } from '../../features/panels/drawerStore.ts';
 import { SideSwitch } from '../../features/panels/parts/SideSwitch.tsx';
@@ -101,6 +101,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const [drawerSlot, setDrawerSlot] = useState<HTMLElement | null>(null);
   // A phone has room for either the panel's text or the run's caption and timeline.
   const showsRun = usePanelStore(({ layout }) => !isPhone || layout === 'run') && !(isPhone && isCovered);
+  const panelHasActions = usePanelHasActions();
   const custom = usePlayedCustomLesson();
   const isInLesson = lesson !== undefined || custom !== undefined;
   const hasLessonBar = isPhone && isInLesson;
@@ -154,9 +155,9 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   );
   const phoneControls = (
     <>
-      {canAct && (showsRun || (!isInLesson && !isCovered)) && (
+      {canAct && !panelHasActions && (showsRun || (!isInLesson && !isCovered)) && (
         <div className={styles.actions}>
-          <ActionRow />
+          <ActionRow place="bottom" />
         </div>
       )}
       {modeControls}

@@ -1,22 +1,19 @@
 import { type ReactNode, useEffect } from 'react';
 import type { GameProps } from '../../features/game/Game.tsx';
-import { usePanelStore } from '../../features/lessons/panelStore.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import { Transport } from '../../features/panels/Transport/index.ts';
 import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import { useParticipant } from '../../state/liveSession.ts';
-import { lazyComponent, useIsPhone } from '../../ui/index.ts';
+import { lazyComponent } from '../../ui/index.ts';
 import styles from './PlaygroundLayout.module.css';
 
 const Game = lazyComponent<GameProps>('the game', () => import('../../features/game/Game.tsx'), { silent: true });
 
 /** The default mode: the user plays, pauses and rewinds freely. */
 export function ExploreMode() {
-  const isPhone = useIsPhone();
-  const isPrimaryPlayback = usePanelStore(({ primary }) => primary?.isPlayback === true);
   return (
     <ControlsRow>
-      <Transport playButton={isPhone && isPrimaryPlayback ? 'none' : 'quiet'} />
+      <Transport playButton="quiet" />
     </ControlsRow>
   );
 }

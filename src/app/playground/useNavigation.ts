@@ -21,7 +21,7 @@ import { longRuns } from '../../state/longRuns.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
 import { saveStageReached } from '../../state/workshopProgress.ts';
 
-type RunToOpen = {
+export type RunToOpen = {
   readonly scenario: Scenario;
   readonly viewMicros?: Micros | undefined;
   readonly stageView?: StageView | undefined;

@@ -6,8 +6,10 @@ export type PanelAction = {
   readonly icon?: ReactNode;
   /** The label is followed by an arrow. */
   readonly leadsOn?: boolean;
-  /** It plays or pauses the run, so a phone needs no second button for that. */
+  /** It plays or pauses the run, so it also works while the panel's content is covered. */
   readonly isPlayback?: boolean;
+  /** Drawn as a secondary button, because the user should try something else first. */
+  readonly isQuiet?: boolean;
   readonly isDisabled?: boolean;
   readonly onPress: () => void;
 };
@@ -23,6 +25,8 @@ export type PanelControls = {
   readonly layout: PanelLayout;
   readonly primary?: PanelAction | undefined;
   readonly back?: PanelAction | undefined;
+  /** The panel's content has the run's actions, so the page doesn't repeat them. */
+  readonly hasActions?: boolean;
 };
 
 const NO_CONTROLS: PanelControls = { layout: 'text' };
@@ -42,6 +46,9 @@ export function usePanelControls(controls: PanelControls): void {
   useLayoutEffect(() => setControls(controls));
   useLayoutEffect(() => () => setControls(NO_CONTROLS), []);
 }
+
+export const usePanelHasActions = (): boolean =>
+  usePanelStore(({ hasActions = false, uncover }) => hasActions && uncover === undefined);
 
 /** What a button does now. Nobody should answer or go on without seeing what the panel says. */
 export function getPanelButton(button: 'primary' | 'back', state = usePanelStore.getState()): PanelAction | undefined {

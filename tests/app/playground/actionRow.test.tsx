@@ -16,7 +16,7 @@ const cluster = () => createTestSession('kill-the-leader', { script: [SERVER_1_L
 describe('an action on the stage', () => {
   it('starts a paused run', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     await userEvent.click(button(/^Kill the leader/));
     expect(session.getState().scenario.script.at(-1)).toMatchObject({ do: 'crash', target: 'leader' });
     expect(session.getState().playing).toBe(true);
@@ -27,7 +27,7 @@ describe('an action on the stage', () => {
     const session = createTestSession('naive');
     const opened = { ...session.getState().opened, code, rule: { name: 'afterFailure' } as never };
     session.setState({ opened, scenario: opened });
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
     act(() => allowCode(code));
     expect(button(/^Kill/)).toBeVisible();
@@ -35,7 +35,7 @@ describe('an action on the stage', () => {
 
   it('extends a run that has ended', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     act(() => session.getState().seek(SECOND * 60));
     const { untilMicros } = session.getState();
     await userEvent.click(button(/^Kill the leader/));
@@ -46,7 +46,7 @@ describe('an action on the stage', () => {
 
   it('is disabled while it has no target', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     await userEvent.click(button(/^Kill the leader/));
     expect(button(/^Kill the leader/)).toHaveAttribute('aria-disabled', 'true');
     await userEvent.click(button(/^Kill the leader/));
@@ -54,7 +54,7 @@ describe('an action on the stage', () => {
   });
 
   it('appears only if the scenario lists it', () => {
-    renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ActionRow isOnStage />);
+    renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ActionRow place="stage" />);
     button('Photo store down');
     slider('Fails');
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
@@ -75,7 +75,7 @@ describe('an action on the stage', () => {
 
   it('can be undone and redone', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
     await userEvent.click(button(/^Kill the leader/));
     expect(screen.queryByRole('button', { name: 'Redo' })).toBeNull();
@@ -89,7 +89,7 @@ describe('an action on the stage', () => {
 describe('a slider on the stage', () => {
   it('adds one script entry on release', () => {
     const session = createTestSession('naive');
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     act(() => session.getState().seek(2 * SECOND));
     const before = session.getState().scenario.script.length;
     const fails = slider('Fails');
@@ -105,7 +105,7 @@ describe('a slider on the stage', () => {
 
   it('previews a partition, applies it, and heals it at zero', () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow isOnStage />);
+    renderWithSession(session, <ActionRow place="stage" />);
     const cut = slider('Partition');
     expect(cut).toHaveAttribute('max', '4');
     const drag = (...values: readonly number[]) => {
@@ -138,7 +138,7 @@ describe('a slider on the stage', () => {
     'calls the failed links of %s a partial partition',
     (id) => {
       const session = createTestSession(id);
-      renderWithSession(session, <ActionRow isOnStage />);
+      renderWithSession(session, <ActionRow place="stage" />);
       expect(slider('Partition')).toHaveAttribute('aria-valuetext', '0 of 3');
       act(() => session.getState().seek(5 * SECOND));
       expect(slider('Partition')).toHaveAttribute('aria-valuetext', 'partial');
@@ -146,7 +146,7 @@ describe('a slider on the stage', () => {
   );
 
   it('collapses into a button with its value where space is limited', async () => {
-    renderWithSession(cluster(), <ActionRow />);
+    renderWithSession(cluster(), <ActionRow place="bottom" />);
     expect(screen.queryByRole('slider')).toBeNull();
     await userEvent.click(button('Partition 0 of 5'));
     await screen.findByRole('slider', { name: 'Partition' });

@@ -87,7 +87,7 @@ it('offers no Undo until the round is over', () => {
   const session = createTestSession('on-call-square-2017');
   const row = (isOver: boolean) => (
     <CanRevealAnswersContext value={() => isOver}>
-      <ActionRow isOnStage />
+      <ActionRow place="stage" />
     </CanRevealAnswersContext>
   );
   const { unmount } = renderWithSession(session, row(false));

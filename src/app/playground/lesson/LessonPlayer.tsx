@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
@@ -9,7 +9,6 @@ import type { PanelAction } from '../../../features/lessons/panelStore.ts';
 import { useStepScenario } from '../../../features/lessons/stepRun.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { useInterlude } from '../../../features/presenter/interludes.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { isRound } from '../../../state/gameRound.ts';
@@ -20,11 +19,14 @@ import { setShownPlace } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import type { StepOwner } from '../useNavigation.ts';
+import { ChoiceStep } from './ChoiceStep.tsx';
+import { GoalStep } from './GoalStep.tsx';
 import { InterludeRun } from './InterludeRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
 import { StillStep } from './StillStep.tsx';
-import { useStepMoves } from './useStepMoves.ts';
+import { getFirstRun, getPlainRun } from './stepOpening.ts';
+import { useStepMoves } from './useStepMoves.tsx';
 
 export type LessonPlayerProps = {
   readonly lesson: Lesson;
@@ -47,7 +49,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const path = getLessonPath(content);
   const { step, stage } = placed;
   const scenario = useStepScenario(step);
-  const moves = useStepMoves(path, placed, getOwner, finish);
+  const moves = useStepMoves(content, placed, getOwner, finish);
   const interlude = useInterlude(step);
 
   // A new link may name the step that is already open.
@@ -58,9 +60,12 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     const state = session.getState();
     // After a reload or *Back*, the history entry has the moment at which the user left the run.
     if (bareLink && !isFollowing && getSavedViewMs() === undefined) {
-      const viewMicros = 'atMs' in step ? msToMicros(step.atMs!) : undefined;
-      const isOpen = isSameScenario(state.scenario, run) && !hasBegun(state) && step.view === undefined;
-      if (!isOpen) state.open({ ...run }, { viewMicros, stageView: step.view, isUrlNavigation: true });
+      // A link to a later stage opens that stage's run, and not its first step's goal or choice.
+      const isStageLink = bareLink.step === undefined && placed.index > 0;
+      const first = isStageLink ? getPlainRun(step, run) : getFirstRun(step, run, content.verdicts);
+      const { viewMicros, stageView } = first;
+      const isOpen = isSameScenario(state.scenario, first.scenario) && !hasBegun(state) && stageView === undefined;
+      if (!isOpen) state.open({ ...first.scenario }, { viewMicros, stageView, isUrlNavigation: true });
       else if (viewMicros !== undefined) state.seek(viewMicros);
     }
     // The step's text comes before the game's start screen.
@@ -76,16 +81,20 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
 
   const menu = <StepMenu {...{ lesson, path, placed, moves, interlude }} />;
   const shared = { placed, scenario, moves, onPhase };
+  function getContent(): ReactNode {
+    if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
+    if (!isPlayed(step))
+      return <StillStep key={step.id} {...shared} step={step} content={content.origins?.get(step.id) ?? content} />;
+    if (scenario && step.kind === 'run' && step.goal)
+      return <GoalStep key={step.id} {...shared} {...{ step, scenario }} goal={step.goal} />;
+    if (scenario && step.choice)
+      return <ChoiceStep key={step.id} {...shared} {...{ step, scenario }} choice={step.choice} />;
+    return <PlayedStep key={step.id} {...shared} step={step} />;
+  }
   return (
     <LessonHostContext value={host}>
       {menuSlot === undefined ? menu : menuSlot && createPortal(menu, menuSlot)}
-      {interlude ? (
-        <InterludeRun interlude={interlude} onLeave={() => moves.goTo(step.id)} onPhase={onPhase} />
-      ) : isPlayed(step) ? (
-        <PlayedStep key={step.id} {...shared} step={step} />
-      ) : (
-        <StillStep key={step.id} {...shared} step={step} content={content.origins?.get(step.id) ?? content} />
-      )}
+      {getContent()}
     </LessonHostContext>
   );
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Phase } from '../../../curriculum/step.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { RunPanel } from '../panel/RunPanel.tsx';
-import { BACK_TO_LESSON } from './useStepMoves.ts';
+import { BACK_TO_LESSON } from './useStepMoves.tsx';
 
 export type OtherRunProps = {
   /** Replaces the run's title and bet. */

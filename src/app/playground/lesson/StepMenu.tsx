@@ -8,7 +8,7 @@ import { ChevronDownIcon, MenuButton, type MenuItem } from '../../../ui/index.ts
 import { clamp } from '../../../utils/math.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import styles from './StepMenu.module.css';
-import { BACK_TO_LESSON, type StepMoves } from './useStepMoves.ts';
+import { BACK_TO_LESSON, type StepMoves } from './useStepMoves.tsx';
 
 type StepMenuProps = {
   readonly lesson: Lesson;

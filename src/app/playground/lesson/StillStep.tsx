@@ -20,7 +20,7 @@ import styles from '../panel/text.module.css';
 import { useIsProjected } from '../useIsProjected.ts';
 import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
-import { BACK_TO_LESSON } from './useStepMoves.ts';
+import { BACK_TO_LESSON } from './useStepMoves.tsx';
 
 type StillStepProps = StepProps<ReadStep | AskStep | CodeStep | TestStep> & { readonly content: WorkshopContent };
 

@@ -7,7 +7,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { cx } from '../../../ui/index.ts';
 import { PanelLink } from '../panel/PanelLink.tsx';
 import styles from '../panel/text.module.css';
-import type { StepMoves } from './useStepMoves.ts';
+import type { StepMoves } from './useStepMoves.tsx';
 
 export type StepProps<Kind extends Step> = {
   readonly step: Kind;

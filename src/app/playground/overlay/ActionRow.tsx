@@ -23,11 +23,13 @@ const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));
 type ButtonStageAction = Extract<StageAction, { readonly kind: 'press' }>;
 type OfKind<Kind extends StageAction['kind']> = Extract<StageAction, { readonly kind: Kind }>;
 
-/**
- * The actions available on this run (buttons and sliders), with Undo and Redo. Shown on the stage, or at the bottom on
- * a phone.
- */
-export const ActionRow = memo(function ActionRow({ isOnStage = false }: { readonly isOnStage?: boolean }) {
+type ActionRowProps = {
+  /** On the stage, at the bottom of a phone, or as a goal's controls in the panel. */
+  readonly place: 'stage' | 'bottom' | 'goal';
+};
+
+/** The actions available on this run (buttons and sliders), with Undo and Redo. */
+export const ActionRow = memo(function ActionRow({ place }: ActionRowProps) {
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.opened);
@@ -47,17 +49,29 @@ export const ActionRow = memo(function ActionRow({ isOnStage = false }: { readon
   const canRevealAnswers = useContext(CanRevealAnswersContext);
   // Only the presenter can undo actions on the shared run.
   const { isFollowing } = useFollowing();
-  const isUndoAllowed = useSession(({ opened }) => !isOnCall(opened) || canRevealAnswers()) && !isFollowing;
+  // A goal is restarted instead.
+  const isUndoAllowed =
+    useSession(({ opened }) => !isOnCall(opened) || canRevealAnswers()) && !isFollowing && place !== 'goal';
   const row = useRef<HTMLFieldSetElement>(null);
   const shortening = useLabelShortening(row, scenario, labels);
   return (
     <fieldset
       ref={row}
       aria-label="What you can do"
-      className={cx(styles.row, !isOnStage && styles.bottomBar, shortening === 'all' && styles.tight)}
+      className={cx(
+        styles.row,
+        place === 'bottom' && styles.bottomBar,
+        place === 'goal' && styles.goal,
+        shortening === 'all' && styles.tight,
+      )}
     >
       {actions.map((action) => (
-        <Action key={action.id} action={action} isSmall={!isOnStage} shortening={shortening} />
+        <Action
+          key={action.id}
+          action={place === 'goal' ? asEqual(action) : action}
+          isSmall={place === 'bottom'}
+          shortening={shortening}
+        />
       ))}
       {isRecorded && <RuleNote code={code} />}
       {isUndoAllowed && (
@@ -83,6 +97,9 @@ export const ActionRow = memo(function ActionRow({ isOnStage = false }: { readon
     </fieldset>
   );
 });
+
+/** One of a goal's controls may be a decoy, so they all look the same. */
+const asEqual = (action: StageAction): StageAction => (action.kind === 'press' ? { ...action, isMain: true } : action);
 
 /** Which labels are shortened: none, all except the main action's, or all. With `all`, a phone drops the icons too. */
 type LabelShortening = 'none' | 'others' | 'all';

@@ -1,6 +1,7 @@
 import { memo, useEffect } from 'react';
 import { AddRemarkButton } from '../../../features/authoring/AddRemarkButton.tsx';
 import { RemarkEditor } from '../../../features/authoring/RemarkEditor.tsx';
+import { usePanelHasActions } from '../../../features/lessons/panelStore.ts';
 import { stopEditingRemark, useRemarkTargets } from '../../../features/panels/remarkStore.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
@@ -28,6 +29,7 @@ export const OnStage = memo(function StageOverlay({ isPhone, link, hasPicture, h
   const presenter = usePresenter();
   const participant = useParticipant();
   const { canAct, isFollowing } = useFollowing();
+  const panelHasActions = usePanelHasActions();
   const isEditingRemark = useRemarkTargets() !== undefined;
   // Stop editing a remark on unmount.
   useEffect(() => stopEditingRemark, []);
@@ -41,7 +43,7 @@ export const OnStage = memo(function StageOverlay({ isPhone, link, hasPicture, h
             {!isPhone && ' The run will stop here and say your sentence.'}
           </p>
         ) : (
-          canAct && !isPhone && <ActionRow isOnStage />
+          canAct && !isPhone && !panelHasActions && <ActionRow place="stage" />
         )}
         {presenter && <presenter.RecentActions />}
         {isFollowing && !isPhone && participant && <participant.Vote />}

@@ -1,6 +1,7 @@
-import { type ReactNode, useEffectEvent, useLayoutEffect } from 'react';
-import { getPanelButton, usePanelStore } from '../../../features/lessons/panelStore.ts';
+import { type MouseEvent, type ReactNode, useEffectEvent, useLayoutEffect } from 'react';
+import { getPanelButton, type PanelAction, usePanelStore } from '../../../features/lessons/panelStore.ts';
 import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
+import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton } from '../../../ui/index.ts';
 import styles from './Panel.module.css';
 import { useScrollReset } from './useScrollReset.ts';
@@ -34,6 +35,14 @@ export function Panel(props: PanelProps) {
   }, [isCovered]);
   const state = usePanelStore();
   const [action, back] = [getPanelButton('primary', state), getPanelButton('back', state)];
+  const session = useSessionStore();
+  function press({ isDisabled, onPress }: PanelAction, { detail, currentTarget }: MouseEvent<HTMLElement>): void {
+    if (isDisabled) return;
+    onPress();
+    // After a click that starts the run, Space must pause it, and not press this button again to skip it.
+    const isPointerClick = detail > 0;
+    if (isPointerClick && session.getState().playing) currentTarget.blur();
+  }
   return (
     <section
       className={cx(styles.panel, isPhone && styles.phone)}
@@ -62,13 +71,13 @@ export function Panel(props: PanelProps) {
         )}
         {action && hasPrimary && (
           <Button
-            kind="primary"
+            kind={action.isQuiet ? 'quiet' : 'primary'}
             className={styles.primary}
             icon={action.icon}
             aria-disabled={action.isDisabled || undefined}
             data-primary
             data-next={!isHidden || undefined}
-            onClick={() => action.isDisabled || action.onPress()}
+            onClick={(event) => press(action, event)}
           >
             {action.label}
             {action.leadsOn && <ChevronRightIcon />}

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
+import { BetResult } from './BetResult.tsx';
 import { CurrentHarms } from './CurrentHarms.tsx';
 import styles from './text.module.css';
-import { Outcome, QuestionLinks, useViolations } from './verdictParts.tsx';
+import { Badge, QuestionLinks, useViolations } from './verdictParts.tsx';
 
 type PlainVerdictProps = {
   /** The scenario, if its answer holds for the run. */
@@ -21,18 +22,19 @@ export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVe
   const titles = [...new Set(useViolations().map(({ title }) => title))];
   return (
     <>
-      {right ? (
+      {answered && right ? (
         <>
-          <Outcome bet={bet} />
-          <p className={styles.eyebrow}>{answered?.question}</p>
-          <h2 className={styles.question}>{right.text}</h2>
+          <h2 className={styles.title}>The result</h2>
+          <BetResult scenario={answered} bet={bet} />
           {right.because && <p className={styles.prose}>{right.because}</p>}
         </>
       ) : (
         <>
-          <Outcome tone={titles.length === 0 ? 'good' : 'bad'}>
-            {titles.length === 0 ? 'No guarantee violated' : `${titles.length} violated`}
-          </Outcome>
+          <p className={styles.outcome}>
+            <Badge tone={titles.length === 0 ? 'good' : 'bad'}>
+              {titles.length === 0 ? 'No guarantee violated' : `${titles.length} violated`}
+            </Badge>
+          </p>
           <h2 className={styles.title}>{isChanged ? 'Your changed run' : 'The run has ended'}</h2>
           {titles.length > 0 && (
             <div className={styles.prose}>

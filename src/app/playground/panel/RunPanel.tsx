@@ -1,29 +1,25 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { useStore } from 'zustand';
 import type { Phase } from '../../../curriculum/step.ts';
 import type { Fix } from '../../../curriculum/verdict.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
-import { findAwaitedAction, performStageAction } from '../../../features/panels/actions.ts';
-import { deferPanelUpdates } from '../../../features/panels/sessionThrottle.ts';
-import { togglePlayback } from '../../../features/panels/togglePlayback.ts';
 import { useIsVoteRun } from '../../../features/panels/useIsVoteRun.ts';
-import { useSecondSession } from '../../../features/panels/useSecondSession.ts';
-import { useIsPlaying, useSession, useSessionStore } from '../../../features/panels/useSession.ts';
+import { useSession } from '../../../features/panels/useSession.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
-import { isStep } from '../../../simulation/scenarios/stageActions.ts';
 import { getQuestionPreset, hasBet, readBet, saveBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
-import { hasBegun } from '../../../state/runProgress.ts';
-import { PauseIcon, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
+import { PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { Bet } from './Bet.tsx';
+import { BetResult } from './BetResult.tsx';
 import { CurrentHarmRow, CurrentHarms } from './CurrentHarms.tsx';
 import { PanelLink } from './PanelLink.tsx';
 import { PlainVerdict } from './PlainVerdict.tsx';
 import styles from './text.module.css';
+import { usePlaybackAction } from './usePlaybackAction.tsx';
 import { useRunPhase } from './useRunPhase.ts';
+import { useVerdictStage } from './useVerdictStage.ts';
 import { useVerdicts } from './useVerdicts.ts';
 
 export type RunPanelProps = {
@@ -37,7 +33,12 @@ export type RunPanelProps = {
   /** Shown in the verdict. */
   readonly links?: ReactNode;
   /** The way on from the verdict, and the way to its fix if that is another. */
-  readonly getExits: (fix: Fix | undefined) => { readonly next?: PanelAction; readonly onTryFix?: () => void };
+  readonly getExits: (fix: Fix | undefined) => {
+    readonly next?: PanelAction;
+    readonly onTryFix?: (() => void) | undefined;
+  };
+  /** The learner chooses the fix in the next step. */
+  readonly hidesFix?: boolean;
   readonly getBack: (phase: Phase) => PanelAction | undefined;
   /** The primary button during a run that has no bet. */
   readonly leave?: PanelAction;
@@ -51,8 +52,7 @@ export type RunPanelProps = {
 
 /** Takes the open run through its phases: read, bet, run and verdict. It must be remounted for each run. */
 export function RunPanel(props: RunPanelProps) {
-  const { title, reading, betting, after, links, getExits, getBack, leave, opensAtVerdict = false, onPhase } = props;
-  const session = useSessionStore();
+  const { title, reading, betting, after, links, getExits, getBack, leave, opensAtVerdict, onPhase } = props;
   const live = useLiveSession();
   const { isFollowing, getRoomBet } = useFollowing();
   const { resumeGame, isGameShown } = useNavigationContext();
@@ -67,7 +67,7 @@ export function RunPanel(props: RunPanelProps) {
 
   const run = useRunPhase(reading && !props.opensAtBet ? 'read' : 'bet');
   const openBet = () => {
-    run.startBet();
+    run.openBet();
     props.onBetOpen?.();
   };
   // Changing a setting voids the bet, even before the run.
@@ -81,7 +81,7 @@ export function RunPanel(props: RunPanelProps) {
   const chosen = bet === undefined ? undefined : opened.answers?.[bet];
 
   // A participant's page may not have reached the wall's moment yet.
-  const finished = run.finished ?? { scenario, isRevealed: true, wasPlaying: false };
+  const finished = run.finished ?? { scenario, isRevealed: true };
   const isOriginal = isGame || hasBet(opened, finished.scenario);
   const isAnswered = isOriginal && finished.isRevealed;
   const loaded = useVerdicts(opened.world, phase === 'run' || phase === 'verdict');
@@ -89,13 +89,10 @@ export function RunPanel(props: RunPanelProps) {
   const verdict = isLibraryRun ? loaded?.verdicts[opened.preset ?? ''] : undefined;
   const exits = getExits(after ? undefined : verdict?.fix);
 
-  // A phone has room for either the verdict or the timeline.
-  const isPlaying = useIsPlaying();
-  const [wantsTimeline, setWantsTimeline] = useState<boolean>();
-  if (phase === 'verdict' && isPlaying && !wantsTimeline && !isFollowing) setWantsTimeline(true);
-  const wasJump = run.finished?.wasPlaying === false && !opensAtVerdict && !isGame;
-  const isPlayingOn = isFollowing ? isPlaying : (wantsTimeline ?? wasJump);
-  const showsTimeline = isPhone && (phase === 'run' || (phase === 'verdict' && isPlayingOn));
+  const { moment, showsTimeline, showVerdict } = useVerdictStage(
+    { ...run, phase },
+    { hasMoment: verdict !== undefined, hasEvidence: verdict?.evidence !== undefined, opensAtVerdict },
+  );
 
   const playback = usePlaybackAction();
   const start: PanelAction = { label: 'Run it', icon: <PlayIcon size={18} />, onPress: () => playback.toggle() };
@@ -106,12 +103,7 @@ export function RunPanel(props: RunPanelProps) {
     if (phase === 'read') return isBetValid ? { label: 'Place your bet', leadsOn: true, onPress: openBet } : start;
     if (phase === 'bet') return { ...start, isDisabled: chosen === undefined && !isProjected };
     if (phase === 'run') return (!isBetValid && leave) || playback.action;
-    if (!showsTimeline) return exits.next;
-    const showVerdict = () => {
-      session.getState().pause();
-      setWantsTimeline(false);
-    };
-    return { label: 'Show the verdict', onPress: showVerdict };
+    return showsTimeline ? showVerdict : exits.next;
   }
   /** Each participant plays the game on their own. */
   function playAlone(): void {
@@ -125,8 +117,9 @@ export function RunPanel(props: RunPanelProps) {
       : { primary: getPrimary(), back: getBack(phase) }),
   });
 
+  const wasAsked = betting !== 'none' && !isGame && isAnswered;
+  const judgedBet = wasAsked ? chosen : undefined;
   const verdictProps = {
-    bet: betting === 'none' || isGame || !isAnswered ? undefined : chosen,
     after,
     links: (
       <>
@@ -185,13 +178,16 @@ export function RunPanel(props: RunPanelProps) {
             {...verdictProps}
             verdict={verdict}
             verdicts={loaded.verdicts}
-            run={finished}
-            showsAnswer={isProjected && betting !== 'none' && !isGame}
+            scenario={finished.scenario}
+            moment={moment}
+            betResult={wasAsked && !isOnCall(opened) && <BetResult scenario={opened} bet={judgedBet} />}
+            hidesFix={props.hidesFix}
             onTryFix={isFollowing ? undefined : exits.onTryFix}
           />
         ) : (
           <PlainVerdict
             {...verdictProps}
+            bet={judgedBet}
             answered={isAnswered ? opened : undefined}
             isChanged={opened.question !== undefined && !isOriginal && opened.rule === undefined}
           />
@@ -200,7 +196,7 @@ export function RunPanel(props: RunPanelProps) {
   }
 
   const right = opened.answers?.find((answer) => answer.right);
-  const outcome = verdictProps.bet && (verdictProps.bet.right ? 'You were right.' : 'You were wrong.');
+  const outcome = judgedBet && (judgedBet.right ? 'You were right.' : 'You were wrong.');
   return (
     <>
       {getContent()}
@@ -216,25 +212,4 @@ export function RunPanel(props: RunPanelProps) {
       </VisuallyHidden>
     </>
   );
-}
-
-/** The primary button during a run: the action that the question waits for, or else pause and resume. */
-function usePlaybackAction(): { readonly action: PanelAction; readonly toggle: () => void } {
-  const session = useSessionStore();
-  const isPlaying = useIsPlaying();
-  const isBegun = useSession(hasBegun);
-  // A fix that is tried beside the run may need more steps than the run did.
-  const second = useSecondSession(session);
-  const isStepped = useSession(({ world, opened }) => isStep(world, opened.shownWhen?.after));
-  const awaitedByFix = useStore(second ?? session, (state) =>
-    second && isStepped ? findAwaitedAction(state) : undefined,
-  );
-  const awaitedByRun = useSession(findAwaitedAction);
-  const awaited = awaitedByFix ?? awaitedByRun;
-  const toggle = () => deferPanelUpdates(() => togglePlayback(session));
-  if (awaited !== undefined && isBegun)
-    return { toggle, action: { label: awaited.label, onPress: () => performStageAction(session, awaited) } };
-  const label = isPlaying ? 'Pause' : isBegun ? 'Resume' : 'Run it';
-  const icon = isPlaying ? <PauseIcon size={18} /> : <PlayIcon size={18} />;
-  return { toggle, action: { label, icon, isPlayback: true, onPress: toggle } };
 }

@@ -1,63 +1,48 @@
-import { type ReactNode, useLayoutEffect } from 'react';
+import type { ReactNode } from 'react';
 import type { RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
 import { getSettingsTable } from '../../../curriculum/verdictSettings.ts';
 import { InlineCode } from '../../../features/lessons/parts/InlineCode.tsx';
 import { InlineMarkup, LessonMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
-import { playToVerdict } from '../../../features/lessons/playToVerdict.ts';
-import { useSessionStore } from '../../../features/panels/useSession.ts';
+import type { VerdictMoment } from '../../../features/lessons/playToVerdict.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { describeCheckers } from '../../../simulation/invariants/checker.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { isStep } from '../../../simulation/scenarios/stageActions.ts';
-import type { AnswerOption, Scenario, World } from '../../../simulation/scenarios/types.ts';
-import { isRound } from '../../../state/gameRound.ts';
-import { useFollowing } from '../../../state/liveSession.ts';
-import { useIsPhone } from '../../../ui/index.ts';
+import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
 import { PanelLink } from './PanelLink.tsx';
 import { RealOutage } from './RealOutage.tsx';
 import styles from './text.module.css';
-import type { FinishedRun } from './useRunPhase.ts';
-import { Outcome, QuestionLinks } from './verdictParts.tsx';
+import { Badge, QuestionLinks, VerdictTitle } from './verdictParts.tsx';
 
 type WrittenVerdictProps = {
   readonly verdict: RunVerdict;
   readonly verdicts: Verdicts;
-  readonly run: FinishedRun;
-  readonly bet: AnswerOption | undefined;
-  /** The run had a bet, and this page shows it to a room. */
-  readonly showsAnswer: boolean;
+  readonly scenario: Scenario;
+  /** Undefined in a game, whose numbers are those of its last frame. */
+  readonly moment: VerdictMoment | undefined;
+  /** Beside the title. */
+  readonly badge?: ReactNode;
+  /** Between the title and the text. */
+  readonly betResult?: ReactNode;
   /** A lesson's text, which replaces the verdict's. */
-  readonly after: ReactNode;
+  readonly after?: ReactNode;
+  /** Below the text. */
+  readonly children?: ReactNode;
   readonly links: ReactNode;
+  /** The learner chooses the fix in the next step. */
+  readonly hidesFix?: boolean | undefined;
   /** Set if the primary button leads somewhere else. */
-  readonly onTryFix: (() => void) | undefined;
+  readonly onTryFix?: (() => void) | undefined;
 };
 
 /** What a library run means: the result, the concept's name, the real settings, and the fix with its price. */
-export function WrittenVerdict({
-  verdict,
-  verdicts,
-  run,
-  bet,
-  showsAnswer,
-  after,
-  links,
-  onTryFix,
-}: WrittenVerdictProps) {
-  const { scenario, wasPlaying } = run;
-  const session = useSessionStore();
-  const { world, frame, opened } = session.getState();
-  const { isFollowing } = useFollowing();
-  const isPhone = useIsPhone();
-  const moment = isRound(scenario) ? undefined : playToVerdict(world, scenario);
-  // Playback may have stopped a frame away from the moment whose numbers the verdict gives.
-  useLayoutEffect(() => {
-    const { playing, scenario: current, seek } = session.getState();
-    if (moment?.isRevealed && wasPlaying && !playing && current === scenario && !isFollowing) seek(moment.atMicros);
-  }, [session, moment, scenario, wasPlaying, isFollowing]);
-
-  const { tone, result, concept, say, settings, code, fix } = verdict;
+export function WrittenVerdict(props: WrittenVerdictProps) {
+  const { verdict, verdicts, scenario, moment, badge, betResult, after, children, links, hidesFix, onTryFix } = props;
+  const { world, frame, opened } = useSessionStore().getState();
+  const { tone, result, concept, say, settings, code, fix, evidence } = verdict;
+  // The evidence has a sentence of its own.
+  const showsEvidence = useSession(({ stageView }) => stageView === 'result') && evidence !== undefined;
   const values = { run: scenario, metrics: moment?.metrics ?? frame.metrics, secondMetrics: moment?.secondMetrics };
-  const right = scenario.answers?.find((answer) => answer.right);
   const isFix = Object.values(verdicts).some((other) => other.fix?.preset === scenario.preset);
   // A fault that the user caused does some harm, even if the system recovers.
   const faults = scenario.script.filter((entry) => !isStep(world, entry.do));
@@ -65,16 +50,17 @@ export function WrittenVerdict({
   const violated = isFix ? getExpectedViolations(world, scenario) : [];
   return (
     <>
-      <Outcome tone={tone} bet={bet}>
-        <InlineMarkup {...values}>{result}</InlineMarkup>
-      </Outcome>
-      <h2 className={styles.title} data-verdict="">
-        {concept}
-      </h2>
-      {right && (showsAnswer || (bet && !bet.right && !isPhone)) && (
-        <p className={styles.muted}>{`The answer: ${right.text}`}</p>
+      {!showsEvidence && (
+        <p className={styles.outcome}>
+          <Badge tone={tone}>
+            <InlineMarkup {...values}>{result}</InlineMarkup>
+          </Badge>
+        </p>
       )}
+      <VerdictTitle badge={badge}>{concept}</VerdictTitle>
+      {betResult}
       <div className={styles.prose}>{after ?? <LessonMarkup {...values}>{say}</LessonMarkup>}</div>
+      {children}
       {(settings || code) && (
         <div className={styles.real}>
           {settings && <Settings settings={settings} scenario={scenario} />}
@@ -92,7 +78,7 @@ export function WrittenVerdict({
         <QuestionLinks isHarmless={isHarmless} />
         {links}
       </div>
-      {fix && !after && (
+      {fix && !after && !hidesFix && (
         <p className={styles.fix}>
           <strong>
             The fix: <InlineMarkup {...values}>{fix.say}</InlineMarkup>

@@ -1,89 +1,109 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useReducer, useState } from 'react';
+import { transition } from 'xstate';
 import type { Phase } from '../../../curriculum/step.ts';
+import { playToVerdict } from '../../../features/lessons/playToVerdict.ts';
 import { findAwaitedAction } from '../../../features/panels/actions.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { hasBet } from '../../../state/bets.ts';
 import { isRound, isRoundOver } from '../../../state/gameRound.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
-import { hasBegun, isAnswerRevealed } from '../../../state/runProgress.ts';
+import { hasBegun, isAnswerRevealed, isRuleMet, isRuleMissed, type VerdictRule } from '../../../state/runProgress.ts';
 import { differsFromBaseline, isSteppedOn } from '../../../state/scenarioChanges.ts';
+import { type FinishedRun, type RunPhaseEvent, runPhaseMachine, startInPhase } from './runPhase.machine.ts';
 
-/** The run that a verdict is about. The verdict stays when the user plays on, but not when they change the run. */
-export type FinishedRun = {
-  readonly scenario: Scenario;
-  /** False if it ended without an answer. */
-  readonly isRevealed: boolean;
-  /** It came during playback, and not by a jump to a later moment. */
-  readonly wasPlaying: boolean;
-};
+type Decision = Pick<FinishedRun, 'isRevealed'> | undefined;
 
 /** A verdict is due once an unchanged run has revealed its answer, and at the end of any other run. */
-function isVerdictDue(state: SessionState): boolean {
+function decideByQuestion(state: SessionState): Decision {
   const { opened, scenario, viewMicros, untilMicros } = state;
-  if (isRound(opened)) return isRoundOver(state);
+  if (isRound(opened)) return isRoundOver(state) ? { isRevealed: true } : undefined;
   const isUnchanged = hasBet(opened, scenario);
-  if (isAnswerRevealed(opened, state) && (isUnchanged || isOnCall(opened))) return true;
+  const isRevealed = isAnswerRevealed(opened, state);
+  if (isRevealed && (isUnchanged || isOnCall(opened))) return { isRevealed };
   // The awaited action extends the run, so it is never too late for it.
-  return viewMicros >= untilMicros && !(isUnchanged && findAwaitedAction(state));
+  return viewMicros >= untilMicros && !(isUnchanged && findAwaitedAction(state)) ? { isRevealed } : undefined;
 }
 
-/** An action that the question offers counts as a change here, because the verdict gives its numbers. */
-const isSameRun = (a: Scenario, b: Scenario): boolean => a === b || !differsFromBaseline({ ...a, offers: [] }, b);
+/** A replay after each of the user's actions would stall playback, so it only confirms what the open run suggests. */
+function decideByRule(rule: VerdictRule, state: SessionState): Decision {
+  const { world, scenario, viewMicros, untilMicros } = state;
+  // A comparison's rule is about the second side, which `state` doesn't have.
+  if (scenario.compare !== undefined) {
+    const { atMicros, isRevealed } = playToVerdict(world, scenario, rule);
+    return viewMicros >= atMicros ? { isRevealed } : undefined;
+  }
+  if (isRuleMet(rule, state)) return { isRevealed: true };
+  const isOver = isRuleMissed(rule, state) || (viewMicros >= untilMicros && !rule.isUntimed);
+  // A jump may have passed the moments at which the rule held.
+  return isOver ? { isRevealed: playToVerdict(world, scenario, rule).isRevealed } : undefined;
+}
+
+/** Whether a verdict is still true of the run after an edit. */
+function stillHolds({ scenario: before, isRevealed }: FinishedRun, state: SessionState, rule?: VerdictRule): boolean {
+  const { opened, scenario } = state;
+  // A longer run may yet meet the rule.
+  if (rule !== undefined && !isRevealed) return false;
+  // An action that the question offers counts as a change here, because the verdict gives its numbers.
+  if (before === scenario || !differsFromBaseline({ ...before, offers: [] }, scenario)) return true;
+  return isRevealed && hasBet(opened, before) && isSteppedOn(before, scenario);
+}
+
+const reduce = (snapshot: ReturnType<typeof startInPhase>, event: RunPhaseEvent) =>
+  transition(runPhaseMachine, snapshot, event)[0];
+
+export type RunPhase = {
+  readonly phase: Phase;
+  /** Undefined before the verdict, and on a participant's page that hasn't reached the wall's moment yet. */
+  readonly finished: FinishedRun | undefined;
+  readonly openBet: () => void;
+};
 
 /**
- * The phase of the open run. Any start of playback ends the reading and the bet, and the run pauses at its verdict.
- * A change to the run withdraws the verdict. A participant who follows has the wall's phase.
+ * Drives the phase machine with the open run, which pauses at its verdict. `rule` decides a run that has no question. A
+ * participant who follows has the wall's phase.
  */
-export function useRunPhase(firstPhase: Phase) {
+export function useRunPhase(firstPhase: 'read' | 'bet', rule?: VerdictRule): RunPhase {
   const session = useSessionStore();
   const { isFollowing } = useFollowing();
   const presented = usePositionStore((state) => state.presented?.phase);
-  const [ownPhase, setPhase] = useState(() => (hasBegun(session.getState()) ? 'run' : firstPhase));
-  const [finished, setFinished] = useState<FinishedRun>();
-  const isFinished = finished !== undefined;
+  const [{ value, context }, send] = useReducer(reduce, undefined, () =>
+    startInPhase(hasBegun(session.getState()) ? 'run' : firstPhase),
+  );
+  const { finished, hasAdvanced } = context;
 
   useEffect(() => {
-    if (isFinished) return;
+    if (finished !== undefined) return;
     const { opened } = session.getState();
     let isDone = false;
     const check = (state: SessionState, before = state) => {
       if (isDone || state.opened !== opened || state.pendingSeekMicros !== undefined || !hasBegun(state)) return;
-      if (!isVerdictDue(state)) return setPhase('run');
+      const decision = rule ? decideByRule(rule, state) : decideByQuestion(state);
+      if (decision === undefined) return hasAdvanced || send({ type: 'advance' });
       isDone = true;
-      setPhase('verdict');
-      const isRevealed = isRound(opened) || isAnswerRevealed(opened, state);
-      setFinished({ scenario: state.scenario, isRevealed, wasPlaying: before.playing });
+      send({ type: 'finish', ...decision, scenario: state.scenario, wasPlaying: before.playing });
       if (state.playing && !isFollowing) session.getState().pause();
     };
     check(session.getState());
     return session.subscribe(check);
-  }, [session, isFinished, isFollowing]);
+  }, [session, finished, hasAdvanced, isFollowing, rule]);
 
   useEffect(() => {
     if (finished === undefined) return;
     return session.subscribe((state, before) => {
-      if (state.scenario === before.scenario || state.opened !== before.opened) return;
-      if (isSameRun(finished.scenario, state.scenario)) return;
-      const isAnswered = finished.isRevealed && hasBet(state.opened, finished.scenario);
-      if (isAnswered && isSteppedOn(finished.scenario, state.scenario)) return;
-      setPhase('run');
-      setFinished(undefined);
+      const isEdit = state.scenario !== before.scenario && state.opened === before.opened;
+      if (isEdit && !stillHolds(finished, state, rule)) send({ type: 'withdraw' });
     });
-  }, [session, finished]);
+  }, [session, finished, rule]);
 
   const followedPhase = isFollowing ? presented : undefined;
   // “On my own” continues from the wall's phase, which goes back when the wall restarts a step.
   const [lastFollowed, setLastFollowed] = useState<Phase>();
   if (followedPhase !== lastFollowed) {
     setLastFollowed(followedPhase);
-    if (followedPhase === 'read' || followedPhase === 'bet') {
-      setPhase(followedPhase);
-      setFinished(undefined);
-    }
+    if (followedPhase === 'read' || followedPhase === 'bet') send({ type: 'restart', phase: followedPhase });
   }
-  return { phase: followedPhase ?? ownPhase, finished, startBet: () => setPhase('bet') };
+  return { phase: followedPhase ?? value, finished, openBet: () => send({ type: 'openBet' }) };
 }

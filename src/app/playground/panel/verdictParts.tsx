@@ -5,39 +5,28 @@ import { queryFixes } from '../../../features/panels/RunAnalysis/runAnalysisQuer
 import { useSecondSession } from '../../../features/panels/useSecondSession.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { askWhy } from '../../../features/panels/whyStore.ts';
-import type { AnswerOption } from '../../../simulation/scenarios/types.ts';
 import { isRound } from '../../../state/gameRound.ts';
-import { CheckIcon, CrossIcon, cx, useIsPhone, WarningIcon } from '../../../ui/index.ts';
+import { CheckIcon, cx, useIsPhone, WarningIcon } from '../../../ui/index.ts';
 import { PanelLink } from './PanelLink.tsx';
 import styles from './text.module.css';
 
-type OutcomeProps = {
-  readonly tone?: RunVerdict['tone'];
-  /** The run's result. */
-  readonly children?: ReactNode;
-  /** The answer that the user bet on. */
-  readonly bet?: AnswerOption | undefined;
-};
-
-/** The first line of a verdict: what happened, and how the bet went. */
-export function Outcome({ tone = 'neutral', children, bet }: OutcomeProps) {
-  if (children === undefined && bet === undefined) return null;
+/** A run's result, in a few words. */
+export function Badge({ tone, children }: { readonly tone: RunVerdict['tone']; readonly children: ReactNode }) {
   return (
-    <p className={styles.outcome}>
-      {children !== undefined && (
-        <strong className={cx(styles.result, tone !== 'neutral' && styles[tone])}>
-          {tone === 'bad' && <WarningIcon size={16} />}
-          {tone === 'good' && <CheckIcon size={16} />}
-          <span>{children}</span>
-        </strong>
-      )}
-      {bet && (
-        <span className={bet.right ? styles.won : styles.muted}>
-          {bet.right ? <CheckIcon size={14} /> : <CrossIcon size={12} />}
-          {bet.right ? 'Your bet was right' : 'Your bet was wrong'}
-        </span>
-      )}
-    </p>
+    <strong className={cx(styles.result, tone !== 'neutral' && styles[tone])}>
+      {tone === 'bad' && <WarningIcon size={16} />}
+      {tone === 'good' && <CheckIcon size={16} />}
+      <span>{children}</span>
+    </strong>
+  );
+}
+
+export function VerdictTitle({ badge, children }: { readonly badge?: ReactNode; readonly children: ReactNode }) {
+  return (
+    <div className={styles.outcome} data-verdict="">
+      <h2 className={styles.title}>{children}</h2>
+      {badge}
+    </div>
   );
 }
 

@@ -25,8 +25,8 @@ import styles from './Transport.module.css';
 const SLOW_PLAYBACK_THRESHOLD = 0.85;
 
 type TransportProps = {
-  /** `none` if the page's primary button plays and pauses. */
-  readonly playButton?: 'primary' | 'quiet' | 'none';
+  /** `quiet` if the page has another primary button. */
+  readonly playButton?: 'primary' | 'quiet';
 };
 
 /** The playback controls at the bottom of the playground: Play, the timeline, the time and the speed. */
@@ -34,7 +34,7 @@ export const Transport = memo(function Transport({ playButton = 'primary' }: Tra
   const session = useSessionStore();
   return (
     <section className={styles.transport} aria-label="Transport">
-      {playButton !== 'none' && <PlayButton kind={playButton} />}
+      <PlayButton kind={playButton} />
       <div className={styles.steps}>
         <IconButton
           label="Previous event"

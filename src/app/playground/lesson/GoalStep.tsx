@@ -1,0 +1,190 @@
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import type { Goal } from '../../../curriculum/goal.ts';
+import type { RunStep } from '../../../curriculum/step.ts';
+import { getGoalRule, isGoalAttempt } from '../../../features/lessons/goalAttempt.ts';
+import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
+import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
+import { getGoalScenario } from '../../../features/lessons/stepRun.ts';
+import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
+import { useSession } from '../../../features/panels/useSession.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { useStepState } from '../../../state/lessonPosition.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
+import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
+import { ActionRow } from '../overlay/ActionRow.tsx';
+import { PanelLink } from '../panel/PanelLink.tsx';
+import textStyles from '../panel/text.module.css';
+import { usePlaybackAction } from '../panel/usePlaybackAction.tsx';
+import { useRunKey } from '../panel/useRunKey.ts';
+import { useRunPhase } from '../panel/useRunPhase.ts';
+import { useVerdictStage } from '../panel/useVerdictStage.ts';
+import { useVerdicts } from '../panel/useVerdicts.ts';
+import { Badge, VerdictTitle } from '../panel/verdictParts.tsx';
+import styles from './GoalStep.module.css';
+import { OtherRun } from './OtherRun.tsx';
+import { PlayedStep } from './PlayedStep.tsx';
+import { getPlainRun } from './stepOpening.ts';
+import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
+
+type GoalStepProps = StepProps<RunStep> & { readonly goal: Goal; readonly scenario: Scenario };
+
+const OFF_GOAL = {
+  title: 'Your changed run',
+  text: 'You changed more than the goal’s controls do, so this run doesn’t count for the goal.',
+};
+
+/** A step in which the learner causes the fault. The open run decides what it shows: an attempt, or the preset. */
+export function GoalStep(props: GoalStepProps) {
+  const { step, goal, scenario: preset, moves, onPhase } = props;
+  const start = useMemo(() => getGoalScenario(preset, goal), [preset, goal]);
+  const run = useSession((state) => state.scenario);
+  const isAttempt = useMemo(() => isGoalAttempt(goal, start, run), [goal, start, run]);
+  const { isSolution, isReturn } = useStepState() ?? {};
+  const { isFollowing } = useFollowing();
+  const key = useRunKey();
+  // A hint stays for further attempts.
+  const [hasHint, setHasHint] = useState(false);
+
+  if (isAttempt) return <Attempt key={key} {...props} {...{ start, hasHint }} onHint={() => setHasHint(true)} />;
+  if (run.preset === preset.preset && run.question === undefined)
+    return <OtherRun key={key} intro={OFF_GOAL} onLeave={moves.restart.onPress} onPhase={onPhase} />;
+  return (
+    <PlayedStep
+      {...props}
+      step={
+        isSolution || isReturn || isFollowing
+          ? { ...step, title: goal.say, say: '', skipsBet: true }
+          : { ...step, say: '' }
+      }
+      links={!isFollowing && <PanelLink onPress={moves.restart.onPress}>Try it yourself</PanelLink>}
+    />
+  );
+}
+
+type AttemptProps = GoalStepProps & {
+  readonly start: Scenario;
+  readonly hasHint: boolean;
+  readonly onHint: () => void;
+};
+
+/** One attempt at the goal. It must be remounted for each run. */
+function Attempt({ step, placed, goal, scenario: preset, start, moves, hasHint, onHint, onPhase }: AttemptProps) {
+  const world = useSession((state) => state.world);
+  const scenario = useSession((state) => state.scenario);
+  const showsResult = useSession((state) => state.stageView === 'result');
+  const { isFollowing, canAct } = useFollowing();
+  const isPhone = useIsPhone();
+  const rule = useMemo(() => getGoalRule(world, goal), [world, goal]);
+  const run = useRunPhase('read', rule);
+  const { phase, finished } = run;
+  const reportPhase = useEffectEvent(onPhase);
+  useEffect(() => reportPhase(phase), [phase]);
+
+  const loaded = useVerdicts(world.id, true);
+  const verdict = loaded?.verdicts[step.preset];
+  const stage = useVerdictStage(run, { rule, hasMoment: true, hasEvidence: verdict?.evidence !== undefined });
+  const { moment, showsTimeline } = stage;
+  const isMet = finished?.isRevealed ?? moment?.isRevealed ?? false;
+  const isMissed = phase === 'verdict' && !isMet;
+  const evidence = useMemo(() => {
+    if (verdict?.evidence === undefined || !isMissed) return verdict?.evidence;
+    return { ...verdict.evidence, title: goal.missed };
+  }, [verdict, isMissed, goal]);
+  useStepEvidence(evidence, moment?.atMicros);
+
+  const playback = usePlaybackAction(rule);
+  const showSolution = () => moves.play(getPlainRun(step, preset), { isSolution: true });
+  const tryAgain = moves.restart.onPress;
+  const hasActed = differsFromBaseline(start, scenario);
+  const help: PanelAction = hasHint ? { label: 'Show me', onPress: showSolution } : { label: 'Hint', onPress: onHint };
+  const canSkip = hasActed && !rule.isUntimed;
+  function getPrimary(): PanelAction {
+    if (phase === 'verdict') {
+      if (showsTimeline) return stage.showVerdict;
+      return isMet ? moves.next : { label: 'Try again', onPress: tryAgain };
+    }
+    // A run by hand starts with its first step.
+    if (phase === 'read' && !rule.isUntimed)
+      return { label: 'Start', icon: <PlayIcon size={18} />, onPress: playback.toggle };
+    return canSkip ? playback.action : { ...help, isQuiet: true };
+  }
+  const showsVerdict = phase === 'verdict' && !showsTimeline;
+  usePanelControls({
+    layout: showsTimeline ? 'run' : 'text',
+    hasActions: !showsVerdict,
+    ...(!isFollowing && { primary: getPrimary(), back: phase === 'read' || isMissed ? moves.back : moves.restart }),
+  });
+
+  const hint = (
+    <p className={textStyles.prose}>
+      <span>
+        <strong>Hint:</strong> <InlineMarkup run={start}>{goal.hint}</InlineMarkup>
+      </span>
+    </p>
+  );
+  function getContent(): ReactNode {
+    if (!showsVerdict)
+      return (
+        <div className={cx(textStyles.step, showsTimeline && textStyles.overTimeline)}>
+          <h2 className={styles.goal}>
+            <span className={styles.label}>Your goal</span> {goal.say}
+          </h2>
+          {!showsTimeline && (
+            <div className={textStyles.prose}>
+              <StepText step={step} scenario={start} text={step.say} />
+            </div>
+          )}
+          {canAct && <ActionRow place="goal" />}
+          <div className={styles.hint} role="status">
+            {hasHint && hint}
+          </div>
+          {canSkip && !isPhone && !isFollowing && (
+            <div className={textStyles.links}>
+              <PanelLink onPress={help.onPress}>{help.label}</PanelLink>
+            </div>
+          )}
+        </div>
+      );
+    if (!isMet)
+      return (
+        <>
+          <VerdictTitle badge={<Badge tone="bad">Not yet</Badge>}>Your goal</VerdictTitle>
+          <p className={textStyles.question}>{goal.say}</p>
+          {!(showsResult && evidence) && <p className={textStyles.prose}>{goal.missed}</p>}
+          {hint}
+          <div className={textStyles.links}>
+            {!isFollowing && <PanelLink onPress={showSolution}>Show me</PanelLink>}
+          </div>
+        </>
+      );
+    const badge = <Badge tone="good">Goal met</Badge>;
+    if (!loaded || !verdict) return <VerdictTitle badge={badge}>{goal.say}</VerdictTitle>;
+    return (
+      <loaded.WrittenVerdict
+        {...{ verdict, moment, badge }}
+        verdicts={loaded.verdicts}
+        scenario={finished?.scenario ?? scenario}
+        after={step.after && <StepText step={step} scenario={scenario} text={step.after} />}
+        hidesFix={moves.isChoiceNext}
+        onTryFix={isFollowing ? undefined : moves.tryFix}
+        links={
+          <>
+            {!isFollowing && <PanelLink onPress={tryAgain}>Try again</PanelLink>}
+            <DetourLinks placed={placed} moves={moves} />
+          </>
+        }
+      />
+    );
+  }
+  return (
+    <>
+      {getContent()}
+      <VisuallyHidden>
+        <span role="status">
+          {phase === 'verdict' && (isMet ? 'You have met the goal.' : `Not yet. ${goal.missed}`)}
+        </span>
+      </VisuallyHidden>
+    </>
+  );
+}

@@ -1,5 +1,5 @@
 import { type StageId, stageIds } from './lesson.ts';
-import { type Detour, type FixStep, isPlayed, type Step } from './step.ts';
+import { type Detour, type FixStep, getStepIds, isPlayed, type Step } from './step.ts';
 import type { Fix } from './verdict.ts';
 import type { WorkshopContent } from './workshop.ts';
 
@@ -84,4 +84,10 @@ export function getLessonPath(content: Content): LessonPath {
   const path = { main, all: new Map([...main, ...optional].map((placed) => [placed.step.id, placed])) };
   cache.set(content, path);
   return path;
+}
+
+/** The step that an id from a link or from storage opens: the one that has it, or the one that has replaced that. */
+export function findStep({ all }: LessonPath, id: string | undefined): PlacedStep | undefined {
+  if (id === undefined) return undefined;
+  return all.get(id) ?? [...all.values()].find(({ step }) => getStepIds(step).includes(id));
 }

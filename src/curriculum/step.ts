@@ -34,8 +34,13 @@ type StepBase = StepRun & {
   readonly more?: readonly Detour[];
   /** The ids by which custom lessons import this step, instead of its own. They are stored, so they must not change. */
   readonly sections?: readonly string[];
-  /** The ids of released steps that this one has absorbed. Links and saved progress that name them open this step. */
-  readonly replaces?: readonly string[];
+  /**
+   * The released steps that this one has absorbed. Whatever names their ids opens this step. A step that played a run
+   * is listed whole, because custom lessons that import its section still play it.
+   */
+  readonly replaces?: readonly (string | RunStep)[];
+  /** The questions of released text fields that this step no longer has, by field id. The recap shows their notes. */
+  readonly removedFields?: { readonly [field: string]: string };
   /** Written by the author of a custom lesson, so its links are rendered as plain text. */
   readonly isUntrusted?: true;
   /** That author's name. */
@@ -99,6 +104,22 @@ export type FixStep = PlayedStep & { readonly kind: 'fix' };
 export type Step = ReadStep | AskStep | CodeStep | TestStep | RunStep | FixStep;
 
 export const isPlayed = (step: Step): step is RunStep | FixStep => step.kind === 'run' || step.kind === 'fix';
+
+/** The runs that a step has absorbed. */
+export const getReplacedRuns = ({ replaces = [] }: Step): readonly RunStep[] =>
+  replaces.filter((replaced) => typeof replaced !== 'string');
+
+/** The ids that open a step: its own, and those of the steps that it replaces. */
+export const getStepIds = ({ id, replaces = [] }: Step): readonly string[] => [
+  id,
+  ...replaces.map((replaced) => (typeof replaced === 'string' ? replaced : replaced.id)),
+];
+
+/** The questions under which a browser may have stored a note for this step, by field id. */
+export const getTextFields = (step: Step): { readonly [field: string]: string } => ({
+  ...step.removedFields,
+  ...(step.kind === 'ask' && step.field !== undefined && { [step.field]: step.question }),
+});
 
 /** In order. A step that isn't played has only `read`, and `verdict` if it has an answer. */
 const PHASES = ['read', 'bet', 'run', 'verdict'] as const;

@@ -1,4 +1,5 @@
 import { getLessonPath } from '../curriculum/lessonPath.ts';
+import { getTextFields } from '../curriculum/step.ts';
 import type { WorkshopContent } from '../curriculum/workshop.ts';
 
 /*
@@ -11,5 +12,5 @@ const contents = import.meta.glob<WorkshopContent>('./*/lesson/workshop.ts', { i
 export const textFields: { readonly [id: string]: string } = Object.fromEntries(
   Object.values(contents)
     .flatMap((content) => [...getLessonPath(content).all.values()])
-    .flatMap(({ step }) => (step.kind === 'ask' && step.field !== undefined ? [[step.field, step.question]] : [])),
+    .flatMap(({ step }) => Object.entries(getTextFields(step))),
 );

@@ -1,4 +1,4 @@
-import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { cutOffRange, getCutOffOrder } from '../../simulation/scenarios/cutOffOrder.ts';
 import { createSetParameterAction, messageLossSlider } from '../../simulation/scenarios/parameterActions.ts';
@@ -23,6 +23,18 @@ function nextValue(view: RaftView): number {
     return open.map((operation) => (operation.op === 'write' && operation.key === KEY ? operation.value : 0));
   });
   return Math.max(0, ...written, ...pending) + 1;
+}
+
+/** Drops the next message that matches. Undefined without client 1, or while an earlier press still waits for its message. */
+function dropNext(view: RaftView, selector: { kind: 'request' | 'reply'; from?: Address; to?: Address }) {
+  const isPending = view.rules().some((rule) => rule.kind === 'awaitedMessage' && rule.messageKind === selector.kind);
+  return isPending || view.process('client-1')?.status !== 'up' ? undefined : ({ do: 'drop', ...selector } as const);
+}
+
+/** Whether the client would send a new request at once. */
+function isClientIdle(view: RaftView, address: Address): boolean {
+  const client = getProcess(view, 'client', address);
+  return client?.status === 'up' && client.data?.asker.open.length === 0;
 }
 
 /** The user actions offered on this world's stage. */
@@ -74,4 +86,50 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     'preVote',
     true,
   ),
+  {
+    id: 'kill-follower',
+    kind: 'press',
+    label: 'Kill a follower',
+    icon: 'kill',
+    sentence: 'A random follower crashes.',
+    command: (view) =>
+      resolveReplicatedQueueRole('any-follower', view, () => 0) === undefined
+        ? undefined
+        : { do: 'crash', target: 'any-follower' },
+  },
+  {
+    id: 'lose-request',
+    kind: 'press',
+    label: 'Lose a request',
+    icon: 'lose',
+    sentence: 'The next request from client 1 gets lost.',
+    command: (view) => dropNext(view, { kind: 'request', from: 'client-1' }),
+  },
+  {
+    id: 'lose-reply',
+    kind: 'press',
+    label: 'Lose a reply',
+    icon: 'lose',
+    sentence: 'The next reply to client 1 gets lost.',
+    command: (view) => dropNext(view, { kind: 'reply', to: 'client-1' }),
+  },
+  {
+    id: 'client-2-writes',
+    kind: 'press',
+    label: 'Client 2 writes',
+    icon: 'write',
+    sentence: 'Client 2 writes a new value of x.',
+    command: (view) =>
+      isClientIdle(view, 'client-2')
+        ? { do: 'write', client: 'client-2', key: KEY, value: nextValue(view) }
+        : undefined,
+  },
+  {
+    id: 'client-1-reads',
+    kind: 'press',
+    label: 'Client 1 reads',
+    icon: 'write',
+    sentence: 'Client 1 reads x from the server that it believes is the leader.',
+    command: (view) => (isClientIdle(view, 'client-1') ? { do: 'read', client: 'client-1', key: KEY } : undefined),
+  },
 ];

@@ -12,7 +12,7 @@ const CLIENT_AND_WORKER_CONTINENTS: readonly Continent[] = ['europe', 'america',
  * One-way latency in milliseconds: about half the round-trip time that the large cloud providers measure between these
  * regions.
  */
-const INTERCONTINENTAL_LATENCY_MS: { readonly [pair: string]: number } = {
+export const INTERCONTINENTAL_LATENCY_MS: { readonly [pair: string]: number } = {
   'america europe': 40,
   'america asia': 80,
   'asia europe': 110,

@@ -34,7 +34,7 @@ export const capConsistent = replicatedQueueScenario('cap-consistent', {
   watch: 'Watch the clients on both sides.',
   parameters,
   pair: ['cap-stale', 'cap-wait'],
-  shownWhen: { after: 'heal', figure: 'smallSideUnavailableMs', min: 400 },
+  shownWhen: { after: 'partition', figure: 'smallSideUnavailableMs', min: 500 },
   question: 'The network splits: three servers here, two there. What do clients of the three get?',
   answers: [
     {
@@ -59,7 +59,7 @@ export const capStale = replicatedQueueScenario('cap-stale', {
   watch: 'Watch the clients on both sides.',
   parameters: { ...parameters, readMode: 'stale' },
   pair: ['cap-consistent'],
-  shownWhen: { after: 'heal', figure: 'operationsUnknown', min: 2 },
+  shownWhen: { after: 'partition', figure: 'operationsUnknown', min: 2, promise: 'linearizable', is: 'broken' },
   question: 'In a partition, any server may answer from its own copy. What does the minority side get?',
   answers: [
     { text: 'The same values as everyone else.' },

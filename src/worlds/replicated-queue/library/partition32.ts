@@ -35,7 +35,7 @@ export const partition32 = replicatedQueueScenario('partition-3-2', {
   ],
   headline: 'leaders',
   panels: ['log-grid', 'operations', 'promises'],
-  shownWhen: { after: 'heal', figure: 'leadersNow', max: 1 },
+  shownWhen: { after: 'partition', figure: 'leadersNow', min: 2 },
   question: 'The network splits, and two servers both think that they lead. Is that a bug?',
   answers: [
     { text: 'Yes: Raft allows only one leader.' },

@@ -10,6 +10,8 @@ export type LeaderStatus = {
   readonly term: Term;
   /** How many running servers believe that they lead, in any term. */
   readonly leaders: number;
+  /** How many servers run: they are neither crashed nor paused. */
+  readonly serversUp: number;
   /** A term with two leaders, which violates Election Safety; 0 if there is none. */
   readonly disputedTerm: Term;
   /**
@@ -22,6 +24,7 @@ export const NO_LEADER_STATUS: LeaderStatus = {
   leader: undefined,
   term: 0,
   leaders: 0,
+  serversUp: 0,
   disputedTerm: 0,
   logsDiffering: 0,
 };
@@ -73,6 +76,7 @@ export function getLeaderStatus(view: RaftView): LeaderStatus {
     leader,
     term: leader === undefined ? 0 : getTerm(leader),
     leaders: leaders.length,
+    serversUp: listServers(view).filter((server) => getRunningServer(server, view) !== undefined).length,
     disputedTerm: terms.find((term, index) => terms.indexOf(term) !== index) ?? 0,
     logsDiffering: countDifferingLogs(leader, view),
   };

@@ -309,6 +309,7 @@ function withLeaderStatus(before: ClusterStats, leaderStatus: LeaderStatus, atMi
     known.leader === leaderStatus.leader &&
     known.term === leaderStatus.term &&
     known.leaders === leaderStatus.leaders &&
+    known.serversUp === leaderStatus.serversUp &&
     known.disputedTerm === leaderStatus.disputedTerm &&
     known.logsDiffering === leaderStatus.logsDiffering;
   if (isSame) return before;

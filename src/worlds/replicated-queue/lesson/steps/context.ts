@@ -16,6 +16,18 @@ const serverStates: Step = {
   sections: ['server-states'],
 };
 
+const twoServers: Step = {
+  kind: 'run',
+  id: 'two-servers',
+  title: 'Are two servers enough?',
+  preset: 'two-servers',
+  minutes: 3,
+  say: 'One server is a single point of failure, and five are expensive. So try two.\n\nBoth stay healthy, but the network between them fails. Watch the ends of their logs.',
+  notes:
+    'Before the bet, ask what each server should do. If both continue, they may promise the same thing to different people. If both stop, two servers fail more often than one. Someone will say “a third one decides”: ask what the third one does, if not vote. Someone will say “the later timestamp wins”: ask what you tell the client that got an OK.',
+  sections: ['one-machine', 'two-copies'],
+};
+
 export const context: readonly Step[] = [
   {
     kind: 'read',
@@ -44,50 +56,6 @@ export const context: readonly Step[] = [
       },
     ],
     sections: ['kill-the-leader'],
-  },
-  {
-    kind: 'read',
-    id: 'log',
-    title: 'The replicated log',
-    preset: 'kill-the-leader',
-    atMs: 600,
-    minutes: 1.5,
-    say: 'Each row of cells is one server’s **log**. The leader appends each job and replicates it.\n\nOnce a majority has an entry on disk, it is **committed**, and the client gets an OK. Cells stay dashed until their server knows.',
-    notes:
-      'Point at a filled entry and a dashed one. A cell is filled when its own server knows of the commit, so followers fill theirs a moment after the leader. A committed entry must never be lost, whatever crashes.',
-    more: [
-      {
-        label: 'Why a log?',
-        steps: [
-          {
-            kind: 'read',
-            id: 'state-machine',
-            title: 'Replicated state machine',
-            preset: 'kill-the-leader',
-            atMs: 600,
-            minutes: 1,
-            say: 'The servers agree on one list of commands, in one order. Each applies the committed commands to its own copy of the queue, so all copies end up equal. This is a [replicated state machine](replicated-state-machines).',
-            sections: ['safe'],
-          },
-        ],
-      },
-      {
-        label: 'The Raft paper’s names',
-        steps: [
-          {
-            kind: 'read',
-            id: 'names',
-            title: 'The Raft paper’s names',
-            preset: 'kill-the-leader',
-            atMs: 600,
-            minutes: 2,
-            say: 'What the [Raft paper](https://raft.github.io/raft.pdf) calls the things in this picture.',
-            part: 'names',
-          },
-        ],
-      },
-    ],
-    sections: ['safe'],
   },
   {
     kind: 'run',
@@ -136,15 +104,48 @@ export const context: readonly Step[] = [
     sections: ['split-vote'],
   },
   {
-    kind: 'run',
-    id: 'two-servers',
-    title: 'Are two servers enough?',
-    preset: 'two-servers',
-    minutes: 3,
-    say: 'One server is a single point of failure, and five are expensive. So try two.\n\nBoth stay healthy, but the network between them fails. Watch the ends of their logs.',
+    kind: 'read',
+    id: 'log',
+    title: 'The replicated log',
+    preset: 'kill-the-leader',
+    atMs: 600,
+    minutes: 1.5,
+    say: 'Each row of cells is one server’s **log**. The leader appends each job and replicates it.\n\nOnce a majority has an entry on disk, it is **committed**, and the client gets an OK. Cells stay dashed until their server knows.',
     notes:
-      'Before the bet, ask what each server should do. If both continue, they may promise the same thing to different people. If both stop, two servers fail more often than one. Someone will say “a third one decides”: ask what the third one does, if not vote. Someone will say “the later timestamp wins”: ask what you tell the client that got an OK.',
-    slack: 'Skip the discussion, and say it yourself: more than half.',
-    sections: ['one-machine', 'two-copies'],
+      'Point at a filled entry and a dashed one. A cell is filled when its own server knows of the commit, so followers fill theirs a moment after the leader. A committed entry must never be lost, whatever crashes. With three minutes to spare, open “Are two servers enough?”.',
+    more: [
+      {
+        label: 'Why a log?',
+        steps: [
+          {
+            kind: 'read',
+            id: 'state-machine',
+            title: 'Replicated state machine',
+            preset: 'kill-the-leader',
+            atMs: 600,
+            minutes: 1,
+            say: 'The servers agree on one list of commands, in one order. Each applies the committed commands to its own copy of the queue, so all copies end up equal. This is a [replicated state machine](replicated-state-machines).',
+            sections: ['safe'],
+          },
+        ],
+      },
+      {
+        label: 'The Raft paper’s names',
+        steps: [
+          {
+            kind: 'read',
+            id: 'names',
+            title: 'The Raft paper’s names',
+            preset: 'kill-the-leader',
+            atMs: 600,
+            minutes: 2,
+            say: 'What the [Raft paper](https://raft.github.io/raft.pdf) calls the things in this picture.',
+            part: 'names',
+          },
+        ],
+      },
+      { label: 'Are two servers enough?', steps: [twoServers] },
+    ],
+    sections: ['safe'],
   },
 ];

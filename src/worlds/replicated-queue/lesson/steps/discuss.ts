@@ -16,6 +16,8 @@ const youAreTheServers: Step = {
   sections: ['you-are-the-servers'],
 };
 
+const clusterSizeQuestion = 'How many servers may fail in a cluster of six? And if a partition splits it in half?';
+
 export const discuss: readonly Step[] = [
   {
     kind: 'ask',
@@ -25,13 +27,13 @@ export const discuss: readonly Step[] = [
     atMs: 1_200,
     minutes: 4,
     say: 'Here three of five servers keep committing without the other two.',
-    question: 'How many servers may fail in a cluster of six? And if a partition splits it in half?',
-    field: 'cluster-size',
+    question: clusterSizeQuestion,
+    removedFields: { 'cluster-size': clusterSizeQuestion },
     answer:
       'Still two, because a quorum of six is four. And an even split stops both halves. So run three or five servers, spread over three zones: with two zones, losing the larger one loses the quorum.',
     misconception: 'One more server means that one more may crash.',
     notes:
-      'Everyone writes one sentence before anyone talks: a guess that isn’t written down turns into “I knew that”. Talk in pairs, then hear two or three without judging them. If nobody makes the common mistake, move on. The sixth server costs a copy and an acknowledgement, and gains nothing. Then ask for four servers: they tolerate a single failure.',
+      'Everyone shows a number with their fingers before anyone talks. Talk in pairs, then hear two or three without judging them. If nobody makes the common mistake, move on. The sixth server costs a copy and an acknowledgement, and gains nothing. Then ask for four servers: they tolerate a single failure.',
     slack: 'Leave it out.',
     sections: ['discuss'],
   },

@@ -7,12 +7,14 @@ export const implement: readonly Step[] = [
     id: 'short-timeouts',
     title: 'A faster failover?',
     preset: 'too-tight',
-    minutes: 2.5,
+    minutes: 3.5,
     say: 'To detect a crash sooner, you cut the election timeout to between {electionTimeoutMinMs} and {electionTimeoutMaxMs}. The network is busy today. Later in the run, the timeout is set back.\n\nWatch the terms and the logs.',
     notes:
-      'A round trip must be much shorter than the election timeout, and the timeout much shorter than the time between two crashes ([Raft paper, section 5.6](https://raft.github.io/raft.pdf)). Point out that even this storm never elected two leaders in one term: the voting rule sees to that, and they write it next.',
+      'A round trip must be much shorter than the election timeout, and the timeout much shorter than the time between two crashes ([Raft paper, section 5.6](https://raft.github.io/raft.pdf)). Point out that even this storm never elected two leaders in one term: the voting rule sees to that, and they write it next.\n\netcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
     slack: 'Leave it out.',
     more: [preVote],
+    replaces: ['your-timeouts'],
+    sections: ['short-timeouts', 'designed'],
   },
   {
     kind: 'code',
@@ -39,19 +41,7 @@ What people often try first. *A timeout of a second or more*: stable, but the fa
 
 Quick pairs write the second rule, or make the time without a leader as short as they can while all goals are still met.`,
     slack: 'Cut the break to three minutes. After ten minutes of work, read the first hint aloud.',
-    more: [secondExercise, sliderTips],
+    more: [secondExercise, sliderTips, operations],
     sections: ['rule'],
-  },
-  {
-    kind: 'read',
-    id: 'your-timeouts',
-    title: 'Your own timeouts',
-    preset: 'too-tight',
-    atMs: 1_600,
-    minutes: 1.5,
-    say: 'The voting rule keeps Raft safe. The timeouts keep it available, and they are usually somebody’s defaults.\n\netcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time.',
-    notes: 'Ask who knows the values in their own cluster, and who chose them.',
-    more: [operations],
-    sections: ['designed'],
   },
 ];

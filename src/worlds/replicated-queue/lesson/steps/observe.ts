@@ -1,5 +1,18 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import { doEachJobOnce } from '../choices.ts';
+import { duplicateAJob, electTwoLeaders, stopTheCluster } from '../goals.ts';
 import { faultSweep, logRepair } from './detours.ts';
+
+const noRetries: RunStep = {
+  kind: 'run',
+  id: 'no-retries',
+  title: 'No retries',
+  preset: 'at-most-once',
+  minutes: 2.5,
+  say: 'Client 1 submits six jobs. It sends each request once, and gives up after {clientTimeoutMs} without a reply.\n\nWatch which requests get no reply.',
+  notes: 'At-most-once is simple, and nothing happens twice. It is right for data that is worthless when it is late.',
+  sections: ['at-most-once'],
+};
 
 export const observe: readonly Step[] = [
   {
@@ -8,21 +21,23 @@ export const observe: readonly Step[] = [
     title: 'How many may crash?',
     preset: 'kill-two-kill-three',
     minutes: 4,
-    say: 'Back to {servers} servers. Three followers crash, one after another, and the leader stays up.\n\nWatch the newest cells in the logs: how many servers have an entry when it fills?',
+    say: 'Client 1 keeps writing to {servers} servers. Kill one at a time, and watch whether the newest cells in the logs still fill.',
+    goal: stopTheCluster,
     notes:
-      'Count the copies aloud as an entry fills: three of five. Without a quorum the leader still appends, but no client gets an OK. Ask: no answer, or a wrong one, which would you rather have? Run longer: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then switch on “Everyone may break it” for two minutes.',
+      'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask: no answer, or a wrong one, which would you rather have? Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then switch on “Everyone may break it” for two minutes.',
     slack: 'Leave out “Everyone may break it”.',
     sections: ['two-copies', 'kill-two-kill-three'],
   },
   {
     kind: 'run',
     id: 'partition',
-    title: 'The network splits',
+    title: 'Who leads?',
     preset: 'partition-3-2',
     minutes: 3.5,
-    say: 'This time no server crashes. For {script.partition..heal}, the leader and one follower can’t reach the other three. Each side has a client.\n\nWatch the crowns and their terms.',
+    say: 'All {servers} servers are up again. *Partition* cuts some of them off from the rest, beginning with the leader.\n\nWatch the crowns and their terms.',
+    goal: electTwoLeaders,
     notes:
-      '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Pause while both lead, and read the two terms aloud. Ask: which of them can still commit? It can’t write, but what can it still answer? That is the stale read of the Test stage. With time to spare, open “Can any pause break Raft?”.',
+      '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Read the two terms aloud. Ask why a partition of three servers doesn’t work: the leader keeps its majority. Leave open what the old leader can still do, because the next step asks that. With time to spare, open “Can any pause break Raft?”.',
     more: [faultSweep],
     sections: ['partition-3-2'],
   },
@@ -32,7 +47,7 @@ export const observe: readonly Step[] = [
     title: 'A write on the minority side',
     preset: 'minority-writes',
     minutes: 3,
-    say: 'The network splits again. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
+    say: 'The leader and one follower are cut off. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
     notes:
       'Ask: was client 1 ever told “done”? No, so nothing that was promised is lost. All that the client knows is that the outcome is unknown. The optional steps on Figures 7 and 8 are the hardest of the day.',
     slack: 'Leave it out.',
@@ -40,62 +55,33 @@ export const observe: readonly Step[] = [
     sections: ['minority-writes'],
   },
   {
-    kind: 'read',
-    id: 'lost-messages',
-    title: 'The client is outside Raft',
-    preset: 'at-most-once',
-    atMs: 600,
-    minutes: 1,
-    say: 'Committed entries are safe, but a client’s messages can still get lost.\n\nIn the next three runs, client 1 submits six jobs for two workers. Two requests and one reply get lost. Only the client’s retry policy changes.',
-    notes:
-      'Open “Predict all three runs”, and put some of the room’s numbers on the board. The third run needs the first two: leave out none of them.',
-    more: [
-      {
-        label: 'Predict all three runs',
-        steps: [
-          {
-            kind: 'ask',
-            id: 'three-counts',
-            title: 'Six jobs, three lost messages',
-            preset: 'at-most-once',
-            atMs: 600,
-            minutes: 2,
-            question:
-              'How many times is work done if the client never asks again? If it asks again? If it asks again, and numbers its requests? Write down three numbers before the first run.',
-            field: 'three-counts',
-            sections: ['at-most-once'],
-          },
-        ],
-      },
-    ],
-    sections: ['at-most-once'],
-  },
-  {
     kind: 'run',
-    id: 'no-retries',
-    title: 'No retries',
-    preset: 'at-most-once',
-    minutes: 2.5,
-    say: 'The client sends each request once, and gives up after {clientTimeoutMs} without a reply.\n\nWatch which requests get no reply.',
-    notes: 'At-most-once is simple, and nothing happens twice. It is right for data that is worthless when it is late.',
-    sections: ['at-most-once'],
-  },
-  {
-    kind: 'fix',
     id: 'retries',
-    title: 'Retries',
+    title: 'The client is outside Raft',
     preset: 'at-least-once',
-    minutes: 2.5,
-    notes: 'Nothing is lost, but the receiver has to handle duplicates. Ask whose HTTP client retries a `POST` today.',
+    view: 'result',
+    minutes: 4,
+    say: 'Committed entries are safe, but a client’s messages can still get lost.\n\nClient 1 submits six jobs, one after another. After {clientTimeoutMs} without a reply, it sends the request again.',
+    goal: duplicateAJob,
+    notes:
+      'Most people lose a request first, and see that the retry repairs it. Ask how the client could tell the two losses apart: it can’t. Then ask whose HTTP client retries a `POST` today.',
+    replaces: ['lost-messages', 'three-counts'],
+    removedFields: {
+      'three-counts':
+        'How many times is work done if the client never asks again? If it asks again? If it asks again, and numbers its requests? Write down three numbers before the first run.',
+    },
     sections: ['at-most-once'],
   },
   {
     kind: 'fix',
     id: 'idempotency-key',
-    title: 'Retries with an idempotency key',
+    title: 'Six jobs, three lost messages',
     preset: 'exactly-once',
-    minutes: 3.5,
-    notes: 'Compare with the numbers on the board: four, seven and six.',
+    minutes: 5,
+    choice: doEachJobOnce,
+    notes:
+      'All three options meet the same faults: two lost requests and one lost reply. If the room is right at once, open “Send each request only once” too: at-most-once is the right choice when the server can’t keep keys.',
+    replaces: [noRetries],
     more: [
       {
         label: 'The limits of exactly-once',

@@ -1,5 +1,9 @@
+import { formatSpokenDuration } from '../../../../curriculum/scenarioValue.ts';
 import type { Step } from '../../../../curriculum/step.ts';
+import { INTERCONTINENTAL_LATENCY_MS } from '../../geography.ts';
 import { inTheCloud, limits, reading, tradeOffs } from './background.ts';
+
+const formatRoundTrip = (pair: string): string => formatSpokenDuration(2 * INTERCONTINENTAL_LATENCY_MS[pair]!);
 
 export const reflect: readonly Step[] = [
   {
@@ -8,9 +12,11 @@ export const reflect: readonly Step[] = [
     title: 'What consensus costs',
     preset: 'three-continents',
     minutes: 3,
-    say: 'No faults this time. S1, S2 and the client are in Europe, S3 and S4 in America, and S5 in Asia. The leadership moves from S1 to S5.\n\nWatch how long the client waits.',
+    say: `S1, S2 and the client are in Europe, S3 and S4 in America, S5 in Asia. The leadership moves from S1 to S5.
+
+Round trips: Europe–America ${formatRoundTrip('america europe')}, America–Asia ${formatRoundTrip('america asia')}, Europe–Asia ${formatRoundTrip('asia europe')}. A commit needs three servers.`,
     notes:
-      'Most of the time there is no partition, and the price of consistency is latency instead. You can’t fix distance. The first request after the move takes longer still, because it has to find the new leader.',
+      'Let the room work it out before the bet: the client’s round trip to the leader, plus the leader’s to the second nearest server. Most of the time there is no partition, and the price of consistency is latency instead. You can’t fix distance. The first request after the move takes longer still, because it has to find the new leader.',
     slack: 'Leave it out.',
     sections: ['three-continents'],
   },
@@ -50,7 +56,6 @@ export const reflect: readonly Step[] = [
             preset: 'exactly-once',
             atMs: 1_850,
             minutes: 2,
-            recalls: 'three-counts',
             question: 'No retries, plain retries, or retries with an idempotency key: which do your own clients use?',
             sections: ['this-week'],
           },

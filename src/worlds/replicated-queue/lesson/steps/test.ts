@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { preventStaleReads } from '../choices.ts';
+import { readAnOldValue } from '../goals.ts';
 
 export const test: readonly Step[] = [
   {
@@ -35,20 +37,22 @@ export const test: readonly Step[] = [
   {
     kind: 'run',
     id: 'stale-read',
-    title: 'The old leader answers',
+    title: 'Reading in a partition',
     preset: 'stale-read',
     minutes: 3,
-    say: 'Writes are safe. Reads through the log would be slow, so this leader answers them from memory.\n\nThe network splits. Client 2 changes `x` from 1 to 2 and gets an OK. *Then* client 1 asks the old leader.',
+    say: 'Reads through the log would be slow, so each leader answers them from memory.\n\n`x` is 1, and the network has split. Client 1 is with the old leader, and client 2 with the new one.',
+    goal: readAnOldValue,
     notes:
-      'The misconception: reads from the leader are always safe. Linearizability means that every operation seems to happen at one moment between its request and its reply, so a later read never returns an older value.',
+      'The misconception: reads from the leader are always safe. Linearizability means that every operation seems to happen at one moment between its request and its reply, so a later read never returns an older value. A read that begins before the write’s OK may return either value, so it doesn’t meet the goal.',
     sections: ['stale-read'],
   },
   {
     kind: 'fix',
     id: 'read-index',
-    title: 'Confirm before answering',
+    title: 'Three ways to answer a read',
     preset: 'stale-read-index',
-    minutes: 2.5,
+    minutes: 4,
+    choice: preventStaleReads,
     notes:
       'One round of heartbeats can confirm many reads. See the [dissertation, section 6.4](https://github.com/ongardie/dissertation#readme), and 6.4.1 for leases.',
     more: [
@@ -83,8 +87,10 @@ export const test: readonly Step[] = [
     id: 'cap',
     title: 'Answer anyway?',
     preset: 'cap-stale',
+    // The choice before it has shown the answer.
+    skipsBet: true,
     minutes: 3.5,
-    say: 'ReadIndex left client 1 without an answer. Now any server may answer a read from its own copy.\n\nBoth clients read and write while the network is split. Watch client 1, on the minority side.',
+    say: 'ReadIndex left client 1 without an answer. Now any server may answer a read from its own copy.\n\nBoth clients read and write while the network is split. Watch client 1, on the minority side: do its writes succeed too?',
     notes:
       'The misconception: you choose two of consistency, availability and partition tolerance for the whole system. See [CAP Twelve Years Later](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/), by Eric Brewer, the author of CAP. Let people choose a read mode for a bank balance, a dashboard and a lock. If all three get the same answer, ask again.',
     slack: 'Leave out the question.',

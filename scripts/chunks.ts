@@ -58,6 +58,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       ['lesson/verdicts', 'harms', 'facts'].map((file) => `worlds/${id}/${file}.ts`),
     ]),
   ),
+  result: ['features/panels/Result/'],
   reference: [
     'curriculum/reference/',
     'curriculum/glossary.ts',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { narrate } from '../../src/analysis/narrate.ts';
-import { playToVerdict } from '../../src/features/lessons/playToVerdict.ts';
+import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 import { verdictLoaders } from '../../src/worlds/lessonLoaders.ts';
 import { getPreset, getTexts, runTo, SCREENS } from '../scene/support.ts';

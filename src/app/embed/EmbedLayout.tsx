@@ -1,5 +1,6 @@
 import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
+import { bottomRowRef } from '../../features/panels/overlayRows.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
 import { Transport } from '../../features/panels/Transport/index.ts';
@@ -10,6 +11,7 @@ import { getComparison } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
 import { createLink } from '../../state/links.ts';
+import { getShownView } from '../../state/offeredViews.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
 import { ActionRow } from '../playground/overlay/ActionRow.tsx';
@@ -50,7 +52,8 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   const second = useSecondSession(session);
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
   // An embed has no switch: its author chose the view.
-  const stageView = useSession((state) => (second === undefined ? state.stageView : 'picture'));
+  const stageView = useSession(getShownView);
+  const showsTwoPictures = second !== undefined && stageView === 'picture';
   const StageComponent = STAGE_COMPONENTS[stageView];
   // Load the caption chunk only when there is something to show.
   const needsCaption =
@@ -81,9 +84,9 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   return (
     <CanRevealAnswersContext value={neverRevealAnswers}>
       <div className={styles.layout} style={{ '--unit': unit } as CSSProperties}>
-        <div className={cx(styles.stage, second && styles.sides)}>
+        <div className={cx(styles.stage, showsTwoPictures && styles.sides)}>
           <PanelBoundary name="the stage">
-            {second === undefined ? (
+            {!showsTwoPictures ? (
               <StageComponent insets={insets} onController={setSceneController} />
             ) : (
               <ComparisonView
@@ -95,7 +98,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
             )}
           </PanelBoundary>
           <div className={styles.layer}>
-            <div className={styles.caption}>
+            <div ref={bottomRowRef} className={styles.caption}>
               {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
             </div>
             {whyQuery && (

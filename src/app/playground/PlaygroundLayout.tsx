@@ -111,7 +111,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run starts on its first side.
   useEffect(() => setSelectedSide('first'), [openedScenario]);
-  const view = useStageView(secondSession === undefined && !isGame);
+  const view = useStageView(isGame);
 
   useClosePanels(session);
   usePlayback(session);
@@ -177,8 +177,15 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
               <LessonBar
                 siteMenu={siteMenu}
                 menuSlotRef={setMenuSlot}
+                view={view}
                 isRunning={showsRun && !hasBadge}
-                explore={<ExploreButton sessions={sessions} onOpen={openDrawer} hideLabel={showsRun || hasBadge} />}
+                explore={
+                  <ExploreButton
+                    sessions={sessions}
+                    onOpen={openDrawer}
+                    hideLabel={showsRun || hasBadge || view.offered.includes('result')}
+                  />
+                }
               />
             ) : (
               <Bar
@@ -187,8 +194,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
                 onOpen={openScenario}
                 onShare={commands.share}
                 onFullscreen={commands.toggleFullscreen}
-                view={view.canSwitch ? view.current : undefined}
-                onViewChange={view.select}
+                view={view}
               />
             ))}
 

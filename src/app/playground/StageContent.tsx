@@ -2,11 +2,12 @@ import { useCallback, useMemo } from 'react';
 import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import { useIsVoteRun } from '../../features/panels/useIsVoteRun.ts';
-import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
+import { isShallowEqual, useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import { CanSwitchViewContext } from '../../features/panels/viewSwitching.ts';
 import type { Session } from '../../playback/session.ts';
-import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
+import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { SideName } from '../../simulation/scenarios/types.ts';
+import { getOfferedViews, getShownView } from '../../state/offeredViews.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import { ComparisonView, STAGE_COMPONENTS } from './stageViews.ts';
 import { useFontScale } from './useFontScale.ts';
@@ -19,18 +20,22 @@ const CAPTION_HEIGHT_PX = 48;
 const VOTE_CARD_HEIGHT_PX = 92;
 const NO_INSETS = { top: 0, bottom: 0 };
 
-type StageViewState = {
+export type StageViewState = {
   readonly current: StageView;
-  readonly canSwitch: boolean;
+  readonly offered: readonly StageView[];
   readonly select: (view: StageView) => void;
   readonly selectNext: () => void;
 };
 
-/** The view that the stage shows: always the picture if the user can't switch. */
-export function useStageView(canSwitch: boolean): StageViewState {
+/** The view that the stage shows, and those to which the user can switch. A game has only the picture. */
+export function useStageView(isGame: boolean): StageViewState {
   const session = useSessionStore();
   const isPhone = useIsPhone();
-  const current = useSession((state) => (canSwitch ? state.stageView : 'picture'));
+  const current = useSession((state) => (isGame ? 'picture' : getShownView(state)));
+  const offered = useSession(
+    (state): readonly StageView[] => (isGame ? ['picture'] : getOfferedViews(state)),
+    isShallowEqual,
+  );
   const select = useCallback(
     (view: StageView) => {
       session.getState().setStageView(view);
@@ -40,9 +45,9 @@ export function useStageView(canSwitch: boolean): StageViewState {
     [session, isPhone],
   );
   const selectNext = useCallback(() => {
-    if (canSwitch) select(STAGE_VIEWS[STAGE_VIEWS.indexOf(session.getState().stageView) + 1] ?? 'picture');
-  }, [session, canSwitch, select]);
-  return { current, canSwitch, select, selectNext };
+    if (offered.length > 1) select(offered[offered.indexOf(getShownView(session.getState())) + 1] ?? 'picture');
+  }, [session, offered, select]);
+  return useMemo(() => ({ current, offered, select, selectNext }), [current, offered, select, selectNext]);
 }
 
 type StageContentProps = {
@@ -72,7 +77,7 @@ export function StageContent({ mode, hasCaption, view, secondSession, selectedSi
           },
     [isGame, isPhone, fontScale, bottomPx],
   );
-  if (secondSession !== undefined)
+  if (secondSession !== undefined && view.current === 'picture')
     return (
       <ComparisonView
         second={secondSession}
@@ -85,7 +90,7 @@ export function StageContent({ mode, hasCaption, view, secondSession, selectedSi
   const View = STAGE_COMPONENTS[view.current];
   return (
     <PanelBoundary name="the stage">
-      <CanSwitchViewContext value={view.canSwitch}>
+      <CanSwitchViewContext value={view.offered.length > 1}>
         <View insets={insets} canSeek={mode !== 'following' && mode !== 'onCall'} />
       </CanSwitchViewContext>
     </PanelBoundary>

@@ -6,7 +6,6 @@ import { useSecondSession } from '../../features/panels/useSecondSession.ts';
 import { useHeadline, useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { getJobNoun } from '../../simulation/scenarios/names.ts';
-import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
@@ -24,8 +23,9 @@ import {
   VisuallyHidden,
 } from '../../ui/index.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
+import type { StageViewState } from './StageContent.tsx';
 import styles from './TopBar.module.css';
-import { ViewSwitch } from './ViewSwitch.tsx';
+import { ViewMenu, ViewSwitch } from './ViewSwitch.tsx';
 
 export type TopBarProps = {
   readonly isPhone: boolean;
@@ -33,13 +33,11 @@ export type TopBarProps = {
   readonly onOpen: (scenario: Scenario) => void;
   readonly onShare: () => void;
   readonly onFullscreen: () => void;
-  /** Undefined if the view can't be switched. */
-  readonly view: StageView | undefined;
-  readonly onViewChange: (view: StageView) => void;
+  readonly view: StageViewState;
 };
 
 /** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. Its height is fixed. */
-export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onViewChange, ...menu }: TopBarProps) {
+export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, ...menu }: TopBarProps) {
   const live = useLiveSession();
   return (
     <header className={styles.bar}>
@@ -53,12 +51,12 @@ export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view,
         {live && <live.Badge />}
         {menu.isPhone ? (
           <>
-            {view && <ViewSwitch isPhone view={view} onViewChange={onViewChange} />}
+            <ViewMenu {...view} />
             <IconButton label="Share" icon={<ShareIcon size={20} />} onClick={onShare} />
           </>
         ) : (
           <>
-            {view && <ViewSwitch view={view} onViewChange={onViewChange} />}
+            <ViewSwitch {...view} />
             <Button icon={<ShareIcon />} aria-keyshortcuts="S" title="Share (S)" onClick={onShare}>
               Share
             </Button>
@@ -70,7 +68,7 @@ export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view,
   );
 });
 
-type LessonBarProps = Pick<TopBarProps, 'siteMenu'> & {
+type LessonBarProps = Pick<TopBarProps, 'siteMenu' | 'view'> & {
   /** Receives the portal target for the step menu. */
   readonly menuSlotRef: (slot: HTMLElement | null) => void;
   readonly explore: ReactNode;
@@ -79,7 +77,7 @@ type LessonBarProps = Pick<TopBarProps, 'siteMenu'> & {
 };
 
 /** A phone's top bar during a lesson. The usual one returns with *Explore*. */
-export function LessonBar({ siteMenu, menuSlotRef, explore, isRunning }: LessonBarProps) {
+export function LessonBar({ siteMenu, menuSlotRef, view, explore, isRunning }: LessonBarProps) {
   const live = useLiveSession();
   const title = useSession((state) => state.opened.title);
   return (
@@ -91,9 +89,19 @@ export function LessonBar({ siteMenu, menuSlotRef, explore, isRunning }: LessonB
       <div ref={menuSlotRef} className={styles.steps} />
       {isRunning && <Headline isShort />}
       {live && <live.Badge />}
+      <LessonViewSwitch view={view} isCompact={isRunning || live !== undefined} />
       {explore}
     </header>
   );
+}
+
+const LESSON_VIEWS = ['picture', 'result'] as const;
+
+/** One press leads from a verdict's evidence to the picture and back. A crowded bar has room only for the menu. */
+function LessonViewSwitch({ view, isCompact }: { readonly view: StageViewState; readonly isCompact: boolean }) {
+  if (!view.offered.includes('result')) return null;
+  const isListed = LESSON_VIEWS.some((listed) => listed === view.current);
+  return isCompact || !isListed ? <ViewMenu {...view} /> : <ViewSwitch {...view} offered={LESSON_VIEWS} />;
 }
 
 /** The headline metric. In a comparison each side shows its own, so this shows what the sides have in common. */

@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
-import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
+import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import { MenuButton, MessagesIcon, PictureIcon, ResultIcon, Segmented, StatesIcon } from '../../ui/index.ts';
+import type { StageViewState } from './StageContent.tsx';
 import styles from './TopBar.module.css';
 
 type ViewOption = {
@@ -19,32 +20,32 @@ const OPTIONS: Readonly<Record<StageView, ViewOption>> = {
 
 const LABEL = 'The stage shows';
 
-export type ViewSwitchProps = {
-  readonly isPhone?: boolean;
-  readonly view: StageView;
-  readonly onViewChange: (view: StageView) => void;
-};
+type ViewSwitchProps = Pick<StageViewState, 'current' | 'offered' | 'select'>;
 
-/** Switches between the stage's views. A phone's bar has room for one button, which names the current view and opens a menu. */
-export function ViewSwitch({ isPhone = false, view, onViewChange }: ViewSwitchProps) {
-  if (!isPhone) {
-    const options = STAGE_VIEWS.map((value) => ({ value, label: OPTIONS[value].label }));
-    return (
-      // biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: only observes clicks on the radio buttons
-      <div onClick={releasePointerFocus}>
-        <Segmented label={LABEL} hideLabel value={view} options={options} onChange={onViewChange} />
-      </div>
-    );
-  }
-  const items = STAGE_VIEWS.map((id) => {
+/** Switches between the stage's views, if there are several. */
+export function ViewSwitch({ current, offered, select }: ViewSwitchProps) {
+  if (offered.length < 2) return null;
+  const options = offered.map((value) => ({ value, label: OPTIONS[value].label }));
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: only observes clicks on the radio buttons
+    <div className={styles.switch} onClick={releasePointerFocus}>
+      <Segmented label={LABEL} hideLabel value={current} options={options} onChange={select} />
+    </div>
+  );
+}
+
+/** The switch for a phone's bar: one button, which names the current view and opens a menu. */
+export function ViewMenu({ current, offered, select }: ViewSwitchProps) {
+  if (offered.length < 2) return null;
+  const items = offered.map((id) => {
     const { label, sentence, Icon } = OPTIONS[id];
     const onSelect = () => {
       releasePointerFocus();
-      onViewChange(id);
+      select(id);
     };
-    return { id, label, sentence, icon: <Icon />, checked: id === view, onSelect };
+    return { id, label, sentence, icon: <Icon />, checked: id === current, onSelect };
   });
-  const { label, Icon } = OPTIONS[view];
+  const { label, Icon } = OPTIONS[current];
   return (
     <MenuButton kind="plain" className={styles.view} label={LABEL} icon={<Icon size={20} />} items={items}>
       {label}

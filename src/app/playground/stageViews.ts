@@ -13,5 +13,5 @@ export const STAGE_COMPONENTS: Readonly<Record<StageView, ComponentType<StatesPr
   picture: Stage,
   messages: lazyExport('the messages', secondaryViews, (views) => views.Messages),
   states: lazyExport('the states', secondaryViews, (views) => views.States),
-  result: Stage,
+  result: lazyComponent('the result', () => import('../../features/panels/Result/Result.tsx')),
 };

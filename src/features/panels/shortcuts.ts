@@ -83,7 +83,7 @@ export const shortcuts: readonly Shortcut[] = [
   { id: 'undo', codes: ['KeyZ'], ctrl: true, keys: ['Ctrl', 'Z'], description: 'Undo the last change' },
   { id: 'redo', codes: ['KeyZ'], ctrl: true, shift: true, keys: ['Ctrl', 'Shift', 'Z'], description: 'Redo' },
   { id: 'redo', codes: ['KeyY'], ctrl: true, keys: ['Ctrl', 'Y'], description: 'Redo, as on Windows' },
-  { id: 'nextView', codes: ['KeyV'], keys: ['V'], description: 'Next view: Picture, Messages or States' },
+  { id: 'nextView', codes: ['KeyV'], keys: ['V'], description: 'Next view: Picture, Messages, States or Result' },
   { id: 'drawer', codes: ['KeyD'], keys: ['D'], description: 'Switch between the open panel and the run' },
   { id: 'fullscreen', codes: ['KeyF'], keys: ['F'], description: 'Full screen' },
   { id: 'qr', codes: ['KeyQ'], keys: ['Q'], description: 'QR code of this scenario' },

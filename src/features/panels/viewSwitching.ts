@@ -1,4 +1,4 @@
 import { createContext } from 'react';
 
-/** Whether the user can switch the stage's view. Comparisons, games and embeds have no switch, so there would be no way back. */
+/** Whether the user can switch the stage's view. Games and embeds have no switch, so there would be no way back. */
 export const CanSwitchViewContext = createContext(false);

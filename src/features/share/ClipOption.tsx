@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { getLoadedPreset } from '../../state/catalogues.ts';
+import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { Button, lazyModule, NewVersionError } from '../../ui/index.ts';
 import { createClipRenderer } from '../panels/Stage/clipRenderer.ts';
@@ -46,7 +47,13 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
     try {
       const { size, maker } = ENCODERS[kind];
       const make = await maker.load();
-      const clipSource = { world, scenario, getPreset: getLoadedPreset, viewMicros: getClipStartMicros(snapshot) };
+      const clipSource = {
+        world,
+        scenario,
+        getPreset: getLoadedPreset,
+        viewMicros: getClipStartMicros(snapshot),
+        showsResult: getShownView(snapshot) === 'result',
+      };
       const renderer = await createClipRenderer(clipSource, size, true);
       try {
         renderer.session.getState().setSpeed(speed);

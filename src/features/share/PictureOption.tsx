@@ -2,6 +2,7 @@ import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
 import { getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { createLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
+import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { canCopyPictures, copyPicture, copyText } from '../../ui/clipboard.ts';
 import { Button } from '../../ui/index.ts';
@@ -16,7 +17,7 @@ export function PictureOption({ snapshot, runUrl, picture, setStatus }: ShareOpt
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = snapshot;
   const viewMs = Math.round(viewMicros) / 1000;
-  const link = createLink(scenario, { viewMs });
+  const link = createLink(scenario, { viewMs, ...(getShownView(snapshot) === 'result' && { stageView: 'result' }) });
   // An imported log may exceed the maximum link length.
   const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;
   const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;

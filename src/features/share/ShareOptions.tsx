@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { SessionState } from '../../playback/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
+import { getShownView } from '../../state/offeredViews.ts';
 import { StatusLine } from '../../ui/index.ts';
 import { createClipRenderer } from '../panels/Stage/clipRenderer.ts';
 import { ClipOption } from './ClipOption.tsx';
@@ -48,7 +49,11 @@ const PICTURE_SIZE = { width: 1200, height: 630 };
 /** Renders the current moment and its caption as a PNG. */
 async function renderPicture(snapshot: SessionState): Promise<Blob> {
   const { world, scenario, viewMicros, stoppedBecause: why, highlightedAddresses: at } = snapshot;
-  const renderer = await createClipRenderer({ world, scenario, getPreset: getLoadedPreset, viewMicros }, PICTURE_SIZE);
+  const showsResult = getShownView(snapshot) === 'result';
+  const renderer = await createClipRenderer(
+    { world, scenario, getPreset: getLoadedPreset, viewMicros, showsResult },
+    PICTURE_SIZE,
+  );
   try {
     if (why !== undefined) await renderer.lookAt(viewMicros, { why, at });
     renderer.draw();

@@ -1,6 +1,6 @@
 import type { OptionRun } from '../../../features/lessons/choiceRuns.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
-import { playToVerdict } from '../../../features/lessons/playToVerdict.ts';
+import { playToVerdict } from '../../../features/panels/playToVerdict.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { CheckIcon, CrossIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import textStyles from '../panel/text.module.css';

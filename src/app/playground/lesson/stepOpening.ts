@@ -1,7 +1,7 @@
 import { isPlayed, type Step } from '../../../curriculum/step.ts';
 import type { Verdicts } from '../../../curriculum/verdict.ts';
-import { playToVerdict } from '../../../features/lessons/playToVerdict.ts';
 import { getGoalScenario } from '../../../features/lessons/stepRun.ts';
+import { playToVerdict } from '../../../features/panels/playToVerdict.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../../state/catalogues.ts';

@@ -2,6 +2,7 @@ import { memo, useEffect } from 'react';
 import { AddRemarkButton } from '../../../features/authoring/AddRemarkButton.tsx';
 import { RemarkEditor } from '../../../features/authoring/RemarkEditor.tsx';
 import { usePanelHasActions } from '../../../features/lessons/panelStore.ts';
+import { bottomRowRef, topRowRef } from '../../../features/panels/overlayRows.ts';
 import { stopEditingRemark, useRemarkTargets } from '../../../features/panels/remarkStore.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
@@ -36,7 +37,7 @@ export const OnStage = memo(function StageOverlay({ isPhone, link, hasPicture, h
   const isPaused = useSession((state) => !state.playing && hasBegun(state));
   return (
     <div className={cx(styles.layer, isPhone && styles.phone, !hasCaption && styles.withoutCaption)}>
-      <div className={styles.top}>
+      <div ref={topRowRef} className={styles.top}>
         {isEditingRemark ? (
           <p>
             <strong>Press whoever you mean.</strong>
@@ -48,7 +49,7 @@ export const OnStage = memo(function StageOverlay({ isPhone, link, hasPicture, h
         {presenter && <presenter.RecentActions />}
         {isFollowing && !isPhone && participant && <participant.Vote />}
       </div>
-      <div className={styles.bottom}>
+      <div ref={bottomRowRef} className={styles.bottom}>
         {isPaused && !isPhone && !isEditingRemark && hasPicture && <AddRemarkButton />}
         <Caption
           link={link}

@@ -3,7 +3,7 @@ import type { RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
 import { getSettingsTable } from '../../../curriculum/verdictSettings.ts';
 import { InlineCode } from '../../../features/lessons/parts/InlineCode.tsx';
 import { InlineMarkup, LessonMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
-import type { VerdictMoment } from '../../../features/lessons/playToVerdict.ts';
+import type { VerdictMoment } from '../../../features/panels/playToVerdict.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { describeCheckers } from '../../../simulation/invariants/checker.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';

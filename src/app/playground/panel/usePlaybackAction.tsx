@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { type PanelAction, usePanelStore } from '../../../features/lessons/panelStore.ts';
-import { playToVerdict } from '../../../features/lessons/playToVerdict.ts';
 import { findAwaitedAction, performStageAction } from '../../../features/panels/actions.ts';
+import { playToVerdict } from '../../../features/panels/playToVerdict.ts';
 import { deferPanelUpdates } from '../../../features/panels/sessionThrottle.ts';
 import { togglePlayback } from '../../../features/panels/togglePlayback.ts';
 import { useIsVoteRun } from '../../../features/panels/useIsVoteRun.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useReducer, useState } from 'react';
 import { transition } from 'xstate';
 import type { Phase } from '../../../curriculum/step.ts';
-import { playToVerdict } from '../../../features/lessons/playToVerdict.ts';
 import { findAwaitedAction } from '../../../features/panels/actions.ts';
+import { playToVerdict } from '../../../features/panels/playToVerdict.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';

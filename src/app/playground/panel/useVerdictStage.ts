@@ -1,6 +1,6 @@
 import { useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { PanelAction } from '../../../features/lessons/panelStore.ts';
-import { playToVerdict, type VerdictMoment } from '../../../features/lessons/playToVerdict.ts';
+import { playToVerdict, type VerdictMoment } from '../../../features/panels/playToVerdict.ts';
 import { useIsPlaying, useSessionStore } from '../../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../../features/panels/whyStore.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';

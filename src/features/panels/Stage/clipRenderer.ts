@@ -4,12 +4,17 @@ import type { Size } from '../../../scene/parts/box.ts';
 import type { Stop } from '../../../simulation/scenarios/types.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { sleep } from '../../../ui/sleep.ts';
+import { getResultContentModule } from '../Result/resultContent.ts';
+import { createResultPane } from '../Result/resultPane.ts';
 import { type CaptionLines, CLIP_FOOTER_PX, drawClipFooter, getCaptionHeight, wrapCaption } from './clipFooter.ts';
 import { type ClipPane, createClipPane } from './clipPane.ts';
 import { createStyleResolver } from './styleResolver.ts';
 
 /** The run to record, and the time at which to start. */
-export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros'>;
+export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros'> & {
+  /** Draws the Result view instead of the picture. */
+  readonly showsResult?: boolean;
+};
 
 /**
  * The logical stage width, which is scaled to the output size: a narrower stage makes everything larger. Comparisons
@@ -46,6 +51,7 @@ export async function createClipRenderer(
   isVideo = false,
 ): Promise<ClipRenderer> {
   const { drawing: stage } = await getWorldModule(source.world.id).load();
+  const result = source.showsResult ? await getResultContentModule(source.world.id).load() : undefined;
   // The clock is frozen during playback, so that no frame runs out of its time budget. It runs during a seek, which has
   // to yield.
   let isSeeking = true;
@@ -113,7 +119,9 @@ export async function createClipRenderer(
         reservedHeight = footerHeight;
         const sides = getSessions(session, comparison);
         const paneSize = { width: width / sides.length, height: height - footerHeight };
-        panes = sides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
+        panes = result
+          ? [createResultPane(sides, result, { ...paneSize, width }, resolve)]
+          : sides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
       }
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
       ctx.globalAlpha = 1;

@@ -6,7 +6,7 @@ import type { Micros } from '../../simulation/kernel/types.ts';
 import { isStep } from '../../simulation/scenarios/stageActions.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
 import { isAnswerRevealed, isRuleMet, isRuleMissed, type VerdictRule } from '../../state/runProgress.ts';
-import { findAwaitedAction, performStageAction } from '../panels/actions.ts';
+import { findAwaitedAction, performStageAction } from './actions.ts';
 
 /** In wall time, at the scenario's speed. */
 const STEP_MS = 50;

@@ -1,0 +1,74 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { MIN_FONT_PX } from '../../../scene/painter.ts';
+import { drawResult } from '../../../scene/result/drawResult.ts';
+import type { Viewport } from '../../../scene/scene.ts';
+import { Lazy, VisuallyHidden } from '../../../ui/index.ts';
+import type { MessagesProps } from '../Messages/Messages.tsx';
+import { useOverlayRows } from '../overlayRows.ts';
+import stage from '../Stage/Stage.module.css';
+import { SvgMarks } from '../Stage/SvgMarks.tsx';
+import { useViewport } from '../Stage/useViewport.ts';
+import { useIsPlaying, useSession } from '../useSession.ts';
+import { getResultContentModule, type ResultContent } from './resultContent.ts';
+import { useResultModel } from './useResultModel.ts';
+
+/** The Result view: the evidence of what has happened in a run, or in both runs of a comparison, up to the playhead. */
+export default function Result(props: MessagesProps) {
+  const world = useSession((state) => state.world.id);
+  return (
+    <Lazy key={world} name="the result" module={getResultContentModule(world)}>
+      {(content) => <WorldResult content={content} {...props} />}
+    </Lazy>
+  );
+}
+
+function WorldResult({ content, insets, onController }: MessagesProps & { readonly content: ResultContent }) {
+  const section = useRef<HTMLElement>(null);
+  const ruler = useRef<HTMLElement>(null);
+  const viewport = useViewport(section, ruler, useClearInsets(insets));
+  const model = useResultModel(content);
+  // The drawing leaves no free place for the question's card.
+  useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
+  const drawing = useMemo(() => {
+    if (model === undefined || viewport === undefined) return undefined;
+    const { size, insets, unit, isPhone } = viewport;
+    return drawResult({
+      ...model,
+      size: { width: size.width, height: Math.max(0, size.height - insets.top - insets.bottom) },
+      minFontPx: MIN_FONT_PX[isPhone ? 'y' : 'x'] * unit,
+    });
+  }, [model, viewport]);
+  return (
+    <section ref={section} className={stage.stage} aria-label="Result" aria-busy={drawing === undefined}>
+      <i ref={ruler} className={stage.ruler} aria-hidden="true" />
+      {drawing && (
+        <>
+          <svg className={stage.background} aria-hidden="true">
+            <g transform={`translate(0 ${viewport!.insets.top})`}>
+              <SvgMarks marks={drawing.marks} />
+            </g>
+          </svg>
+          <VisuallyHidden>
+            <h2>{drawing.headline}</h2>
+            <ul>
+              {drawing.lines.map((line, index) => (
+                <li key={index}>{line}</li>
+              ))}
+            </ul>
+          </VisuallyHidden>
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Insets that clear whatever lies over the stage. During playback they only grow, so that captions don't shake it. */
+function useClearInsets(insets: Viewport['insets']): Viewport['insets'] {
+  const rows = useOverlayRows();
+  const isPlaying = useIsPlaying();
+  const [held, setHeld] = useState(insets);
+  const getInset = (edge: 'top' | 'bottom') => Math.max(insets[edge], rows[edge], isPlaying ? held[edge] : 0);
+  const clear = { top: getInset('top'), bottom: getInset('bottom') };
+  if (clear.top !== held.top || clear.bottom !== held.bottom) setHeld(clear);
+  return clear;
+}

@@ -1,0 +1,23 @@
+import type { Session } from '../../../playback/session.ts';
+import { MIN_FONT_PX } from '../../../scene/painter.ts';
+import type { Size } from '../../../scene/parts/box.ts';
+import { drawResult } from '../../../scene/result/drawResult.ts';
+import type { ClipPane } from '../Stage/clipPane.ts';
+import { paintMarks, type StyleResolver } from '../Stage/paintMarks.ts';
+import type { ResultContent } from './resultContent.ts';
+import { createResultSource } from './resultSource.ts';
+
+/** The Result view in a saved picture or clip. One pane shows both sides of a comparison. */
+export function createResultPane(
+  sides: readonly Session[],
+  content: ResultContent,
+  size: Size,
+  resolve: StyleResolver,
+): ClipPane {
+  const read = createResultSource(sides, content);
+  return {
+    draw(ctx) {
+      paintMarks(ctx, drawResult({ ...read(Infinity)!, size, minFontPx: MIN_FONT_PX.x }).marks, resolve);
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import { useLayoutEffect, useState } from 'react';
+import type { SessionState } from '../../../playback/types.ts';
+import { useEvidenceStore } from '../evidenceStore.ts';
+import { isMoving } from '../sessionThrottle.ts';
+import { useSecondSession } from '../useSecondSession.ts';
+import { useSessionStore } from '../useSession.ts';
+import type { ResultContent } from './resultContent.ts';
+import { createResultSource, type ResultModel } from './resultSource.ts';
+
+/** How long one update may replay the trace. */
+const REPLAY_BUDGET_MS = 8;
+/** While the playhead moves, the drawing is updated at most this often. */
+const REDRAW_INTERVAL_MS = 40;
+
+const isSameMoment = (a: SessionState, b: SessionState): boolean =>
+  a.frame === b.frame && a.viewMicros === b.viewMicros && a.scenario === b.scenario;
+
+/** What to draw at the playhead. Undefined until the trace of a newly opened run has been replayed that far. */
+export function useResultModel(content: ResultContent): ResultModel | undefined {
+  const first = useSessionStore();
+  const second = useSecondSession(first);
+  const [model, setModel] = useState<ResultModel>();
+  useLayoutEffect(() => {
+    const sides = second === undefined ? [first] : [first, second];
+    const read = createResultSource(sides, content);
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    function update(): void {
+      clearTimeout(timer);
+      const next = read(REPLAY_BUDGET_MS);
+      timer = next === undefined ? setTimeout(update) : undefined;
+      if (next !== undefined) setModel(next);
+    }
+    function onChange(state: SessionState, before: SessionState): void {
+      if (isSameMoment(state, before)) return;
+      if (state.opened !== before.opened) setModel(undefined);
+      if (isMoving(state)) timer ??= setTimeout(update, REDRAW_INTERVAL_MS);
+      else update();
+    }
+    update();
+    const subscriptions = [...sides.map((side) => side.subscribe(onChange)), useEvidenceStore.subscribe(update)];
+    return () => {
+      clearTimeout(timer);
+      for (const unsubscribe of subscriptions) unsubscribe();
+    };
+  }, [first, second, content]);
+  return model;
+}

@@ -42,6 +42,17 @@ const clock = v.strictObject({
 /** The current bet question; empty if there is none. */
 const betQuestion = v.pipe(v.string(), v.maxLength(500));
 
+const answerIndex = v.pipe(nonNegativeInteger, v.maxValue(9));
+
+/** A step's goal or choice. Participants answer it as a bet under `key`: 0 for a goal that they have met, or an option's index. */
+export const pollSchema = v.strictObject({
+  kind: v.picklist(['goal', 'choice']),
+  key: betQuestion,
+  question: v.string(),
+  /** Empty for a goal. */
+  options: v.pipe(v.array(v.strictObject({ text: v.string(), right: v.optional(v.literal(true)) })), v.readonly()),
+});
+
 const name = v.pipe(v.string(), v.regex(/^[\w-]{0,40}$/));
 
 /** What the presenter's panel shows. Outside a lesson, the names are empty. A custom lesson is sent as a link in `own`. */
@@ -51,6 +62,9 @@ const lessonLocation = v.strictObject({
   step: v.pipe(v.string(), v.maxLength(100)),
   /** Absent until the panel shows the presenter's latest run. */
   phase: v.optional(v.picklist(['read', 'bet', 'run', 'verdict'])),
+  poll: v.optional(pollSchema),
+  /** The options of a choice whose results the presenter has shown. */
+  tried: v.optional(v.pipe(v.array(answerIndex), v.readonly())),
   own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link })),
 });
 
@@ -112,8 +126,6 @@ const exerciseResult = v.pipe(
   v.check(({ held, runs }) => (held === undefined || runs === undefined ? held === runs : held <= runs)),
 );
 
-const answerIndex = v.pipe(nonNegativeInteger, v.maxValue(9));
-
 /** Everything that one participant has handed in. */
 const submission = v.strictObject({
   /** The index of the chosen answer, by question. */
@@ -144,6 +156,7 @@ const remoteAction = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
 
 export type PresenterRun = v.InferOutput<typeof run>;
 export type PresenterLocation = v.InferOutput<typeof lessonLocation>;
+export type Poll = v.InferOutput<typeof pollSchema>;
 export type PresenterView = v.InferOutput<typeof view>;
 export type PresenterClock = v.InferOutput<typeof clock>;
 export type PresenterVotes = v.InferOutput<typeof votes>;

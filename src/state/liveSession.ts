@@ -1,6 +1,7 @@
 import { type ComponentType, createContext, useContext } from 'react';
 import type { GradedTestCase } from '../grader/gradeVersion.ts';
 import type { StressTestProgress } from '../grader/messages.ts';
+import type { Poll } from '../live-protocol/messages.ts';
 import type { Session } from '../playback/session.ts';
 import type { AnswerOption, Scenario } from '../simulation/scenarios/types.ts';
 
@@ -21,6 +22,10 @@ export type PresenterSession = LiveSessionBase & {
   readonly Voters: ComponentType;
   /** Replaces a question's answer buttons with the participants' bets. */
   readonly Bets: ComponentType<{ readonly answers: readonly AnswerOption[] }>;
+  /** How many participants have met the step's goal. */
+  readonly GoalCount: ComponentType;
+  /** How many participants have voted on the step's choice. */
+  readonly VoteCount: ComponentType;
   /** Replaces a lesson's text field with the participants' sentences that the presenter has chosen to show. */
   readonly Sentences: ComponentType<{ readonly field: string; readonly hasCount?: boolean }>;
   /** For the stage: what participants last did to the run. */
@@ -30,6 +35,8 @@ export type PresenterSession = LiveSessionBase & {
 export type ParticipantSession = LiveSessionBase & {
   readonly role: 'participant';
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
+  /** Votes for an option, or reports a goal as met. It counts only while the presenter has that poll open. */
+  readonly answerPoll: (poll: Poll, answerIndex: number) => void;
   /** Stops following until the presenter goes to another step. */
   readonly stepAside: () => void;
   /** Reports how the participant's rule did in the test cases of an exercise. */
@@ -71,11 +78,26 @@ export type FollowingStatus = {
   readonly canAct: boolean;
   /** For a participant: the index of the answer that they have sent to the room. */
   readonly getRoomBet?: (scenario: Scenario) => number | undefined;
+  readonly getPollAnswer?: (poll: Poll) => number | undefined;
+  /** For a participant: the key of the poll that takes answers now. */
+  readonly openPollKey?: string | undefined;
 };
 
 export const FollowingContext = createContext<FollowingStatus>({ isFollowing: false, canAct: true });
 
 export const useFollowing = (): FollowingStatus => useContext(FollowingContext);
+
+export type RoomVotes = {
+  /** The number of votes for each option of the step's choice. */
+  readonly counts: readonly number[];
+  /** The presenter has revealed them before running an option. */
+  readonly areRevealed: boolean;
+};
+
+/** Provided only on the wall of a live session. */
+export const RoomVotesContext = createContext<RoomVotes | undefined>(undefined);
+
+export const useRoomVotes = (): RoomVotes | undefined => useContext(RoomVotesContext);
 
 /** The section of *For trainers* about phones that can't join. */
 export const JOIN_HELP_SECTION = 'joining';

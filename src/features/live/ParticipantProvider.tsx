@@ -28,9 +28,16 @@ export function ParticipantProvider({ client, children }: ParticipantProviderPro
   const isFollowing = useStore(client.store, (state) => state.isFollowing);
   const canAct = useStore(client.store, (state) => state.areActionsAllowed || !state.isFollowing);
   const bets = useStore(client.store, (state) => state.bets);
+  const openPollKey = useStore(client.store, (state) => state.openPoll?.key);
   const following = useMemo(
-    (): FollowingStatus => ({ isFollowing, canAct, getRoomBet: (scenario) => bets[getQuestionKey(scenario)] }),
-    [isFollowing, canAct, bets],
+    (): FollowingStatus => ({
+      isFollowing,
+      canAct,
+      getRoomBet: (scenario) => bets[getQuestionKey(scenario)],
+      getPollAnswer: ({ key }) => bets[key],
+      openPollKey,
+    }),
+    [isFollowing, canAct, bets, openPollKey],
   );
   const isWaiting = useStore(client.store, (state) => state.isFollowing && !state.hasRun);
 
@@ -53,6 +60,7 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
     attach: client.attach,
     getBaseUrl: client.getBaseUrl,
     placeBet: client.placeBet,
+    answerPoll: client.answerPoll,
     stepAside: client.stepAside,
     reportChecks(exercise, testCases) {
       const checks = testCases.flatMap((testCase) => testCase.checks);

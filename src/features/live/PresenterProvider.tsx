@@ -1,6 +1,8 @@
 import { type ReactNode, useMemo } from 'react';
-import { LiveSessionContext, type PresenterSession } from '../../state/liveSession.ts';
+import { useStore } from 'zustand';
+import { LiveSessionContext, type PresenterSession, RoomVotesContext } from '../../state/liveSession.ts';
 import { LiveNotesContext } from '../presenter/notesContext.ts';
+import { GoalCount, VoteCount } from './pollComponents.tsx';
 import type { PresenterClient } from './presenterClient.ts';
 import {
   Bets,
@@ -25,15 +27,22 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
       Badge: ParticipantsBadge,
       Voters,
       Bets,
+      GoalCount,
+      VoteCount,
       Sentences,
       RecentActions,
     }),
     [client],
   );
+  const counts = useStore(client.store, (state) => state.bets);
+  const areRevealed = useStore(client.store, (state) => state.revealedQuestion === state.question);
+  const votes = useMemo(() => ({ counts, areRevealed }), [counts, areRevealed]);
   return (
     <PresenterClientContext value={client}>
       <LiveSessionContext value={live}>
-        <LiveNotesContext value={client.notes}>{children}</LiveNotesContext>
+        <LiveNotesContext value={client.notes}>
+          <RoomVotesContext value={votes}>{children}</RoomVotesContext>
+        </LiveNotesContext>
       </LiveSessionContext>
     </PresenterClientContext>
   );

@@ -17,7 +17,7 @@ import { openCard } from '../authoring/lessons/customCards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { PresenterState } from './presenterState.ts';
 import { savePresenterSummary } from './presenterSummary.ts';
-import { getQuestionKey } from './questionKey.ts';
+import { getAskedKey } from './questionKey.ts';
 import type { Recorder } from './recorder.ts';
 
 /** What the speaker notes show of a live session, and the commands that the presenter gives from there. */
@@ -29,7 +29,7 @@ export function createLiveNotes(
 ): LiveNotes {
   const getCurrentQuestion = () => {
     const session = getSession();
-    return session && getQuestionKey(session.getState().opened);
+    return session && getAskedKey(session.getState().opened);
   };
 
   function showSentence(text: string, isShown: boolean): void {

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import type {
   ParticipantUpdate,
+  Poll,
   PresenterClock,
   PresenterLocation,
   PresenterRun,
@@ -19,7 +20,13 @@ import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { getLessonPosition, getLessonState, type LessonPosition, setLessonState } from '../../state/lessonPosition.ts';
+import {
+  getLessonPosition,
+  getLessonState,
+  type LessonPosition,
+  type StepState,
+  setLessonState,
+} from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
 import { setPresentedPosition } from '../../state/positionStore.ts';
@@ -29,6 +36,7 @@ import { sleep } from '../../ui/sleep.ts';
 import { browserStorage } from './browserStorage.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
 import { getRefusal, isRefusalOutdated, PAUSED_NOTICE } from './followerNotices.ts';
+import { getOpenPoll } from './openPoll.ts';
 import { getQuestionKey } from './questionKey.ts';
 import { exposeRunDigest } from './runDigest.ts';
 import { openSessionLog, type SessionLog } from './sessionLog.ts';
@@ -46,6 +54,8 @@ type ParticipantState = {
   readonly isFollowing: boolean;
   /** The bets that the participant has sent in this session, by question. */
   readonly bets: Submission['bets'];
+  /** The presenter's goal or choice, while it takes answers. */
+  readonly openPoll: Poll | undefined;
   /** What the participant has sent to the presenter, by text field. */
   readonly sentences: NonNullable<ParticipantUpdate['sentences']>;
   /** The result of the participant's latest exercise. */
@@ -68,6 +78,7 @@ export type ParticipantClient = {
   readonly attach: (session: Session) => () => void;
   readonly getBaseUrl: () => string;
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
+  readonly answerPoll: (poll: Poll, answerIndex: number) => void;
   /** Updates the store and sends the change to the server. */
   readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
   readonly vote: (number: number, isGranted: boolean) => void;
@@ -90,6 +101,7 @@ const INITIAL_STATE: ParticipantState = {
   hasRun: false,
   isFollowing: true,
   bets: {},
+  openPoll: undefined,
   sentences: {},
   tried: undefined,
   name: '',
@@ -128,6 +140,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   let fragment: string | undefined;
   /** While the participant has stepped aside: the presenter's step at that time. */
   let leftStep: string | undefined;
+  /** The participant has stepped aside to try the presenter's goal, and returns when that closes. */
+  let isTryingGoal = false;
   let attached: { readonly session: Session; readonly show: (run: EditableScenario) => void } | undefined;
 
   let isLoading = false;
@@ -193,7 +207,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
       sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
-    const { lesson, stage, step = '', phase, own } = presenterLocation ?? {};
+    const { lesson, stage, step = '', phase, own, poll, tried } = presenterLocation ?? {};
     setPresentedPosition(phase && { step, phase });
     const nextFragment = toLessonLink(run.opened, lesson || undefined, stage, step);
     // Read before `location.replace` clears it.
@@ -204,8 +218,13 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       syncedLesson = '';
     }
     // The page reads the URL only later, and would show the new run in the old step until then.
-    if ((getLessonState().step?.id ?? '') !== step)
-      setLessonState({ lesson: getLessonPosition() ?? (own && before), step: step === '' ? undefined : { id: step } });
+    const stepState = {
+      id: step,
+      tried: poll?.kind === 'choice' ? (tried ?? []) : undefined,
+      isSolution: poll?.kind === 'goal',
+    };
+    if (!isSameProgress(getLessonState().step, stepState))
+      setLessonState({ lesson: getLessonPosition() ?? (own && before), step: step === '' ? undefined : stepState });
     // Load the code for user-written lessons only if one is involved.
     const lessonKey = JSON.stringify(own) ?? 'none';
     if (lessonKey !== syncedLesson && (own || syncedLesson || before)) {
@@ -222,12 +241,24 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       attached.show(toOwnedScenario(current, original));
   }
 
-  function placeBet(opened: Scenario, answerIndex: number): void {
-    const ask = getQuestionKey(opened);
+  function sendBet(ask: string, answerIndex: number): void {
     const { bets } = store.getState();
-    if (!isFollowing() || bets[ask] === answerIndex) return;
+    if (bets[ask] === answerIndex) return;
     store.setState({ bets: { ...bets, [ask]: answerIndex } });
     submitter.submit({ bet: { ask, place: answerIndex } });
+  }
+
+  function answerPoll(poll: Poll, answerIndex: number): void {
+    // A goal is met in a run of one's own. A vote counts only while following, like a bet.
+    if (poll.key !== store.getState().openPoll?.key || isFollowing() !== (poll.kind === 'choice')) return;
+    sendBet(poll.key, answerIndex);
+    sessionLog.recordPollAnswer(poll, answerIndex);
+  }
+
+  function placeBet(opened: Scenario, answerIndex: number): void {
+    if (!isFollowing()) return;
+    const ask = getQuestionKey(opened);
+    sendBet(ask, answerIndex);
     sessionLog.recordBets(
       ask,
       (opened.answers ?? []).map((_, at) => (at === answerIndex ? 1 : 0)),
@@ -265,15 +296,24 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (update.isOpen !== undefined) store.setState({ areActionsAllowed: update.isOpen });
     if (isRefusalOutdated(attached?.session.getState().notice, store.getState().areActionsAllowed, !!clock?.speed))
       attached?.session.setState({ notice: undefined });
-    if (leftStep !== undefined && leftStep !== getPresentedStep()) startFollowing();
+    if (update.place !== undefined) store.setState({ openPoll: getOpenPoll(update.place) });
+    // Without a phase, the presenter's panel is loading, as after a reload.
+    const hasGoalClosed = isTryingGoal && presenterLocation?.phase !== undefined && !isGoalOpen();
+    if (hasGoalClosed || (leftStep !== undefined && leftStep !== getPresentedStep())) startFollowing();
     else sync();
   }
 
   /** Outside a lesson, each run counts as a step. */
-  const getPresentedStep = () => presenterLocation?.step || (run?.opened ?? '');
+  function getPresentedStep(): string {
+    const { lesson, own, step } = presenterLocation ?? {};
+    return step ? `${own?.id ?? lesson} ${step}` : (run?.opened ?? '');
+  }
+
+  const isGoalOpen = () => store.getState().openPoll?.kind === 'goal';
 
   function startFollowing(): void {
     leftStep = undefined;
+    isTryingGoal = false;
     fragment = undefined;
     appliedView = undefined;
     store.setState({ isFollowing: true });
@@ -284,6 +324,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   function stepAside(): void {
     leftStep = getPresentedStep();
+    isTryingGoal = isGoalOpen();
     stopFollowing();
   }
 
@@ -308,11 +349,18 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     const explain = () => session.setState({ notice: getRefusal(store.getState().areActionsAllowed) });
     const request = (command: Command) =>
       store.getState().areActionsAllowed ? requestAction(session, command) : explain();
+    /** At an open goal, the first press starts the participant's own attempt. */
+    const takeControl = () => {
+      stepAside();
+      return session.getState();
+    };
     return {
-      onPerform: request,
-      onSetParameter: (parameter, value) => request({ do: 'set', parameter, value }),
+      onPerform: (command) => (isGoalOpen() ? takeControl().perform(command) : request(command)),
+      onSetParameter: (parameter, value) =>
+        isGoalOpen() ? takeControl().setParameter(parameter, value) : request({ do: 'set', parameter, value }),
       onPlay() {
-        if (!store.getState().areActionsAllowed) explain();
+        if (isGoalOpen()) takeControl().play();
+        else if (!store.getState().areActionsAllowed) explain();
       },
       onBlocked: explain,
       // For example by an exercise: that run is not the presenter's.
@@ -325,6 +373,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     sessionLog,
     getBaseUrl: () => `${location.origin}${location.pathname}`,
     placeBet,
+    answerPoll,
     submit(change) {
       store.setState(change);
       submitter.submit(change);
@@ -363,6 +412,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     },
   };
 }
+
+const toProgressKey = ({ id = '', tried, isSolution = false }: Partial<StepState> = {}) =>
+  JSON.stringify([id, tried, isSolution]);
+
+const isSameProgress = (a: StepState | undefined, b: StepState): boolean => toProgressKey(a) === toProgressKey(b);
 
 /** Marks the script entries that the original scenario lacks as user actions. */
 function toOwnedScenario(scenario: Scenario, original: Scenario): EditableScenario {

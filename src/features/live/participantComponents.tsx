@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
+import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { Button, useIsPhone } from '../../ui/index.ts';
 import { useStepTask } from '../lessons/stepTask.ts';
@@ -16,6 +17,10 @@ const NO_CONNECTION = 'No connection to the wall. Trying again …';
 const UNKNOWN_SESSION =
   'Compare the address with the one on the wall. If it is right, you come in by yourself as soon as the wall is there.';
 const SESSION_FULL = 'You come in by yourself as soon as there is a place. Until then, you can play on your own.';
+const POLL_STATUS = {
+  goal: { open: 'Try it yourself.', answered: 'You have done it.' },
+  choice: { open: 'Vote for a fix.', answered: 'Your vote is in.' },
+};
 const COUNTDOWN_INTERVAL_MS = 250;
 
 export const ParticipantClientContext = createContext<ParticipantClient | undefined>(undefined);
@@ -88,14 +93,16 @@ export function FollowButton() {
 export function FollowingBar() {
   const { store, stopFollowing } = useClient();
   const isPhone = useIsPhone();
-  const { isConnected, bets, areActionsAllowed, votes, name } = useStore(store);
+  const { isConnected, bets, openPoll, areActionsAllowed, votes, name } = useStore(store);
   const server = findAssignedServer(votes, name);
   const opened = useSession((state) => state.opened);
-  const isBetting = usePositionStore(({ presented }) => presented?.phase === 'bet');
+  const hasPoll = usePollStore(({ poll }) => poll !== undefined);
+  const isBetting = usePositionStore(({ presented }) => presented?.phase === 'bet') && !hasPoll;
   const isSlowed = useIsInSlowMotion();
 
   function getStatus(): string {
     if (server) return `You are ${formatAddress(server)}.`;
+    if (openPoll) return POLL_STATUS[openPoll.kind][openPoll.key in bets ? 'answered' : 'open'];
     if (!isBetting) return 'You follow the wall.';
     return getQuestionKey(opened) in bets ? 'Your bet is in.' : 'Place your bet.';
   }
@@ -103,7 +110,7 @@ export function FollowingBar() {
   return (
     <section className={styles.strip} aria-label="Live workshop">
       <p role="status">
-        {!isConnected ? NO_CONNECTION : areActionsAllowed && !isBetting ? <ActionStatus /> : getStatus()}
+        {!isConnected ? NO_CONNECTION : areActionsAllowed && !isBetting && !openPoll ? <ActionStatus /> : getStatus()}
       </p>
       {isSlowed && <span className={styles.slowMotion}>Slow motion</span>}
       <Button onClick={stopFollowing}>On my own</Button>

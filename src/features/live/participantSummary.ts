@@ -17,6 +17,8 @@ export function saveParticipantSummary(sessionLog: SessionLog, live: LiveHost): 
       date,
       runs: sessionLog.runs(),
       formatBets: () => 'You bet on it.',
+      polls: sessionLog.polls(),
+      formatPeople: () => 'You',
       sentences: groupAnswersByQuestion(Object.fromEntries(sentences)),
       rules: exercises.flatMap((exercise) => {
         const { code, hasPassed } = readSavedRule(exercise);

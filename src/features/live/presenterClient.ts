@@ -19,6 +19,7 @@ import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { createLink } from '../../state/links.ts';
+import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../presenter/notesChannel.ts';
@@ -30,7 +31,7 @@ import { getServerId, openLiveConnection } from './connection.ts';
 import { createLiveNotes } from './liveNotes.ts';
 import { acceptsParticipantActions, performParticipantAction } from './participantActions.ts';
 import type { PresenterState } from './presenterState.ts';
-import { getQuestionKey } from './questionKey.ts';
+import { getAskedKey } from './questionKey.ts';
 import { createRecorder } from './recorder.ts';
 import { exposeRunDigest } from './runDigest.ts';
 import { createVoteCoordinator } from './voteCoordinator.ts';
@@ -72,6 +73,7 @@ const INITIAL_STATE: PresenterState = {
   totalCount: 0,
   isRecordSaved: true,
   participantNames: [],
+  question: '',
   bets: [],
   revealedQuestion: undefined,
   sentences: {},
@@ -103,8 +105,9 @@ export function createPresenterClient(
     return { areActionsAllowed, revealedQuestion, shownSentences };
   };
   const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, ...readChoices(), ...initial }));
-  /** The question of the presenter's run. */
+  /** The key of the question, goal or choice that the presenter asks. */
   let ask = '';
+  let sentAsk: string | undefined;
   const tab = crypto.getRandomValues(new Uint32Array(2)).join('-');
   let sinceMs = Date.now();
   /** The `sinceMs` of the latest page that has replaced another. Its computer's clock may be ahead of this one. */
@@ -164,11 +167,12 @@ export function createPresenterClient(
     // The previous run's verdict would give away this one's answer.
     const phase = reported.opened === state.opened ? shown?.phase : undefined;
     // The participants keep their step while the panel is loading.
-    const lesson = shown === undefined ? sentPlace : getLessonLocation(shown);
+    const lesson = shown === undefined ? sentPlace : { ...getLessonLocation(shown), ...usePollStore.getState() };
     const place = lesson && { ...lesson, phase };
     if (place !== undefined && JSON.stringify(sentPlace) !== JSON.stringify(place)) {
       sentPlace = place;
       pending = { ...pending, place };
+      if (place.poll && !store.getState().isReplaced) recorder.recordPoll(place.poll);
       // Send now: a paused run causes no further update.
       send();
     }
@@ -181,13 +185,11 @@ export function createPresenterClient(
       // The recent actions belong to the previous run.
       if (isNewRun) setRecentActions([]);
       canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= MAX_LINK_LENGTH;
-      if (canFollow) pending = { ...pending, run: links, ask: getQuestionKey(state.opened) };
+      if (canFollow) pending = { ...pending, run: links };
       else session.setState({ notice: TOO_LONG_NOTICE });
       sentClock = undefined;
-      ask = getQuestionKey(state.opened);
-      // Later, because a change of the store calls `sync` again.
-      queueMicrotask(showSubmissions);
     }
+    sendQuestion(state.opened);
     // The participants stay where they are.
     if (!canFollow) return;
     if (
@@ -210,6 +212,16 @@ export function createPresenterClient(
     sentClock = clock;
     pending = { ...pending, clock };
     send();
+  }
+
+  function sendQuestion(opened: Scenario): void {
+    ask = getAskedKey(opened);
+    if (ask === sentAsk) return;
+    sentAsk = ask;
+    pending = { ...pending, ask };
+    send();
+    // Later, because a change of the store calls `sync` again.
+    queueMicrotask(showSubmissions);
   }
 
   function sendView({ stageView, selection }: SessionState): void {
@@ -266,6 +278,7 @@ export function createPresenterClient(
 
   function resendAll(): void {
     sentRun = undefined;
+    sentAsk = undefined;
     sentPlace = undefined;
     sentView = undefined;
     sentClock = undefined;
@@ -278,7 +291,7 @@ export function createPresenterClient(
   /** Bets and sentences come from the record, which is complete even while a restarted server is not. */
   function showSubmissions(): void {
     const submissions = Object.values(recorder.read().submissions);
-    store.setState({ bets: countBets(submissions, ask), sentences: collectSentences(submissions) });
+    store.setState({ question: ask, bets: countBets(submissions, ask), sentences: collectSentences(submissions) });
   }
 
   function saveChoices(): void {

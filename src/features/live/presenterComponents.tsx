@@ -32,7 +32,7 @@ const TROUBLESHOOTING_DELAY_MS = 60_000;
 
 export const PresenterClientContext = createContext<PresenterClient | undefined>(undefined);
 
-function useClient(): PresenterClient {
+export function useClient(): PresenterClient {
   const client = useContext(PresenterClientContext);
   invariant(client !== undefined, 'a presenter component is rendered outside PresenterProvider');
   return client;
@@ -116,7 +116,7 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
         onChange={(isOpen) => notes.execute({ do: 'letAct', isOpen })}
       />
       <Button
-        title="Saves a page with all runs, bets and sentences, without names."
+        title="Saves a page with all runs, bets, votes and sentences, without names."
         onClick={() => notes.execute({ do: 'keep' })}
       >
         Keep this workshop

@@ -7,6 +7,8 @@ export type PresenterState = {
   /** False if the browser refused to store the record. */
   readonly isRecordSaved: boolean;
   readonly participantNames: readonly string[];
+  /** The key of the current question, goal or choice. */
+  readonly question: string;
   /** The number of bets on each answer to the current question. */
   readonly bets: readonly number[];
   /** The question whose bets the presenter has revealed. */

@@ -12,7 +12,7 @@ import {
   renderSessionSummary,
   type SessionSummary,
 } from './sessionSummary.ts';
-import { getRecordedRuns, type WorkshopRecord } from './workshopRecord.ts';
+import { getRecordedPolls, getRecordedRuns, type WorkshopRecord } from './workshopRecord.ts';
 
 export const getLessonTitle = (id: string): string =>
   lessons.find((one) => one.id === id)?.title ??
@@ -27,6 +27,8 @@ export function summarizeRecord(record: WorkshopRecord): SessionSummary {
     date: new Date(record.updatedAtMs || Date.now()),
     runs: getRecordedRuns(record),
     formatBets: (bets) => `${bets} bet on it.`,
+    polls: getRecordedPolls(record),
+    formatPeople: String,
     sentences: groupAnswersByQuestion(collectSentences(submissions)).map(({ question, texts }) => ({
       question,
       texts: texts.toSorted(),

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import type { PresenterRun, SessionUpdate } from '../../live-protocol/messages.ts';
+import type { Poll, PresenterRun, SessionUpdate } from '../../live-protocol/messages.ts';
 import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '../../live-protocol/submissions.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
-import { createRunEntry, openSessionLog } from './sessionLog.ts';
+import { addPoll, createRunEntry, openSessionLog } from './sessionLog.ts';
 import { EMPTY_RECORD, getRecordKey, readRecord, runSchema, type WorkshopRecord } from './workshopRecord.ts';
 
 export type Recorder = {
@@ -12,6 +12,7 @@ export type Recorder = {
   readonly update: (change: Partial<WorkshopRecord>) => void;
   /** Records a run that is on the presenter's page, or updates its entry. */
   readonly recordRun: (opened: Scenario, links: PresenterRun, isPlaying: boolean) => void;
+  readonly recordPoll: (poll: Poll) => void;
   /** Records the submissions in an update, and hands the record to a server that has restarted. */
   readonly onUpdate: (update: SessionUpdate) => void;
 };
@@ -68,6 +69,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
       if (now !== existing.now || isUnplayed !== existing.isUnplayed)
         update({ runs: runs.map((run) => (run === existing ? { ...run, now, isUnplayed } : run)) });
     },
+    recordPoll: (poll) => update({ polls: addPoll(read().polls, poll) }),
     onUpdate(message) {
       if (message.submissions !== undefined) {
         // The server heard these from the participants after it started, so they are never older than the record.

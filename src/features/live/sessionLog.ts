@@ -1,3 +1,4 @@
+import type { Poll } from '../../live-protocol/messages.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isChangedRun } from '../../state/scenarioChanges.ts';
 import { browserStorage, readTabJson } from './browserStorage.ts';
@@ -22,6 +23,14 @@ type RunEntry = RunLinks & {
 /** A played run, with the number of bets on each answer. */
 export type PlayedRun = RunEntry & { readonly bets: readonly number[] };
 
+/** A goal or a choice, with the number of participants who gave each answer. */
+export type AnsweredPoll = Poll & { readonly counts: readonly number[] };
+
+/** Adds a poll, or updates it in its place. */
+export const addPoll = (polls: readonly Poll[], poll: Poll): readonly Poll[] => [
+  ...new Map([...polls, poll].map((entry) => [entry.key, entry])).values(),
+];
+
 /** A participant's runs and bets, in order. Stored in the browser, so it survives closing the tab. */
 export type SessionLog = {
   readonly runs: () => readonly PlayedRun[];
@@ -29,12 +38,15 @@ export type SessionLog = {
   readonly recordRun: (opened: Scenario, links: RunLinks) => void;
   /** Records the number of bets on each answer to a question. */
   readonly recordBets: (ask: string, bets: readonly number[]) => void;
+  readonly polls: () => readonly AnsweredPoll[];
+  readonly recordPollAnswer: (poll: Poll, answerIndex: number) => void;
 };
 
 type StoredLog = {
   /** The live session's name. A log stored under another name is discarded. */
   readonly workshop: string;
   readonly played: readonly RunEntry[];
+  readonly polls?: readonly Poll[];
   readonly bets: { readonly [ask: string]: readonly number[] };
 };
 
@@ -68,6 +80,11 @@ export function openSessionLog(workshop: string): SessionLog {
     },
     recordBets(ask, bets) {
       if (ask !== '' && bets.length > 0) save({ bets: { ...log.bets, [ask]: bets } });
+    },
+    polls: () => (log.polls ?? []).map((poll) => ({ ...poll, counts: log.bets[poll.key] ?? [] })),
+    recordPollAnswer(poll, answerIndex) {
+      const counts = Array.from({ length: answerIndex + 1 }, (_, index) => (index === answerIndex ? 1 : 0));
+      save({ polls: addPoll(log.polls ?? [], poll), bets: { ...log.bets, [poll.key]: counts } });
     },
   };
 }

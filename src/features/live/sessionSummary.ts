@@ -1,7 +1,8 @@
 import { areLinksTemporary, getPermanentUrl, type LiveHost } from '../../state/absoluteUrl.ts';
 import { escapeHtml } from '../../utils/text.ts';
 import { textFields } from '../../worlds/textFields.prepared.ts';
-import type { PlayedRun } from './sessionLog.ts';
+import { GOAL_MET } from '../lessons/polls.ts';
+import type { AnsweredPoll, PlayedRun } from './sessionLog.ts';
 import { REPLAY_QUERY } from './standaloneTab.ts';
 
 /** The summary of a live session, saved as a self-contained HTML page with links that replay each run. */
@@ -11,6 +12,9 @@ export type SessionSummary = {
   readonly runs: readonly PlayedRun[];
   /** Formats the note next to an answer that received bets. */
   readonly formatBets: (bets: number) => string;
+  readonly polls: readonly AnsweredPoll[];
+  /** Names those who met a goal or voted for an option: “You”, or their number. */
+  readonly formatPeople: (count: number) => string;
   /** Free-text answers, by question. */
   readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
   /** The rules written for exercises. */
@@ -29,7 +33,7 @@ h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre {
 `.trim();
 
 export function renderSessionSummary(
-  { title, date, runs, formatBets: betWords, sentences, rules }: SessionSummary,
+  { title, date, runs, formatBets: betWords, polls, formatPeople, sentences, rules }: SessionSummary,
   live?: LiveHost,
 ): string {
   const baseUrl = getPermanentUrl('', live);
@@ -42,6 +46,14 @@ export function renderSessionSummary(
     [escapeHtml(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)]
       .filter(Boolean)
       .join(' ');
+  const formatPoll = ({ kind, question, options, counts }: AnsweredPoll) => {
+    if (kind === 'goal') return [`<p>${escapeHtml(question)} ${formatPeople(counts[GOAL_MET] ?? 0)} did it.</p>`];
+    const items = options.map(({ text, right }, index) => {
+      const votes = counts[index] ? ` ${formatPeople(counts[index])} voted for it.` : '';
+      return `${escapeHtml(text)}.${right ? ' <strong>This fixes it.</strong>' : ''}${votes}`;
+    });
+    return [`<p>${escapeHtml(question)}</p>`, list(items)];
+  };
   const day = new Intl.DateTimeFormat('en', { dateStyle: 'long' }).format(date);
   return [
     '<!doctype html>',
@@ -63,6 +75,7 @@ export function renderSessionSummary(
           : []),
       ]),
     ),
+    ...section('Goals and choices', polls.flatMap(formatPoll)),
     ...section(
       'What was written',
       sentences.flatMap(({ question, texts }) => [`<p>${escapeHtml(question)}</p>`, list(texts.map(escapeHtml))]),

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { submissionsSchema } from '../../live-protocol/messages.ts';
+import { pollSchema, submissionsSchema } from '../../live-protocol/messages.ts';
 import { countBets } from '../../live-protocol/submissions.ts';
 import { browserStorage, type DeviceStorage } from './browserStorage.ts';
-import type { PlayedRun } from './sessionLog.ts';
+import type { AnsweredPoll, PlayedRun } from './sessionLog.ts';
 
 /* The record of a live session, as the presenter's browser stores it. It holds no participant's name. */
 
@@ -25,6 +25,8 @@ const recordSchema = v.object({
   /** The id of the lesson that was projected last. */
   lesson: v.string(),
   runs: v.array(runSchema),
+  /** The goals and choices that were shown. Releases up to 1.3.0 have none. */
+  polls: v.optional(v.pipe(v.array(pollSchema), v.readonly()), []),
   submissions: submissionsSchema,
   areActionsAllowed: v.boolean(),
   revealedQuestion: v.optional(v.string()),
@@ -38,6 +40,7 @@ export const EMPTY_RECORD: WorkshopRecord = {
   updatedAtMs: 0,
   lesson: '',
   runs: [],
+  polls: [],
   submissions: {},
   areActionsAllowed: false,
   shownSentences: [],
@@ -67,6 +70,12 @@ export function getRecordedRuns({ runs, submissions }: WorkshopRecord): PlayedRu
     return isUnplayed && bets.length === 0 ? [] : [{ ...run, bets: bets.length > 0 ? bets : earlierBets }];
   });
 }
+
+/** The goals and choices that somebody has met or voted on, in the order in which they were shown. */
+export const getRecordedPolls = ({ polls, submissions }: WorkshopRecord): AnsweredPoll[] =>
+  polls
+    .map((poll) => ({ ...poll, counts: countBets(Object.values(submissions), poll.key) }))
+    .filter(({ counts }) => counts.length > 0);
 
 const isEmptyRecord = (record: WorkshopRecord): boolean =>
   Object.keys(record.submissions).length === 0 && getRecordedRuns(record).length === 0;

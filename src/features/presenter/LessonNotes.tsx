@@ -114,8 +114,8 @@ export function LessonNotes(props: LessonNotesProps) {
       )}
       {wall ? (
         <Remote buttons={wall.buttons} onPress={(button) => sendCommand({ do: 'press', button })}>
-          {/* The primary button plays and pauses only until the verdict. */}
-          {run && (place?.phase === 'verdict' || interlude || !isPlayed(step)) && (
+          {/* Before the run, the primary button starts it. */}
+          {run && (place?.phase === 'run' || place?.phase === 'verdict' || interlude || !isPlayed(step)) && (
             <Button
               size="large"
               icon={run.isPlaying ? <PauseIcon /> : <PlayIcon />}

@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react';
 import { Button, Switch } from '../../ui/index.ts';
+import { GOAL_MET } from '../lessons/polls.ts';
 import styles from './LiveControls.module.css';
 import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.ts';
 import { countBets } from './scores.ts';
@@ -19,9 +20,14 @@ export function LiveControls({
 }) {
   const totalBets = countBets(bets, run?.answers.length ?? 0);
   const canBet = run !== undefined && run.answers.length > 0;
+  const [verb, noun] = run?.poll === 'choice' ? ['voted', 'votes'] : ['bet', 'bets'];
+  function getStatus(): string {
+    if (run?.poll === 'goal') return `${here} here, ${bets[GOAL_MET] ?? 0} have done it`;
+    return canBet ? `${here} here, ${totalBets} have ${verb}` : `${here} here`;
+  }
   return (
     <section className={styles.liveSession} aria-label="The room">
-      <h2 role="status">{canBet ? `${here} here, ${totalBets} have bet` : `${here} here`}</h2>
+      <h2 role="status">{getStatus()}</h2>
       {canBet && (
         <>
           <ol className={styles.bets}>
@@ -36,7 +42,7 @@ export function LiveControls({
             })}
           </ol>
           <Button disabled={areBetsShown} onClick={() => sendCommand({ do: 'room', wish: { do: 'showBets' } })}>
-            {areBetsShown ? 'Everybody sees the bets' : 'Show the bets'}
+            {areBetsShown ? `Everybody sees the ${noun}` : `Show the ${noun}`}
           </Button>
         </>
       )}
@@ -56,7 +62,7 @@ export function LiveControls({
       )}
       <Button
         kind="plain"
-        title="The computer that projects saves a page with all runs, bets and sentences, without names."
+        title="The computer that projects saves a page with all runs, bets, votes and sentences, without names."
         onClick={() => sendCommand({ do: 'room', wish: { do: 'keep' } })}
       >
         Keep this workshop

@@ -1,4 +1,5 @@
 import type { Session } from '../../playback/session.ts';
+import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { getPanelButton, pressPanelButton, usePanelStore } from '../lessons/panelStore.ts';
 import { togglePlayback } from '../panels/togglePlayback.ts';
@@ -24,11 +25,14 @@ type DiscoveryMessage = { readonly do: 'who' } | { readonly do: 'here'; readonly
 /** Long enough for a tab to reload. */
 const RELOAD_GRACE_MS = 3_000;
 
-/** Calls the listener whenever the wall's position, buttons, lesson or clock may have changed. */
+/** Calls the listener whenever the wall's position, poll, buttons, lesson or clock may have changed. */
 export function subscribeToWall(listener: () => void): () => void {
-  const unsubscribes = [usePositionStore.subscribe, usePanelStore.subscribe, subscribeToProjector].map((subscribe) =>
-    subscribe(listener),
-  );
+  const unsubscribes = [
+    usePositionStore.subscribe,
+    usePollStore.subscribe,
+    usePanelStore.subscribe,
+    subscribeToProjector,
+  ].map((subscribe) => subscribe(listener));
   return () => {
     for (const unsubscribe of unsubscribes) unsubscribe();
   };
@@ -119,7 +123,11 @@ export function getNotesUpdate(session: Session | undefined, live: LiveNotes | u
 
 function summarizeRun(session: Session): NotesRun {
   const { opened, playing } = session.getState();
-  return { title: opened.title, isPlaying: playing, ...describeBet(opened) };
+  const { poll } = usePollStore.getState();
+  const asked = poll
+    ? { poll: poll.kind, question: poll.question, answers: poll.options.map(({ text }) => text) }
+    : describeBet(opened);
+  return { title: opened.title, isPlaying: playing, ...asked };
 }
 
 /** Executes a command from the notes on the projected page. */

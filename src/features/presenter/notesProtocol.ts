@@ -1,4 +1,4 @@
-import type { ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
+import type { Poll, ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
 import type { LessonClock } from './lessonClock.ts';
 
@@ -14,7 +14,12 @@ export type NotesBet = {
 };
 
 /** The wall's run. */
-export type NotesRun = NotesBet & { readonly title: string; readonly isPlaying: boolean };
+export type NotesRun = NotesBet & {
+  readonly title: string;
+  readonly isPlaying: boolean;
+  /** Set if the question is a goal or a choice, and not a bet. */
+  readonly poll?: Poll['kind'];
+};
 
 /** The state of a live session, as the notes show it. */
 export type LiveSessionStatus = {

@@ -23,6 +23,11 @@ test('escapes user text, and links to the runs', () => {
       date: new Date(0),
       runs: [RUN],
       formatBets: (bets) => `${bets} bet on it.`,
+      polls: [
+        { kind: 'goal', key: 'goal', question: UNSAFE_TEXT, options: [], counts: [2] },
+        { kind: 'choice', key: 'choice', question: UNSAFE_TEXT, options: [{ text: UNSAFE_TEXT }], counts: [4] },
+      ],
+      formatPeople: String,
       sentences: groupAnswersByQuestion({ [field]: [UNSAFE_TEXT], unknown: ['asked by nobody'] }),
       rules: [{ question: UNSAFE_TEXT, words: UNSAFE_TEXT, link: RUN.opened, code: UNSAFE_TEXT }],
     }),
@@ -33,12 +38,25 @@ test('escapes user text, and links to the runs', () => {
   expect(links.map(({ origin }) => origin)).toEqual(links.map(() => location.origin));
   expect(links.map(({ hash }) => decodeURIComponent(hash))).toEqual([RUN.opened, RUN.now, RUN.opened]);
   const items = [...page.querySelectorAll('li')].map(({ textContent }) => textContent);
-  expect(items).toEqual([`${UNSAFE_TEXT} 3 bet on it.`, 'This one. This was right. 1 bet on it.', UNSAFE_TEXT]);
+  expect(items).toEqual([
+    `${UNSAFE_TEXT} 3 bet on it.`,
+    'This one. This was right. 1 bet on it.',
+    `${UNSAFE_TEXT}. 4 voted for it.`,
+    UNSAFE_TEXT,
+  ]);
   expect(page.body.textContent).toContain(question);
   expect(page.body.textContent).not.toContain('asked by nobody');
 });
 
 test('marks no answer as right for a changed run that an earlier release has recorded', () => {
-  const summary = { title: '', date: new Date(0), formatBets: () => '', sentences: [], rules: [] };
+  const summary = {
+    title: '',
+    date: new Date(0),
+    formatBets: () => '',
+    polls: [],
+    formatPeople: String,
+    sentences: [],
+    rules: [],
+  };
   expect(renderSessionSummary({ ...summary, runs: [{ ...RUN, ask: '' }] })).not.toContain('This was right.');
 });

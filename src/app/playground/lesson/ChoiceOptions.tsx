@@ -1,8 +1,11 @@
+import type { CSSProperties } from 'react';
 import type { OptionRun } from '../../../features/lessons/choiceRuns.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
 import { playToVerdict } from '../../../features/panels/playToVerdict.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
+import { formatCounted } from '../../../format/format.ts';
 import { CheckIcon, CrossIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
+import { sum } from '../../../utils/math.ts';
 import textStyles from '../panel/text.module.css';
 import styles from './ChoiceOptions.module.css';
 
@@ -14,21 +17,28 @@ type ChoiceOptionsProps = {
   readonly open: number | undefined;
   /** The option that *Run it* would run. */
   readonly picked: number | undefined;
+  /** On the wall: the room's votes for each option. */
+  readonly votes: readonly number[] | undefined;
+  /** On a participant's page: the option that they voted for. */
+  readonly ownVote: number | undefined;
   readonly onPress: (option: number) => void;
 };
 
 /** A choice's three fixes, with the results of those that have run. */
-export function ChoiceOptions({ options, revealed, open, picked, onPress }: ChoiceOptionsProps) {
+export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote, onPress }: ChoiceOptionsProps) {
+  const totalVotes = sum(votes?.slice(0, options.length) ?? []);
   return (
     <div className={textStyles.answers} data-answers="">
       {options.map((option, index) => {
         const isRevealed = revealed.includes(index);
         const { say, wrong } = option;
+        const count = votes?.[index] ?? 0;
         return (
           <button
             key={say}
             type="button"
             className={cx(textStyles.answer, styles.option, isRevealed && (wrong ? styles.wrong : styles.right))}
+            style={{ '--share': `${totalVotes === 0 ? 0 : (100 * count) / totalVotes}%` } as CSSProperties}
             aria-pressed={isRevealed ? undefined : picked === index}
             aria-current={open === index || undefined}
             aria-keyshortcuts={String(index + 1)}
@@ -38,12 +48,16 @@ export function ChoiceOptions({ options, revealed, open, picked, onPress }: Choi
               {!isRevealed ? index + 1 : wrong ? <CrossIcon size={12} /> : <CheckIcon size={14} />}
             </span>
             <span className={styles.say}>{say}</span>
-            {isRevealed && (
-              <strong className={styles.result}>
-                <VisuallyHidden>{wrong ? ' fails: ' : ' works: '}</VisuallyHidden>
-                <OptionText option={option} text={option.result} />
-              </strong>
-            )}
+            <span className={styles.facts}>
+              {isRevealed && (
+                <strong className={styles.result}>
+                  <VisuallyHidden>{wrong ? ' fails: ' : ' works: '}</VisuallyHidden>
+                  <OptionText option={option} text={option.result} />
+                </strong>
+              )}
+              {votes && <span>{` ${formatCounted(count, 'vote')}`}</span>}
+              {ownVote === index && <span> Your vote</span>}
+            </span>
           </button>
         );
       })}

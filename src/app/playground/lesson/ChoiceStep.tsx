@@ -4,13 +4,16 @@ import type { FixStep, RunStep } from '../../../curriculum/step.ts';
 import { getOptionRuns, isSameRun, type OptionRun } from '../../../features/lessons/choiceRuns.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
+import { findMostPopular, getChoicePoll } from '../../../features/lessons/polls.ts';
 import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
+import type { Poll } from '../../../live-protocol/messages.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { saveChoice } from '../../../state/choices.ts';
 import { updateStepState, useStepState } from '../../../state/lessonPosition.ts';
-import { useFollowing } from '../../../state/liveSession.ts';
+import { useFollowing, useParticipant, usePresenter, useRoomVotes } from '../../../state/liveSession.ts';
+import { useShownPoll } from '../../../state/pollStore.ts';
 import { PlayIcon, VisuallyHidden } from '../../../ui/index.ts';
 import { PanelLink } from '../panel/PanelLink.tsx';
 import styles from '../panel/text.module.css';
@@ -31,7 +34,7 @@ type ChoiceStepProps = StepProps<RunStep | FixStep> & { readonly choice: Choice;
 
 /** A step in which the learner chooses the fix. The open run decides what it shows: the problem, or one of the options. */
 export function ChoiceStep(props: ChoiceStepProps) {
-  const { choice, scenario: preset, moves, onPhase } = props;
+  const { step, choice, scenario: preset, moves, onPhase } = props;
   const options = useMemo(() => getOptionRuns(choice, preset), [choice, preset]);
   const run = useSession((state) => state.scenario);
   const open = useMemo(() => options.findIndex(({ scenario }) => isSameRun(scenario, run)), [options, run]);
@@ -40,25 +43,37 @@ export function ChoiceStep(props: ChoiceStepProps) {
   const { isFollowing } = useFollowing();
   const key = useRunKey();
 
-  const tried = state?.isReturn ? [choice.rightAt] : state?.tried;
+  const tried = useMemo(() => (state?.isReturn ? [choice.rightAt] : state?.tried), [state, choice]);
   // A link to the preset opens it with its bet.
-  if (open === choice.rightAt && tried === undefined && !isFollowing)
-    return <PlayedStep {...props} links={<PanelLink onPress={moves.restart.onPress}>Compare three fixes</PanelLink>} />;
-  const shared = { ...props, options, tried: tried ?? [] };
+  const isBet = open === choice.rightAt && tried === undefined;
+  const poll = useMemo(() => getChoicePoll(step, choice), [step, choice]);
+  useShownPoll(isBet ? undefined : poll, tried);
+
+  if (isBet)
+    return (
+      <PlayedStep
+        {...props}
+        links={!isFollowing && <PanelLink onPress={moves.restart.onPress}>Compare three fixes</PanelLink>}
+      />
+    );
+  const shared = { ...props, options, poll, tried: tried ?? [] };
   if (open >= 0) return <Option key={key} {...shared} open={open} />;
   if (isProblem) return <Problem key={key} {...shared} />;
-  return <OtherRun key={key} onLeave={() => moves.goTo(props.step.id, { tried })} onPhase={onPhase} />;
+  return <OtherRun key={key} onLeave={() => moves.goTo(step.id, { tried })} onPhase={onPhase} />;
 }
 
 type PartProps = ChoiceStepProps & {
+  readonly poll: Poll;
   readonly options: readonly OptionRun[];
   /** The options whose verdicts the learner has seen. */
   readonly tried: readonly number[];
 };
 
 /** The list of options, and the button that runs the picked one. One that has a result opens at its verdict instead. */
-function useOptionPicker({ step, choice, options, tried, moves }: PartProps, open?: number) {
-  const { isFollowing } = useFollowing();
+function useOptionPicker({ step, choice, options, poll, tried, moves }: PartProps, open?: number) {
+  const { isFollowing, openPollKey, getPollAnswer } = useFollowing();
+  const participant = useParticipant();
+  const roomVotes = useRoomVotes();
   const isProjected = useIsProjected();
   const verdicts = useVerdicts(options[0]!.scenario.world, true)?.verdicts;
   const [picked, setPicked] = useState<number>();
@@ -67,22 +82,33 @@ function useOptionPicker({ step, choice, options, tried, moves }: PartProps, ope
   const revealed = isSolved ? indexes : tried;
 
   function onPress(index: number): void {
-    if (isFollowing) return;
+    if (isFollowing) return participant?.answerPoll(poll, index);
     if (!revealed.includes(index)) return setPicked(index);
     const { scenario, rule, wrong } = options[index]!;
     const { evidence } = wrong ?? verdicts?.[step.preset] ?? {};
     moves.show(getRunAtVerdict(scenario, evidence !== undefined, rule), { tried, isAtVerdict: true });
   }
-  // A clicker can't pick, so it tries the options in their order.
-  const next = picked ?? (isProjected ? indexes.find((index) => !revealed.includes(index)) : undefined);
+  // A clicker can't pick, so it tries the options by their votes.
+  const counts = roomVotes?.counts ?? [];
+  const untried = indexes.filter((index) => !revealed.includes(index));
+  const next = picked ?? (isProjected ? findMostPopular(untried, counts) : undefined);
+  const isByVote = picked === undefined && next !== undefined && (counts[next] ?? 0) > 0;
+  const showsVotes = counts.length > 0 && (roomVotes?.areRevealed || open !== undefined || tried.length > 0);
+  const ownVote = getPollAnswer?.(poll);
   const runPicked: PanelAction = {
-    label: 'Run it',
+    label: !isByVote ? 'Run it' : tried.length === 0 ? 'Run the most popular' : 'Run the next one',
     icon: <PlayIcon size={18} />,
     isDisabled: next === undefined,
     onPress: () => moves.play(getPlainRun(step, options[next!]!.scenario), { tried }),
   };
   return {
-    list: <ChoiceOptions {...{ options, revealed, open, picked, onPress }} />,
+    list: (
+      <ChoiceOptions
+        {...{ options, revealed, open, ownVote, onPress }}
+        picked={isFollowing && openPollKey === poll.key ? ownVote : picked}
+        votes={showsVotes ? counts : undefined}
+      />
+    ),
     primary: isSolved ? moves.next : runPicked,
   };
 }
@@ -91,6 +117,7 @@ function useOptionPicker({ step, choice, options, tried, moves }: PartProps, ope
 function Problem(props: PartProps) {
   const { step, choice, scenario, moves, onPhase } = props;
   const { isFollowing } = useFollowing();
+  const presenter = usePresenter();
   const { list, primary } = useOptionPicker(props);
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase('bet'), []);
@@ -104,6 +131,7 @@ function Problem(props: PartProps) {
       )}
       <h2 className={styles.question}>{choice.question}</h2>
       {list}
+      {presenter && props.tried.length === 0 && <presenter.VoteCount />}
     </>
   );
 }
@@ -115,6 +143,7 @@ function Option(props: PartProps & { readonly open: number }) {
   const { wrong, rule } = option;
   const scenario = useSession((state) => state.scenario);
   const { isFollowing } = useFollowing();
+  const presenter = usePresenter();
   const { isReturn, isAtVerdict } = useStepState() ?? {};
   const run = useRunPhase('bet', rule);
   const phase = run.phase === 'verdict' ? 'verdict' : 'run';
@@ -124,8 +153,9 @@ function Option(props: PartProps & { readonly open: number }) {
   const isNew = phase === 'verdict' && !props.tried.includes(open);
   const tried = isNew ? [...props.tried, open] : props.tried;
   const recordOption = useEffectEvent(() => {
+    if (isFollowing) return;
     updateStepState(step.id, { tried });
-    if (!isFollowing) saveChoice(step.preset, open, choice.rightAt);
+    saveChoice(step.preset, open, choice.rightAt);
   });
   useEffect(() => void (isNew && recordOption()), [isNew]);
 
@@ -158,6 +188,7 @@ function Option(props: PartProps & { readonly open: number }) {
         <div className={showsTimeline ? styles.overTimeline : styles.step}>
           {!showsTimeline && <p className={styles.muted}>{choice.question}</p>}
           <h2 className={styles.question}>{`Trying: ${option.say}`}</h2>
+          {presenter && picker.list}
         </div>
       );
     if (wrong)

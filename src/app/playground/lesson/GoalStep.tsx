@@ -4,12 +4,15 @@ import type { RunStep } from '../../../curriculum/step.ts';
 import { getGoalRule, isGoalAttempt } from '../../../features/lessons/goalAttempt.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
+import { GOAL_MET, getGoalPoll } from '../../../features/lessons/polls.ts';
 import { getGoalScenario } from '../../../features/lessons/stepRun.ts';
 import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
+import type { Poll } from '../../../live-protocol/messages.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
-import { useFollowing } from '../../../state/liveSession.ts';
+import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
+import { useShownPoll } from '../../../state/pollStore.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
 import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { ActionRow } from '../overlay/ActionRow.tsx';
@@ -21,6 +24,7 @@ import { useRunPhase } from '../panel/useRunPhase.ts';
 import { useVerdictStage } from '../panel/useVerdictStage.ts';
 import { useVerdicts } from '../panel/useVerdicts.ts';
 import { Badge, VerdictTitle } from '../panel/verdictParts.tsx';
+import { useIsProjected } from '../useIsProjected.ts';
 import styles from './GoalStep.module.css';
 import { OtherRun } from './OtherRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
@@ -45,35 +49,51 @@ export function GoalStep(props: GoalStepProps) {
   const key = useRunKey();
   // A hint stays for further attempts.
   const [hasHint, setHasHint] = useState(false);
+  const returnCount = useReturnCount();
+  const skipsBet = isSolution || isReturn;
+  const poll = useMemo(() => getGoalPoll(step, goal), [step, goal]);
+  useShownPoll(isAttempt || skipsBet ? poll : undefined);
 
-  if (isAttempt) return <Attempt key={key} {...props} {...{ start, hasHint }} onHint={() => setHasHint(true)} />;
+  if (isAttempt)
+    return (
+      <Attempt key={`${key} ${returnCount}`} {...props} {...{ start, poll, hasHint }} onHint={() => setHasHint(true)} />
+    );
   if (run.preset === preset.preset && run.question === undefined)
     return <OtherRun key={key} intro={OFF_GOAL} onLeave={moves.restart.onPress} onPhase={onPhase} />;
   return (
     <PlayedStep
       {...props}
-      step={
-        isSolution || isReturn || isFollowing
-          ? { ...step, title: goal.say, say: '', skipsBet: true }
-          : { ...step, say: '' }
-      }
+      step={skipsBet ? { ...step, title: goal.say, say: '', skipsBet: true } : { ...step, say: '' }}
       links={!isFollowing && <PanelLink onPress={moves.restart.onPress}>Try it yourself</PanelLink>}
     />
   );
 }
 
+/** Counts a participant's returns to the wall. Each ends their own attempt, even if the wall has opened the same run. */
+function useReturnCount(): number {
+  const { isFollowing } = useFollowing();
+  const [last, setLast] = useState({ isFollowing, count: 0 });
+  if (last.isFollowing !== isFollowing) setLast({ isFollowing, count: last.count + (isFollowing ? 1 : 0) });
+  return last.count;
+}
+
 type AttemptProps = GoalStepProps & {
+  readonly poll: Poll;
   readonly start: Scenario;
   readonly hasHint: boolean;
   readonly onHint: () => void;
 };
 
 /** One attempt at the goal. It must be remounted for each run. */
-function Attempt({ step, placed, goal, scenario: preset, start, moves, hasHint, onHint, onPhase }: AttemptProps) {
+function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, hasHint, onHint, onPhase }: AttemptProps) {
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.scenario);
   const showsResult = useSession((state) => state.stageView === 'result');
-  const { isFollowing, canAct } = useFollowing();
+  const live = useLiveSession();
+  const { isFollowing, canAct, openPollKey } = useFollowing();
+  /** The wall waits while each participant tries the goal. */
+  const isRoomTrying = openPollKey === poll.key;
+  const isProjected = useIsProjected();
   const isPhone = useIsPhone();
   const rule = useMemo(() => getGoalRule(world, goal), [world, goal]);
   const run = useRunPhase('read', rule);
@@ -87,6 +107,8 @@ function Attempt({ step, placed, goal, scenario: preset, start, moves, hasHint, 
   const { moment, showsTimeline } = stage;
   const isMet = finished?.isRevealed ?? moment?.isRevealed ?? false;
   const isMissed = phase === 'verdict' && !isMet;
+  const reportMet = useEffectEvent(() => live?.role === 'participant' && live.answerPoll(poll, GOAL_MET));
+  useEffect(() => void (isMet && reportMet()), [isMet]);
   const evidence = useMemo(() => {
     if (verdict?.evidence === undefined || !isMissed) return verdict?.evidence;
     return { ...verdict.evidence, title: goal.missed };
@@ -99,21 +121,31 @@ function Attempt({ step, placed, goal, scenario: preset, start, moves, hasHint, 
   const hasActed = differsFromBaseline(start, scenario);
   const help: PanelAction = hasHint ? { label: 'Show me', onPress: showSolution } : { label: 'Hint', onPress: onHint };
   const canSkip = hasActed && !rule.isUntimed;
-  function getPrimary(): PanelAction {
+  function getPrimary(): PanelAction | undefined {
+    // A clicker can't press the goal's controls.
+    if (isProjected && (phase === 'run' ? !canSkip : !isMet && !showsTimeline))
+      return { label: 'Show a solution', onPress: showSolution };
     if (phase === 'verdict') {
       if (showsTimeline) return stage.showVerdict;
-      return isMet ? moves.next : { label: 'Try again', onPress: tryAgain };
+      if (!isMet) return { label: 'Try again', onPress: tryAgain };
+      return isRoomTrying ? undefined : moves.next;
     }
     // A run by hand starts with its first step.
     if (phase === 'read' && !rule.isUntimed)
       return { label: 'Start', icon: <PlayIcon size={18} />, onPress: playback.toggle };
     return canSkip ? playback.action : { ...help, isQuiet: true };
   }
+  function getBack(): PanelAction | undefined {
+    const isRestartUseful = phase !== 'read' && (!isMissed || isProjected);
+    if (isRestartUseful) return moves.restart;
+    return isRoomTrying ? undefined : moves.back;
+  }
   const showsVerdict = phase === 'verdict' && !showsTimeline;
   usePanelControls({
     layout: showsTimeline ? 'run' : 'text',
     hasActions: !showsVerdict,
-    ...(!isFollowing && { primary: getPrimary(), back: phase === 'read' || isMissed ? moves.back : moves.restart }),
+    primary: !isFollowing || isRoomTrying ? getPrimary() : undefined,
+    back: isFollowing ? undefined : getBack(),
   });
 
   const hint = (
@@ -132,14 +164,19 @@ function Attempt({ step, placed, goal, scenario: preset, start, moves, hasHint, 
           </h2>
           {!showsTimeline && (
             <div className={textStyles.prose}>
-              <StepText step={step} scenario={start} text={step.say} />
+              {live?.role === 'presenter' && phase === 'read' ? (
+                <p>Try it on your phone.</p>
+              ) : (
+                <StepText step={step} scenario={start} text={step.say} />
+              )}
             </div>
           )}
-          {canAct && <ActionRow place="goal" />}
+          {live?.role === 'presenter' && <live.GoalCount />}
+          {(canAct || isRoomTrying) && <ActionRow place="goal" />}
           <div className={styles.hint} role="status">
             {hasHint && hint}
           </div>
-          {canSkip && !isPhone && !isFollowing && (
+          {(isProjected ? !hasHint : canSkip) && !isPhone && !isFollowing && (
             <div className={textStyles.links}>
               <PanelLink onPress={help.onPress}>{help.label}</PanelLink>
             </div>
@@ -154,7 +191,7 @@ function Attempt({ step, placed, goal, scenario: preset, start, moves, hasHint, 
           {!(showsResult && evidence) && <p className={textStyles.prose}>{goal.missed}</p>}
           {hint}
           <div className={textStyles.links}>
-            {!isFollowing && <PanelLink onPress={showSolution}>Show me</PanelLink>}
+            {!isFollowing && !isProjected && <PanelLink onPress={showSolution}>Show me</PanelLink>}
           </div>
         </>
       );

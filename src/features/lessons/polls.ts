@@ -1,0 +1,28 @@
+import { type Choice, getOptions } from '../../curriculum/choice.ts';
+import type { Goal } from '../../curriculum/goal.ts';
+import type { Step } from '../../curriculum/step.ts';
+import type { Poll } from '../../live-protocol/messages.ts';
+
+/** A goal's only answer. */
+export const GOAL_MET = 0;
+
+/** Step ids repeat across lessons, and a preset's name doesn't. Records store this key, so it must not change. */
+const getKey = (kind: Poll['kind'], { id, preset }: Step): string => `${kind} ${id} ${preset}`;
+
+export const getGoalPoll = (step: Step, { say }: Goal): Poll => ({
+  kind: 'goal',
+  key: getKey('goal', step),
+  question: say,
+  options: [],
+});
+
+export const getChoicePoll = (step: Step, choice: Choice): Poll => ({
+  kind: 'choice',
+  key: getKey('choice', step),
+  question: choice.question,
+  options: getOptions(choice).map(({ say, wrong }) => ({ text: say, ...(!wrong && { right: true }) })),
+});
+
+/** The candidate with the most votes. In a tie, as without any votes, it is the first of them. */
+export const findMostPopular = (candidates: readonly number[], votes: readonly number[]): number | undefined =>
+  candidates.toSorted((a, b) => (votes[b] ?? 0) - (votes[a] ?? 0))[0];

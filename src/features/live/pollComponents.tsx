@@ -1,0 +1,48 @@
+import { useStore } from 'zustand';
+import { usePollStore } from '../../state/pollStore.ts';
+import { Button } from '../../ui/index.ts';
+import { GOAL_MET } from '../lessons/polls.ts';
+import { countBets } from '../presenter/scores.ts';
+import liveStyles from './Live.module.css';
+import styles from './Poll.module.css';
+import { useClient } from './presenterComponents.tsx';
+
+/** More dots would push the goal's controls out of the panel. */
+const MAX_DOTS = 30;
+
+/** “11 of 17 have done it”, with a dot for each participant. */
+export function GoalCount() {
+  const { totalCount, bets } = useStore(useClient().store);
+  const met = bets[GOAL_MET] ?? 0;
+  const total = Math.max(met, totalCount);
+  return (
+    <div className={styles.goalCount}>
+      <p role="status">
+        <strong>{met}</strong> {`of ${total} ${met === 1 ? 'has' : 'have'} done it`}
+      </p>
+      {total <= MAX_DOTS && (
+        <div className={styles.dots} aria-hidden="true">
+          {Array.from({ length: total }, (_, index) => (
+            <span key={index} className={index < met ? styles.met : undefined} />
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Like bets, the votes for each option stay hidden until the presenter reveals them, or runs one. */
+export function VoteCount() {
+  const { store, notes } = useClient();
+  const { totalCount, bets, question, revealedQuestion } = useStore(store);
+  const optionCount = usePollStore(({ poll }) => poll?.options.length ?? 0);
+  const voted = countBets(bets, optionCount);
+  return (
+    <div className={liveStyles.betting}>
+      <p role="status">{`${voted} of ${Math.max(voted, totalCount)} ${voted === 1 ? 'has' : 'have'} voted`}</p>
+      {revealedQuestion !== question && (
+        <Button onClick={() => notes.execute({ do: 'showBets' })}>Show the votes</Button>
+      )}
+    </div>
+  );
+}

@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import { Playhead, type SeekTarget } from './playhead.ts';
 import { Recording, type RecordingOptions } from './recording.ts';
 import { toSpeedState } from './speed.ts';
+import { findStopAt } from './stops.ts';
 import { StopTracker } from './stopTracker.ts';
 import type { SessionActions, SessionState } from './types.ts';
 import { type UndoHistory, UndoStack } from './undoStack.ts';
@@ -49,6 +49,7 @@ export class SessionCore {
     this.store = createStore<SessionState & SessionActions>(() => ({
       ...this.deriveState(true),
       playing: false,
+      pausesAtPresetStops: true,
       ...toSpeedState('auto', opened),
       slowMotion: undefined,
       baseline: [],
@@ -75,7 +76,7 @@ export class SessionCore {
 
   /** Shows the stop at the playhead's position, if there is one. Called when a run opens. */
   readonly showStopAtPlayhead = (): void => {
-    const stop = this.state.stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === this.playhead.micros);
+    const stop = findStopAt(this.state.stops, this.playhead.micros);
     if (stop !== undefined) this.showStop(stop);
   };
 

@@ -1,7 +1,9 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
 import { findFirstScriptDifference } from './editableScenario.ts';
+import type { SessionState } from './types.ts';
 
 // Different rule code means a different run. Recorded decisions are excluded, because they accumulate during a run.
 const getStartKey = ({ seed, parameters, start, compare, code }: Scenario): string =>
@@ -9,6 +11,20 @@ const getStartKey = ({ seed, parameters, start, compare, code }: Scenario): stri
 
 const arePresetStops = (stops: readonly Stop[], preset: Scenario | undefined): boolean =>
   preset !== undefined && sortedJson(preset.stops ?? []) === sortedJson(stops);
+
+/** Whether a stop came with the preset. An author's remarks may stand beside it. */
+export const isPresetStop = (stop: Stop, preset: Scenario | undefined): boolean =>
+  preset?.stops?.some((other) => sortedJson(other) === sortedJson(stop)) ?? false;
+
+/** In wall time: 15 characters a second, plus time to notice the text. */
+export const getReadingMs = (sentence: string): number => 1_500 + (1_000 * sentence.length) / 15;
+
+/** Whether playback waits for a stop's sentence to be read. Any seek or action ends the wait. */
+export const isHolding = ({ playing, stoppedBecause }: Pick<SessionState, 'playing' | 'stoppedBecause'>): boolean =>
+  playing && stoppedBecause !== undefined;
+
+export const findStopAt = (stops: readonly Stop[], micros: Micros): Stop | undefined =>
+  stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === micros);
 
 /** The scenario that each stop's text was written for. */
 const writtenFor = new WeakMap<Stop, Scenario>();

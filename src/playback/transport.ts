@@ -1,8 +1,10 @@
 import { MICROS_PER_MS } from '../simulation/kernel/time.ts';
 import { DAY_MS } from '../simulation/scenarios/commands.ts';
+import type { Stop } from '../simulation/scenarios/types.ts';
 import { FRAME_BUDGET_MS, NO_STOP, type SessionCore } from './sessionCore.ts';
 import { getSlowdowns, getSlowedDistance } from './slowMotion.ts';
 import { toSpeedState } from './speed.ts';
+import { getReadingMs, isHolding, isPresetStop } from './stops.ts';
 import type { SessionActions } from './types.ts';
 
 /** Exponential smoothing factor for the displayed speed, because frame times vary. */
@@ -26,6 +28,10 @@ type TransportActions = Pick<
 /** Creates the transport controls: the session actions that play, pause and seek. */
 export function createTransportActions(core: SessionCore): TransportActions {
   const { recording, playhead, stopTracker: stopping } = core;
+  /** What remains of the reading time, while playback holds at a stop. */
+  let holdMs = 0;
+
+  const pausesAt = (stop: Stop): boolean => core.state.pausesAtPresetStops || !isPresetStop(stop, recording.preset);
 
   return {
     play() {
@@ -102,6 +108,11 @@ export function createTransportActions(core: SessionCore): TransportActions {
       }
       const { playing, speed, effectiveSpeed, stops } = core.state;
       if (!playing || recording.side === 'second' || !(wallMs > 0)) return;
+      if (isHolding(core.state)) {
+        holdMs -= wallMs;
+        if (holdMs <= 0) core.store.setState(NO_STOP);
+        return;
+      }
       playhead.addElapsed(wallMs);
       const from = playhead.micros;
       const distance = getSlowedDistance(getSlowdowns(core.state), from, wallMs * MICROS_PER_MS * speed);
@@ -115,13 +126,17 @@ export function createTransportActions(core: SessionCore): TransportActions {
       if (!isReached && playhead.isHalted(target)) return core.publish(playhead.getHaltPatch());
       const measured = isReached ? speed : (speed * (playhead.micros - from)) / distance;
       const smoothed = effectiveSpeed + (measured - effectiveSpeed) * SPEED_SMOOTHING;
-      const isEnd = isReached && (timed !== undefined || target === until);
+      const isEnd = isReached && ((timed !== undefined && pausesAt(timed.stop)) || target === until);
       const isFullSpeed = isReached && smoothed > speed * 0.98;
-      core.publish({ playing: !isEnd, effectiveSpeed: isFullSpeed ? speed : Math.min(speed, smoothed) }, isEnd);
+      core.publish(
+        { playing: !isEnd, effectiveSpeed: isFullSpeed ? speed : Math.min(speed, smoothed) },
+        isEnd || (isReached && timed !== undefined),
+      );
       const stop = isReached ? (timed?.stop ?? stopping.findTriggered(core.state)[0]) : undefined;
       if (stop === undefined) return;
       stopping.markPassed([stop]);
-      core.store.setState({ playing: false });
+      if (pausesAt(stop)) core.store.setState({ playing: false });
+      holdMs = getReadingMs(stop.why);
       core.showStop(stop);
     },
   };

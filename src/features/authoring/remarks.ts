@@ -1,5 +1,5 @@
 import type { Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
+import { findStopAt } from '../../playback/stops.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, Stop } from '../../simulation/scenarios/types.ts';
 import { startEditingRemark } from '../panels/remarkStore.ts';
@@ -11,8 +11,7 @@ import { sanitizeText } from './sanitizeText.ts';
 const MAX_REMARKS = 20;
 
 /** The remark at the given time, even if it is stale. */
-export const findRemarkAt = ({ stops = [] }: Scenario, micros: Micros): Stop | undefined =>
-  stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === micros);
+export const findRemarkAt = ({ stops = [] }: Scenario, micros: Micros): Stop | undefined => findStopAt(stops, micros);
 
 /** Pauses and opens the remark editor at the current time. */
 export function openRemarkEditor(session: Session): void {

@@ -13,6 +13,7 @@ import { getComparison } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import { getSpeedFactor } from '../../playback/slowMotion.ts';
+import { isHolding } from '../../playback/stops.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Command as KernelCommand } from '../../simulation/kernel/types.ts';
 import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
@@ -402,7 +403,7 @@ function getRunLinks({ opened, scenario }: SessionState): PresenterRun | undefin
 function getClock(session: Session): PresenterClock {
   const state = session.getState();
   const { playing, pendingSeekMicros, viewMicros, effectiveSpeed } = state;
-  const isMoving = playing && pendingSeekMicros === undefined && !document.hidden;
+  const isMoving = playing && !isHolding(state) && pendingSeekMicros === undefined && !document.hidden;
   const speedSetting = state.isAutoSpeed ? ('auto' as const) : state.speed;
   const timestamp = { viewMicros: pendingSeekMicros ?? viewMicros, atMs: Date.now(), speedSetting };
   if (isMoving) return { ...timestamp, speed: Number((effectiveSpeed * getSpeedFactor(state)).toPrecision(3)) };

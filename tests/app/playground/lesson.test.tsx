@@ -396,3 +396,22 @@ describe('a written answer', () => {
     expect(await panel().findByRole('blockquote')).toHaveTextContent('In the table');
   });
 });
+
+it('a preset’s stop is a caption in a workshop, and pauses again in the library', async () => {
+  const { why } = preset('worker-dies').stops![0]!;
+  const playToStop = async () => {
+    act(() => getRun().play());
+    await playOn(() => getRun().stoppedBecause === why);
+    await screen.findByText(why);
+  };
+  openStep('worker-dies');
+  await expectStep('worker-dies');
+  await playToStop();
+  expect(getRun().playing).toBe(true);
+
+  await follow('s=worker-dies');
+  await waitFor(() => expect(screen.queryByRole('navigation', { name: 'Steps' })).toBeNull());
+  act(() => getRun().restart());
+  await playToStop();
+  expect(getRun().playing).toBe(false);
+});

@@ -38,6 +38,11 @@ function LoadedWorkshop({
   const linked = useMemo(() => findLinkedStep(path, link), [path, link]);
   const placed = (stepId !== undefined && path.all.get(stepId)) || linked;
 
+  useEffect(() => {
+    session.setState({ pausesAtPresetStops: false });
+    return () => session.setState({ pausesAtPresetStops: true });
+  }, [session]);
+
   const isUnknown = link.step !== undefined && !path.all.has(link.step);
   useEffect(() => {
     const notice = `This workshop has no step ${describeValue(link.step)}, so it opens at “${linked.step.title}”.`;

@@ -1,6 +1,7 @@
 import type { Caption } from '../../../narration/types.ts';
 import type { Subject } from '../../../narration/why.ts';
 import { getSpeedFactor } from '../../../playback/slowMotion.ts';
+import { findStopAt } from '../../../playback/stops.ts';
 import type { EventLogRow, Frame, SessionActions, SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
@@ -118,9 +119,12 @@ function describeViolation(state: SessionState): CaptionLine | undefined {
   return { id: `violation ${id}`, text, atMicros, about: { kind: 'promise', id } };
 }
 
-function describeStop({ viewMicros, stoppedBecause, highlightedAddresses }: SessionState): CaptionLine | undefined {
-  if (stoppedBecause === undefined) return undefined;
-  return { id: 'stop', text: stoppedBecause, atMicros: viewMicros, highlightedAddresses, isAnnouncement: true };
+function describeStop(state: SessionState): CaptionLine | undefined {
+  const { viewMicros, stoppedBecause, highlightedAddresses, pausesAtPresetStops, stops } = state;
+  // A participant's session doesn't stop by itself: it waits where the presenter's does.
+  const text = stoppedBecause ?? (pausesAtPresetStops ? undefined : findStopAt(stops, viewMicros)?.why);
+  if (text === undefined) return undefined;
+  return { id: 'stop', text, atMicros: viewMicros, highlightedAddresses, isAnnouncement: true };
 }
 
 function describeJob(state: State, itemId: number): CaptionLine | undefined {

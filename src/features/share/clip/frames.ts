@@ -1,3 +1,4 @@
+import { getReadingMs } from '../../../playback/stops.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { ClipRenderer } from '../../panels/Stage/clipRenderer.ts';
@@ -8,9 +9,6 @@ export const CLIP_SECONDS = 10;
 const DIM_SECONDS = 2;
 /** How long the last frame is held. */
 const END_SECONDS = 1;
-
-/** Reading time: 15 characters a second, plus time to notice the text. */
-const readingSeconds = (sentence: string): number => 1.5 + sentence.length / 15;
 
 /** A clip starts at the current time, or earlier if the run would end before the clip does. */
 export function getClipStartMicros({
@@ -36,7 +34,7 @@ export function* renderClipFrames(
   const playing = CLIP_SECONDS * fps;
   for (let frame = 0; frame < playing; frame++) {
     const { stoppedBecause, viewMicros, untilMicros, play } = session.getState();
-    if (stoppedBecause !== undefined) yield* hold(readingSeconds(stoppedBecause), DIM_SECONDS, frame);
+    if (stoppedBecause !== undefined) yield* hold(getReadingMs(stoppedBecause) / 1_000, DIM_SECONDS, frame);
     if (viewMicros >= untilMicros) break;
     if (!session.getState().playing) play();
     renderer.advance(1000 / fps);

@@ -49,8 +49,10 @@ export function layoutScene(
   world: SceneDescription,
   view: WorldView,
   { fold, isCompared }: SceneOptions,
-  viewport: Viewport,
+  given: Viewport,
 ): SceneLayout {
+  // An upright phone stacks the sides of a comparison, so each is a wide strip.
+  const viewport = isCompared ? { ...given, isUpright: false } : given;
   const context = { view, fold, isCompared };
   if ('arrange' in world)
     return computeArrangedLayout((area, unit) => world.arrange(context, area, unit), getPartitionSides(view), viewport);

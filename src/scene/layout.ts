@@ -71,8 +71,8 @@ export type SceneLayout = {
 /** The scales to try, in turn, for a scene that doesn't fit. */
 export const FALLBACK_SCALES = [0.86, 0.72, 0.6, 0.5, 0.42, 0.35];
 
-/** A phone's picture is narrower than this only in portrait. */
-const PORTRAIT_WIDTH = 440;
+/** A wider picture flows rightwards. */
+const MAX_VERTICAL_RATIO = 1.2;
 const MARGIN = 16;
 /** The gap between two bands, which must be wide enough to show messages. Unlinked bands use the second span. */
 const GAP: { readonly [axis in 'x' | 'y']: LengthRange } = { x: [52, 170], y: [34, 60] };
@@ -84,12 +84,9 @@ const DIVIDER_GAP: LengthRange = [40, 64];
 /** A ring's size in each direction, in disc diameters. */
 const RING_SIZE: LengthRange = [5.5, 9];
 
-/** The direction in which work flows: rightwards (`x`) or downwards (`y`). */
-export function getMainAxis({ size, unit, isPhone }: Viewport): 'x' | 'y' {
-  // A phone's picture shrinks when the panel below it grows, and should not turn when it does.
-  const maxVerticalRatio = isPhone && size.width < PORTRAIT_WIDTH * unit ? 1.55 : 1.2;
-  return size.width > size.height * maxVerticalRatio ? 'x' : 'y';
-}
+/** The direction in which work flows: rightwards (`x`) or downwards (`y`). An upright phone's picture never turns. */
+export const getMainAxis = ({ size, isUpright }: Viewport): 'x' | 'y' =>
+  !isUpright && size.width > size.height * MAX_VERTICAL_RATIO ? 'x' : 'y';
 
 export function computeLayout(
   given: readonly LayoutBand[],

@@ -186,4 +186,6 @@ export type Viewport = {
   readonly insets: { readonly top: number; readonly bottom: number };
   /** The page has its phone layout, in which the lesson's panel takes height from the picture. */
   readonly isPhone?: boolean;
+  /** The window is that of an upright phone. */
+  readonly isUpright?: boolean;
 };

@@ -4,12 +4,12 @@ import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { createViewport, getTexts, runTo } from './support.ts';
 
-const onPhone = (viewport: Viewport): Viewport => ({ ...viewport, isPhone: true });
+const onPhone = (viewport: Viewport): Viewport => ({ ...viewport, isPhone: true, isUpright: true });
 
-/** The stage on a phone of 360 × 640: during a run, and above a verdict or *Why?*. */
-const RUNNING = onPhone(createViewport(360, 437, 0, 48));
-const ABOVE_VERDICT = onPhone(createViewport(360, 244));
-const PHONE_LANDSCAPE = onPhone(createViewport(508, 346, 0, 48));
+/** The stage on a phone of 360 × 640: during a lesson’s run, and at its lowest. */
+const RUNNING = onPhone(createViewport(360, 364, 0, 48));
+const ABOVE_VERDICT = onPhone(createViewport(360, 290));
+const PHONE_LANDSCAPE = { ...createViewport(508, 346, 0, 48), isPhone: true };
 const WALL = { ...createViewport(813, 612, 64, 59), unit: 1.22 };
 
 /** One side of a comparison, in the same four places. */

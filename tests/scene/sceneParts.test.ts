@@ -159,8 +159,8 @@ it('lays out the largest allowed ring without testing every edge against every l
   expect(calls).toBeLessThan(4_000_000);
 });
 
-it('keeps a phone’s picture vertical when the panel takes some of its height, but not a comparison’s side on a laptop', () => {
-  const viewport = { size: { width: 390, height: 280 }, unit: 1, insets: { top: 0, bottom: 0 } };
-  expect(getMainAxis({ ...viewport, isPhone: true })).toBe('y');
+it('keeps an upright phone’s picture vertical however low it is, but not a comparison’s side on a laptop', () => {
+  const viewport = { size: { width: 390, height: 200 }, unit: 1, insets: { top: 0, bottom: 0 } };
+  expect(getMainAxis({ ...viewport, isUpright: true })).toBe('y');
   expect(getMainAxis(viewport)).toBe('x');
 });

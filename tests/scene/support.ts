@@ -48,7 +48,7 @@ export const SCREENS = {
   },
   laptop: { single: createViewport(938, 546, 52, 48), compared: createViewport(469, 326) },
   phone: {
-    single: { ...createViewport(390, 461, 0, 48), isPhone: true },
-    compared: { ...createViewport(390, 183), isPhone: true },
+    single: { ...createViewport(390, 388, 0, 48), isPhone: true, isUpright: true },
+    compared: { ...createViewport(390, 162), isPhone: true, isUpright: true },
   },
 } as const;

@@ -7,7 +7,7 @@ import { getWorld } from '../../src/worlds/index.ts';
 import { createViewport, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const ABOVE_VERDICT = {
-  single: { ...createViewport(390, 265), isPhone: true },
+  single: { ...createViewport(390, 290), isPhone: true, isUpright: true },
   compared: { ...createViewport(390, 108), isPhone: true },
 };
 

@@ -169,7 +169,14 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
       <NavigationContext value={navigation}>
         <div
           ref={root}
-          className={cx(styles.layout, isPhone && styles.phone, isGame && styles.game)}
+          className={cx(
+            styles.layout,
+            isPhone && styles.phone,
+            isGame && styles.game,
+            isInLesson && styles.lesson,
+            secondSession && styles.comparison,
+            showsRun && styles.withCaption,
+          )}
           style={{ '--unit': fontScale } as CSSProperties}
         >
           {hasPainted &&

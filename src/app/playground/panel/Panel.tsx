@@ -1,9 +1,10 @@
-import { type MouseEvent, type ReactNode, useEffectEvent, useLayoutEffect } from 'react';
+import { type MouseEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { getPanelButton, type PanelAction, usePanelStore } from '../../../features/lessons/panelStore.ts';
 import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
-import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton } from '../../../ui/index.ts';
+import { Button, ChevronDownIcon, ChevronLeftIcon, ChevronRightIcon, cx, IconButton } from '../../../ui/index.ts';
 import styles from './Panel.module.css';
+import { useOverflowMark } from './useOverflowMark.ts';
 import { useScrollReset } from './useScrollReset.ts';
 
 export type PanelProps = {
@@ -43,6 +44,18 @@ export function Panel(props: PanelProps) {
     const isPointerClick = detail > 0;
     if (isPointerClick && session.getState().playing) currentTarget.blur();
   }
+  const [body, content] = [useScrollReset(), useScrollReset()];
+  const coverElement = useRef<HTMLDivElement>(null);
+  useOverflowMark(body, isPhone);
+  useOverflowMark(content, isPhone);
+  useOverflowMark(coverElement, isPhone);
+  const more = isPhone && (
+    <div className={styles.more}>
+      <span className={styles.arrow}>
+        <ChevronDownIcon />
+      </span>
+    </div>
+  );
   return (
     <section
       className={cx(styles.panel, isPhone && styles.phone)}
@@ -50,14 +63,17 @@ export function Panel(props: PanelProps) {
       hidden={isHidden}
       data-layout={isCovered ? 'text' : state.layout}
     >
-      <div ref={useScrollReset()} className={styles.body}>
-        <div ref={useScrollReset()} className={styles.content} hidden={isCovered} tabIndex={-1} data-panel-content="">
+      <div ref={body} className={styles.body}>
+        <div ref={content} className={styles.content} hidden={isCovered} tabIndex={-1} data-panel-content="">
           <PanelBoundary name="the lesson">{children}</PanelBoundary>
         </div>
-        <div className={styles.cover} hidden={!isCovered} tabIndex={-1} data-panel-content="">
+        {more}
+        <div ref={coverElement} className={styles.cover} hidden={!isCovered} tabIndex={-1} data-panel-content="">
           {cover}
         </div>
+        {more}
         {controls}
+        {more}
       </div>
       <div className={styles.foot}>
         {tools}

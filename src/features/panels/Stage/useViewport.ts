@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { Viewport } from '../../../scene/scene.ts';
-import { useIsPhone } from '../../../ui/index.ts';
+import { useIsPhone, useMediaQuery } from '../../../ui/index.ts';
 
 /** The ruler element is this many units wide, so that a fractional unit size survives rounding. */
 const RULER_UNITS = 100;
@@ -15,13 +15,14 @@ export function useViewport(
   { top, bottom }: Viewport['insets'],
 ): Viewport | undefined {
   const isPhone = useIsPhone();
+  const isUpright = useMediaQuery('(orientation: portrait)') && isPhone;
   const [viewport, setViewport] = useState<Viewport>();
   useLayoutEffect(() => {
     const update = () => {
       const { clientWidth: width, clientHeight: height } = box.current!;
       if (width === 0 || height === 0) return;
       const unit = (ruler.current!.offsetWidth || RULER_UNITS) / RULER_UNITS;
-      const next: Viewport = { size: { width, height }, unit, insets: { top, bottom }, isPhone };
+      const next: Viewport = { size: { width, height }, unit, insets: { top, bottom }, isPhone, isUpright };
       setViewport((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
     };
     update();
@@ -30,6 +31,6 @@ export function useViewport(
     observer.observe(box.current!);
     observer.observe(ruler.current!);
     return () => observer.disconnect();
-  }, [box, ruler, top, bottom, isPhone]);
+  }, [box, ruler, top, bottom, isPhone, isUpright]);
   return viewport;
 }

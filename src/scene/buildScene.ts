@@ -7,6 +7,7 @@ import { getOccupiedBoxes } from './edges.ts';
 import { drawFaults, drawOffstageFaults, drawVersion, type Surroundings } from './faultMarks.ts';
 import { getFaults, getNextTickMicros, getVersion, withFaults } from './faults.ts';
 import { computeLayout, FALLBACK_SCALES, fitsHorizontally, getMainAxis, type SceneLayout } from './layout.ts';
+import { getMasks } from './masks.ts';
 import type { Mentions } from './mentions.ts';
 import { MIN_FONT_PX, Painter } from './painter.ts';
 import { getPartitionSides } from './partitionGroups.ts';
@@ -196,6 +197,7 @@ export function buildScene(
     nodes,
     sprites: isPlain ? all.map(withPlainCard) : all,
     flows,
+    masks: [...staticObjects, ...nodes].flatMap(getMasks),
     expiresAtMicros: Math.min(
       world.getExpiryMicros?.(context) ?? Number.POSITIVE_INFINITY,
       ...view.addresses().map((address) => getNextTickMicros(view.process(address)!, view.nowMicros)),

@@ -1,6 +1,6 @@
 import type { Address, Micros } from '../simulation/kernel/types.ts';
 import { CARD } from './painter.ts';
-import { type Box, centredBox, distanceToBox, getCentre, type Point } from './parts/box.ts';
+import { type Box, centredBox, distanceToBox, getCentre, inflate, type Point } from './parts/box.ts';
 import type { Scene, SceneNode } from './scene.ts';
 import { getSpritePosition } from './traffic.ts';
 
@@ -19,7 +19,7 @@ const MESSAGE_HIT_SIZE = { width: 14, height: 14 } as const;
  * The card inside a worker counts as the worker, whose menu names the job.
  */
 export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: number): HitTarget | undefined {
-  const { unit, sprites, staticObjects, nodes } = scene;
+  const { unit, sprites, staticObjects, nodes, masks } = scene;
   let best: HitTarget | undefined;
   let nearest = Number.POSITIVE_INFINITY;
   const consider = (target: HitTarget, box: Box): void => {
@@ -28,7 +28,8 @@ export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: num
     best = target;
     nearest = distance;
   };
-  for (const sprite of sprites) {
+  const isMasked = masks.some((mask) => distanceToBox(point, inflate(mask, -mask.radius)) <= mask.radius);
+  for (const sprite of isMasked ? [] : sprites) {
     const { jobId, messageId, opacity, kind } = sprite;
     const at = opacity < 0.1 ? undefined : getSpritePosition(sprite, micros);
     if (at === undefined) continue;

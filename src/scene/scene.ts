@@ -161,6 +161,9 @@ export type EdgeFlow = {
   readonly at?: Point;
 };
 
+/** A rounded rectangle that messages pass behind. */
+export type Mask = Box & { readonly radius: number };
+
 export type Scene = {
   readonly size: Size;
   /** The scale factor, in pixels per layout unit: 1 for ordinary text, more for a projector. */
@@ -174,6 +177,8 @@ export type Scene = {
   readonly nodes: readonly SceneNode[];
   readonly sprites: readonly Sprite[];
   readonly flows: readonly EdgeFlow[];
+  /** Where no sprite or flow is drawn: over names, labels and discs. */
+  readonly masks: readonly Mask[];
   /** When the scene becomes outdated even without an event, because something in it expires. */
   readonly expiresAtMicros: Micros;
 };

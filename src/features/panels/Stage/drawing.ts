@@ -1,7 +1,7 @@
 import { formatNumber } from '../../../format/format.ts';
 import { pointOnEdge } from '../../../scene/edges.ts';
 import type { Point, Size } from '../../../scene/parts/box.ts';
-import type { EdgeFlow, Gauge, Mark, Sprite } from '../../../scene/scene.ts';
+import type { EdgeFlow, Gauge, Mark, Mask, Sprite } from '../../../scene/scene.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { createFlowTracker, type SmoothedFlow } from './flows.ts';
 import { getGaugeFraction } from './gauge.ts';
@@ -42,6 +42,7 @@ export type CanvasScene = {
   /** The gauges, drawn along their outlines. */
   readonly gauges: readonly Gauge[];
   readonly flows: readonly EdgeFlow[];
+  readonly masks: readonly Mask[];
 };
 
 /** The part of the drawing that changes in every frame. */
@@ -142,19 +143,26 @@ export function createCanvasRenderer(
     if (canvas.width !== widthPx || canvas.height !== heightPx) [canvas.width, canvas.height] = [widthPx, heightPx];
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     ctx.clearRect(0, 0, widthPx / ratio, heightPx / ratio);
-    if (shapes !== undefined) drawShapes(ctx, shapes, ratio);
     // While paused, the individual messages are drawn instead of flows.
     if (!now.isMoving) flows.clear();
     const activeFlows = flows.update(rest.flows, clock());
     for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, rest.unit, resolve);
     // Pulses, gauges and messages are hidden until all nodes have reached their new positions.
-    if (now.areNodesMoving || shapes?.animator.areMoving(clock())) return;
-    const nowMs = clock();
-    pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
-    for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
-    for (const gauge of gauges) drawGauge(ctx, gauge, outlines.get(gauge.d)!, now, resolve);
-    for (const item of sprites) drawSprite(ctx, item, now, { ratio, unit: rest.unit });
+    const isSettled = !now.areNodesMoving && !shapes?.animator.areMoving(clock());
+    if (isSettled) for (const item of sprites) drawSprite(ctx, item, now, { ratio, unit: rest.unit });
     ctx.globalAlpha = 1;
+    if (sprites.length + activeFlows.length > 0) erase(ctx, rest.masks);
+    // The messages come first so that they alone are erased. Everything else goes below them, from top to bottom.
+    ctx.globalCompositeOperation = 'destination-over';
+    if (isSettled) {
+      for (const gauge of gauges.toReversed()) drawGauge(ctx, gauge, outlines.get(gauge.d)!, now, resolve);
+      const nowMs = clock();
+      pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
+      for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
+      ctx.globalAlpha = 1;
+    }
+    if (shapes !== undefined) drawShapes(ctx, shapes, ratio);
+    ctx.globalCompositeOperation = 'source-over';
   }
 
   function drawShapes(ctx: Context2D, state: ShapeState, ratio: number): void {
@@ -253,6 +261,16 @@ export function createCanvasRenderer(
 
 const resolveIndexes = <T extends object>(before: readonly T[] | undefined, delta: readonly (T | number)[]): T[] =>
   delta.map((item) => (typeof item === 'number' ? before![item]! : item));
+
+function erase(ctx: Context2D, masks: readonly Mask[]): void {
+  ctx.globalCompositeOperation = 'destination-out';
+  ctx.fillStyle = 'black';
+  for (const { x, y, width, height, radius } of masks) {
+    ctx.beginPath();
+    ctx.roundRect(x, y, width, height, radius);
+    ctx.fill();
+  }
+}
 
 /** Draws a stamp centred on a point. If `ratio` is given, snaps it to device pixels. */
 function drawStamp(ctx: Context2D, { image, sidePx }: Stamp, { x, y }: Point, ratio?: number): void {

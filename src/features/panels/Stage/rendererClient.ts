@@ -131,7 +131,7 @@ export function createRendererClient(
     };
   }
 
-  function sendScene({ size, unit, sprites, nodes, flows }: Scene): void {
+  function sendScene({ size, unit, sprites, nodes, flows, masks }: Scene): void {
     if (ratio !== getPixelRatio()) evictAllStamps();
     ratio = getPixelRatio();
     if (styles.size === 0) for (const css of PALETTE) sendStyle(css);
@@ -139,7 +139,7 @@ export function createRendererClient(
     const spriteDelta = sprites.map((item) => lastSent.indexes.get(item) ?? encodeSprite(item, unit));
     const gaugeDelta = gauges.map((item) => lastSent.indexes.get(item) ?? item);
     for (const gauge of gaugeDelta) if (typeof gauge === 'object') sendStyle(gauge.colour);
-    send({ type: 'scene', scene: { size, unit, ratio, sprites: spriteDelta, gauges: gaugeDelta, flows } });
+    send({ type: 'scene', scene: { size, unit, ratio, sprites: spriteDelta, gauges: gaugeDelta, flows, masks } });
     const indexes = new Map<Sprite | Gauge, number>();
     for (const list of [sprites, gauges])
       for (let index = 0; index < list.length; index++) indexes.set(list[index]!, index);

@@ -26,9 +26,10 @@ export function renderStillFrame(
   const objects = [...scene.staticObjects, ...scene.nodes];
   const marks = [
     ...scene.background,
+    // Marks can't be masked, so the messages lie below the objects.
+    ...scene.sprites.flatMap((sprite) => spriteToMarks(sprite, atMicros)),
     ...objects.flatMap((object) => object.marks),
     ...objects.flatMap((object) => object.gauges.map((gauge) => gaugeToMark(gauge, atMicros))),
-    ...scene.sprites.flatMap((sprite) => spriteToMarks(sprite, atMicros)),
   ];
   return { plan, marks };
 }

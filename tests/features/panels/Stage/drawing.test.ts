@@ -25,8 +25,14 @@ const createFakeContext = () => {
     get globalAlpha() {
       return state.globalAlpha as number;
     },
+    set globalCompositeOperation(value: string) {
+      state.operation = value;
+    },
     stroke: () => drawn.push(`stroke ${state.stroke} [${state.dash}]`),
-    roundRect: (...[x, y, width]: number[]) => drawn.push(`shape ${x} ${y} ${width} at ${state.globalAlpha}`),
+    roundRect: (...[x, y, width]: number[]) =>
+      drawn.push(
+        `${state.operation === 'destination-out' ? 'erase' : 'shape'} ${x} ${y} ${width} at ${state.globalAlpha}`,
+      ),
     strokeText() {},
     fillText: (text: string) => drawn.push(`words ${text}`),
     drawImage: (_: unknown, x: number, y: number) =>
@@ -59,7 +65,15 @@ afterEach(() => {
 });
 
 const NOW: FrameState = { viewMicros: 500, isStepped: false, isMoving: true, areNodesMoving: false };
-const SCENE: CanvasScene = { size: { width: 100, height: 100 }, unit: 1, ratio: 1, sprites: [], gauges: [], flows: [] };
+const SCENE: CanvasScene = {
+  size: { width: 100, height: 100 },
+  unit: 1,
+  ratio: 1,
+  sprites: [],
+  gauges: [],
+  flows: [],
+  masks: [],
+};
 const CARD: EncodedSprite = {
   ...{ kind: 'message', startMicros: 0, endMicros: 1_000, removeAtMicros: 9_000, offsetPx: 0, opacity: 1 },
   ...{ stampId: 1, pathId: 1 },
@@ -101,6 +115,17 @@ it('positions a card by time, in steps with reduced motion', () => {
 it('draws a trail behind a sprite that has one', () => {
   const { show } = setUpRenderer();
   expect(show({ sprites: [{ ...CARD, tail: 'var(--x)' }] })).toEqual(['stroke red []', 'image 40 40']);
+});
+
+it('erases messages and their trails from a mask, but not the rings', () => {
+  const ring = { d: 'M0 0', lengthPx: 200, widthPx: 3, colour: 'blue', startMicros: 0, endMicros: 1_000 };
+  const { show } = setUpRenderer();
+  const drawn = show({
+    sprites: [{ ...CARD, tail: 'var(--x)', opacity: 0.5 }],
+    gauges: [{ ...ring, shows: 'elapsed' }],
+    masks: [{ x: 35, y: 45, width: 30, height: 10, radius: 2 }],
+  });
+  expect(drawn).toEqual(['stroke red []', 'image 40 40 at 0.5', 'erase 35 45 30 at 1', 'stroke blue [100,400]']);
 });
 
 it('fills a ring over time, in the resolved colour', () => {

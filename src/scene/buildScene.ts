@@ -1,4 +1,5 @@
 import type { Address, KernelEntry, Micros, WorldView } from '../simulation/kernel/types.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import { isSameList } from '../utils/values.ts';
 import { computeArrangedLayout } from './arrangedLayout.ts';
 import { drawBackground } from './background.ts';
@@ -34,6 +35,8 @@ export type SceneOptions = {
   readonly drops: readonly KernelEntry<'messageDropped'>[];
   readonly fold: SceneContext['fold'];
   readonly isCompared?: SceneContext['isCompared'];
+  /** The text that introduces the run. */
+  readonly introduction?: Pick<Scenario, 'title' | 'question' | 'watch'>;
   /** The processes that the followed job has visited, oldest first. */
   readonly visited?: readonly Address[] | undefined;
   /** What to highlight. */
@@ -118,7 +121,9 @@ export function buildScene(
   options: SceneOptions,
 ): Scene {
   const isPlaced = (shape: unknown) => layout.groups.some(({ group }) => group.shape === shape);
-  const context = { view, fold: options.fold, isCompared: options.isCompared, isPlaced };
+  const { title, question, watch } = options.introduction ?? {};
+  const isIntroduced = (term: string) => [title, question, watch].some((text) => text?.toLowerCase().includes(term));
+  const context = { view, fold: options.fold, isCompared: options.isCompared, isPlaced, isIntroduced };
   const followedJob = options.selection?.kind === 'item' ? options.selection.id : undefined;
   const isPlain = world.hasPlainJobs?.(view) ?? false;
   const { mentions } = options;

@@ -57,6 +57,8 @@ export type SceneContext<W extends WorldTypes = WorldTypes> = {
   readonly fold: <State>(id: string) => State;
   /** The run is shown next to another one, without manual controls. */
   readonly isCompared?: boolean | undefined;
+  /** Whether the scenario's own text uses a technical term. A label names an advanced mechanism only if it does. */
+  readonly isIntroduced?: ((term: string) => boolean) | undefined;
   /** Whether the layout has room for a shape of an optional band. Undefined until the scene is laid out. */
   readonly isPlaced?: (shape: LayoutGroup['shape']) => boolean;
 };

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getTextBox } from '../../src/scene/faultMarks.ts';
 import { getCentre, type Point } from '../../src/scene/parts/box.ts';
 import type { Mark, Scene } from '../../src/scene/scene.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const getGridMarks = ({ staticObjects }: Scene): Mark[] => staticObjects.flatMap(({ marks }) => marks);
@@ -40,5 +41,26 @@ describe('the ring', () => {
     const { nodes } = runTo(getPreset('kill-the-leader'), 1000).draw(SCREENS.phone.compared, true).scene;
     const texts = getTexts(nodes.flatMap(({ marks }) => marks));
     expect(texts.filter((text) => /(#|entry )\d+$/.test(text))).toHaveLength(5);
+  });
+});
+
+describe('a pre-candidate', () => {
+  function getWordsAtFirstPreVote(preset: string): string {
+    const scenario = getPreset(preset);
+    const { run, draw } = runTo(scenario, 0);
+    const hasPreCandidate = () => run.view.addresses().some((id) => run.view.process(id)?.state === 'preCandidate');
+    for (let ms = 1; ms < scenario.untilMs && !hasPreCandidate(); ms++) run.runUntil(msToMicros(ms));
+    const { nodes } = draw(SCREENS.laptop.single, false, { introduction: scenario }).scene;
+    return nodes.flatMap(({ marks, state }) => [...getTexts(marks), state]).join(' ');
+  }
+
+  it('has timed out, in a scenario that doesn’t mention pre-vote', () => {
+    const words = getWordsAtFirstPreVote('kill-the-leader-scripted');
+    expect(words).toContain('timed out');
+    expect(words).not.toContain('pre-vote');
+  });
+
+  it('is labelled with the term in a scenario about it', () => {
+    expect(getWordsAtFirstPreVote('disruptive-with-pre-vote')).toContain('pre-vote');
   });
 });

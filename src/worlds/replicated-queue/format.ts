@@ -36,8 +36,8 @@ export function formatResult(result: Result | undefined): string {
 
 /** The display name of each message kind. */
 export const RAFT_MESSAGE_NAMES: Readonly<Record<RaftMessage['kind'], string>> = {
-  preVote: 'pre-vote request',
-  preVoteReply: 'pre-vote',
+  preVote: 'poll before an election',
+  preVoteReply: 'reply to a poll',
   requestVote: 'vote request',
   requestVoteReply: 'vote',
   appendEntries: 'heartbeat or entries',

@@ -10,14 +10,14 @@ export const lanes: LaneDescription<ReplicatedQueue> = {
     if (kind !== 'server') return undefined;
     const term = data!.disk.currentTerm;
     if (state === 'leader') return { labels: [`leads term ${term}`, `term ${term}`], hue: getTermHue(term) };
-    if (state === 'preCandidate') return { labels: ['asks for pre-votes', 'pre-vote'], tone: 'suspect' };
+    if (state === 'preCandidate') return { labels: ['timed out, polls the others', 'timed out'], tone: 'suspect' };
     if (state !== 'candidate') return undefined;
     return { labels: [`asks for votes in term ${term}`, 'asks for votes', 'asks'], tone: 'suspect' };
   },
   legend: [
     { appearance: { form: 'dot', hue: getTermHue(1), isMinor: true }, label: 'heartbeat' },
     { appearance: { form: 'capsule', label: '+1', hue: getTermHue(1) }, label: 'new entries' },
-    { appearance: { form: 'diamond', isHollow: true, isMinor: true }, label: 'pre-vote request' },
+    { appearance: { form: 'diamond', isHollow: true, isMinor: true }, label: 'poll before an election' },
     { appearance: { form: 'diamond', hue: getTermHue(2) }, label: 'vote request' },
     { appearance: { form: 'ballot', hue: getTermHue(2) }, label: 'vote' },
   ],

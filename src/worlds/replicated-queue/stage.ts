@@ -115,7 +115,7 @@ export const stage: SceneDescription<ReplicatedQueue> = {
     const process = context.view.process(address)!;
     if (process.kind !== 'server') return { name: getDisplayName(address), ...describeRequests(process) };
     const term = getDisk(process).currentTerm;
-    const labels = getStatusLabel(process);
+    const labels = getStatusLabel(process, context);
     const { log } = getDisk(process);
     return {
       name: getDisplayName(address),
@@ -264,7 +264,10 @@ function getVotes({ status, state, data }: ServerProcess): DiscProps['votes'] {
 const diskHangs = ({ status, data }: ServerProcess): boolean => status !== 'crashed' && data?.heldWrites !== undefined;
 
 /** Gets no view, because a label shows only what its server knows. */
-function getStatusLabel(process: ServerProcess): string | readonly string[] {
+function getStatusLabel(
+  process: ServerProcess,
+  { isIntroduced }: Pick<Moment, 'isIntroduced'>,
+): string | readonly string[] {
   const { address, status, state, data } = process;
   if (status === 'crashed') return 'crashed';
   if (status === 'paused') return 'paused';
@@ -274,7 +277,7 @@ function getStatusLabel(process: ServerProcess): string | readonly string[] {
     const { has, needs } = getVotes(process) ?? { has: 1, needs: 1 };
     return `${has} of ${needs} ${needs === 1 ? 'vote' : 'votes'}`;
   }
-  if (state === 'preCandidate') return 'pre-vote';
+  if (state === 'preCandidate') return isIntroduced?.('pre-vote') ? 'pre-vote' : 'timed out';
   const membership = data && getMembershipLabel(address, data.configuration);
   if (membership !== undefined) return membership;
   const { leaderId } = data ?? {};
@@ -316,7 +319,7 @@ function getServerProps(address: Address, context: Moment): DiscProps {
       tone: 'suspect',
     },
     votes: getVotes(process),
-    label: getStatusLabel(process),
+    label: getStatusLabel(process, context),
     labelTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: [
       ...(location === undefined ? [] : [`${location} · T${term}`, location]),

@@ -56,7 +56,9 @@ describe('the Messages view', () => {
       ...within(picture).getByText(words, { selector: 'li' }).querySelectorAll('path[style*="stroke"]'),
     ];
     expect(getLegendLines('heartbeat').map((line) => line.getAttribute('stroke-dasharray'))).toEqual([null]);
-    expect(getLegendLines('pre-vote request').map((line) => line.getAttribute('stroke-dasharray'))).toEqual(['5 4']);
+    expect(getLegendLines('poll before an election').map((line) => line.getAttribute('stroke-dasharray'))).toEqual([
+      '5 4',
+    ]);
     expect(getLegendLines('vote request')).toEqual([]);
   });
 

@@ -83,6 +83,7 @@ export function createSceneController(
       drops: getRecentDrops(frame),
       fold: (id) => frame.fold(id),
       isCompared: state.scenario.compare !== undefined,
+      introduction: state.scenario,
       visited:
         selection?.kind === 'item'
           ? world.getVisitedProcesses?.(

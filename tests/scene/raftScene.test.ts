@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { getTextBox } from '../../src/scene/faultMarks.ts';
+import { Painter } from '../../src/scene/painter.ts';
 import { getCentre, type Point } from '../../src/scene/parts/box.ts';
 import type { Mark, Scene } from '../../src/scene/scene.ts';
+import { type LogRow, logs } from '../../src/scene/shapes/logs.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
@@ -11,8 +13,29 @@ describe('the log grid', () => {
   it('shows a snapshot, and each later entry in its own column', () => {
     const marks = getGridMarks(runTo(getPreset('snapshot'), 1710).draw(SCREENS.laptop.single).scene);
     expect(getTexts(marks)).toContain('snapshot');
-    // The column's number, and then the term of the entry in four logs.
-    expect(getTexts(marks.filter(({ key }) => key === 'entry 86'))).toEqual(['86', '1', '1', '1', '1']);
+    const [index, ...cells] = getTexts(marks.filter(({ key }) => key === 'entry 86'));
+    expect(index).toBe('86');
+    expect(cells).toEqual(Array(4).fill(expect.stringMatching(/^(job |\w=)\d+$/)));
+  });
+
+  it('shows each entry in its cell, and the term once above them', () => {
+    const texts = getTexts(getGridMarks(runTo(getPreset('kill-the-leader'), 600).draw(SCREENS.laptop.single).scene));
+    expect(texts.filter((text) => text === 'job 7')).toHaveLength(5);
+    expect(texts.filter((text) => text.startsWith('term'))).toEqual(['term 1']);
+  });
+
+  it('writes a term above a row whose log conflicts with the one above it', () => {
+    const row = (name: string, ...terms: number[]): LogRow => ({
+      ...{ name, isDead: false, snapshotIndex: 0, firstIndex: 1, lastIndex: terms.length, commitIndex: 1 },
+      entries: terms.map((term) => ({ term, label: 'x=1' })),
+    });
+    const sides = [[row('S1', 1, 2), row('S2', 1), row('S3', 1, 2), row('S4', 1, 3, 4)]];
+    const painter = new Painter(1, 14);
+    const box = { x: 0, y: 0, width: 400, height: 300 };
+    const placement = { address: 'server-1', box, body: box, isRound: false, size: 'long' };
+    logs.draw({ title: 'Logs', legend: [], firstIndex: 1, lastIndex: 3, sides }, placement, painter);
+    const lines = painter.marks.filter(({ key }) => key?.startsWith('terms above')).map((line) => getTexts([line]));
+    expect(lines).toEqual([['term 1', 'term 2', 'term 4'], [], [], ['term 3']]);
   });
 
   it('says where a log ends if that is before the first column', () => {

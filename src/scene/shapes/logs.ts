@@ -1,8 +1,11 @@
-import { round1 } from '../../utils/math.ts';
+import { round1, sumBy } from '../../utils/math.ts';
 import { getFillColour, getStrokeColour, type Painter } from '../painter.ts';
 import { type Box, getCentre } from '../parts/box.ts';
 import { getTermHue } from '../parts/hue.ts';
 import type { Shape } from '../sceneDescription.ts';
+
+/** `label` is the entry's content: "job 3". */
+type LogEntry = { readonly term: number; readonly label: string };
 
 export type LogRow = {
   readonly name: string;
@@ -10,9 +13,9 @@ export type LogRow = {
   /** The last entry that the snapshot replaces, or 0. */
   readonly snapshotIndex: number;
   readonly lastIndex: number;
-  /** The log index of `terms[0]`. `terms` holds the term of each entry from there on. */
+  /** The log index of `entries[0]`. */
   readonly firstIndex: number;
-  readonly terms: readonly number[];
+  readonly entries: readonly LogEntry[];
   /** The server knows that entries up to this index will never be deleted. */
   readonly commitIndex: number;
 };
@@ -27,10 +30,38 @@ export type LogsProps = {
   readonly sides: readonly (readonly LogRow[])[];
 };
 
-const CELL_WIDTH = 34;
 const NAME_WIDTH = 44;
+const CELL_GAP = 4;
+/** Cells are at least as wide as this label, so that the columns rarely change. */
+const TYPICAL_LABEL = 'job 00';
 
-/** The servers' logs as a grid: one row per server and one column per index, coloured by term. */
+/** Consecutive columns whose entries are of one term. */
+type TermSpan = { readonly term: number; readonly first: number; last: number };
+
+const getEntry = ({ entries, firstIndex }: LogRow, index: number): LogEntry | undefined => entries[index - firstIndex];
+
+/**
+ * The terms to write above each row. The first row's line covers the topmost cell of every column. Another row has a
+ * line only where its log conflicts with the one above it, so that no term depends on colour alone.
+ */
+function getTermSpans(rows: readonly LogRow[], first: number, last: number): TermSpan[][] {
+  const spans = rows.map((): TermSpan[] => []);
+  for (let index = first; index <= last; index++) {
+    let above: number | undefined;
+    for (const [i, row] of rows.entries()) {
+      const term = getEntry(row, index)?.term;
+      if (term === undefined || term === above) continue;
+      const line = spans[above === undefined ? 0 : i]!;
+      const previous = line.at(-1);
+      if (previous?.term === term && previous.last === index - 1) previous.last = index;
+      else line.push({ term, first: index, last: index });
+      above = term;
+    }
+  }
+  return spans;
+}
+
+/** The servers' logs as a grid: one row per server and one column per index. A cell shows its entry in its term's hue. */
 export const logs: Shape<LogsProps> = {
   isRecord: true,
   sizes: [
@@ -40,18 +71,26 @@ export const logs: Shape<LogsProps> = {
   draw({ title, shortTitle, legend, firstIndex, lastIndex, sides }, { box }, painter) {
     const { unit } = painter;
     const rows = sides.flat();
-    const maxColumns = Math.floor((box.width - NAME_WIDTH * unit) / (CELL_WIDTH * unit));
+    const labels = new Set([TYPICAL_LABEL, ...rows.flatMap(({ entries }) => entries.map(({ label }) => label))]);
+    const cellWidth = Math.max(...[...labels].map((label) => painter.measureTightly(label))) + 4 * unit;
+    const columnWidth = cellWidth + CELL_GAP * unit;
+    const left = box.x + NAME_WIDTH * unit;
+    const maxColumns = Math.floor((box.x + box.width - left + CELL_GAP * unit) / columnWidth);
     // Show the newest entries, unless the sentence on screen names an older one.
     let first = firstIndex;
     while (first + maxColumns <= lastIndex && !painter.isMentioned(`entry ${first}`)) first++;
     const last = Math.min(lastIndex, first + maxColumns - 1);
-    const sideGap = 18 * unit;
-    const headerHeight = 54 * unit;
+    const getColumnX = (index: number) => left + (index - first) * columnWidth;
+    const spans = getTermSpans(rows, first, last);
+    const lineHeight = 1.3 * painter.fontSize();
+    // A partition's gap doubles as the line of the row below it.
+    const gaps = rows.map((row, i) => (spans[i]!.length > 0 || sides.some(([top]) => top === row) ? lineHeight : 0));
+    const headerHeight = 46 * unit;
     const pitch = Math.min(
-      50 * unit,
-      (box.height - headerHeight - 26 * unit - (sides.length - 1) * sideGap) / rows.length,
+      46 * unit,
+      (box.height - headerHeight - 22 * unit - sumBy(gaps, (gap) => gap)) / rows.length,
     );
-    const height = Math.min(34 * unit, pitch - 6 * unit);
+    const height = Math.min(34 * unit, 0.88 * pitch);
     painter.text({ x: box.x, y: box.y + 10 * unit }, title, {
       px: 17 * unit,
       isStrong: true,
@@ -59,41 +98,58 @@ export const logs: Shape<LogsProps> = {
       abbreviation: shortTitle,
     });
     // Name the column numbers, or they could be taken for the numbers of jobs.
-    painter.text({ x: box.x, y: box.y + 40 * unit }, ['entry', '#'], { tone: 'soft', widthPx: NAME_WIDTH * unit });
+    const indexY = box.y + 36 * unit;
+    painter.text({ x: box.x, y: indexY }, ['entry', '#'], { tone: 'soft', widthPx: NAME_WIDTH * unit });
     const rowsAt: { readonly row: LogRow; readonly y: number }[] = [];
     let y = box.y + headerHeight;
-    sides.forEach((side, s) => {
-      if (s > 0) y += sideGap;
-      for (const row of side) {
-        const tone = row.isDead ? 'failed' : undefined;
-        painter.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * unit, isStrong: true, tone });
-        rowsAt.push({ row, y });
-        y += pitch;
-      }
-    });
-    for (const { row, y } of rowsAt) {
-      const cells = { x: box.x + NAME_WIDTH * unit, y, width: box.width - NAME_WIDTH * unit, height };
-      painter.group(`start of ${row.name}`, {}, () => drawRowStart(row, first, last, cells, painter));
+    for (const [i, row] of rows.entries()) {
+      y += gaps[i]!;
+      const tone = row.isDead ? 'failed' : undefined;
+      painter.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * unit, isStrong: true, tone });
+      rowsAt.push({ row, y });
+      y += pitch;
+    }
+    for (const [i, { row, y }] of rowsAt.entries()) {
+      const cells = { x: left, y, width: box.width - NAME_WIDTH * unit, height };
+      painter.group(`start of ${row.name}`, {}, () => drawRowStart(row, first, last, cells, columnWidth, painter));
+      painter.group(`terms above ${row.name}`, {}, () => {
+        for (const span of spans[i]!) {
+          const x = getColumnX(span.first);
+          const width = getColumnX(span.last) + cellWidth - x;
+          drawTerm(span.term, { x, y: y - lineHeight, width, height: lineHeight }, painter);
+        }
+      });
     }
     // Each column is a keyed group, so a new entry only translates the others and does not redraw them.
     for (let index = first; index <= last; index++) {
-      const x = box.x + (NAME_WIDTH + (index - first) * CELL_WIDTH) * unit;
-      painter.group(`entry ${index}`, { transform: `translate(${round1(x)} 0)` }, () => {
-        const width = (CELL_WIDTH - 4) * unit;
-        painter.text({ x: width / 2, y: box.y + 40 * unit }, String(index), {
+      painter.group(`entry ${index}`, { transform: `translate(${round1(getColumnX(index))} 0)` }, () => {
+        painter.text({ x: cellWidth / 2, y: indexY }, String(index), {
           anchor: 'middle',
           isNumber: true,
           tone: 'soft',
         });
         for (const { row, y } of rowsAt) {
-          const term = row.terms[index - row.firstIndex];
-          if (term !== undefined) drawCell(index, term, row, { x: 0, y, width, height }, painter);
+          const entry = getEntry(row, index);
+          if (entry !== undefined) drawCell(index, entry, row, { x: 0, y, width: cellWidth, height }, painter);
         }
       });
     }
-    painter.text({ x: box.x, y: y + 12 * unit }, legend, { tone: 'soft', widthPx: box.width });
+    painter.text({ x: box.x, y: y + 10 * unit }, legend, { tone: 'soft', widthPx: box.width });
   },
 };
+
+/** A term's name, and a line to the last of its columns. */
+function drawTerm(term: number, box: Box, painter: Painter): void {
+  const hue = getTermHue(term);
+  const { unit } = painter;
+  const { y } = getCentre(box);
+  const label = painter.findFitting([`term ${term}`], box.width) ?? `T${term}`;
+  painter.text({ x: box.x, y: y - unit }, label, { hue, isStrong: true });
+  const [from, to] = [box.x + painter.measureText(label, 0, true) + 2 * unit, box.x + box.width];
+  if (to - from < 8 * unit) return;
+  const style = { fill: 'none', stroke: getStrokeColour(hue), strokeWidth: round1(1.5 * unit) };
+  painter.path(`M${round1(from)} ${round1(y)}H${round1(to)}v${round1(5 * unit)}`, style);
+}
 
 /** Explains the missing cells of a log that ends before the first column, or whose snapshot reaches into the grid. */
 function drawRowStart(
@@ -101,11 +157,15 @@ function drawRowStart(
   firstColumn: number,
   lastColumn: number,
   cells: Box,
+  columnWidth: number,
   painter: Painter,
 ): void {
   const { unit } = painter;
   if (snapshotIndex >= firstColumn) {
-    const bar = { ...cells, width: ((Math.min(snapshotIndex, lastColumn) - firstColumn + 1) * CELL_WIDTH - 4) * unit };
+    const bar = {
+      ...cells,
+      width: (Math.min(snapshotIndex, lastColumn) - firstColumn + 1) * columnWidth - CELL_GAP * unit,
+    };
     painter.box(bar, { fill: 'var(--surface-sunken)', stroke: 'var(--line-strong)', strokeWidth: 1.2 }, 4);
     const label = painter.findFitting(['snapshot', 'snap'], bar.width - 4 * unit);
     painter.text(getCentre(bar), label ?? '', { anchor: 'middle', tone: 'soft' });
@@ -118,14 +178,20 @@ function drawRowStart(
   }
 }
 
-function drawCell(index: number, term: number, { commitIndex, isDead }: LogRow, at: Box, painter: Painter): void {
+function drawCell(
+  index: number,
+  { term, label }: LogEntry,
+  { commitIndex, isDead }: LogRow,
+  at: Box,
+  painter: Painter,
+): void {
   const { unit } = painter;
   const hue = getTermHue(term);
   const isSafe = index <= commitIndex;
   painter.box(
     at,
     isDead
-      ? { fill: 'var(--surface-sunken)', stroke: 'var(--line-strong)', strokeWidth: 1.2 }
+      ? { fill: 'var(--surface-sunken)', stroke: getStrokeColour(hue), strokeWidth: 1.2 }
       : {
           fill: isSafe ? getFillColour(hue) : 'var(--surface)',
           stroke: getStrokeColour(hue),
@@ -135,5 +201,5 @@ function drawCell(index: number, term: number, { commitIndex, isDead }: LogRow, 
     4,
   );
   const tone = isDead ? 'soft' : undefined;
-  painter.text(getCentre(at), String(term), { px: 15 * unit, anchor: 'middle', isNumber: true, tone });
+  painter.text(getCentre(at), label, { anchor: 'middle', tone });
 }

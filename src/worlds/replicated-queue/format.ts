@@ -1,4 +1,4 @@
-import type { Operation, RaftMessage, Result } from './protocol/index.ts';
+import type { Entry, Operation, RaftMessage, Result } from './protocol/index.ts';
 
 /** Formats a client's or worker's operation: "write x = 2". */
 export function formatOperation(operation: Operation): string {
@@ -17,6 +17,31 @@ export function formatOperation(operation: Operation): string {
       return `write ${operation.key} = ${operation.value}`;
     case 'compareAndSet':
       return `write ${operation.key} = ${operation.value} if it is ${operation.expected ?? 'not set'}`;
+    case 'read':
+      return `read ${operation.key}`;
+  }
+}
+
+/** A log entry, short enough for a cell: "job 3", "x=1". */
+export function formatEntryLabel(entry: Entry): string {
+  if (entry.kind === 'noOp') return 'no-op';
+  if (entry.kind === 'configuration') return 'config';
+  const { operation } = entry.command;
+  switch (operation.op) {
+    case 'register':
+      return 'session';
+    case 'submit':
+      return `job ${operation.jobId}`;
+    case 'receive':
+      return 'get job';
+    case 'complete':
+      return 'done';
+    case 'fail':
+      return 'failed';
+    case 'write':
+      return `${operation.key}=${operation.value}`;
+    case 'compareAndSet':
+      return `${operation.key}=${operation.value}?`;
     case 'read':
       return `read ${operation.key}`;
   }

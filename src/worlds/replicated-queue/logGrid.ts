@@ -1,5 +1,6 @@
 import { getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address, Micros, ProcessStatus } from '../../simulation/kernel/types.ts';
+import { formatEntryLabel } from './format.ts';
 import type { Discard } from './metrics/discards.ts';
 import {
   contentInWords,
@@ -26,6 +27,8 @@ export type LogCell = {
   readonly term: Term;
   /** The entry's content as text, such as "write x=4". */
   readonly words: string;
+  /** Its content in a cell: "x=4". */
+  readonly label: string;
   readonly standing: LogEntryStatus;
   /** False if the entry is only in memory, so that a crash would lose it. */
   readonly isOnDisk: boolean;
@@ -37,6 +40,7 @@ export type DiscardedCell = {
   /** Undefined if the entry was not recorded. */
   readonly term: Term | undefined;
   readonly words: string;
+  readonly label: string;
 };
 
 /** The leader's replication progress for a follower (`nextIndex`, `matchIndex`; dissertation, Figure 3.1). */
@@ -172,6 +176,7 @@ function getCells(log: Log, { server, durable }: ServerView, { from, to }: LogCo
     index: entry.index,
     term: entry.term,
     words: contentInWords(entry),
+    label: formatEntryLabel(entry),
     standing: getEntryStatus(entry.index, server),
     isOnDisk: server === undefined || isPersisted(entry, durable),
   }));
@@ -209,6 +214,7 @@ function getDiscardedCells(
         index,
         term: entry?.term,
         words: entry === undefined ? 'an entry that no disk had' : contentInWords(entry),
+        label: entry === undefined ? '?' : formatEntryLabel(entry),
       });
     }
   }

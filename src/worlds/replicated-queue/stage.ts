@@ -15,6 +15,7 @@ import {
   getAddressesOfKind,
   getDisplayName,
 } from '../shared/sceneHelpers.ts';
+import { formatEntryLabel } from './format.ts';
 import { formatRaftMessage } from './formatRaftMessage.ts';
 import { getContinent } from './geography.ts';
 import { type Configuration, canDecide, getMajoritySize, type RaftDisk, type Server } from './protocol/index.ts';
@@ -117,11 +118,12 @@ export const stage: SceneDescription<ReplicatedQueue> = {
     const term = getDisk(process).currentTerm;
     const labels = getStatusLabel(process, context);
     const { log } = getDisk(process);
+    const [last] = log.lastIndex > log.snapshotIndex ? entriesFrom(log, log.lastIndex, 1) : [];
     return {
       name: getDisplayName(address),
       state: `${describeProcessStatus(process, typeof labels === 'string' ? labels : labels[0]!)}, term ${term}`,
       role: `${process.status === 'up' && process.state === 'leader' ? 'leader' : process.status} ${term}`,
-      holds: formatCounted(log.lastIndex, 'entry', 'entries'),
+      holds: `${formatCounted(log.lastIndex, 'entry', 'entries')}${last ? `, the last: ${formatEntryLabel(last)}` : ''}`,
     };
   },
 };
@@ -181,10 +183,10 @@ const getHighestIndex = (view: RaftView): number =>
 /** Stands in for the log grid where that doesn't fit, as on a phone. */
 function getLogTail(process: ServerProcess, view: RaftView): DiscProps['logTail'] {
   const start = Math.max(1, getHighestIndex(view) - LOG_TAIL_LENGTH + 1);
-  const { snapshotIndex, firstIndex, terms, commitIndex } = getLogRow(process, start);
+  const { snapshotIndex, firstIndex, entries, commitIndex } = getLogRow(process, start);
   return Array.from({ length: LOG_TAIL_LENGTH }, (_, slot) => {
     if (start + slot <= snapshotIndex) return { isCommitted: true };
-    const term = terms[start + slot - firstIndex];
+    const term = entries[start + slot - firstIndex]?.term;
     return term === undefined ? undefined : { hue: getTermHue(term), isCommitted: start + slot <= commitIndex };
   });
 }
@@ -197,8 +199,8 @@ function getLogsProps(view: RaftView): LogsProps {
     shortTitle: 'Logs',
     // A follower learns later than the leader that an entry is committed.
     legend: [
-      'Cells show the term. Filled: known to be committed.',
-      'Cells: the term. Filled: committed.',
+      'Colour: the term. Filled: known to be committed.',
+      'Colour: the term. Filled: committed.',
       'Filled: committed.',
     ],
     firstIndex,
@@ -220,7 +222,10 @@ function getLogRow(process: ServerProcess, firstIndex: number): LogRow {
     snapshotIndex: log.snapshotIndex,
     lastIndex: log.lastIndex,
     firstIndex: from,
-    terms: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map(({ term }) => term),
+    entries: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map((entry) => ({
+      term: entry.term,
+      label: formatEntryLabel(entry),
+    })),
     commitIndex: isDead ? 0 : (process.data?.commitIndex ?? 0),
   };
 }

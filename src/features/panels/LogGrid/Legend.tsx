@@ -13,7 +13,7 @@ export function LogLegend() {
       <LegendItem
         mark={
           <span className={styles.swatch} style={HUE}>
-            <span className={styles.struck} data-term={3} />
+            <span className={styles.struck} data-label="x=1" />
           </span>
         }
       >
@@ -32,7 +32,9 @@ export function LogLegend() {
       <LegendItem mark={<span className={styles.hatch} />}>
         the server is down: these entries are on its disk
       </LegendItem>
-      <LegendItem mark="3">the term in which a leader wrote the entry; each term has its own colour</LegendItem>
+      <LegendItem mark="no-op">an empty entry, with which a new leader commits the earlier ones</LegendItem>
+      <LegendItem mark="config">a change of the cluster’s members</LegendItem>
+      <LegendItem mark="x=1?">a write that takes effect only if the old value is the expected one</LegendItem>
     </Legend>
   );
 }
@@ -40,7 +42,7 @@ export function LogLegend() {
 function Swatch({ standing, isOnDisk = true }: { readonly standing: string; readonly isOnDisk?: boolean }) {
   return (
     <span className={styles.swatch} data-standing={standing} data-disk={isOnDisk} style={HUE}>
-      <span className={styles.entry}>3</span>
+      <span className={styles.entry}>x=1</span>
     </span>
   );
 }

@@ -139,7 +139,7 @@ function Rows({
   const tabStop = isSelectedVisible && rows[selected.row] !== undefined ? selected : { row: 0, index: columns.to };
   return (
     <>
-      <p className={styles.axis}>Columns: the numbers of log entries, not of jobs. Cells: each entry’s term.</p>
+      <p className={styles.axis}>Columns: the numbers of log entries, not of jobs. Colour: the term.</p>
       <div ref={scroller} className={styles.scroller} onScroll={onScroll}>
         {/* biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are out of sight */}
         <div

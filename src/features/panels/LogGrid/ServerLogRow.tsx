@@ -68,6 +68,16 @@ export function ServerLogRow({ world, plan, row, at: rowIndex, columns, isLeader
             <span>{`▣ ${snapshot.lastIndex}`}</span>
           </div>
         )}
+        {getTermSpans(row.cells).map(({ term, firstIndex, length }) => (
+          <div
+            key={term}
+            aria-hidden="true"
+            className={styles.termSpan}
+            style={{ ...getHueStyle(term), left: left(firstIndex), width: `${length * COLUMN_REM}rem` }}
+          >
+            <span>{`term ${term}`}</span>
+          </div>
+        ))}
         {indexes.map((index) => {
           const cell = cells.get(index);
           return (
@@ -107,6 +117,12 @@ export function ServerLogRow({ world, plan, row, at: rowIndex, columns, isLeader
   );
 }
 
+/** Terms never decrease along a log, so the cells of a term are adjacent. */
+const getTermSpans = (cells: readonly LogCell[]) =>
+  cells
+    .filter(({ term }, i) => term !== cells[i - 1]?.term)
+    .map(({ term, index }) => ({ term, firstIndex: index, length: cells.filter((cell) => cell.term === term).length }));
+
 type CellProps = {
   readonly at: number;
   readonly index: number;
@@ -136,13 +152,13 @@ const Cell = memo(
         className={styles.cell}
         style={{ left, width: `${COLUMN_REM}rem`, ...(cell === undefined ? {} : getHueStyle(cell.term)) }}
       >
-        {cell !== undefined && <span className={styles.entry}>{cell.term}</span>}
+        {cell !== undefined && <span className={styles.entry}>{cell.label}</span>}
         {struck !== undefined && (
           <span
             className={cell === undefined ? styles.struck : styles.struckBehind}
             // Rendered by CSS: the cell's label already includes it, and as text it would merge with the adjacent
             // number.
-            data-term={struck.term ?? '?'}
+            data-label={struck.label}
             style={struck.term === undefined ? undefined : getHueStyle(struck.term)}
           />
         )}

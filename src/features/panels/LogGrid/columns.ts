@@ -1,7 +1,7 @@
 import type { LogColumnRange, LogPlan } from '../../../worlds/replicated-queue/logGrid.ts';
 
 /** In rem, so that it scales with the font size. Must match the stylesheet. */
-export const COLUMN_REM = 2.25;
+export const COLUMN_REM = 4;
 /** Space on the left for entries that all servers have compacted into snapshots. */
 const SNAPSHOT_REM = 3.5;
 

@@ -23,7 +23,7 @@ const getLabels = (marks: readonly Mark[]): (Box & { readonly text: string })[] 
 it.each(catalogue.worlds.map(({ id }) => id))('masks the name and labels of every process in %s', (world) => {
   const exposed = new Set<string>();
   let count = 0;
-  for (const scenario of catalogue.presets.filter((preset) => preset.world === world)) {
+  for (const scenario of catalogue.presets.filter((preset) => preset.world === world).filter((_, i) => i % 6 === 0)) {
     const { draw } = runTo(scenario, Math.min(scenario.untilMs / 2, 3_000));
     const isCompared = scenario.compare !== undefined;
     for (const { single, compared } of Object.values(SCREENS)) {

@@ -11,10 +11,10 @@ const getGridMarks = ({ staticObjects }: Scene): Mark[] => staticObjects.flatMap
 
 describe('the log grid', () => {
   it('shows a snapshot, and each later entry in its own column', () => {
-    const marks = getGridMarks(runTo(getPreset('snapshot'), 1710).draw(SCREENS.laptop.single).scene);
+    const marks = getGridMarks(runTo(getPreset('snapshot'), 1690).draw(SCREENS.laptop.single).scene);
     expect(getTexts(marks)).toContain('snapshot');
-    const [index, ...cells] = getTexts(marks.filter(({ key }) => key === 'entry 86'));
-    expect(index).toBe('86');
+    const [index, ...cells] = getTexts(marks.filter(({ key }) => key === 'entry 85'));
+    expect(index).toBe('85');
     expect(cells).toEqual(Array(4).fill(expect.stringMatching(/^(job |\w=)\d+$/)));
   });
 

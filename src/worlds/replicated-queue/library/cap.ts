@@ -59,7 +59,8 @@ export const capStale = replicatedQueueScenario('cap-stale', {
   watch: 'Watch the clients on both sides.',
   parameters: { ...parameters, readMode: 'stale' },
   pair: ['cap-consistent'],
-  shownWhen: { after: 'partition', figure: 'operationsUnknown', min: 2, promise: 'linearizable', is: 'broken' },
+  // By then the majority side has confirmed new values, and the network is still split.
+  shownWhen: { after: 'partition', figure: 'operationsUnknown', min: 9 },
   question: 'In a partition, any server may answer from its own copy. What does the minority side get?',
   answers: [
     { text: 'The same values as everyone else.' },

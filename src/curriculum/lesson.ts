@@ -3,18 +3,6 @@ export const stageIds = ['context', 'observe', 'discuss', 'implement', 'test', '
 
 export type StageId = (typeof stageIds)[number];
 
-/** One stage of a lesson. */
-type Stage = {
-  readonly id: StageId;
-  readonly title: string;
-  /** The stage's purpose in one sentence, shown to the facilitator. */
-  readonly aim: string;
-  /** Planned duration in a workshop. */
-  readonly minutes: number;
-  /** The preset shown when this stage opens and the URL names no scenario. */
-  readonly opens: string;
-};
-
 /** A workshop. Its `id` appears in links. */
 export type Lesson = {
   readonly id: string;
@@ -26,7 +14,6 @@ export type Lesson = {
   readonly title: string;
   /** One sentence for the home page. */
   readonly about: string;
-  readonly stages: readonly Stage[];
   /**
    * Only for a custom lesson: its author, its link (if it fits in a URL), and the facilitator's link, which includes
    * the notes.

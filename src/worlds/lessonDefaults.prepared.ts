@@ -1,5 +1,9 @@
 import type { StageId } from '../curriculum/lesson.ts';
+import { getLessonPath } from '../curriculum/lessonPath.ts';
+import { getStages } from '../curriculum/stages.ts';
+import type { WorkshopContent } from '../curriculum/workshop.ts';
 import { lessons } from './lessons.ts';
+import { byWorld } from './order.ts';
 
 /*
  * Each lesson's initial scenarios, so that a lesson URL can open before the lesson's content has loaded. Evaluated at
@@ -15,9 +19,15 @@ export type LessonDefaults = {
   readonly opens: { readonly [stage in StageId]: string };
 };
 
-export const lessonDefaults: readonly LessonDefaults[] = lessons.map(({ id, world, number, stages }) => ({
+const contents = byWorld(
+  import.meta.glob<WorkshopContent>('./*/lesson/workshop.ts', { import: 'workshop', eager: true }),
+);
+
+export const lessonDefaults: readonly LessonDefaults[] = lessons.map(({ id, world, number }) => ({
   id,
   world,
   number,
-  opens: Object.fromEntries(stages.map((stage) => [stage.id, stage.opens])) as LessonDefaults['opens'],
+  opens: Object.fromEntries(
+    getStages(getLessonPath(contents[world]!)).map((stage) => [stage.id, stage.opens]),
+  ) as LessonDefaults['opens'],
 }));

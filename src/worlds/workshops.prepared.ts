@@ -1,5 +1,7 @@
 import type { Lesson, StageId } from '../curriculum/lesson.ts';
-import type { Step } from '../curriculum/step.ts';
+import { getLessonPath } from '../curriculum/lessonPath.ts';
+import { getStages } from '../curriculum/stages.ts';
+import { getTextFields, type Step } from '../curriculum/step.ts';
 import type { WorkshopContent } from '../curriculum/workshop.ts';
 import { sumBy } from '../utils/math.ts';
 import { capitalize } from '../utils/text.ts';
@@ -33,12 +35,12 @@ const contents = byWorld(
 );
 
 function getStorageKeys(step: Step, lesson: string): readonly string[] {
-  if (step.kind === 'ask' && step.field !== undefined) return [`lockstep.guess.${step.field}`];
-  if (step.kind !== 'code') return [];
+  if (step.kind !== 'code') return Object.keys(getTextFields(step)).map((field) => `lockstep.guess.${field}`);
   return [`lockstep.rule.${step.exercise}`, ...(step.sliders === undefined ? [] : [`lockstep.chosen.${lesson}`])];
 }
 
-function summarise({ id, world, number, title, about, stages }: Lesson): Workshop {
+function summarise({ id, world, number, title, about }: Lesson): Workshop {
+  const stages = getStages(getLessonPath(contents[world]!));
   const [topic = title, subtitle = topic] = title.split(': ');
   return {
     lesson: id,
@@ -51,7 +53,7 @@ function summarise({ id, world, number, title, about, stages }: Lesson): Worksho
     stages: stages.map((stage) => ({
       id: stage.id,
       title: stage.title,
-      storageKeys: contents[world]!.stages[stage.id].flatMap((step) => getStorageKeys(step, id)),
+      storageKeys: stage.steps.flatMap(({ step }) => getStorageKeys(step, id)),
     })),
   };
 }

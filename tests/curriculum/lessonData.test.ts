@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { stageIds } from '../../src/curriculum/lesson.ts';
 import { textFields } from '../../src/worlds/textFields.prepared.ts';
 import releasedFields from './fields-1.0.0.json' with { type: 'json' };
 import { lessonData } from './support/lessonData.ts';
@@ -16,10 +15,6 @@ describe('the lessons', () => {
 });
 
 describe.each(lessonData)('$lesson.title', ({ lesson, names, challenge }) => {
-  it('has the six stages in order', () => {
-    expect(lesson.stages.map((stage) => stage.id)).toEqual(stageIds);
-  });
-
   it('defines each term once, in one or two sentences', () => {
     expect(new Set(names.map(({ ours }) => ours)).size).toBe(names.length);
     for (const { is } of names) expect(is).toMatch(/^[^.]+\.(?: [^.]+\.)?$/);

@@ -1,7 +1,8 @@
 import { useContext, useLayoutEffect, useRef, useState } from 'react';
 import type { Lesson } from '../../curriculum/lesson.ts';
-import { getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
+import { findStep, getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
 import { getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
+import { getStages } from '../../curriculum/stages.ts';
 import { isPlayed } from '../../curriculum/step.ts';
 import type { WorkshopContent } from '../../curriculum/workshop.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
@@ -39,8 +40,9 @@ export type LessonNotesProps = {
 export function LessonNotes(props: LessonNotesProps) {
   const { lesson, content, clock, setClock, stage, wall, sendCommand, canFollow } = props;
   const { run, room: liveStatus, interlude, place } = wall ?? {};
-  const { main, all } = getLessonPath(content);
-  const placed = all.get(clock.step) ?? main.find((one) => one.stage === stage) ?? main[0];
+  const path = getLessonPath(content);
+  const { main, all } = path;
+  const placed = findStep(path, clock.step) ?? main.find((one) => one.stage === stage) ?? main[0];
   const page = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step starts at its top.
   useLayoutEffect(() => {
@@ -54,7 +56,8 @@ export function LessonNotes(props: LessonNotesProps) {
   );
   const goTo = (id: string) =>
     wall ? sendCommand({ do: 'goTo', step: id }) : setClock(moveClock(clock, clock.lesson, id, Date.now()));
-  const stageTitle = lesson.stages.length > 1 ? lesson.stages.find(({ id }) => id === placed.stage)?.title : 'Step';
+  const stages = getStages(path);
+  const stageTitle = stages.length > 1 ? stages.find(({ id }) => id === placed.stage)?.title : 'Step';
   return (
     <div ref={page} className={styles.page}>
       <header className={styles.head}>

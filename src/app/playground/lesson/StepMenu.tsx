@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import type { LessonPath, PlacedStep } from '../../../curriculum/lessonPath.ts';
+import { getStages } from '../../../curriculum/stages.ts';
 import { WallMenu } from '../../../features/presenter/lazyWall.ts';
 import type { Interlude } from '../../../features/presenter/notesProtocol.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
@@ -19,10 +20,11 @@ type StepMenuProps = {
 };
 
 /** Says where in the lesson the step is, and lists the others. */
-export function StepMenu({ lesson, path: { main }, placed, moves, interlude }: StepMenuProps) {
+export function StepMenu({ lesson, path, placed, moves, interlude }: StepMenuProps) {
   const { isFollowing } = useFollowing();
   const isProjected = useIsProjected();
-  const stages = lesson.stages.map((stage) => ({ ...stage, steps: main.filter((one) => one.stage === stage.id) }));
+  const { main } = path;
+  const stages = getStages(path);
   const stageTitle = stages.length > 1 ? stages.find(({ id }) => id === placed.stage)?.title : 'Step';
   const place = (
     <>

@@ -16,7 +16,7 @@ export function getCustomContent(lesson: CustomLesson): LazyModule<CustomContent
 
 const lessonCache = new WeakMap<CustomLesson, Lesson>();
 
-/** Adapts a custom lesson to a one-stage `Lesson`, whose steps `getLessonSteps` loads like a workshop's. */
+/** Adapts a custom lesson to a `Lesson`, whose steps `getLessonSteps` loads like a workshop's. */
 export function adaptCustomLesson({ key, lesson }: SavedLesson): Lesson {
   const cached = lessonCache.get(lesson);
   if (cached?.id === toCustomLessonId(key)) return cached;
@@ -26,7 +26,6 @@ export function adaptCustomLesson({ key, lesson }: SavedLesson): Lesson {
     number: 0,
     title: lesson.title,
     about: '',
-    stages: [{ id: 'context', title: lesson.title, aim: '', minutes: 0, opens: '' }],
     own: { by: lesson.by, link: linkToLesson(withoutPresenterNotes(lesson)), notesLink: linkToLesson(lesson) },
   };
   setLessonSteps(adapted, getCustomContent(lesson));

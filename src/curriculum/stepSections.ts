@@ -1,5 +1,5 @@
 import { stageIds } from './lesson.ts';
-import { isPlayed, type Step } from './step.ts';
+import { getReplacedRuns, isPlayed, type Step } from './step.ts';
 import type { WorkshopContent } from './workshop.ts';
 
 /** Steps of a workshop that belong together: the unit that custom lessons import. */
@@ -12,7 +12,7 @@ export type Section = {
   readonly isOptional: boolean;
 };
 
-type Content = Pick<WorkshopContent, 'stages'>;
+type Content = Pick<WorkshopContent, 'stages' | 'verdicts'>;
 
 /** A step that names no section is a section of its own. */
 const getSectionIds = ({ id, sections }: Step): readonly string[] => sections ?? [id];
@@ -29,10 +29,21 @@ function flattenDetours(steps: readonly Step[]): readonly Step[] {
   return [...all, ...pending];
 }
 
+/** Puts each replaced run before the step that plays its fix, or else before the step that has replaced it. */
+function withReplacedRuns(steps: readonly Step[], verdicts: Content['verdicts']): readonly Step[] {
+  const all = [...steps];
+  for (const step of steps)
+    for (const run of getReplacedRuns(step)) {
+      const fix = steps.find((other) => isPlayed(other) && other.preset === verdicts[run.preset]?.fix?.preset);
+      all.splice(all.indexOf(fix ?? step), 0, run);
+    }
+  return all;
+}
+
 /** A workshop's sections by id, in the order of their first steps. Two sections may share steps. */
-export function getSections({ stages }: Content): ReadonlyMap<string, Section> {
+export function getSections({ stages, verdicts }: Content): ReadonlyMap<string, Section> {
   const main = stageIds.flatMap((stage) => stages[stage]);
-  const all = flattenDetours(main);
+  const all = withReplacedRuns(flattenDetours(main), verdicts);
   const toSection = (id: string): Section => {
     const steps = all.filter((step) => getSectionIds(step).includes(id));
     const { title } = steps.find(isPlayed) ?? steps[0]!;

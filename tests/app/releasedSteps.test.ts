@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { findLinkedStep } from '../../src/app/playground/lesson/findStep.ts';
 import { parseRoute } from '../../src/app/route.ts';
 import { getLessonPath, type PlacedStep } from '../../src/curriculum/lessonPath.ts';
+import { getStepIds } from '../../src/curriculum/step.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
 import { queryToLink } from '../../src/state/queryLink.ts';
@@ -35,10 +36,10 @@ describe.each(workshops)('%s of %s', (lesson, _, { stages, steps }) => {
     for (const [id, link] of Object.entries(stages)) expect((await openLink(link)).stage, link).toBe(id);
   });
 
-  test('every step link opens that step, with and without its run', async () => {
+  test('every step link opens that step or the one that replaces it, with and without its run', async () => {
     for (const [id, link] of Object.entries(steps)) {
-      expect((await openLink(link)).step.id).toBe(id);
-      expect((await openLink(`#/learn/${lesson}?step=${id}`)).step.id).toBe(id);
+      expect(getStepIds((await openLink(link)).step)).toContain(id);
+      expect(getStepIds((await openLink(`#/learn/${lesson}?step=${id}`)).step)).toContain(id);
     }
   });
 
@@ -46,4 +47,8 @@ describe.each(workshops)('%s of %s', (lesson, _, { stages, steps }) => {
     for (const link of Object.values(steps))
       expect(readLink(queryToLink(parseRoute(link).query), catalogue), link).toMatchObject({ ok: true });
   });
+});
+
+test('a link to the run of a replaced step opens the step that replaces it', async () => {
+  expect((await openLink('#/learn/04-consensus?stage=observe&s=at-most-once')).step.id).toBe('idempotency-key');
 });

@@ -4,6 +4,7 @@ import { COMMANDS } from '../../src/cli/main.ts';
 import { ALIASES } from '../../src/cli/options.ts';
 import type { Lesson } from '../../src/curriculum/lesson.ts';
 import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
+import { getTextFields } from '../../src/curriculum/step.ts';
 import { getSections } from '../../src/curriculum/stepSections.ts';
 import { getWorldPanels } from '../../src/features/panels/registry.tsx';
 import { getCommands } from '../../src/simulation/scenarios/commands.ts';
@@ -47,7 +48,7 @@ async function getLessonNames(lesson: Lesson): Promise<PublicNames> {
   const placed = [...getLessonPath(content).all.values()];
   return {
     pieces: [...getSections(content).keys()],
-    guesses: placed.flatMap(({ step }) => (step.kind === 'ask' && step.field) || []),
+    guesses: placed.flatMap(({ step }) => Object.keys(getTextFields(step))),
   };
 }
 

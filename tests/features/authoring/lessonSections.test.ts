@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
+import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
+import { getReplacedRuns } from '../../../src/curriculum/step.ts';
 import { getSections, listSections } from '../../../src/curriculum/stepSections.ts';
 import { loadCustomContent } from '../../../src/features/authoring/lessons/customSteps.ts';
-import { toCustomCards } from '../../../src/features/authoring/lessons/sections.ts';
+import { loadSection, toCustomCards } from '../../../src/features/authoring/lessons/sections.ts';
 import { getLessonSteps } from '../../../src/features/lessons/lessonSteps.ts';
 import { loadStepScenario } from '../../../src/features/lessons/stepRun.ts';
 import { type CustomLesson, checkLesson } from '../../../src/simulation/scenarios/customLesson.ts';
@@ -49,8 +50,10 @@ describe.each(lessons)('the sections of $title', (lesson) => {
     const { main } = getLessonPath(workshop);
     expect(withoutCard(await loadIds(...mainPath))).toEqual(expect.arrayContaining(main.map(({ step }) => step.id)));
     // Without verdicts, the path has no generated fix steps.
-    const written = getLessonPath({ ...workshop, verdicts: {} }).all.keys();
-    expect(withoutCard(await loadIds(...offered.map(toReference))).sort()).toEqual([...written].sort());
+    const written = [...getLessonPath({ ...workshop, verdicts: {} }).all.values()]
+      .flatMap(({ step }) => [step, ...getReplacedRuns(step)])
+      .map(({ id }) => id);
+    expect(withoutCard(await loadIds(...offered.map(toReference))).sort()).toEqual(written.sort());
   });
 
   it('convert to custom cards that form a valid lesson', async () => {
@@ -91,6 +94,32 @@ describe('an imported section', () => {
     const ids = content.stages.context.map(({ id }) => id);
     expect(ids.filter((id) => id.endsWith('-commit-first'))).toEqual(['1-commit-first']);
     expect(ids).toContain(content.cards[1]!.steps[0]!.id);
+  });
+
+  it('plays a replaced run as a bet, and brings its goal and its choice', async () => {
+    const { main } = getLessonPath(await load('04-consensus/at-most-once'));
+    expect(main.map(({ step }) => [step.preset, 'goal' in step, 'choice' in step])).toEqual([
+      ['at-most-once', false, false],
+      ['at-least-once', true, false],
+      ['exactly-once', false, true],
+    ]);
+    expect(main[0]!.fix).toBe('1-retries');
+  });
+
+  it('opens at the right step from a position that an earlier release has saved', async () => {
+    const path = getLessonPath(await load('04-consensus/safe', '04-consensus/at-most-once'));
+    expect(findStep(path, '2-lost-messages')?.step.id).toBe('2-retries');
+    expect(findStep(path, '2-no-retries')?.step.id).toBe('2-no-retries');
+  });
+
+  it('becomes plain bets when the author changes its words', async () => {
+    const cards = toCustomCards((await loadSection('04-consensus/at-most-once'))!)!;
+    const steps = (await load(...cards)).stages.context;
+    expect(steps.map(({ preset }) => preset)).toEqual(['at-most-once', 'at-least-once', 'exactly-once']);
+    for (const step of steps) {
+      expect('goal' in step || 'choice' in step).toBe(false);
+      expect(await loadStepScenario(step)).toHaveProperty('value.answers');
+    }
   });
 
   it('keeps its own workshop’s sliders', async () => {

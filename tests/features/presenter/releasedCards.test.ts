@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
+import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
 import { RELEASED_CARD_STEPS } from '../../../src/features/presenter/releasedCards.ts';
 import { workshopLoaders } from '../../../src/worlds/lessonLoaders.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 
 test.each(Object.entries(RELEASED_CARD_STEPS))('every released card of %s leads to a step', async (id, stages) => {
   const { world } = lessons.find((lesson) => lesson.id === id)!;
-  const { all } = getLessonPath(await workshopLoaders[world]!());
+  const path = getLessonPath(await workshopLoaders[world]!());
   const steps = Object.values(stages).flat();
   expect(steps.length).toBeGreaterThan(0);
-  expect(steps.filter((step) => !all.has(step))).toEqual([]);
+  expect(steps.filter((step) => findStep(path, step) === undefined)).toEqual([]);
 });

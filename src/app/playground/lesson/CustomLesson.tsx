@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
+import { findStep, getLessonPath } from '../../../curriculum/lessonPath.ts';
 import { adaptCustomLesson, getCustomContent } from '../../../features/authoring/lessons/adaptCustomLesson.ts';
 import { type CustomContent, getCardOfStep } from '../../../features/authoring/lessons/customSteps.ts';
 import { useLoadedLesson } from '../../../features/authoring/lessons/useLoadedLesson.ts';
@@ -43,11 +43,11 @@ function LoadedCustomLesson({
   saved,
   content,
 }: CustomLessonProps & { readonly saved: SavedLesson; readonly content: CustomContent }) {
-  const { all } = getLessonPath(content);
-  const stepId = useStepState()?.id ?? '';
+  const path = getLessonPath(content);
+  const stepId = useStepState()?.id;
   // The editor and version 1.2.0 store only a card, and the author may have removed the step since.
   const first = (content.cards[card] ?? content.cards.at(-1)!).steps[0]!;
-  const placed = all.get(stepId) ?? all.get(first.id)!;
+  const placed = findStep(path, stepId) ?? findStep(path, first.id)!;
   return (
     <LessonPlayer
       {...{ content, placed, menuSlot }}

@@ -1,9 +1,11 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import type { AskStep, CodeStep, ReadStep, TestStep } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { Exercise, StressTest } from '../../../features/exercises/lazyExercises.ts';
 import { LessonHostContext, useLessonHost } from '../../../features/lessons/lessonContext.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
+import { EarlierNotes } from '../../../features/lessons/parts/EarlierNotes.tsx';
 import { Guess, RecalledGuess } from '../../../features/lessons/parts/Guess.tsx';
 import {
   RUN_CHECKS_LABEL,
@@ -118,6 +120,7 @@ export function StillStep({ step, placed, scenario, moves, onPhase, content }: S
                 {text(step.sliders)}
               </Exercise>
             )}
+            {step === getLessonPath(content).main.at(-1)?.step && !isProjected && <EarlierNotes content={content} />}
             {step.kind === 'test' && <StressTest exercise={step.exercise} />}
           </div>
           {offeredTask && !isTaskPrimary && !offeredTask.isDone && (

@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import type { Lesson } from '../../../curriculum/lesson.ts';
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
+import { findStep, getLessonPath } from '../../../curriculum/lessonPath.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { getLessonSteps } from '../../../features/lessons/lessonSteps.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
@@ -36,14 +36,14 @@ function LoadedWorkshop({
   const path = getLessonPath(content);
   const stepId = useStepState()?.id;
   const linked = useMemo(() => findLinkedStep(path, link), [path, link]);
-  const placed = (stepId !== undefined && path.all.get(stepId)) || linked;
+  const placed = findStep(path, stepId) ?? linked;
 
   useEffect(() => {
     session.setState({ pausesAtPresetStops: false });
     return () => session.setState({ pausesAtPresetStops: true });
   }, [session]);
 
-  const isUnknown = link.step !== undefined && !path.all.has(link.step);
+  const isUnknown = link.step !== undefined && findStep(path, link.step) === undefined;
   useEffect(() => {
     const notice = `This workshop has no step ${describeValue(link.step)}, so it opens at “${linked.step.title}”.`;
     if (isUnknown) session.setState({ notice });

@@ -1,5 +1,5 @@
 import { markupToPlainText, parseMarkup } from '../../../curriculum/markup.ts';
-import type { Step, StepRun } from '../../../curriculum/step.ts';
+import { getStepIds, type Step, type StepRun } from '../../../curriculum/step.ts';
 import type { Verdicts } from '../../../curriculum/verdict.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import type { CustomCard, CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
@@ -90,6 +90,9 @@ export async function loadCustomContent({ cards, by }: CustomLesson): Promise<Cu
   function importSection(reference: string, { steps, content }: ImportedSection, card: number): readonly Step[] {
     const copyStep = (step: Step): Step => {
       const id = toStepId(card, step.id);
+      const replaces = getStepIds(step)
+        .slice(1)
+        .map((replaced) => toStepId(card, replaced));
       origins.set(id, content);
       // The section's own optional steps are on the lesson's main path.
       const more = (step.more ?? [])
@@ -98,7 +101,7 @@ export async function loadCustomContent({ cards, by }: CustomLesson): Promise<Cu
           steps: optional.filter((one) => !steps.includes(one)).map(copyStep),
         }))
         .filter((detour) => detour.steps.length > 0);
-      return { ...step, id, more, minutes: 0 };
+      return { ...step, id, replaces, more, minutes: 0 };
     };
     return steps.map((step) => {
       // A step that two different sections share is played once.

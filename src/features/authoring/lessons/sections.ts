@@ -45,6 +45,8 @@ function toCards(step: Step): readonly CustomCard[] | undefined {
     return markup === '' ? {} : { [key]: toEditableMarkup(markup, step) };
   };
   const notes = text('notes', step.notes);
+  // A card has no goal or choice, so the preset plays as a bet. A goal's text and view are about its controls.
+  if (step.kind === 'run' && step.goal) return [{ run: { preset: step.preset, title: step.title }, ...notes }];
   if (step.view !== undefined) return undefined;
   switch (step.kind) {
     case 'run':

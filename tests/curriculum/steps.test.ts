@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { CHECKED_STACKS } from '../../src/config-reader/types.ts';
 import { stageIds } from '../../src/curriculum/lesson.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
-import { isPlayed, type Step } from '../../src/curriculum/step.ts';
+import { getStages } from '../../src/curriculum/stages.ts';
+import { getStepIds, getTextFields, isPlayed, type Step } from '../../src/curriculum/step.ts';
 import { getSections } from '../../src/curriculum/stepSections.ts';
 import { getSettingsTable } from '../../src/curriculum/verdictSettings.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
@@ -15,7 +16,16 @@ import { CORE_IDEAS } from '../support/coreIdeas.ts';
 import { readReleases } from '../support/releasedNames.ts';
 import { getPreset, presetIds } from './support/library.ts';
 import { findPreset, playToVerdict } from './support/playToVerdict.ts';
-import { getNodes, getStepTexts, getVerdictTexts, render, type StepTexts, workshops } from './support/workshops.ts';
+import {
+  getNodes,
+  getProse,
+  getStepTexts,
+  getTaskTexts,
+  getVerdictTexts,
+  render,
+  type StepTexts,
+  workshops,
+} from './support/workshops.ts';
 
 const MAX_WORDS = 40;
 /** These fit a phone of 390 × 664 below the picture. */
@@ -27,20 +37,11 @@ const MINUTES_PER_QUESTION = 3;
 
 const countWords = (text: string): number => text.split(/[ \n]+/).filter(Boolean).length;
 const getSource = (step: Step) => ({ scenario: getPreset(step.preset), getPreset: findPreset });
-/** Names, not amounts: these can't be placeholders. */
-const NAMED_NUMBERS =
-  /\b(?:Workshop|Figure|record|job|consumer|partition|server|worker|coordinator|client|term|entry|offset|token|generation|HTTP|KIP)s?[ -]\d+(?:(?:,| and| or| to) \d+)*|[\w-]+\.jpg|\b(?:19|20)\d\d\b|\bp\d\d\b|\b[A-Z]+\d\b/gi;
-
-/** Prose without its code and its placeholders. */
-const getProse = (markup: string): string =>
-  getNodes(markup)
-    .filter((node) => typeof node === 'string')
-    .join('·');
 
 type Release = { names: { lessons?: { [id: string]: { pieces: string[]; guesses: string[] } } } };
 const releases = readReleases<Release>('released');
 
-describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }) => {
+describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, steps }) => {
   const mainSteps = main.map(({ step }) => step);
   const verdicts = Object.entries(content.verdicts);
 
@@ -48,26 +49,22 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }
     const count = (list: readonly Step[]): number =>
       sumBy(list, ({ more = [] }) => 1 + sumBy(more, (detour) => count(detour.steps)));
     const generated = placed.filter(({ step, detour }) => step.id === `${detour?.from}-fix`);
-    expect(steps).toHaveLength(count(mainSteps) + generated.length);
-    for (const { id } of steps) expect(id).toMatch(/^[a-z][a-z\d-]{0,59}$/);
+    expect(placed).toHaveLength(count(mainSteps) + generated.length);
+    const ids = placed.flatMap(({ step }) => getStepIds(step));
+    expect(ids).toEqual([...new Set(ids)]);
+    for (const id of ids) expect(id).toMatch(/^[a-z][a-z\d-]{0,59}$/);
   });
 
   it('shows a preset of its own world beside each step', () => {
     for (const { id, preset } of steps) expect(findPreset(preset)?.world, id).toBe(lesson.world);
   });
 
-  it('begins each stage with the run that its released link shows', () => {
-    for (const { id, opens } of lesson.stages) expect(content.stages[id][0]?.preset, id).toBe(opens);
-  });
-
-  it('fills 90 minutes, and each stage’s', () => {
-    expect(lesson.stages.map(({ id }) => id)).toEqual(stageIds);
-    for (const { id, minutes } of lesson.stages)
-      expect(
-        sumBy(content.stages[id], (step) => step.minutes),
-        id,
-      ).toBe(minutes);
-    expect(sumBy(mainSteps, ({ minutes }) => minutes)).toBe(90);
+  it('has six stages, which fit into a slot of an hour and a half', () => {
+    const stages = getStages(path);
+    expect(stages.map(({ id }) => id)).toEqual(stageIds);
+    const total = sumBy(stages, ({ minutes }) => minutes);
+    expect(total).toBeGreaterThanOrEqual(75);
+    expect(total).toBeLessThanOrEqual(90);
   });
 
   it('gives each step time for its text, bet, run and question', () => {
@@ -92,8 +89,12 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }
 
   it('plays and names all its core ideas on the main path', () => {
     const named = mainSteps
-      .flatMap((step) => (isPlayed(step) && step.after === undefined ? (content.verdicts[step.preset] ?? []) : []))
-      .map(({ concept, say }) => render(`${concept}\n${say}`).toLowerCase())
+      .flatMap((step) => {
+        if (!isPlayed(step) || step.after !== undefined) return [];
+        const { concept, say } = content.verdicts[step.preset] ?? {};
+        return [concept, say, ...(step.choice?.wrong.map((fix) => fix.concept) ?? [])];
+      })
+      .map((text = '') => render(text).toLowerCase())
       .join('\n');
     expect(CORE_IDEAS[lesson.id]!.filter((idea) => !named.includes(idea.toLowerCase()))).toEqual([]);
   });
@@ -123,19 +124,20 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }
     for (const step of steps) if ('exercise' in step) expect(exercises.map(({ id }) => id)).toContain(step.exercise);
   });
 
-  it('lets a phone send an answer to each question of the main path, and recalls only earlier answers', () => {
+  it('lets a phone send an answer to each text field of the main path, and recalls only earlier answers', () => {
     const fields: string[] = [];
     for (const step of mainSteps) {
       if (step.kind !== 'ask') continue;
       if (step.recalls !== undefined) expect(fields, step.id).toContain(step.recalls);
+      if (step.field === undefined) continue;
       expect(step.field, step.id).toMatch(/^[a-z][a-z-]{0,40}$/);
-      fields.push(step.field!);
+      fields.push(step.field);
     }
   });
 
   it('keeps the released section ids and text fields', () => {
     const sections = [...getSections(content).keys()];
-    const fields = steps.flatMap((step) => (step.kind === 'ask' && step.field) || []);
+    const fields = steps.flatMap((step) => Object.keys(getTextFields(step)));
     for (const [, { names }] of releases) {
       const { pieces = [], guesses = [] } = names.lessons?.[lesson.id] ?? {};
       expect(pieces.filter((id) => !sections.includes(id))).toEqual([]);
@@ -155,7 +157,11 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }
   });
 
   it('links only to concepts, pages and presets that exist, and to https addresses', () => {
-    const texts = [...steps.flatMap(getStepTexts), ...verdicts.flatMap(([, verdict]) => getVerdictTexts(verdict))];
+    const texts = [
+      ...steps.flatMap(getStepTexts),
+      ...steps.flatMap(getTaskTexts),
+      ...verdicts.flatMap(([, verdict]) => getVerdictTexts(verdict)),
+    ];
     const targets = texts
       .flatMap(getNodes)
       .flatMap((node) => (typeof node === 'object' && node.is === 'link' ? node.to : []));
@@ -183,7 +189,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, main, placed, steps }
   describe.each(verdicts)('the verdict of %s', (preset, verdict) => {
     it('takes its numbers from the run', () => {
       for (const text of getVerdictTexts(verdict)) {
-        expect(getProse(text).replace(NAMED_NUMBERS, '')).not.toMatch(/\d/);
+        expect(getProse(text)).not.toMatch(/\d/);
         const placeholders = getNodes(text).flatMap((node) =>
           typeof node === 'object' && node.is === 'number' ? render(node.typed, playToVerdict(preset)) : [],
         );

@@ -1,4 +1,4 @@
-/** By workshop. Each idea must be named by the verdict of a run on the main path. */
+/** By workshop. Each idea must be named on the main path, by a verdict or by a choice's wrong option. */
 export const CORE_IDEAS: { readonly [lesson: string]: readonly string[] } = {
   '01-work-queues': [
     ...['visibility timeout', 'backoff', 'poison message', 'dead-letter queue', 'idempoten', 'at-most-once'],
@@ -14,6 +14,7 @@ export const CORE_IDEAS: { readonly [lesson: string]: readonly string[] } = {
   ],
   '04-consensus': [
     ...['term', 'quorum', 'commit', 'network partition', 'linearizab', 'split vote', 'deduplicat', 'ReadIndex'],
+    ...['at-most-once', 'at-least-once', 'CAP'],
   ],
   '05-streams': [
     ...['offset', 'lag', 'hot partition', 'rebalance loop', 'fencing', 'at-most-once', 'at-least-once'],

@@ -2,7 +2,7 @@ import { cloudFacts, cloudTable } from '../../../src/curriculum/reference/cloud.
 import { concepts } from '../../../src/curriculum/reference/concepts.ts';
 import { reading } from '../../../src/curriculum/reference/reading.ts';
 import { ladder } from '../../../src/worlds/work-queue/lesson/ladder.ts';
-import { getStepTexts, getVerdictTexts, render, workshops } from './workshops.ts';
+import { getStepTexts, getTaskTexts, getVerdictTexts, render, workshops } from './workshops.ts';
 
 /**
  * All user-facing lesson text, with its location. Questions and misconceptions are excluded, because they are wrong on
@@ -12,10 +12,13 @@ export function collectLessonText(): readonly { readonly where: string; readonly
   const texts: { where: string; text: string }[] = [];
   const add = (where: string, ...words: (string | undefined)[]) => texts.push({ where, text: words.join('\n') });
   for (const { lesson, content, steps } of workshops) {
-    add(lesson.id, lesson.title, lesson.about, ...lesson.stages.map(({ aim }) => aim));
+    add(lesson.id, lesson.title, lesson.about);
     for (const step of steps) {
       const claims = getStepTexts(step).filter((text) => step.kind !== 'ask' || text !== step.question);
-      add(`${lesson.id}/${step.id}`, ...[...claims, step.notes ?? ''].map((text) => render(text)));
+      add(
+        `${lesson.id}/${step.id}`,
+        ...[...claims, ...getTaskTexts(step), step.notes ?? ''].map((text) => render(text)),
+      );
     }
     for (const [preset, verdict] of Object.entries(content.verdicts))
       add(preset, ...getVerdictTexts(verdict).map((text) => render(text)));

@@ -1,7 +1,8 @@
+import type { WrongFix } from '../../../src/curriculum/choice.ts';
 import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
 import { type InlineNode, markupToPlainText, parseMarkup } from '../../../src/curriculum/markup.ts';
 import { fillPlaceholder, type ValueSource } from '../../../src/curriculum/placeholders.ts';
-import type { Step } from '../../../src/curriculum/step.ts';
+import { getReplacedRuns, isPlayed, type Step } from '../../../src/curriculum/step.ts';
 import type { RunVerdict } from '../../../src/curriculum/verdict.ts';
 import type { WorkshopContent } from '../../../src/curriculum/workshop.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
@@ -13,8 +14,11 @@ const contents = import.meta.glob<WorkshopContent>('../../../src/worlds/*/lesson
 
 export const workshops = lessons.map((lesson) => {
   const content = contents[`../../../src/worlds/${lesson.world}/lesson/workshop.ts`]!;
-  const { main, all } = getLessonPath(content);
-  return { lesson, content, main, placed: [...all.values()], steps: [...all.values()].map(({ step }) => step) };
+  const path = getLessonPath(content);
+  const placed = [...path.all.values()];
+  // Custom lessons still play the replaced runs.
+  const steps = placed.flatMap(({ step }) => [step, ...getReplacedRuns(step)]);
+  return { lesson, content, path, main: path.main, placed, steps };
 });
 
 const getLines = (markup: string): readonly (readonly InlineNode[])[] =>
@@ -31,6 +35,17 @@ const flatten = (nodes: readonly InlineNode[]): readonly InlineNode[] =>
 
 export const getNodes = (markup: string): readonly InlineNode[] => flatten(getLines(markup).flat());
 
+/** Names, not amounts: these can't be placeholders. */
+const NAMED_NUMBERS =
+  /\b(?:Workshop|Figure|record|job|consumer|partition|server|worker|coordinator|client|term|entry|offset|token|generation|HTTP|KIP)s?[ -]\d+(?:(?:,| and| or| to) \d+)*|[\w-]+\.jpg|\b(?:19|20)\d\d\b|\bp\d\d\b|\b[A-Z]+\d\b/gi;
+
+/** Prose without its code, its placeholders and its names that have a number. */
+export const getProse = (markup: string): string =>
+  getNodes(markup)
+    .filter((node) => typeof node === 'string')
+    .join('·')
+    .replace(NAMED_NUMBERS, '');
+
 const present = (texts: readonly (string | undefined)[]): string[] => texts.filter((text) => text !== undefined);
 
 export type StepTexts = Partial<Record<'title' | 'say' | 'question' | 'answer' | 'after' | 'sliders', string>>;
@@ -39,6 +54,19 @@ export type StepTexts = Partial<Record<'title' | 'say' | 'question' | 'answer' |
 export function getStepTexts(step: Step): string[] {
   const { say, question, answer, after, sliders } = step as StepTexts;
   return present([step.title, say, question, answer, after, sliders]);
+}
+
+export const getWrongFixTexts = ({ say, result, concept, because, rightWhen }: WrongFix): string[] =>
+  present([say, result, concept, because, rightWhen]);
+
+/** What a learner reads in a step's goal or choice. */
+export function getTaskTexts(step: Step): string[] {
+  const goal = step.kind === 'run' ? step.goal : undefined;
+  const choice = isPlayed(step) ? step.choice : undefined;
+  return [
+    ...present([goal?.say, goal?.missed, goal?.hint, choice?.question, choice?.say, choice?.result]),
+    ...(choice?.wrong.flatMap(getWrongFixTexts) ?? []),
+  ];
 }
 
 export const getVerdictTexts = ({ result, concept, say, code, fix }: RunVerdict): string[] =>

@@ -1,0 +1,40 @@
+import type { Goal } from '../../../src/curriculum/goal.ts';
+import { getGoalRule } from '../../../src/features/lessons/goalAttempt.ts';
+import { getGoalScenario } from '../../../src/features/lessons/stepRun.ts';
+import { playToVerdict } from '../../../src/features/panels/playToVerdict.ts';
+import { createSession } from '../../../src/playback/session.ts';
+import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import { cutOffCommand } from '../../../src/simulation/scenarios/cutOff.ts';
+import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
+import type { Press } from './goalAttempts.ts';
+import { getPreset, getPresetWorld } from './library.ts';
+
+/** Tries a goal with its own stage actions, as the page performs them. */
+export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) {
+  const world = getPresetWorld(preset);
+  const start = getGoalScenario(getPreset(preset), goal);
+  const session = createSession({ world, scenario: start, now: () => 0 });
+  const disabled: Press[] = [];
+  for (const press of presses) {
+    const [atMs, id, value = 0] = press;
+    const action = getStageActions(world, start).find((candidate) => candidate.id === id);
+    if (action === undefined) throw new Error(`The goal has no control ${id}`);
+    session.getState().seek(msToMicros(atMs));
+    const { frame, perform, setParameter } = session.getState();
+    if (action.kind === 'parameter') {
+      setParameter(action.parameter, value);
+      continue;
+    }
+    const command = action.kind === 'press' ? action.command(frame.view) : cutOffCommand(action, frame.view, value);
+    if (command === undefined) disabled.push(press);
+    else perform(command);
+  }
+  session.getState().seek(session.getState().untilMicros);
+  const { scenario, marks } = session.getState();
+  return {
+    ...playToVerdict(world, scenario, getGoalRule(world, goal)),
+    disabled,
+    /** The commands that had no effect. */
+    missed: marks.filter(({ missed }) => missed).map(({ command }) => command),
+  };
+}

@@ -35,3 +35,11 @@ export type RunVerdict = {
 
 /** By preset. They are not part of a scenario, so links and files don't carry them. */
 export type Verdicts = { readonly [preset: string]: RunVerdict };
+
+export const withEvidence = (verdicts: Verdicts, evidenceByPreset: { readonly [preset: string]: Evidence }): Verdicts =>
+  Object.fromEntries(
+    Object.entries(verdicts).map(([preset, verdict]) => {
+      const evidence = evidenceByPreset[preset];
+      return [preset, evidence === undefined ? verdict : { ...verdict, evidence }];
+    }),
+  );

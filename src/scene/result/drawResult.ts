@@ -1,17 +1,15 @@
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { Painter } from '../painter.ts';
+import { capitalize } from '../../utils/text.ts';
 import type { Size } from '../parts/box.ts';
+import { fitText } from '../parts/text.ts';
 import type { Mark } from '../scene.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fact, WorldFacts } from './fact.ts';
+import { drawLanes } from './lanes.ts';
+import { drawLedger } from './ledger.ts';
+import { findWorst, getDefaultEvidence, getNeutralTitle, type ResultRun, type Selection, select } from './selection.ts';
+import { FONT, measure, Sheet } from './sheet.ts';
 
-export type ResultRun = {
-  /** Names the run where there are two. */
-  readonly label?: string;
-  readonly facts: readonly Fact[];
-  /** The moment up to which `facts` were read: the playhead, or the verdict's moment of a `before` run. */
-  readonly untilMicros: Micros;
-};
+export type { ResultRun };
 
 export type ResultInput = {
   readonly world: WorldFacts;
@@ -33,9 +31,56 @@ export type ResultDrawing = {
   readonly lines: readonly string[];
 };
 
-export function drawResult({ evidence, runs, minFontPx }: ResultInput): ResultDrawing {
-  const painter = new Painter(1, minFontPx);
-  const headline = evidence?.title ?? 'What has happened so far';
-  painter.text({ x: 0, y: minFontPx }, headline, { isStrong: true });
-  return { headline, marks: painter.marks, lines: runs.flatMap(({ facts }) => facts.map(({ label }) => label)) };
+/** A stage larger than this, in units, shows the same composition scaled up. */
+const FULL_SIZE: Size = { width: 480, height: 320 };
+const MARGIN = 6;
+const HEADLINE_SIZES = [15, 14, 13] as const;
+const HEADLINE_HEIGHT = 24;
+
+export function drawResult({
+  world,
+  evidence: authored,
+  runs,
+  size,
+  minFontPx,
+  isDecided,
+}: ResultInput): ResultDrawing {
+  const scale = Math.max(minFontPx / FONT, Math.min(size.width / FULL_SIZE.width, size.height / FULL_SIZE.height));
+  const sheet = new Sheet({ width: size.width / scale, height: size.height / scale }, scale);
+  const evidence = authored ?? getDefaultEvidence(world, findWorst(runs.at(-1)!.facts) ?? findWorst(runs[0]!.facts));
+  const selections = runs.map((run) => select(run, evidence, isDecided));
+  const last = selections.at(-1)!;
+  const title = isDecided ? evidence.title : getNeutralTitle(evidence);
+  const headline = authored
+    ? (getHighlightedFocus(last)?.sentence ?? title)
+    : (getDefaultHeadline(selections, world) ?? title);
+  const top = writeHeadline(sheet, headline);
+  const box = { x: MARGIN, y: top, width: sheet.size.width - 2 * MARGIN, height: sheet.size.height - top - MARGIN / 2 };
+  const input = { sheet, box, runs: selections, world, isDecided };
+  const lines = evidence.form === 'lanes' ? drawLanes(input, evidence) : drawLedger(input);
+  return { headline, marks: sheet.marks, lines };
+}
+
+const getHighlightedFocus = ({ focus, highlighted }: Selection): Fact | undefined =>
+  focus !== undefined && highlighted.has(focus) ? focus : undefined;
+
+/** States the worst fact. With two runs, it would be unclear which of them it is about. */
+function getDefaultHeadline(runs: readonly Selection[], world: WorldFacts): string | undefined {
+  const fact = runs.length === 1 ? getHighlightedFocus(runs[0]!) : undefined;
+  if (fact === undefined) return undefined;
+  const actor = fact.process === undefined ? '' : `${world.getProcessName(fact.process)}: `;
+  return fact.sentence ?? capitalize(`${actor}${fact.label}`);
+}
+
+/** Writes one line if it can, or else two of similar length. Returns where the drawing may begin. */
+function writeHeadline(sheet: Sheet, headline: string): number {
+  const width = sheet.size.width - 2 * MARGIN;
+  const single = HEADLINE_SIZES.find((size) => measure(headline, { size, isStrong: true }) <= width);
+  const size = single ?? HEADLINE_SIZES[2];
+  const breakAt = headline.indexOf(' ', headline.length / 2 - 2);
+  const lines =
+    single !== undefined || breakAt < 0 ? [headline] : [headline.slice(0, breakAt), headline.slice(breakAt + 1)];
+  for (const [index, line] of lines.entries())
+    sheet.write(fitText([line], width, size, true) ?? '', { x: MARGIN, y: 12 + index * 16 }, { size, isStrong: true });
+  return HEADLINE_HEIGHT + (lines.length - 1) * 16;
 }

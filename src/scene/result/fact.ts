@@ -17,12 +17,12 @@ export type Fact = {
   /** The end of a period, or the playhead while it lasts. */
   readonly toMicros?: Micros;
   /** How lanes draw it. By default, a period is a bar and a moment is a dot. A `total` stands at its row's end. */
-  readonly shape?: 'solid' | 'hatched' | 'line' | 'bracket' | 'cross' | 'total';
-  /** How it ended: "OK", "gets 1", "88 ms". */
+  readonly shape?: 'solid' | 'dashed' | 'line' | 'bracket' | 'cross' | 'total';
+  /** How it ended: "OK", "gets 1", "88 ms". A total's value. */
   readonly result?: string;
-  /** Its column in the ledger. By default, each process has its own. */
+  /** Its column in the ledger; by default, each process has its own. Lanes write it after the process's name. */
   readonly column?: string;
-  /** With `fromStart`, the facts with the same start form a row of this name. */
+  /** With `fromStart`, each name is a lane, which shows the facts with the latest start. */
   readonly episode?: { readonly name: string; readonly startMicros: Micros };
   /** The headline while this fact is highlighted. It must be true of every run that has the fact. */
   readonly sentence?: string;
@@ -30,7 +30,7 @@ export type Fact = {
   readonly severity?: number;
 };
 
-/** `trace` has the entries up to `untilMicros` that `isFactEntry` accepts. `parameters` are those at the start. */
+/** `trace` has the entries up to `untilMicros` that `isFactEntry` keeps. `parameters` are those at the start. */
 export type GetFacts = (trace: readonly TraceEntry[], untilMicros: Micros, parameters: Parameters) => Fact[];
 
 /** What a world's `facts.ts` exports as `facts`. The facts of faults are added for every world. */
@@ -40,6 +40,10 @@ export type WorldFacts = {
   readonly getFacts: GetFacts;
   /** As in the picture: "S1", "client 2". */
   readonly getProcessName: (address: Address) => string;
+  /** What its users call a job, if not "job". */
+  readonly jobNoun?: string;
+  /** How long a typical story takes in this world. A time axis starts at this length, and doubles as the run plays. */
+  readonly spanMs: number;
   /** The kinds to draw for a run without evidence, in lanes by process and by job. */
   readonly defaultKinds: { readonly process: readonly string[]; readonly job: readonly string[] };
 };

@@ -2,43 +2,18 @@ import { formatDuration } from '../../format/format.ts';
 import { isKernelEntry, type KernelEntryKind } from '../../simulation/kernel/trace.ts';
 import type { Address, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
 import type { Fact } from './fact.ts';
+import { Periods } from './periods.ts';
 
 /** The kinds of fact that every world has. */
 export const FAULT_KINDS = ['crash', 'down', 'pause', 'partition', 'heal', 'linkFault', 'outage'] as const;
 
 const ENTRY_KINDS: ReadonlySet<string> = new Set([
-  ...(['crashed', 'restarted', 'paused', 'resumed', 'partitioned', 'healed'] satisfies KernelEntryKind[]),
+  ...(['crashed', 'restarted', 'left', 'paused', 'resumed', 'partitioned', 'healed'] satisfies KernelEntryKind[]),
   ...(['linkCut', 'linkSlowed', 'linkMended'] satisfies KernelEntryKind[]),
   ...['outageBegan', 'outageEnded'],
 ]);
 
 export const isFaultEntry = ({ kind }: TraceEntry): boolean => ENTRY_KINDS.has(kind);
-
-/** Collects periods that one entry begins and a later one ends. Those still open last until the playhead. */
-export class Periods {
-  readonly #closed: Fact[] = [];
-  readonly #open = new Map<string, (toMicros: Micros) => Fact>();
-
-  /** Ends the open period with this key, if any. `describe` gets the new one's duration. */
-  begin(key: string, fromMicros: Micros, describe: (micros: Micros) => Omit<Fact, 'fromMicros' | 'toMicros'>): void {
-    this.end(key, fromMicros);
-    this.#open.set(key, (toMicros) => ({ ...describe(toMicros - fromMicros), fromMicros, toMicros }));
-  }
-
-  end(key: string, atMicros: Micros, changes?: Partial<Fact>): void {
-    const close = this.#open.get(key);
-    if (close !== undefined) this.#closed.push({ ...close(atMicros), ...changes });
-    this.#open.delete(key);
-  }
-
-  isOpen(key: string): boolean {
-    return this.#open.has(key);
-  }
-
-  getFacts(untilMicros: Micros): Fact[] {
-    return [...this.#closed, ...[...this.#open.values()].map((close) => close(untilMicros))];
-  }
-}
 
 export function getFaultFacts(
   trace: readonly TraceEntry[],
@@ -59,7 +34,7 @@ export function getFaultFacts(
         const tone = isPlanned ? 'waiting' : 'failed';
         const label = isPlanned ? 'stops' : 'crashes';
         moments.push({ kind: 'crash', process, label, tone, shape: 'cross', fromMicros: atMicros });
-        periods.begin(process, atMicros, () => ({ kind: 'down', process, label: 'down', tone, shape: 'hatched' }));
+        periods.begin(process, atMicros, () => ({ kind: 'down', process, label: 'down', tone, shape: 'dashed' }));
         break;
       }
       case 'paused':
@@ -69,10 +44,11 @@ export function getFaultFacts(
           label: `paused for ${formatDuration(micros)}`,
           shortLabel: 'paused',
           tone: 'delayed',
-          shape: 'hatched',
+          shape: 'dashed',
         }));
         break;
       case 'restarted':
+      case 'left':
       case 'resumed':
         periods.end(process, atMicros);
         break;

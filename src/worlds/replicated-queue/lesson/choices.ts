@@ -1,4 +1,5 @@
 import type { Choice } from '../../../curriculum/choice.ts';
+import { duplicateJobs, lostJobs, staleReads } from './evidence.ts';
 
 export const doEachJobOnce: Choice = {
   problem: 'at-least-once',
@@ -16,6 +17,7 @@ export const doEachJobOnce: Choice = {
       concept: 'At-most-once delivery',
       because: 'No job is done twice, but each lost request is a lost job. Raft protects only what reaches it.',
       rightWhen: 'It is right when the server can’t recognise a retry, and a duplicate is worse than a loss.',
+      evidence: lostJobs,
     },
     {
       say: 'Wait twice as long before a retry',
@@ -25,6 +27,7 @@ export const doEachJobOnce: Choice = {
       because:
         'A lost reply never arrives, however long the client waits. The retry comes later, and still queues the job again.',
       rightWhen: 'It is right when replies are slow, not lost.',
+      evidence: duplicateJobs,
     },
   ],
 };
@@ -47,6 +50,7 @@ export const preventStaleReads: Choice = {
       because:
         'No server on the minority side has the new value. In [CAP](cap) terms, this keeps reads available and gives up consistency.',
       rightWhen: 'It is right when an old answer is better than none, as on a dashboard.',
+      evidence: staleReads,
     },
     {
       say: 'Send heartbeats more often',
@@ -56,6 +60,7 @@ export const preventStaleReads: Choice = {
       because:
         'No heartbeat crosses the partition, however many the leader sends. The old leader still hears of no newer term, and answers from memory.',
       rightWhen: 'It is right when a few lost heartbeats cause needless elections.',
+      evidence: staleReads,
     },
   ],
 };

@@ -1,4 +1,5 @@
-import type { RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
+import { type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { evidenceByPreset } from './evidence.ts';
 
 const failover: RunVerdict = {
   result: 'No leader for {metric.leaderlessLastMs}',
@@ -333,4 +334,7 @@ const reads: Verdicts = {
   },
 };
 
-export const verdicts: Verdicts = { ...elections, ...replication, ...retries, ...reads };
+export const verdicts: Verdicts = withEvidence(
+  { ...elections, ...replication, ...retries, ...reads },
+  evidenceByPreset,
+);

@@ -1,0 +1,40 @@
+import type { Box } from '../parts/box.ts';
+import { fitText } from '../parts/text.ts';
+import type { Fact, WorldFacts } from './fact.ts';
+import type { Selection } from './selection.ts';
+import { LINE, type Sheet } from './sheet.ts';
+
+/** What each form draws from. A form returns its text form. */
+export type FormInput = {
+  readonly sheet: Sheet;
+  /** The area below the headline. */
+  readonly box: Box;
+  readonly runs: readonly Selection[];
+  readonly world: WorldFacts;
+  readonly isDecided: boolean;
+};
+
+export const NAME_STYLE = { size: 13, isStrong: true } as const;
+
+export const describeFact = ({ label, result }: Fact): string => (result === undefined ? label : `${label}: ${result}`);
+
+/** Gives each run an equal part of the box, from top to bottom, and writes its label where there are two. */
+export function getPanelBoxes(sheet: Sheet, box: Box, runs: readonly Selection[]): Box[] {
+  if (runs.length === 1) return [box];
+  const height = box.height / runs.length;
+  return runs.map(({ label = '' }, index) => {
+    const y = box.y + index * height;
+    if (index > 0)
+      sheet.line(
+        [box.x, box.x + box.width].map((x) => ({ x, y })),
+        'var(--line-strong)',
+      );
+    sheet.write(fitText([label], box.width, NAME_STYLE.size, true) ?? '', { x: box.x, y: y + 9 }, NAME_STYLE);
+    return { ...box, y: y + 17, height: height - 18 };
+  });
+}
+
+/** Writes what was left out into a panel's last line. */
+export function writePanelFooter(sheet: Sheet, box: Box, rest: readonly string[]): void {
+  sheet.write(rest.join(', '), { x: box.x, y: box.y + box.height - LINE / 2 }, { tone: 'soft' });
+}

@@ -1,0 +1,170 @@
+import { greatest } from 'd3-array';
+import { getTextColour } from '../painter.ts';
+import { type Box, centredBox, inflate, overlap, union } from '../parts/box.ts';
+import type { Fact } from './fact.ts';
+import { getLineColour, getOutlinedStyle, LINE, measure, type Sheet, type TextStyle } from './sheet.ts';
+
+/** A fact with its horizontal extent on the sheet. */
+export type PlacedFact = { readonly fact: Fact; readonly left: number; readonly right: number };
+
+export type Lane = {
+  readonly facts: readonly PlacedFact[];
+  /** The lane's centre line. */
+  readonly y: number;
+  readonly barHeight: number;
+  readonly hasRoomBelow: boolean;
+};
+
+const POINT_SIZE = 9;
+const MIN_BAR_WIDTH = 3;
+
+const isBar = ({ shape, toMicros }: Fact) =>
+  shape === 'solid' || shape === 'dashed' || (shape === undefined && toMicros !== undefined);
+const isPoint = ({ shape, toMicros }: Fact) => shape === 'cross' || (shape === undefined && toMicros === undefined);
+
+/** From back to front. A fault covers what its process believes that it is doing. */
+const getLayer = (fact: Fact) => (isPoint(fact) ? 3 : fact.shape === 'dashed' ? 2 : isBar(fact) ? 1 : 0);
+
+/** The label of an ordinary fact is written once in a drawing, and any other once in a lane. */
+const isOrdinary = ({ tone }: Fact) => tone === 'working' || tone === 'waiting' || tone === 'soft';
+
+/** A symbol, such as a tick, fills a bar but doesn't explain it. */
+const isWord = (text: string | undefined): text is string => text !== undefined && text.length > 1;
+
+function getBox({ fact, left, right }: PlacedFact, { y, barHeight }: Lane): Box {
+  if (isPoint(fact)) return centredBox({ x: left, y }, POINT_SIZE, POINT_SIZE);
+  const height = isBar(fact) ? barHeight : POINT_SIZE;
+  const down = fact.shape === 'bracket' ? barHeight / 2 + 4 : 0;
+  const minWidth = fact.shape === 'solid' ? POINT_SIZE : MIN_BAR_WIDTH;
+  return { x: left, y: y + down - height / 2, width: Math.max(minWidth, right - left - 1), height };
+}
+
+/** One highlight for each group of neighbouring facts. */
+export function highlightFacts(sheet: Sheet, lane: Lane, highlighted: ReadonlySet<Fact>): void {
+  const boxes: Box[] = [];
+  for (const placed of lane.facts.filter(({ fact }) => highlighted.has(fact))) {
+    const box = inflate(getBox(placed, lane), 4);
+    const previous = boxes.at(-1);
+    if (previous !== undefined && overlap(inflate(previous, 6), box)) boxes[boxes.length - 1] = union(previous, box);
+    else boxes.push(box);
+  }
+  for (const box of boxes) sheet.highlight(box);
+}
+
+export function drawShapes(sheet: Sheet, lane: Lane): void {
+  const { y } = lane;
+  const drawn = new Set<string>();
+  for (const placed of [...lane.facts].sort((a, b) => getLayer(a.fact) - getLayer(b.fact))) {
+    const { fact, left, right } = placed;
+    const { shape, tone } = fact;
+    // A long run has many facts for each pixel.
+    const key = `${fact.kind} ${tone} ${Math.round(left / 2)} ${Math.round(right / 2)}`;
+    if (drawn.has(key)) continue;
+    drawn.add(key);
+    const colour = getLineColour(tone);
+    const box = getBox(placed, lane);
+    const at = (x: number, down = 0) => ({ x, y: y + down });
+    if (isPoint(fact)) sheet.reserve(box);
+    if (shape === 'cross') {
+      for (const down of [-4, 4]) sheet.line([at(left - 4, down), at(left + 4, -down)], colour, { width: 2.6 });
+    } else if (shape === 'line') {
+      sheet.line([at(left), at(right)], colour, { width: tone === 'soft' ? 1.3 : 2 });
+      if (tone !== 'soft') sheet.dot(at(left), 3, colour);
+    } else if (shape === 'bracket') {
+      const down = lane.barHeight / 2 + 3;
+      sheet.line([at(left, down), at(left, down + 3), at(right, down + 3), at(right, down)], colour, { width: 1.3 });
+    } else if (isPoint(fact)) sheet.dot(at(left), 4, colour);
+    else if (shape === 'solid') sheet.rect(box, { fill: getTextColour(tone), stroke: colour });
+    else sheet.rect(box, getOutlinedStyle(tone), { isDashed: shape === 'dashed' });
+  }
+}
+
+/** The widest part of a bar that no other shape covers. */
+function getClearPart(placed: PlacedFact, lane: Lane): readonly [left: number, right: number] {
+  let parts: (readonly [number, number])[] = [[placed.left, placed.right - 1]];
+  const layer = getLayer(placed.fact);
+  const index = lane.facts.indexOf(placed);
+  for (const [otherIndex, other] of lane.facts.entries()) {
+    if ((getLayer(other.fact) - layer || otherIndex - index) <= 0) continue;
+    const { x, width } = getBox(other, lane);
+    if (x >= placed.right || x + width <= placed.left) continue;
+    parts = parts
+      .flatMap(([left, right]) => [[left, Math.min(right, x)] as const, [Math.max(left, x + width), right] as const])
+      .filter(([left, right]) => right > left);
+  }
+  return greatest(parts, ([left, right]) => right - left) ?? [placed.left, placed.left];
+}
+
+/** Writes into a bar what fits. Returns whether that includes its label. */
+function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): boolean {
+  const { label, shortLabel, result, tone, shape } = placed.fact;
+  if (!isBar(placed.fact) || lane.barHeight < LINE || placed.right - placed.left < POINT_SIZE) return false;
+  const [left, right] = getClearPart(placed, lane);
+  const style: TextStyle = { tone, isStrong: true, isInverse: shape === 'solid', anchor: 'middle' };
+  const fits = (text: string | undefined): text is string => text !== undefined && measure(text, style) <= right - left;
+  const write = (text: string, down = 0, isStrong = true) =>
+    sheet.write(text, { x: (left + right) / 2, y: lane.y + down }, { ...style, isStrong });
+  const name = [label, shortLabel].find(fits);
+  if (name === undefined) {
+    if (fits(result)) write(result);
+    return false;
+  }
+  if (!fits(result)) return write(name) && isWord(name);
+  if (lane.barHeight < 2 * LINE) return write([`${name}: ${result}`].find(fits) ?? name);
+  write(result, LINE / 2, false);
+  return write(name, -LINE / 2);
+}
+
+function writeOutside(sheet: Sheet, placed: PlacedFact, lane: Lane, texts: readonly string[]): boolean {
+  const { fact, left, right } = placed;
+  const offset = lane.barHeight / 2 + LINE / 2 + 1;
+  const [above, below] = [lane.y - offset, lane.y + offset + (fact.shape === 'bracket' ? 6 : 1)];
+  const heights = !lane.hasRoomBelow ? [above] : fact.shape === 'bracket' ? [below] : [above, below];
+  const style = { tone: fact.tone, isStrong: !isOrdinary(fact) };
+  const getX = (text: string) => (fact.shape === 'line' ? left + measure(text, style) / 2 - 4 : (left + right) / 2);
+  return texts.some((text) => heights.some((y) => sheet.writeNear(text, { x: getX(text), y }, style)));
+}
+
+/**
+ * Labels the facts of all lanes: the focus first, then the other highlighted facts, and ordinary facts last. Of a series
+ * such as "term 2", "term 3", only the first in the drawing and the last in each lane get a label outside their bars.
+ */
+export function writeLabels(
+  sheet: Sheet,
+  lanes: readonly Lane[],
+  { highlighted, focus }: { readonly highlighted: ReadonlySet<Fact>; readonly focus: Fact | undefined },
+): void {
+  const getPriority = (fact: Fact) =>
+    fact === focus ? 0 : highlighted.has(fact) ? 1 : fact.tone === 'failed' ? 2 : isOrdinary(fact) ? 4 : 3;
+  const queue = lanes
+    .flatMap((lane, index) => {
+      const lastOfKind = new Map(lane.facts.map(({ fact }) => [fact.kind, fact]));
+      return lane.facts.map((placed) => {
+        const { fact } = placed;
+        const scope = isOrdinary(fact) && !highlighted.has(fact) ? 'all' : index;
+        const series = isBar(fact) && /\d/.test(fact.label) ? fact.kind : undefined;
+        return {
+          lane,
+          placed,
+          fact,
+          index,
+          series,
+          key: `${scope} ${fact.label}`,
+          isLast: lastOfKind.get(fact.kind) === fact,
+        };
+      });
+    })
+    .sort((a, b) => getPriority(a.fact) - getPriority(b.fact));
+  const written = new Set<string | undefined>();
+  for (const { placed, lane, key, series } of queue) if (writeInside(sheet, placed, lane)) written.add(key).add(series);
+  const tried = new Set<string>();
+  for (const { placed, lane, fact, index, key, series, isLast } of queue) {
+    const isFollowUp = series !== undefined && written.has(series);
+    const place = `${index} ${fact.label} ${Math.round(placed.left / 8)}`;
+    if (written.has(key) || tried.has(place) || (isFollowUp && !isLast)) continue;
+    tried.add(place);
+    const short = isWord(fact.shortLabel) ? [fact.shortLabel] : [];
+    const texts = isFollowUp && short.length > 0 ? short : [fact.label, ...short];
+    if (writeOutside(sheet, placed, lane, texts)) written.add(key).add(series);
+  }
+}

@@ -1,0 +1,111 @@
+import { group, max, min, tickStep } from 'd3-array';
+import { compareAddresses } from '../../simulation/kernel/addresses.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import { uncapitalize } from '../../utils/text.ts';
+import type { Evidence } from './evidence.ts';
+import type { Fact, WorldFacts } from './fact.ts';
+import { getEnd, isBackground, keepCheapest, type Selection } from './selection.ts';
+
+export type LanesEvidence = Extract<Evidence, { form: 'lanes' }>;
+
+export type Row = {
+  readonly name: string;
+  /** Follows the name where there is room: "minority side". */
+  readonly note: string | undefined;
+  readonly facts: readonly Fact[];
+  /** The moment that the axis calls 0. */
+  readonly zeroMicros: Micros;
+};
+
+export type Period = readonly [from: Micros, to: Micros];
+
+/** The share of the axis that shows what led up to the focus. */
+const LEAD_IN = 0.15;
+
+export const isTotal = ({ shape }: Fact): boolean => shape === 'total';
+
+export const isInPeriod = (fact: Fact, [from, to]: Period, zeroMicros = 0): boolean =>
+  isTotal(fact) || (getEnd(fact) - zeroMicros >= from && fact.fromMicros - zeroMicros <= to);
+
+/** All rows of a run, from top to bottom. */
+export function getRows({ facts }: Selection, evidence: LanesEvidence, world: WorldFacts): Row[] {
+  const groupBy = <Key>(getKey: (fact: Fact) => Key | undefined) =>
+    [...group(facts, getKey)].filter((pair): pair is [Key, Fact[]] => pair[0] !== undefined);
+  if (evidence.fromStart)
+    return groupBy(({ episode }) => episode?.name).map(([name, own]) => {
+      const zeroMicros = max(own, ({ episode }) => episode!.startMicros)!;
+      return {
+        name,
+        note: undefined,
+        zeroMicros,
+        facts: own.filter(({ episode }) => episode!.startMicros === zeroMicros),
+      };
+    });
+  if (evidence.rows === 'job')
+    return groupBy(({ job }) => job).map(([job, own]) => ({
+      name: `${world.jobNoun ?? 'job'} ${job}`,
+      note: undefined,
+      zeroMicros: 0,
+      facts: own,
+    }));
+  return groupBy(({ process }) => process)
+    .sort(([a], [b]) => compareAddresses(a, b))
+    .map(([address, own]) => {
+      const column = own.findLast((fact) => fact.column !== undefined)?.column;
+      return { name: world.getProcessName(address), note: column && uncapitalize(column), zeroMicros: 0, facts: own };
+    });
+}
+
+/** The rows nearest to the focus. Jobs stay neighbours, so that they share a short period. */
+export function keepNearestRows(rows: readonly Row[], count: number, run: Selection, evidence: LanesEvidence): Row[] {
+  const { focus, highlighted, untilMicros } = run;
+  const focusIndex = rows.findIndex(({ facts }) => focus !== undefined && facts.includes(focus));
+  if (evidence.rows === 'job' || evidence.fromStart)
+    return keepCheapest(rows, count, (_, index) => Math.abs(index - (focusIndex < 0 ? rows.length : focusIndex)));
+  const [from, to] = focus ? [focus.fromMicros, getEnd(focus)] : [untilMicros, untilMicros];
+  const getDistance = (fact: Fact) => Math.max(0, fact.fromMicros - to, from - getEnd(fact));
+  // A process that is drawn as a bar or a cross matters more than one that only has dots and lines.
+  const isProminent = (fact: Fact) =>
+    highlighted.has(fact) || fact.shape === 'solid' || fact.shape === 'cross' || fact.shape === 'dashed';
+  const getCost = ({ facts }: Row) =>
+    min(facts, (fact) => getDistance(fact) + (isProminent(fact) ? 0 : untilMicros + 1))!;
+  return keepCheapest(rows, count, (row, index) => (index === focusIndex ? -1 : getCost(row)));
+}
+
+function getNeededPeriod(run: Selection, rows: readonly Row[], evidence: LanesEvidence): Period | undefined {
+  const { focus, untilMicros } = run;
+  if (evidence.lastMs !== undefined) {
+    const span = msToMicros(evidence.lastMs);
+    if (focus === undefined || isTotal(focus)) return [Math.max(0, untilMicros - span), untilMicros];
+    const to = Math.min(untilMicros, getEnd(focus) + span / 2);
+    return [Math.max(0, Math.min(to - span, focus.fromMicros - LEAD_IN * (to - focus.fromMicros))), to];
+  }
+  const times = rows.flatMap(({ facts, zeroMicros }) =>
+    facts.filter((fact) => !isTotal(fact)).flatMap((fact) => [fact.fromMicros - zeroMicros, getEnd(fact) - zeroMicros]),
+  );
+  if (focus !== undefined && isBackground(focus) && !evidence.fromStart) times.push(focus.fromMicros, getEnd(focus));
+  return times.length === 0 ? undefined : [min(times)!, max(times)!];
+}
+
+/** The period of the axis that all runs share. It moves in steps, and in large ones while the run plays. */
+export function getAxisPeriod(
+  panels: readonly { readonly run: Selection; readonly rows: readonly Row[] }[],
+  evidence: LanesEvidence,
+  world: WorldFacts,
+  isDecided: boolean,
+): Period {
+  const needed = panels.map(({ run, rows }) => getNeededPeriod(run, rows, evidence));
+  const typicalSpan = msToMicros(evidence.lastMs ?? world.spanMs);
+  const playhead = evidence.fromStart ? 0 : panels.at(-1)!.run.untilMicros;
+  const from = min(needed, (period) => period?.[0]) ?? playhead;
+  const to = max(needed, (period) => period?.[1]) ?? playhead;
+  if ((isDecided || evidence.fromStart) && to > from) {
+    const step = tickStep(from, to, 30);
+    return [Math.floor(from / step) * step, Math.ceil(to / step) * step];
+  }
+  const step = typicalSpan / 4;
+  const start = Math.floor(from / step) * step;
+  if (evidence.lastMs !== undefined) return [start, Math.max(start + typicalSpan + step, Math.ceil(to / step) * step)];
+  return [start, start + typicalSpan * 2 ** Math.ceil(Math.log2(Math.max(1, (to - start) / typicalSpan)))];
+}

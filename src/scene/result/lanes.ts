@@ -1,0 +1,223 @@
+import { max } from 'd3-array';
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { formatCounted, formatDuration } from '../../format/format.ts';
+import { clamp } from '../../utils/math.ts';
+import type { Box } from '../parts/box.ts';
+import { fitText } from '../parts/text.ts';
+import type { Fact } from './fact.ts';
+import { describeFact, type FormInput, getPanelBoxes, NAME_STYLE, writePanelFooter } from './form.ts';
+import { drawShapes, highlightFacts, type Lane, writeLabels } from './lane.ts';
+import {
+  getAxisPeriod,
+  getRows,
+  isInPeriod,
+  isTotal,
+  keepNearestRows,
+  type LanesEvidence,
+  type Period,
+  type Row,
+} from './laneRows.ts';
+import { getEnd, isBackground, type Selection } from './selection.ts';
+import { getLineColour, LINE, measure, type Sheet } from './sheet.ts';
+
+const MAX_ROWS = { oneRun: 6, twoRuns: 4 } as const;
+const MIN_ROW_HEIGHT = 22;
+/** From this height on, a row has its name and total above the lane, which then gets the whole width. */
+const TALL_ROW_HEIGHT = 72;
+const AXIS_HEIGHT = 20;
+/** The strip above the rows, for the bands' labels and the totals' heading. */
+const STRIP_HEIGHT = LINE + 2;
+const MIN_TICK_SPACING = 64;
+const GAP = 10;
+/** Enough for most totals, so that the axis keeps its length when they change. */
+const MIN_TOTALS_WIDTH = 50;
+/** Of the width, names and totals may each take this share. */
+const MAX_COLUMN_SHARE = 0.25;
+const MAX_FACTS_READ_OUT = 12;
+
+type Scale = ScaleLinear<number, number>;
+type Panel = { readonly run: Selection; readonly rows: readonly Row[]; readonly hidden: number; readonly box: Box };
+type Layout = { readonly x: Scale; readonly period: Period; readonly rowHeight: number; readonly isTall: boolean };
+
+const getTotal = ({ facts }: Row) => facts.findLast(isTotal);
+
+/** Time runs to the right, and each process, job or episode has a row. Returns the text form. */
+export function drawLanes(input: FormInput, evidence: LanesEvidence): string[] {
+  const { sheet, box, runs, world, isDecided } = input;
+  const boxes = getPanelBoxes(sheet, { ...box, height: box.height - AXIS_HEIGHT }, runs);
+  const getRowsHeight = (panelBox: Box, hidden: number) => panelBox.height - STRIP_HEIGHT - (hidden > 0 ? LINE : 0);
+  const limit = runs.length > 1 ? MAX_ROWS.twoRuns : MAX_ROWS.oneRun;
+  const panels = runs.map((run, index): Panel => {
+    const all = getRows(run, evidence, world);
+    const getCapacity = (hidden: number) =>
+      clamp(Math.floor(getRowsHeight(boxes[index]!, hidden) / MIN_ROW_HEIGHT), 1, limit);
+    const rows = keepNearestRows(all, getCapacity(all.length - getCapacity(0)), run, evidence);
+    return { run, rows, hidden: all.length - rows.length, box: boxes[index]! };
+  });
+  // Jobs appear one by one. Their rows keep their places while the run plays.
+  const minSlots = evidence.rows === 'job' && !isDecided && !evidence.oneJob ? limit : 2;
+  const rowHeight = Math.min(
+    ...panels.map(({ box, rows, hidden }) => getRowsHeight(box, hidden) / Math.max(minSlots, rows.length)),
+  );
+  const isTall = rowHeight >= TALL_ROW_HEIGHT;
+  const allRows = panels.flatMap(({ rows }) => rows);
+  const getColumnWidth = (getText: (row: Row) => string | undefined) =>
+    isTall
+      ? 0
+      : Math.min(box.width * MAX_COLUMN_SHARE, max(allRows, (row) => measure(getText(row) ?? '', NAME_STYLE)) ?? 0);
+  const widestTotal = getColumnWidth((row) => getTotal(row)?.result);
+  const totalsWidth = widestTotal === 0 ? 0 : Math.max(MIN_TOTALS_WIDTH, widestTotal);
+  const period = getAxisPeriod(panels, evidence, world, isDecided);
+  const range = [box.x + getColumnWidth(({ name }) => name) + GAP, box.x + box.width - totalsWidth - GAP];
+  const layout = { x: scaleLinear(period, range).clamp(true), period, rowHeight, isTall };
+  drawAxis(sheet, layout, box.y + box.height - AXIS_HEIGHT + 2);
+  return panels.flatMap((panel) => drawPanel(input, panel, layout, evidence));
+}
+
+function drawAxis(sheet: Sheet, { x, period }: Layout, y: number): void {
+  const [left, right] = [x(period[0]), x(period[1])];
+  const count = Math.max(2, Math.floor((right - left) / MIN_TICK_SPACING));
+  const [divisor, unit] = period[1] < 1_000_000 ? [1_000, 'ms'] : [1_000_000, 's'];
+  sheet.line(
+    [left, right].map((at) => ({ x: at, y })),
+    'var(--line-strong)',
+  );
+  for (const tick of x.ticks(count)) {
+    sheet.line(
+      [y, y + 3].map((at) => ({ x: x(tick), y: at })),
+      'var(--line-strong)',
+    );
+    sheet.writeNear(
+      tick === 0 ? '0' : `${tick / divisor} ${unit}`,
+      { x: x(tick), y: y + 4 + LINE / 2 },
+      { tone: 'soft' },
+    );
+  }
+}
+
+function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: LanesEvidence): string[] {
+  const { sheet, isDecided } = input;
+  const { run, rows, box, hidden } = panel;
+  const { x, period, rowHeight, isTall } = layout;
+  const top = box.y + STRIP_HEIGHT;
+  const noun = evidence.rows === 'job' ? (input.world.jobNoun ?? 'job') : 'lane';
+  const rest = hidden > 0 ? [`and ${formatCounted(hidden, `more ${noun}`)}`] : [];
+  writePanelFooter(sheet, box, rest);
+  const heading = isTall ? undefined : rows.map(getTotal).find((total) => total !== undefined)?.label;
+  sheet.write(heading ?? '', { x: box.x + box.width, y: box.y + LINE / 2 }, { tone: 'soft', anchor: 'end' });
+  const bands = evidence.fromStart ? [] : run.facts.filter((fact) => isBackground(fact) && isInPeriod(fact, period));
+  const bandBox = { ...box, height: box.height - (hidden > 0 ? LINE : 0) };
+  drawBands(sheet, bands, run, bandBox, x);
+
+  const lanes = rows.map((row, index) => {
+    const rowBox = { ...box, y: top + index * rowHeight, height: rowHeight };
+    const lane = getLane(row, rowBox, layout);
+    const total = getTotal(row);
+    const isHighlighted = (fact: Fact) => run.highlighted.has(fact) && (!evidence.fromStart || fact === run.focus);
+    if (evidence.rows === 'job' ? row.facts.some(isHighlighted) : total !== undefined && isHighlighted(total))
+      sheet.highlight({ x: box.x - 3, y: rowBox.y + 1, width: box.width + 6, height: rowHeight - 1 }, { isArea: true });
+    else highlightFacts(sheet, lane, run.highlighted);
+    if (!evidence.fromStart)
+      sheet.line(
+        period.map((at) => ({ x: x(at), y: lane.y })),
+        'var(--line)',
+      );
+    drawShapes(sheet, lane);
+    if (isTall) writeRowHeading(sheet, row, rowBox);
+    else writeRowColumns(sheet, row, rowBox, lane.y, x(period[0]));
+    return lane;
+  });
+  if (!isDecided && !evidence.fromStart && run.untilMicros <= period[1] && rows.length > 0)
+    sheet.line(
+      [top, bandBox.y + bandBox.height].map((y) => ({ x: x(run.untilMicros), y })),
+      'var(--line-strong)',
+    );
+  writeLabels(sheet, lanes, run);
+
+  const describe = (facts: readonly Fact[], zeroMicros = 0) =>
+    facts
+      .slice(-MAX_FACTS_READ_OUT)
+      .map((fact) => describeFact(fact) + (isTotal(fact) ? '' : ` ${describeTime(fact, zeroMicros)}`))
+      .join('; ');
+  return [
+    ...(run.label !== undefined && input.runs.length > 1 ? [run.label] : []),
+    ...(bands.length > 0 ? [describe(bands)] : []),
+    ...rows.map((row) => {
+      const facts = row.facts.filter((fact) => isInPeriod(fact, period, row.zeroMicros));
+      return `${getFullName(row)}: ${describe(facts, row.zeroMicros) || 'nothing in this period'}`;
+    }),
+    ...rest,
+  ];
+}
+
+function describeTime({ fromMicros, toMicros }: Fact, zeroMicros: number): string {
+  const from = formatDuration(fromMicros - zeroMicros);
+  return toMicros === undefined ? `at ${from}` : `from ${from} to ${formatDuration(toMicros - zeroMicros)}`;
+}
+
+const getFullName = ({ name, note }: Row) => (note === undefined ? name : `${name}, ${note}`);
+
+/** A row has its heading if it is tall, then a line of labels, the bars, and perhaps more labels. */
+function getLane({ facts, zeroMicros }: Row, box: Box, { x, period, isTall }: Layout): Lane {
+  const heading = isTall ? 24 : 0;
+  const free = box.height - heading - LINE - 2;
+  const barHeight = clamp(free - 4, Math.min(free, 16), isTall ? 36 : 30);
+  const spare = free - barHeight;
+  const hasRoomBelow = spare >= LINE + 8;
+  return {
+    y: box.y + heading + LINE + 1 + barHeight / 2 + (isTall || hasRoomBelow ? 0 : spare / 3),
+    barHeight,
+    hasRoomBelow,
+    facts: facts
+      .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
+      .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) })),
+  };
+}
+
+function writeRowHeading(sheet: Sheet, row: Row, box: Box): void {
+  const y = box.y + 14;
+  const total = getTotal(row);
+  let right = box.x + box.width - 2;
+  if (total !== undefined) {
+    const style = { size: 18, isStrong: true, tone: total.tone, anchor: 'end' } as const;
+    sheet.write(total.result ?? '', { x: right, y }, style);
+    right -= measure(total.result ?? '', style) + 3;
+  }
+  const name = fitText([getFullName(row), row.name], right - box.x - 4, NAME_STYLE.size, true);
+  sheet.write(name ?? '', { x: box.x + 2, y }, NAME_STYLE);
+  sheet.write(total?.label ?? '', { x: right, y: y + 1 }, { tone: 'soft', anchor: 'end' });
+}
+
+function writeRowColumns(sheet: Sheet, row: Row, box: Box, y: number, laneLeft: number): void {
+  const name = fitText([row.name], laneLeft - GAP - box.x + 0.01, NAME_STYLE.size, true);
+  sheet.write(name ?? '', { x: box.x, y }, NAME_STYLE);
+  const { result = '', tone = 'soft' } = getTotal(row) ?? {};
+  const isStrong = tone !== 'working' && tone !== 'soft';
+  sheet.write(result, { x: box.x + box.width, y }, { size: NAME_STYLE.size, tone, isStrong, anchor: 'end' });
+}
+
+/** Periods that concern every row are bands behind them, and such moments are vertical lines. */
+function drawBands(sheet: Sheet, bands: readonly Fact[], run: Selection, box: Box, x: Scale): void {
+  const getPriority = (fact: Fact) => (fact === run.focus ? 2 : run.highlighted.has(fact) ? 1 : 0);
+  const ordered = [...bands].sort((a, b) => getPriority(a) - getPriority(b));
+  for (const fact of ordered) {
+    const left = x(fact.fromMicros);
+    const area = { ...box, x: left, width: Math.max(2, x(getEnd(fact)) - left) };
+    if (run.highlighted.has(fact)) sheet.highlight(area, { isArea: true });
+    else if (fact.toMicros !== undefined)
+      sheet.rect(area, { fill: `var(--state-${fact.tone === 'soft' ? 'waiting' : fact.tone}-soft)`, opacity: 0.7 });
+    else
+      sheet.line(
+        [box.y + LINE, box.y + box.height].map((y) => ({ x: left, y })),
+        getLineColour(fact.tone),
+        { isDashed: true },
+      );
+  }
+  const written = new Set<string>();
+  for (const fact of ordered.reverse()) {
+    const at = { x: (x(fact.fromMicros) + x(getEnd(fact))) / 2, y: box.y + 1 + LINE / 2 };
+    const style = { isStrong: true, ...(!run.highlighted.has(fact) && { tone: fact.tone }) };
+    if (written.has(fact.label)) continue;
+    if ([fact.label, fact.shortLabel ?? ''].some((text) => sheet.writeNear(text, at, style))) written.add(fact.label);
+  }
+}

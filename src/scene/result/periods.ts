@@ -1,0 +1,24 @@
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Fact } from './fact.ts';
+
+/** Collects periods that one entry begins and a later one ends. Those still open last until the playhead. */
+export class Periods {
+  readonly #closed: Fact[] = [];
+  readonly #open = new Map<string, (toMicros: Micros) => Fact>();
+
+  /** Ends the open period with this key, if any. `describe` gets the new one's duration. */
+  begin(key: string, fromMicros: Micros, describe: (micros: Micros) => Omit<Fact, 'fromMicros' | 'toMicros'>): void {
+    this.end(key, fromMicros);
+    this.#open.set(key, (toMicros) => ({ ...describe(toMicros - fromMicros), fromMicros, toMicros }));
+  }
+
+  end(key: string, atMicros: Micros): void {
+    const close = this.#open.get(key);
+    if (close !== undefined) this.#closed.push(close(atMicros));
+    this.#open.delete(key);
+  }
+
+  getFacts(untilMicros: Micros): Fact[] {
+    return [...this.#closed, ...[...this.#open.values()].map((close) => close(untilMicros))];
+  }
+}

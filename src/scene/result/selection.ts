@@ -1,0 +1,67 @@
+import { greatest } from 'd3-array';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Evidence } from './evidence.ts';
+import type { Fact, WorldFacts } from './fact.ts';
+import { FAULT_KINDS } from './faultFacts.ts';
+
+export type ResultRun = {
+  /** Names the run where there are two. */
+  readonly label?: string;
+  readonly facts: readonly Fact[];
+  /** The moment up to which `facts` were read: the playhead, or the verdict's moment of a `before` run. */
+  readonly untilMicros: Micros;
+};
+
+/** A run, reduced to the facts that the evidence asks for. */
+export type Selection = ResultRun & {
+  readonly highlighted: ReadonlySet<Fact>;
+  /** The fact that must be in view. Without one, the drawing follows the playhead. */
+  readonly focus: Fact | undefined;
+};
+
+export const getEnd = ({ fromMicros, toMicros = fromMicros }: Fact): Micros => toMicros;
+
+export const isBackground = ({ process, job, episode }: Fact): boolean =>
+  process === undefined && job === undefined && episode === undefined;
+
+/** The latest of the most severe facts. */
+export const findWorst = (facts: readonly Fact[]): Fact | undefined =>
+  greatest(facts.filter(({ severity }) => severity !== undefined).reverse(), ({ severity }) => severity);
+
+/** For a run without evidence: lanes around its worst fact, or else around the playhead. */
+export function getDefaultEvidence({ defaultKinds, spanMs }: WorldFacts, worst: Fact | undefined): Evidence {
+  const rows = worst?.job === undefined ? 'process' : 'job';
+  return {
+    form: 'lanes',
+    rows,
+    kinds: [...FAULT_KINDS, ...defaultKinds[rows], ...(worst ? [worst.kind] : [])],
+    title: getNeutralTitle({ form: 'lanes', rows }),
+    ...(worst && { point: worst.kind }),
+    ...(rows === 'process' && { lastMs: spanMs }),
+  };
+}
+
+/** A headline that claims nothing. */
+export function getNeutralTitle(evidence: { readonly form: Evidence['form']; readonly rows?: string }): string {
+  return evidence.rows === 'job' ? 'What has happened to each job' : 'What has happened so far';
+}
+
+export function select(run: ResultRun, evidence: Evidence, isDecided: boolean): Selection {
+  const { kinds, point, oneJob } = evidence;
+  const ofKinds = run.facts.filter(({ kind }) => kind === point || kinds.includes(kind));
+  const pointed = ofKinds.filter(({ kind }) => kind === point);
+  const focus = findWorst(pointed) ?? pointed.at(-1) ?? (isDecided ? findWorst(ofKinds) : undefined);
+  const job = focus?.job ?? ofKinds.findLast((fact) => fact.job !== undefined)?.job;
+  const facts = oneJob ? ofKinds.filter((fact) => fact.job === undefined || fact.job === job) : ofKinds;
+  return { ...run, facts, focus, highlighted: new Set(pointed) };
+}
+
+/** The `count` items of the lowest cost, in their original order. Later items win a tie. */
+export function keepCheapest<T>(items: readonly T[], count: number, getCost: (item: T, index: number) => number): T[] {
+  return items
+    .map((item, index) => ({ item, index, cost: getCost(item, index) }))
+    .sort((a, b) => a.cost - b.cost || b.index - a.index)
+    .slice(0, count)
+    .sort((a, b) => a.index - b.index)
+    .map(({ item }) => item);
+}

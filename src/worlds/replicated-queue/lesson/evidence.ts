@@ -1,0 +1,78 @@
+import type { Evidence } from '../../../scene/result/evidence.ts';
+
+const ROLES = ['crash', 'down', 'pause', 'partition', 'linkFault', 'follower', 'candidate', 'leader'];
+
+const showRoles = (point: string, title: string, more: readonly string[] = [], lastMs?: number): Evidence => ({
+  form: 'lanes',
+  rows: 'process',
+  kinds: [...ROLES, ...more],
+  point,
+  title,
+  ...(lastMs !== undefined && { lastMs }),
+});
+
+const showJobs = (point: string, title: string): Evidence => ({
+  form: 'lanes',
+  rows: 'job',
+  kinds: ['submission', 'lostMessage', 'retry', 'work', 'repeat', 'recognised', 'outcome', 'lostJob'],
+  point,
+  title,
+});
+
+const showOperations = (point: string, title: string): Evidence => ({
+  form: 'ledger',
+  kinds: ['partition', 'heal', 'newLeader', 'write', 'read', 'staleRead', 'unansweredRead', 'truncation'],
+  point,
+  title,
+});
+
+const showAnswers = (point: string, title: string, more: readonly string[] = []): Evidence => ({
+  form: 'lanes',
+  rows: 'process',
+  kinds: ['partition', 'answer', 'staleAnswer', 'noAnswer', ...more],
+  point,
+  title,
+  lastMs: 650,
+});
+
+const failover = showRoles('leaderless', 'The leader has not changed.', ['timeout', 'vote', 'role'], 300);
+
+/* A goal's title is for its misses. A run that meets it has a highlighted fact with a sentence. */
+export const lostJobs = showJobs('lostJob', 'No job was lost.');
+export const duplicateJobs = showJobs('repeat', 'No job was done twice.');
+export const staleReads = showOperations('staleRead', 'No read missed a confirmed write.');
+
+/** By preset. The other verdicts keep the picture. */
+export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
+  'kill-the-leader': failover,
+  'kill-the-leader-no-pre-vote': failover,
+  'kill-the-leader-scripted': failover,
+  'split-vote': showRoles('lostTerms', 'Each candidate gets only its own vote.', [], 600),
+  'too-tight': showRoles('lostTerms', 'Short timeouts cause election after election.', ['timeoutChange']),
+  disruptive: showRoles('stepDown', 'The leader has not stepped down.'),
+  'disruptive-with-pre-vote': {
+    ...showRoles('leader', 'S5 starts no new term, so S1 keeps leading.', ['timeout']),
+    before: 'disruptive',
+  },
+  'cloudflare-2020': showRoles('stepDown', 'The leader has not stepped down.'),
+  'minority-writes': showOperations('truncation', 'x=1 had no quorum, so it got no OK.'),
+  'three-continents': {
+    form: 'lanes',
+    rows: 'process',
+    fromStart: true,
+    kinds: ['roundTripPart'],
+    point: 'roundTrip',
+    title: 'One write by a client in Europe',
+  },
+  'at-most-once': lostJobs,
+  'at-least-once': duplicateJobs,
+  'exactly-once': showJobs('recognised', 'The queue had no retry to recognise.'),
+  'lost-reply': duplicateJobs,
+  'lost-reply-with-sessions': showJobs('recognised', 'The queue had no retry to recognise.'),
+  'stale-read': staleReads,
+  'stale-read-index': showOperations('unansweredRead', 'S1 has no quorum, so the read waits.'),
+  'stale-read-lease': showOperations('unansweredRead', 'S1’s lease has run out, so it refuses the read.'),
+  'stale-read-lease-drift': staleReads,
+  'cap-consistent': showAnswers('unavailable', 'Only the majority side gets answers.', ['available']),
+  'cap-stale': showAnswers('staleAnswer', 'The minority side reads old data, and can’t write.'),
+};

@@ -1,0 +1,111 @@
+import { startRun } from '../../src/analysis/run.ts';
+import { getWrongFixInput } from '../../src/curriculum/choice.ts';
+import { type Goal, getGoalInput } from '../../src/curriculum/goal.ts';
+import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
+import type { ResultInput, ResultRun } from '../../src/scene/result/drawResult.ts';
+import type { Evidence } from '../../src/scene/result/evidence.ts';
+import type { WorldFacts } from '../../src/scene/result/fact.ts';
+import { isFactEntry, readFacts } from '../../src/scene/result/readFacts.ts';
+import type { Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
+import type { JsonObject } from '../../src/simulation/scenarios/json.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
+import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import type { VerdictRule } from '../../src/state/runProgress.ts';
+import { workshopLoaders } from '../../src/worlds/lessonLoaders.ts';
+import { factLoaders } from '../../src/worlds/loaders.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+export type Still = Omit<ResultInput, 'size' | 'minFontPx'>;
+
+/** A run, with the evidence that a lesson shows for it and the rule that stops it. */
+export type StillSource = {
+  readonly name: string;
+  readonly scenario: Scenario;
+  readonly evidence: Evidence | undefined;
+  readonly rule?: VerdictRule;
+};
+
+export const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
+const getWorld = (scenario: Scenario) => catalogue.worlds.find(({ id }) => id === scenario.world)!;
+
+export function toScenario(input: object): Scenario {
+  const checked = checkScenario(input as JsonObject, catalogue);
+  if (!checked.ok) throw new Error(checked.problem.sentence);
+  return checked.value;
+}
+
+/** The facts of a run, or of both sides of a comparison. */
+export function readRuns(facts: WorldFacts, scenario: Scenario, untilMicros: Micros): ResultRun[] {
+  const { compare } = scenario;
+  const sides = compare
+    ? (['first', 'second'] as const).map((side) => ({
+        label: compare[side].label,
+        run: getSideScenario(scenario, side),
+      }))
+    : [{ label: 'Now', run: scenario }];
+  return sides.map(({ label, run }) => {
+    const entries: TraceEntry[] = [];
+    const onEntry = (entry: TraceEntry) => void (isFactEntry(facts, entry) && entries.push(entry));
+    startRun(run, getWorld(run), { onEntry }).runUntil(untilMicros);
+    return { label, untilMicros, facts: readFacts(facts, entries, untilMicros, run.parameters) };
+  });
+}
+
+/** What the Result view gets at a run's verdict, and whether the run ended without one. */
+export function getStill(facts: WorldFacts, { scenario, evidence, rule }: Omit<StillSource, 'name'>) {
+  const moment = playToVerdict(getWorld(scenario), scenario, rule);
+  const runs = readRuns(facts, moment.scenario, moment.atMicros);
+  if (evidence?.before !== undefined && runs.length === 1) {
+    const before = playToVerdict(getWorld(scenario), getPreset(evidence.before));
+    runs.unshift({ ...readRuns(facts, before.scenario, before.atMicros)[0]!, label: 'Before' });
+  }
+  return { still: { world: facts, evidence, runs, isDecided: true } satisfies Still, moment };
+}
+
+/** A world's facts, its verdicts and wrong fixes that have evidence, and its goals. */
+export async function loadStillSources(worldId: string) {
+  const [facts, { stages, verdicts }] = await Promise.all([factLoaders[worldId]!(), workshopLoaders[worldId]!()]);
+  const authored: StillSource[] = Object.entries(verdicts).flatMap(([preset, { evidence }]) =>
+    evidence === undefined ? [] : { name: preset, scenario: getPreset(preset), evidence },
+  );
+  const goals: (StillSource & { readonly goal: Goal })[] = [];
+  for (const step of Object.values(stages).flat()) {
+    if ((step.kind !== 'run' && step.kind !== 'fix') || step.preset === undefined) continue;
+    const preset = getPreset(step.preset);
+    for (const fix of step.choice?.wrong ?? []) {
+      const scenario = toScenario(getWrongFixInput(preset, fix));
+      const name = `${step.id}: ${fix.say}`;
+      if (fix.evidence) authored.push({ name, scenario, evidence: fix.evidence, rule: { when: [fix.failsWhen] } });
+    }
+    if (step.kind !== 'run' || step.goal === undefined) continue;
+    const { goal } = step;
+    const scenario = toScenario(getGoalInput(preset, goal));
+    goals.push({ name: step.id, scenario, evidence: verdicts[step.preset]?.evidence, rule: goal, goal });
+  }
+  return { facts, authored, goals };
+}
+
+/** A press of one of a scenario's buttons, modulo their number, after a share of the run. */
+export type Press = { readonly button: number; readonly share: number };
+
+/** Adds presses to a scenario's script. A button that is disabled at its moment does nothing. */
+export function addPresses(scenario: Scenario, presses: readonly Press[]): Scenario {
+  const world = getWorld(scenario);
+  const actions = getStageActions(world, scenario).filter(({ kind }) => kind !== 'parameter');
+  const fromMs = scenario.opensAtMs ?? 0;
+  let pressed = scenario;
+  for (const { button, share } of [...presses].sort((a, b) => a.share - b.share)) {
+    const atMs = Math.round(fromMs + share * (scenario.untilMs - fromMs));
+    const simulation = startRun(pressed, world);
+    simulation.runUntil(atMs * 1_000);
+    const action = actions[button % actions.length];
+    const command =
+      action?.kind === 'cutOff'
+        ? { do: 'partition', sides: action.sides(simulation.view, 1 + (button % 2)) }
+        : action?.kind === 'press' && action.command(simulation.view);
+    if (command) pressed = toScenario({ ...pressed, script: [...pressed.script, { ...command, atMs: atMs + 0.001 }] });
+  }
+  return pressed;
+}

@@ -8,6 +8,8 @@ export type PanelAction = {
   readonly leadsOn?: boolean;
   /** It plays or pauses the run, so it also works while the panel's content is covered. */
   readonly isPlayback?: boolean;
+  /** It has the focus during a run, where Space must still play and pause instead of giving away the result. */
+  readonly isEnterOnly?: boolean;
   /** Drawn as a secondary button, because the user should try something else first. */
   readonly isQuiet?: boolean;
   readonly isDisabled?: boolean;

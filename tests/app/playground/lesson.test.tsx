@@ -87,7 +87,7 @@ describe('the primary button', () => {
     expect(getPrimary()).toHaveAttribute('aria-disabled', 'true');
     expect(getPanel()).not.toHaveTextContent('without a bet');
     await betAndRun();
-    await expectPrimary('Pause');
+    await expectPrimary('Skip to the result');
     expect(getPanel()).not.toHaveTextContent('At-most-once');
     await playToEnd();
     await heading('At-most-once delivery');

@@ -31,6 +31,7 @@ import {
   press,
   pressPrimary,
   setUpPlayer,
+  skipToResult,
 } from './player.tsx';
 
 beforeAll(() => Promise.all(worldIndex.map(({ world }) => loadCatalogue(world))));
@@ -41,6 +42,10 @@ const queryAnswer = () => panel().queryByRole('button', { name: getAnswer(true) 
 const getMetric = (id: MetricId) => getRun().frame.metrics.get(id)?.value;
 const toggleDrawer = (name: string | RegExp) =>
   userEvent.click(within(screen.getByRole('navigation', { name: 'Drawers' })).getByRole('button', { name }));
+const getBetLines = () =>
+  panel()
+    .getAllByRole('term')
+    .map((term) => `${term.textContent}: ${term.nextElementSibling?.textContent}`);
 /** Opens a scenario at its end, as a link to that moment does. */
 const openAtEnd = (id: string) => open(`s=${id}&t=${preset(id).untilMs}`);
 
@@ -63,7 +68,7 @@ describe('the bet', () => {
     expect(panel().getByRole('button', { pressed: true })).toHaveAccessibleName(getAnswer(false));
     expect(getRun().playing).toBe(false);
     await pressPrimary('Run it');
-    await expectPrimary('Pause');
+    await expectPrimary('Skip to the result');
     panel().getByText(`Your bet: ${getAnswer(false)}`);
     expect(queryAnswer()).toBeNull();
   });
@@ -112,14 +117,35 @@ describe('the bet', () => {
 });
 
 describe('the run', () => {
-  it('is paused and resumed by the primary button', async () => {
+  it('is paused by Space, although the primary button has the focus, and resumed by that button', async () => {
     open('s=commit-first');
     await betAndRun();
     await playOn(() => getRun().viewMicros > 6_500_000);
-    await pressPrimary('Pause');
-    expect(getRun().playing).toBe(false);
+    const { viewMicros } = getRun();
+    expect(getPrimary()).toHaveFocus();
+    await userEvent.keyboard(' ');
+    expect(getRun()).toMatchObject({ playing: false, viewMicros });
     await pressPrimary('Resume');
     expect(getRun().playing).toBe(true);
+  });
+
+  it('skips to the moment and the verdict that playing reaches', async () => {
+    await openAtVerdict('commit-first');
+    await heading('At-most-once delivery');
+    const played = { atMicros: getRun().viewMicros, text: getPanel().textContent };
+    open('s=commit-first');
+    await betAndRun();
+    await skipToResult();
+    await heading('At-most-once delivery');
+    expect({ atMicros: getRun().viewMicros, text: getPanel().textContent }).toEqual(played);
+  });
+
+  it('skips to its end once it has been changed', async () => {
+    open('s=naive');
+    await userEvent.click(button('Kill a worker'));
+    await skipToResult();
+    await heading('Your changed run');
+    expect(getRun().viewMicros).toBe(getRun().untilMicros);
   });
 
   it('offers the awaited action as the primary button, even after its end', async () => {
@@ -129,7 +155,7 @@ describe('the run', () => {
     await playOn();
     expect(getRun().viewMicros).toBe(getRun().untilMicros);
     await pressPrimary('Kill the leader');
-    await expectPrimary('Pause');
+    await expectPrimary('Skip to the result');
     await playToEnd();
     await heading('Leader election and terms');
     panel().getByText('Your bet was right');
@@ -197,7 +223,10 @@ describe('the verdict', () => {
     await heading('At-most-once delivery');
     panel().getByText(shown);
     expect(panel().getByRole('status')).toHaveTextContent(`The answer: It is never processed. ${announced}`);
-    expect(panel().queryAllByText('The answer: It is never processed.')).toHaveLength(isRight ? 0 : 1);
+    panel().getByText(preset('commit-first').question!);
+    expect(getBetLines()).toEqual(
+      isRight ? ['You: It is never processed.'] : [`You: ${getAnswer(false)}`, 'Answer: It is never processed.'],
+    );
   });
 
   it('says what a fix leaves violated', async () => {
@@ -301,7 +330,8 @@ describe('the verdict', () => {
     await betAndRun(false);
     expect(document.body).not.toHaveTextContent('Nobody retries.');
     await playToEnd();
-    await heading('Some.');
+    await heading('The result');
+    expect(getBetLines()).toEqual(['You: None.', 'Answer: Some.']);
     panel().getByText('Nobody retries.');
     panel().getByText('Your bet was wrong');
   });
@@ -464,11 +494,13 @@ describe('on a phone', () => {
     emulatePhone();
     open('s=commit-first');
     expect(queryTimeline()).toBeNull();
-    await betAndRun();
+    await betAndRun(false);
     expect(queryTimeline()).not.toBeNull();
     expect(panel().queryByRole('heading', { level: 2 })).toBeNull();
+    within(screen.getByRole('region', { name: 'Transport' })).getByRole('button', { name: /^Pause/ });
     await playToEnd();
     await heading('At-most-once delivery');
+    expect(getBetLines()).toEqual([`You: ${getAnswer(false)}`, 'Answer: It is never processed.']);
     expect(queryTimeline()).toBeNull();
 
     await press('Watch it again');

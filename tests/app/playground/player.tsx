@@ -111,7 +111,7 @@ export const heading = (name: string | RegExp) => panel().findByRole('heading', 
 
 /** The page's primary button. It fails unless exactly one is displayed. */
 export function getPrimary(): HTMLElement {
-  const shown = [...document.querySelectorAll<HTMLElement>(`.${buttonStyles.primary}`)].filter(
+  const shown = [...document.querySelectorAll<HTMLElement>(`.${buttonStyles.primary}, [data-primary]`)].filter(
     (button) => button.closest('[hidden]') === null,
   );
   expect(shown.map((button) => button.textContent)).toHaveLength(1);
@@ -123,6 +123,14 @@ export const expectPrimary = (label: string) => waitFor(() => expect(getPrimary(
 export async function pressPrimary(label: string): Promise<void> {
   await expectPrimary(label);
   await userEvent.click(getPrimary());
+}
+
+/** A long seek goes on in the next frames. */
+export async function skipToResult(): Promise<void> {
+  await pressPrimary('Skip to the result');
+  await act(async () => {
+    while (getRun().pendingSeekMicros !== undefined) getRun().advance(100);
+  });
 }
 
 /** Presses a button in the panel. */

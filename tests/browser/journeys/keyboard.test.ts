@@ -33,7 +33,7 @@ test('on a laptop a user bets, kills the leader, rewinds and shares by keyboard'
   await page.keyboard.press('Enter');
   await hasFocus(page, 'Kill the leader');
   await page.keyboard.press('KeyK');
-  await hasFocus(page, 'Pause');
+  await hasFocus(page, 'Skip to the result');
   await page.keyboard.press('Space');
   await hasFocus(page, 'Resume');
   await node(page, 'server-1', CRASHED_LABEL).waitFor();
@@ -83,6 +83,6 @@ test('on a projector, D moves the focus into the panel and back, and Enter leads
     await hasFocus(page, label);
     await page.keyboard.press('Enter');
   }
-  await hasFocus(page, 'Pause');
+  await hasFocus(page, 'Skip to the result');
   await button(page, 'Steps: Context · 2 of').waitFor();
 });

@@ -80,7 +80,18 @@ async function playGame(page: Page): Promise<void> {
   await panel(page).getByRole('button', { name: 'Back to the score' }).waitFor();
 }
 
-const MAX_PRESSES = 200;
+/** The primary buttons of a run that plays. Its verdict can replace them at any moment. */
+const RACES_THE_RUN = /^(Skip to the result|Hint|Show me)$/;
+
+async function pressIfStill(page: Page, label: string): Promise<void> {
+  await primaryButton(page).evaluate(
+    (primary: HTMLElement, text) => primary.textContent === text && primary.click(),
+    label,
+  );
+  await expect.poll(async () => (await readScreen(page)).label).not.toBe(label);
+}
+
+const MAX_PRESSES = 250;
 
 test.for(Object.entries(CORE_IDEAS))(
   'on a phone, the primary button leads through %s and meets all its ideas',
@@ -88,13 +99,13 @@ test.for(Object.entries(CORE_IDEAS))(
     const { page } = await open('#/', { ...PHONE, reducedMotion: 'reduce' });
     await page.locator(`a[href^="#/learn/${lesson}"]`).first().tap();
     await primaryButton(page)
-      .getByText(/Next|Place your bet|Play the game/)
+      .getByText(/Next|Place your bet|Play the game|Hint/)
       .waitFor();
     const faults: string[] = [];
     const verdicts: string[] = [];
     const stages = new Set<string>();
     const labels: string[] = [];
-    let isSpedUp = false;
+    let hasRun = false;
     for (let presses = 0; ; presses++) {
       const { step, label } = await readScreen(page);
       expect(presses, `stuck at “${label}” in ${page.url()}`).toBeLessThan(MAX_PRESSES);
@@ -103,31 +114,34 @@ test.for(Object.entries(CORE_IDEAS))(
       faults.push(...(await findLayoutFaults(page)).map((fault) => `${step}, at “${label}”: ${fault}`));
       if (/^(Next: Workshop|All scenarios)/.test(label)) break;
 
-      if (label === 'Pause') {
-        // Only to shorten the waiting.
-        if (!isSpedUp) await speedUpPlayback(page);
-        isSpedUp = true;
-        await expect.poll(async () => (await readScreen(page)).label).not.toBe('Pause');
+      if (label === 'Pause') await expect.poll(async () => (await readScreen(page)).label).not.toBe('Pause');
+      else if (RACES_THE_RUN.test(label)) {
+        hasRun = true;
+        await pressIfStill(page, label);
       } else if (label === 'Run checks') await solveExercise(page);
       else if (label.startsWith('Step app')) await stepToVerdict(page);
       else if (label === 'Play the game') await playGame(page);
-      else if (/^(Next|Try the fix)$/.test(label)) {
-        if (isSpedUp) await panel(page).locator('[data-verdict]').waitFor();
+      else if (/^(Next|Try the fix|Choose a fix)$/.test(label)) {
+        if (hasRun) await panel(page).locator('[data-verdict]').waitFor();
         if (await panel(page).locator('[data-verdict]').isVisible()) verdicts.push(await panel(page).innerText());
-        isSpedUp = false;
+        hasRun = false;
         await pressPrimary(page);
-      } else {
-        const answers = page.locator('[data-answers] button');
-        if ((await answers.count()) > 0) {
+      } else if (label === 'Try again') await panel(page).getByRole('button', { name: 'Show me' }).tap();
+      else {
+        // The options of a choice that have run can't be picked again.
+        const answers = page.locator('[data-answers] button[aria-pressed]');
+        const count = await answers.count();
+        if (count > 0) {
+          if (await panel(page).locator('[data-verdict]').isVisible()) verdicts.push(await panel(page).innerText());
           expect(await primaryButton(page).getAttribute('aria-disabled'), step).toBe('true');
-          await answers.nth(presses % 3).tap();
+          await answers.nth(presses % count).tap();
         }
         await pressPrimary(page);
       }
     }
     expect(faults).toEqual([]);
     expect([...stages]).toEqual(['context', 'observe', 'discuss', 'implement', 'test', 'reflect']);
-    expect(labels).toEqual(expect.arrayContaining(['Run checks', 'Stress-test', 'Try the fix']));
+    expect(labels).toEqual(expect.arrayContaining(['Run checks', 'Stress-test', 'Skip to the result']));
     const text = verdicts.join('\n').toLowerCase();
     expect(ideas.filter((idea) => !text.includes(idea.toLowerCase()))).toEqual([]);
     expect(text).not.toMatch(/[{}]/);

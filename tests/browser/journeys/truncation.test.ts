@@ -125,7 +125,7 @@ test('a small phone shows the library’s longest texts in full, and covers no b
   // The run plays, but its caption stays.
   await freezeClock(page);
   await page.keyboard.press('Space');
-  await primaryButton(page).getByText('Pause').waitFor();
+  await primaryButton(page).getByText('Skip to the result').waitFor();
   expect(await findFaults(page), caption.text).toEqual([]);
 });
 

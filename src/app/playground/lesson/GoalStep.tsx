@@ -12,6 +12,7 @@ import type { Poll } from '../../../live-protocol/messages.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
+import { getShownView } from '../../../state/offeredViews.ts';
 import { useShownPoll } from '../../../state/pollStore.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
 import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
@@ -88,7 +89,7 @@ type AttemptProps = GoalStepProps & {
 function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, hasHint, onHint, onPhase }: AttemptProps) {
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.scenario);
-  const showsResult = useSession((state) => state.stageView === 'result');
+  const showsResult = useSession((state) => getShownView(state) === 'result');
   const live = useLiveSession();
   const { isFollowing, canAct, openPollKey } = useFollowing();
   /** The wall waits while each participant tries the goal. */
@@ -117,7 +118,10 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
 
   const playback = usePlaybackAction(rule);
   const showSolution = () => moves.play(getPlainRun(step, preset), { isSolution: true });
-  const tryAgain = moves.restart.onPress;
+  function tryAgain(): void {
+    if (isMissed) onHint();
+    moves.restart.onPress();
+  }
   const hasActed = differsFromBaseline(start, scenario);
   const help: PanelAction = hasHint ? { label: 'Show me', onPress: showSolution } : { label: 'Hint', onPress: onHint };
   const canSkip = hasActed && !rule.isUntimed;
@@ -133,7 +137,7 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
     // A run by hand starts with its first step.
     if (phase === 'read' && !rule.isUntimed)
       return { label: 'Start', icon: <PlayIcon size={18} />, onPress: playback.toggle };
-    return canSkip ? playback.action : { ...help, isQuiet: true };
+    return canSkip ? playback.action : { ...help, isQuiet: true, isEnterOnly: true };
   }
   function getBack(): PanelAction | undefined {
     const isRestartUseful = phase !== 'read' && (!isMissed || isProjected);

@@ -1,9 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { queryFixes } from '../../../features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { askWhy } from '../../../features/panels/whyStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { cx } from '../../../ui/index.ts';
 import styles from './CurrentHarms.module.css';
 import { PanelLink } from './PanelLink.tsx';
 import textStyles from './text.module.css';
@@ -18,15 +17,11 @@ export function CurrentHarms({ fallback }: { readonly fallback: ReactNode }) {
   return sides.map((side) => <HarmCard key={side.session.getState().side} {...side} />);
 }
 
-/** The worst current harm, above a phone's timeline. The row stays once it has appeared, so that the picture doesn't jump. */
-export function CurrentHarmRow() {
-  const sides = useCurrentHarms();
-  const [hasAppeared, setAppeared] = useState(false);
-  // The two stacked pictures of a comparison need all of the height, and each has its own headline.
-  const side = sides.find(({ label }) => label === undefined);
-  if (side && !hasAppeared) setAppeared(true);
-  if (side) return <HarmCard {...side} harms={side.harms.slice(0, 1)} isRow />;
-  return hasAppeared && <p className={cx(styles.row, styles.over)}>Nothing is wrong at this moment.</p>;
+/** The worst current harm, above a phone's timeline. Otherwise, `fallback`. */
+export function CurrentHarmRow({ fallback }: { readonly fallback: ReactNode }) {
+  // Each picture of a comparison has its own headline.
+  const side = useCurrentHarms().find(({ label }) => label === undefined);
+  return side ? <HarmCard {...side} harms={side.harms.slice(0, 1)} isRow /> : fallback;
 }
 
 function HarmCard({ session, label, harms, isRow = false }: SideHarms & { readonly isRow?: boolean }) {

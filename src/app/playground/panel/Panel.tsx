@@ -1,7 +1,6 @@
-import { type MouseEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { getPanelButton, type PanelAction, usePanelStore } from '../../../features/lessons/panelStore.ts';
+import { type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { getPanelButton, usePanelStore } from '../../../features/lessons/panelStore.ts';
 import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
-import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { Button, ChevronDownIcon, ChevronLeftIcon, ChevronRightIcon, cx, IconButton } from '../../../ui/index.ts';
 import styles from './Panel.module.css';
 import { useOverflowMark } from './useOverflowMark.ts';
@@ -36,26 +35,6 @@ export function Panel(props: PanelProps) {
   }, [isCovered]);
   const state = usePanelStore();
   const [action, back] = [getPanelButton('primary', state), getPanelButton('back', state)];
-  const session = useSessionStore();
-  function press({ isDisabled, onPress }: PanelAction, { detail, currentTarget }: MouseEvent<HTMLElement>): void {
-    if (isDisabled) return;
-    onPress();
-    // After a click that starts the run, Space must pause it, and not press this button again to skip it.
-    const isPointerClick = detail > 0;
-    if (isPointerClick && session.getState().playing) currentTarget.blur();
-  }
-  const [body, content] = [useScrollReset(), useScrollReset()];
-  const coverElement = useRef<HTMLDivElement>(null);
-  useOverflowMark(body, isPhone);
-  useOverflowMark(content, isPhone);
-  useOverflowMark(coverElement, isPhone);
-  const more = isPhone && (
-    <div className={styles.more}>
-      <span className={styles.arrow}>
-        <ChevronDownIcon />
-      </span>
-    </div>
-  );
   return (
     <section
       className={cx(styles.panel, isPhone && styles.phone)}
@@ -91,9 +70,11 @@ export function Panel(props: PanelProps) {
             className={styles.primary}
             icon={action.icon}
             aria-disabled={action.isDisabled || undefined}
+            aria-keyshortcuts={action.isEnterOnly ? 'Enter' : undefined}
+            data-enter-only={action.isEnterOnly || undefined}
             data-primary
             data-next={!isHidden || undefined}
-            onClick={(event) => press(action, event)}
+            onClick={() => action.isDisabled || action.onPress()}
           >
             {action.label}
             {action.leadsOn && <ChevronRightIcon />}

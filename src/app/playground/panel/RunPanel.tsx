@@ -8,7 +8,8 @@ import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import { getQuestionPreset, hasBet, readBet, saveBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
-import { PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
+import { getShownView } from '../../../state/offeredViews.ts';
+import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { Bet } from './Bet.tsx';
@@ -60,7 +61,7 @@ export function RunPanel(props: RunPanelProps) {
   const isProjected = useIsProjected();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
-  const hasPicture = useSession((state) => state.stageView === 'picture');
+  const hasPicture = useSession((state) => getShownView(state) === 'picture');
   const isGame = isRound(opened);
   const isVote = useIsVoteRun();
   const isBetValid = betting !== 'none' && !isGame && !isOnCall(opened) && hasBet(opened, scenario);
@@ -129,7 +130,12 @@ export function RunPanel(props: RunPanelProps) {
     ),
   };
   function getContent(): ReactNode {
-    if (showsTimeline) return <CurrentHarmRow />;
+    if (showsTimeline)
+      return (
+        <CurrentHarmRow
+          fallback={<p className={cx(styles.muted, styles.overTimeline)}>{isBetValid ? opened.question : title}</p>}
+        />
+      );
     switch (phase) {
       case 'read':
         return (

@@ -9,6 +9,7 @@ import { describeCheckers } from '../../../simulation/invariants/checker.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { isStep } from '../../../simulation/scenarios/stageActions.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
+import { getShownView } from '../../../state/offeredViews.ts';
 import { PanelLink } from './PanelLink.tsx';
 import { RealOutage } from './RealOutage.tsx';
 import styles from './text.module.css';
@@ -41,7 +42,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
   const { world, frame, opened } = useSessionStore().getState();
   const { tone, result, concept, say, settings, code, fix, evidence } = verdict;
   // The evidence has a sentence of its own.
-  const showsEvidence = useSession(({ stageView }) => stageView === 'result') && evidence !== undefined;
+  const showsEvidence = useSession((state) => getShownView(state) === 'result') && evidence !== undefined;
   const values = { run: scenario, metrics: moment?.metrics ?? frame.metrics, secondMetrics: moment?.secondMetrics };
   const isFix = Object.values(verdicts).some((other) => other.fix?.preset === scenario.preset);
   // A fault that the user caused does some harm, even if the system recovers.

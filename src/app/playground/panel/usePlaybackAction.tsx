@@ -63,6 +63,7 @@ export function usePlaybackAction(rule?: VerdictRule): PlaybackAction {
       return {
         label: 'Skip to the result',
         icon: <StepForwardIcon size={18} />,
+        isEnterOnly: true,
         onPress: () => skipToResult(session, rule),
       };
     const label = isPlaying ? 'Pause' : isBegun ? 'Resume' : 'Run it';

@@ -1,0 +1,186 @@
+import { act, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { readChoice } from '../../../src/state/choices.ts';
+import { doEachJobOnce } from '../../../src/worlds/replicated-queue/lesson/choices.ts';
+import { duplicateAJob, electTwoLeaders } from '../../../src/worlds/replicated-queue/lesson/goals.ts';
+import { preset } from '../../features/panels/testSession.tsx';
+import {
+  betAndRun,
+  expectPrimary,
+  getPanel,
+  getPrimary,
+  getRun,
+  go,
+  heading,
+  open,
+  panel,
+  playOn,
+  press,
+  pressPrimary,
+  reload,
+  setUpPlayer,
+  skipToResult,
+} from './player.tsx';
+
+beforeAll(() =>
+  Promise.all([loadCatalogue('replicated-queue'), import('../../../src/app/playground/lessonComponents.ts')]),
+);
+setUpPlayer();
+
+const openStep = (id: string, more = '') => open(`lesson=04-consensus&step=${id}${more}`);
+const findGoal = (say: string) => heading(`Your goal ${say}`);
+const findResult = () => screen.findByRole('region', { name: 'Result' });
+
+describe('a goal', () => {
+  async function startRetries(): Promise<void> {
+    openStep('retries');
+    await findGoal(duplicateAJob.say);
+    await pressPrimary('Start');
+    await playOn(() => getRun().viewMicros >= 700_000);
+  }
+
+  it('stands still with its controls, without the preset’s fault or its bet', async () => {
+    openStep('partition');
+    await findGoal(electTwoLeaders.say);
+    expect(getRun().playing).toBe(false);
+    expect(getRun().scenario.script.map((entry) => entry.do)).toEqual(['elect']);
+    const controls = screen.getByRole('group', { name: 'What you can do' });
+    expect(getPanel()).toContainElement(controls);
+    within(controls).getByRole('button', { name: /^Kill the leader/ });
+    within(controls).getByRole('slider', { name: /^Partition/ });
+    expect(getPanel().querySelector('[data-answers]')).toBeNull();
+  });
+
+  it('is met in the learner’s own run, which a reload keeps, and leads to the choice without naming the fix', async () => {
+    await startRetries();
+    await press(/^Lose a reply/);
+    await skipToResult();
+    await panel().findByText('Goal met');
+    await heading('At-least-once delivery');
+    expect(getRun().scenario.script.filter((entry) => entry.do === 'drop')).toHaveLength(1);
+    expect(getRun().frame.metrics.get('jobsDoneTwice')?.value).toBe(1);
+    expect(getPanel()).not.toHaveTextContent(/The fix|The price/);
+
+    reload();
+    await panel().findByText('Goal met');
+    await pressPrimary('Choose a fix');
+    await heading(doEachJobOnce.question);
+  });
+
+  it('is missed with the decoy, and keeps the hint for the next attempt', async () => {
+    await startRetries();
+    await press(/^Lose a request/);
+    await skipToResult();
+    await panel().findByText('Not yet');
+    expect(await findResult()).toHaveTextContent(duplicateAJob.missed);
+    expect(getPanel()).toHaveTextContent(duplicateAJob.hint);
+    expect(getPanel()).not.toHaveTextContent('At-least-once');
+    await pressPrimary('Try again');
+    await expectPrimary('Start');
+    expect(getRun().scenario.script.some((entry) => entry.do === 'drop')).toBe(false);
+    expect(getPanel()).toHaveTextContent(duplicateAJob.hint);
+  });
+
+  it('offers a hint and then the preset, and never performs the action itself', async () => {
+    await startRetries();
+    expect(getPanel()).not.toHaveTextContent(duplicateAJob.hint);
+    await pressPrimary('Hint');
+    expect(getPanel()).toHaveTextContent(duplicateAJob.hint);
+    expect(getRun().edited).toBe(false);
+    await pressPrimary('Show me');
+    expect(getRun().scenario).toEqual(preset('at-least-once'));
+    await skipToResult();
+    await heading('At-least-once delivery');
+    expect(getPanel()).not.toHaveTextContent(/Goal met|Your bet|The fix/);
+    await press(/^Try it yourself/);
+    await findGoal(duplicateAJob.say);
+  });
+
+  it('doesn’t count a run with other changes, until they are undone', async () => {
+    await startRetries();
+    act(() => getRun().setParameter('clientTimeoutMs', 20));
+    await heading('Your changed run');
+    await playOn();
+    expect(getRun().frame.metrics.get('jobsDoneTwice')?.value).toBeGreaterThan(0);
+    expect(getPanel()).not.toHaveTextContent(/Goal met|At-least-once/);
+    act(() => getRun().undo());
+    await findGoal(duplicateAJob.say);
+  });
+
+  it.each(['&t=300', '&s=partition-3-2'])('gives way to the preset in a link with %s', async (keys) => {
+    openStep('partition', keys);
+    await heading(preset('partition-3-2').question!);
+    expect(getRun().scenario.script).toEqual(preset('partition-3-2').script);
+  });
+});
+
+describe('a choice', () => {
+  const { say, wrong } = doEachJobOnce;
+  const option = (text: string) => panel().getByRole('button', { name: new RegExp(`^${text}`) });
+
+  async function runOption(text: string): Promise<void> {
+    await press(text);
+    await pressPrimary('Run it');
+    await skipToResult();
+  }
+
+  async function openChoice(): Promise<void> {
+    openStep('idempotency-key');
+    await heading(doEachJobOnce.question);
+  }
+
+  it('opens on the problem’s evidence, and runs nothing until an option is picked', async () => {
+    await openChoice();
+    expect(getRun().opened.preset).toBe('at-least-once');
+    await findResult();
+    expect(getPrimary()).toHaveAttribute('aria-disabled', 'true');
+    expect(getPanel()).not.toHaveTextContent(/fails:|works:/);
+  });
+
+  it('runs a wrong fix, and says why it fails and when it is right, also after a reload', async () => {
+    await openChoice();
+    await runOption(wrong[0].say);
+    const expectFailure = async () => {
+      await heading('At-most-once delivery');
+      panel().getByText('Not enough here');
+      expect(getRun().scenario.parameters.delivery).toBe('atMostOnce');
+      expect(option(wrong[0].say)).toHaveTextContent(/4 of 6|2\sjobs lost/);
+      expect(getPanel()).toHaveTextContent(wrong[0].rightWhen!);
+      expect(option(say)).not.toHaveTextContent('works:');
+      expect(getPrimary()).toHaveAttribute('aria-disabled', 'true');
+    };
+    await expectFailure();
+    reload();
+    await expectFailure();
+    await go(-1);
+    await heading(doEachJobOnce.question);
+  });
+
+  it('shows all three results and the price once it is solved, and opens each', async () => {
+    await openChoice();
+    await runOption(wrong[1].say);
+    await panel().findByText('Not enough here');
+    await runOption(say);
+    await expectPrimary('Next');
+    await waitFor(() => expect(getPanel()).toHaveTextContent('The price:'));
+    expect(option(say)).toHaveTextContent(/works: 6/);
+    expect(option(wrong[1].say)).toHaveTextContent(/fails: 1\sduplicate/);
+
+    await userEvent.click(option(wrong[0].say));
+    await heading('At-most-once delivery');
+    await expectPrimary('Next');
+    expect(readChoice(getRun().opened.preset!)).toEqual([1, 2]);
+  });
+
+  it('is a plain bet in a link to its preset', async () => {
+    const fix = preset('exactly-once');
+    openStep('idempotency-key', `&s=${fix.preset}`);
+    await heading(fix.question!);
+    await betAndRun();
+    await skipToResult();
+    await press(/^Compare three fixes/);
+    await heading(doEachJobOnce.question);
+  });
+});

@@ -1,0 +1,59 @@
+import type { Page } from 'playwright';
+import {
+  action,
+  expect,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  PHONE,
+  panel,
+  primaryButton,
+  test,
+} from '../../support/journey.ts';
+
+const tapPrimary = (page: Page, label: string) => primaryButton(page).getByText(label).tap();
+const result = (page: Page) => page.getByRole('region', { name: 'Result', exact: true });
+
+/** Reads the label and clicks in one task, because the verdict can replace the button at any moment. */
+async function skipToVerdict(page: Page): Promise<void> {
+  const skip = () =>
+    primaryButton(page).evaluate((primary: HTMLElement) => {
+      if (primary.textContent === 'Skip to the result') primary.click();
+      return document.querySelector('[data-verdict]') !== null;
+    });
+  await expect.poll(skip).toBe(true);
+}
+
+async function runFix(page: Page, name: string): Promise<void> {
+  await panel(page).getByRole('button', { name }).tap();
+  await tapPrimary(page, 'Run it');
+  await panel(page).getByText(`Trying: ${name}`).waitFor();
+  await skipToVerdict(page);
+}
+
+test('on a phone, a learner misses a goal, meets it, picks a wrong fix and then the right one', async ({ open }) => {
+  const { page } = await open('#/learn/04-consensus?step=retries', PHONE);
+  await panel(page).getByRole('heading', { name: 'Get a job done twice.' }).waitFor();
+  await action(page, 'Lose a request').tap();
+  await skipToVerdict(page);
+  await panel(page).getByText('Not yet', { exact: true }).waitFor();
+  await result(page).getByRole('heading', { name: 'No job was done twice.' }).waitFor({ state: 'attached' });
+
+  await tapPrimary(page, 'Try again');
+  await primaryButton(page).getByText('Start').waitFor();
+  await action(page, 'Lose a reply').tap();
+  await skipToVerdict(page);
+  await panel(page).getByText('Goal met').waitFor();
+  await result(page).locator('svg').getByText('twice', { exact: true }).waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+
+  await tapPrimary(page, 'Choose a fix');
+  await runFix(page, 'Send each request only once');
+  await panel(page).getByRole('heading', { name: 'At-most-once delivery' }).waitFor();
+  await expect.poll(() => result(page).locator('svg').getByText('never', { exact: true }).count()).toBe(2);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+
+  await runFix(page, 'Give each request a number');
+  await expect.poll(() => result(page).locator('svg').getByText('once', { exact: true }).count()).toBe(6);
+  await primaryButton(page).getByText('Next').waitFor();
+  expect(await getHorizontalOverflow(page)).toBe(0);
+});

@@ -99,7 +99,7 @@ export class Sheet {
 
   /** A patch of marker-pen yellow. A whole row or period is paler, so that the colours on it stay apart. */
   highlight(box: Box, { isArea = false } = {}): void {
-    const style = isArea ? { opacity: 0.55 } : { stroke: 'var(--highlight-line)' };
+    const style: Style = isArea ? { opacity: 0.55 } : { stroke: 'var(--highlight-line)' };
     this.rect(box, { className: 'highlight', fill: 'var(--highlight)', ...style });
   }
 

@@ -35,6 +35,18 @@ export function Panel(props: PanelProps) {
   }, [isCovered]);
   const state = usePanelStore();
   const [action, back] = [getPanelButton('primary', state), getPanelButton('back', state)];
+  const [body, content] = [useScrollReset(), useScrollReset()];
+  const coverElement = useRef<HTMLDivElement>(null);
+  useOverflowMark(body, isPhone);
+  useOverflowMark(content, isPhone);
+  useOverflowMark(coverElement, isPhone);
+  const more = isPhone && (
+    <div className={styles.more}>
+      <span className={styles.arrow}>
+        <ChevronDownIcon />
+      </span>
+    </div>
+  );
   return (
     <section
       className={cx(styles.panel, isPhone && styles.phone)}

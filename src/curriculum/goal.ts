@@ -20,6 +20,8 @@ export type Goal = {
   /** What is true of every attempt that fails: "There was never a second leader." Plain text. */
   readonly missed: string;
   readonly hint: string;
+  /** For the facilitator: what to press, and when. */
+  readonly solution: string;
 };
 
 /** Removes what a preset says about its own script. */

@@ -1,11 +1,12 @@
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { commonContingencies, offlineTips, preparationSteps, recoveryTips } from '../../curriculum/facilitating.ts';
 import type { Lesson } from '../../curriculum/lesson.ts';
 import { getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
-import { getSchedule } from '../../curriculum/schedule.ts';
+import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
 import type { WorkshopContent } from '../../curriculum/workshop.ts';
 import { getLessonSteps } from '../../features/lessons/lessonSteps.ts';
-import { StepMarkup } from '../../features/presenter/StepNotes.tsx';
+import { useAnswerKey } from '../../features/presenter/answerKey.tsx';
+import { StepMarkup } from '../../features/presenter/StepMarkup.tsx';
 import { LessonQrDialog } from '../../features/share/LessonQrDialog.tsx';
 import { isServedLive } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
@@ -130,28 +131,49 @@ function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly st
         </tr>
       </thead>
       <tbody>
-        {getSchedule(steps).map(({ fromMinute, toMinute, ...placed }) => {
-          const { step } = placed;
-          return (
-            <tr key={step.id}>
-              <th scope="row">{`${fromMinute}–${toMinute}`}</th>
-              <td data-head="On the wall">
-                <StepLink lesson={lesson} placed={placed} />
-              </td>
-              <td data-head={step.kind === 'ask' || step.notes || step.slack ? 'Notes' : undefined}>
-                {step.kind === 'ask' && (
-                  <p>
-                    <strong>{step.question}</strong>
-                  </p>
-                )}
-                <StepMarkup step={step}>{step.notes}</StepMarkup>
-                <StepMarkup step={step}>{step.slack && `**If you are late:** ${step.slack}`}</StepMarkup>
-              </td>
-            </tr>
-          );
-        })}
+        {getSchedule(steps).map((row) => (
+          <Fragment key={row.step.id}>
+            <StepRow lesson={lesson} row={row} />
+            {row.isBeforeBreak && (
+              <tr>
+                <th scope="row">{`${row.toMinute}–${row.toMinute + BREAK_MINUTES}`}</th>
+                <td colSpan={2}>
+                  <strong>Break.</strong> Leave the wall as it is. Locked phones come back by themselves.
+                </td>
+              </tr>
+            )}
+          </Fragment>
+        ))}
       </tbody>
     </table>
+  );
+}
+
+function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: ScheduledStep }) {
+  const { step, fromMinute, toMinute } = row;
+  const key = useAnswerKey(step);
+  return (
+    <tr>
+      <th scope="row">{`${fromMinute}–${toMinute}`}</th>
+      <td data-head="On the wall">
+        <StepLink lesson={lesson} placed={row} />
+      </td>
+      <td data-head={key || step.notes || step.slack ? 'Notes' : undefined}>
+        {key && (
+          <p>
+            <strong>{key.question}</strong>
+          </p>
+        )}
+        {key?.answer && (
+          <div className={styles.answer}>
+            <span className={styles.label}>{key.label}</span>
+            <div>{key.answer}</div>
+          </div>
+        )}
+        <StepMarkup step={step}>{step.notes}</StepMarkup>
+        <StepMarkup step={step}>{step.slack && `**If you are late:** ${step.slack}`}</StepMarkup>
+      </td>
+    </tr>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useContext, useLayoutEffect, useRef, useState } from 'react';
 import type { Lesson } from '../../curriculum/lesson.ts';
 import { findStep, getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
-import { getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
+import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
 import { getStages } from '../../curriculum/stages.ts';
 import { isPlayed } from '../../curriculum/step.ts';
 import type { WorkshopContent } from '../../curriculum/workshop.ts';
@@ -79,6 +79,11 @@ export function LessonNotes(props: LessonNotesProps) {
           verdicts={content.verdicts}
         />
       )}
+      {!detour && schedule[placed.index]?.isBeforeBreak && (
+        <p>
+          <strong>{`After this step, take a break of ${BREAK_MINUTES} minutes.`}</strong>
+        </p>
+      )}
       <nav className={styles.ways} aria-label="Other steps">
         {next && (
           <Button kind="plain" size="small" onClick={() => goTo(next.step.id)}>
@@ -150,7 +155,9 @@ function Timing({ clock: { startedAtMs, stepSinceMs }, placed, schedule }: Timin
   const minute = getMinutesSince(startedAtMs, nowMs);
   const total = schedule.at(-1)!.toMinute;
   if (total === 0) return <p>{`Minute ${minute}`}</p>;
-  const { fromMinute, toMinute } = schedule[placed.index]!;
+  const { fromMinute } = schedule[placed.index]!;
+  // The wall stays on its step during the break.
+  const toMinute = schedule[placed.index + 1]?.fromMinute ?? total;
   const pace =
     minute > toMinute
       ? `${minute - toMinute} min late`

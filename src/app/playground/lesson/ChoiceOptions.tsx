@@ -1,8 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { OptionRun } from '../../../features/lessons/choiceRuns.ts';
-import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
-import { playToVerdict } from '../../../features/panels/playToVerdict.ts';
-import { useSession } from '../../../features/panels/useSession.ts';
+import { OptionText } from '../../../features/lessons/parts/OptionText.tsx';
 import { formatCounted } from '../../../format/format.ts';
 import { CheckIcon, CrossIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import { sum } from '../../../utils/math.ts';
@@ -62,16 +60,5 @@ export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote,
         );
       })}
     </div>
-  );
-}
-
-/** Markup whose placeholders are about the option's run, at its verdict. */
-export function OptionText({ option, text }: { readonly option: OptionRun; readonly text: string }) {
-  const world = useSession((state) => state.world);
-  const { scenario, metrics, secondMetrics } = playToVerdict(world, option.scenario, option.rule);
-  return (
-    <InlineMarkup run={scenario} metrics={metrics} secondMetrics={secondMetrics}>
-      {text}
-    </InlineMarkup>
   );
 }

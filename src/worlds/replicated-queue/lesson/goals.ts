@@ -13,6 +13,7 @@ export const stopTheCluster: Goal = {
   ],
   missed: 'The run ended before the commits had stopped for good.',
   hint: 'A commit needs a majority of all {servers} servers, and so does an election.',
+  solution: 'Kill any three servers, one soon after the other. The two that are left are no majority.',
 };
 
 export const electTwoLeaders: Goal = {
@@ -22,6 +23,7 @@ export const electTwoLeaders: Goal = {
   when: [{ figure: 'leadersNow', min: 2 }],
   missed: 'There were never two leaders at once.',
   hint: 'The leader must stay up, while a majority can’t hear it.',
+  solution: 'Move *Partition* to 1 or 2 of 5, and wait for the election. Killing the leader only replaces it.',
 };
 
 export const duplicateAJob: Goal = {
@@ -38,6 +40,7 @@ export const duplicateAJob: Goal = {
   when: [{ figure: 'jobsDoneTwice', min: 1 }],
   missed: 'No job was done twice.',
   hint: 'Make the client retry a job that the queue already has. Act before the last job is sent.',
+  solution: 'Press *Lose a reply* before the last job is sent. After a lost request, the retry is the only copy.',
 };
 
 export const readAnOldValue: Goal = {
@@ -60,4 +63,5 @@ export const readAnOldValue: Goal = {
   when: [{ promise: 'linearizable', is: 'broken' }],
   missed: 'No read returned a value that was already old when the read began.',
   hint: 'A value is old only once a newer write has its OK. Wait for that, and then read.',
+  solution: 'Press *Client 2 writes*, wait for its OK, and press *Client 1 reads*.',
 };

@@ -1,0 +1,75 @@
+import { type ReactNode, useMemo } from 'react';
+import type { Choice } from '../../curriculum/choice.ts';
+import { isPlayed, type Step } from '../../curriculum/step.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { exercises } from '../../worlds/exercises.ts';
+import { getOptionRuns } from '../lessons/choiceRuns.ts';
+import { OptionText } from '../lessons/parts/OptionText.tsx';
+import { useStepScenario } from '../lessons/stepRun.ts';
+import styles from './answerKey.module.css';
+import { describeBet } from './describeBet.ts';
+import type { NotesBet } from './notesProtocol.ts';
+import { StepMarkup } from './StepMarkup.tsx';
+
+/** What a step asks of the room, and what the facilitator needs to answer it. */
+type AnswerKey = {
+  readonly question: string;
+  readonly label: 'Answer' | 'Solution' | 'Options';
+  /** Undefined for an open question. */
+  readonly answer: ReactNode;
+};
+
+/** Undefined if the step asks nothing. `wallBet` is the bet that the wall shows, which may not be the step's. */
+export function useAnswerKey(step: Step, wallBet?: NotesBet): AnswerKey | undefined {
+  const scenario = useStepScenario(step);
+  const text = (markup: string | undefined) => markup && <StepMarkup step={step}>{markup}</StepMarkup>;
+  if (step.kind === 'ask') return { question: step.question, label: 'Answer', answer: text(step.answer) };
+  if (step.kind === 'code') return getExerciseKey(step.exercise);
+  if (!isPlayed(step)) return undefined;
+  // A link to the preset of a goal or a choice opens it with its bet.
+  if (wallBet?.answer === undefined) {
+    if (step.kind === 'run' && step.goal)
+      return { question: step.goal.say, label: 'Solution', answer: text(step.goal.solution) };
+    if (step.choice) {
+      const answer = scenario && <Options choice={step.choice} preset={scenario} />;
+      return { question: step.choice.question, label: 'Options', answer };
+    }
+  }
+  const bet = step.skipsBet ? undefined : (wallBet ?? (scenario && describeBet(scenario)));
+  if (bet?.question === undefined) return undefined;
+  const answer = bet.answer && (
+    <p>
+      <strong>{bet.answer}</strong> {bet.because}
+    </p>
+  );
+  return { question: bet.question, label: 'Answer', answer };
+}
+
+function getExerciseKey(id: string): AnswerKey | undefined {
+  const exercise = exercises.find((candidate) => candidate.id === id);
+  if (exercise === undefined) return undefined;
+  const letter = 'ABCD'[exercise.multipleChoiceIds.indexOf(exercise.solution.id)];
+  const answer = (
+    <p>
+      <strong>{`Version ${letter} passes every check.`}</strong> {exercise.lesson}
+    </p>
+  );
+  return { question: exercise.question, label: 'Solution', answer };
+}
+
+function Options({ choice, preset }: { readonly choice: Choice; readonly preset: Scenario }) {
+  const options = useMemo(() => getOptionRuns(choice, preset), [choice, preset]);
+  return (
+    <ol className={styles.options}>
+      {options.map((option) => {
+        const { say, result, wrong } = option;
+        const reasons = wrong ? [wrong.because, wrong.rightWhen ?? ''].join(' ') : '**This fixes it.**';
+        return (
+          <li key={say}>
+            <strong>{`${say}:`}</strong> <OptionText option={option} text={`${result}. ${reasons}`} />
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

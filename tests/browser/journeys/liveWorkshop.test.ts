@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright';
 import {
+  action,
   button,
   expect,
   PROJECTOR,
@@ -75,6 +76,52 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   const kept = readFileSync(await (await download).path(), 'utf8');
   expect(kept.match(/<h3>.*<\/h3>/g)).toEqual(['<h3>Auto-commit in .NET</h3>']);
   expect(kept.match(/1 bet on it/g)).toHaveLength(2);
+});
+
+test('each phone tries a goal, and the wall runs a choice’s options by their votes', async ({ room }) => {
+  const { wall, phones, openStep, click } = await openRoom(room);
+  const [first, second] = phones;
+  const expectOnWall = (text: string | RegExp) => panel(wall).getByText(text).first().waitFor();
+  await openStep('retries', '04-consensus');
+  await expectOnWall('0 of 2 have done it');
+  await action(second, 'Lose a request').tap();
+  await primaryButton(second).getByText('Skip to the result').tap();
+  await second.getByText('Not yet', { exact: true }).waitFor();
+  await action(first, 'Lose a reply').tap();
+  await expectOnWall('1 of 2 has done it');
+  await wall.reload();
+  await expectOnWall('1 of 2 has done it');
+  await first.getByText('Goal met').waitFor();
+
+  await click('Show a solution');
+  await click('Skip to the result');
+  await expectSameRun(wall, phones);
+  await click('Choose a fix');
+  for (const phone of phones) {
+    await phone.getByText('Vote for a fix.').waitFor();
+    await answers(phone).nth(1).tap();
+  }
+  await expectOnWall('2 of 2 have voted');
+  await click('Run the most popular');
+  await click('Skip to the result');
+  await expectOnWall('2 votes');
+
+  await room.killServer();
+  await room.startServer();
+  await wall.reload();
+  await second.reload();
+  await click('Run it');
+  await click('Skip to the result');
+  await expectOnWall('2 votes');
+  for (const page of [wall, ...phones])
+    await expect
+      .poll(() => answers(page).allTextContents())
+      .toEqual([
+        expect.stringContaining('fails: 4 of 6 done'),
+        expect.stringContaining('fails: 1 duplicate'),
+        expect.not.stringMatching(/fails|works/),
+      ]);
+  await expectSameRun(wall, phones);
 });
 
 test('each phone plays the game itself, and follows again at the next step', async ({ room }) => {

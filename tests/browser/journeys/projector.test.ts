@@ -41,7 +41,7 @@ test('the notes follow and control the projected page, across reloads of either'
 
   await button(notes, 'Place your bet').click();
   await button(notes, 'Run it').click();
-  await primaryButton(page).getByText('Pause').waitFor();
+  await primaryButton(page).getByText('Skip to the result').waitFor();
   await button(notes, 'Pause').click();
   await primaryButton(page).getByText('Resume').waitFor();
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { getChoicePoll, getGoalPoll } from '../../../src/features/lessons/polls.ts';
 import type { DeviceStorage } from '../../../src/features/live/browserStorage.ts';
 import { getServerId, type LiveConnection } from '../../../src/features/live/connection.ts';
 import { summarizeRecord } from '../../../src/features/live/presenterSummary.ts';
@@ -16,6 +17,8 @@ import {
   type SessionUpdate,
 } from '../../../src/live-protocol/messages.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
+import { doEachJobOnce } from '../../../src/worlds/replicated-queue/lesson/choices.ts';
+import { duplicateAJob } from '../../../src/worlds/replicated-queue/lesson/goals.ts';
 import { textFields } from '../../../src/worlds/textFields.prepared.ts';
 import { preset } from '../panels/testSession.tsx';
 
@@ -209,6 +212,26 @@ test('a changed bet replaces the old one, also across a restart', async () => {
   expect(page.match(/\d bet on it/g)).toEqual(['2 bet on it', '1 bet on it']);
 });
 
+test('the saved page keeps goals and votes across a restart, and apart from the bets', async () => {
+  const step = { kind: 'fix', id: 'retries', preset: 'at-least-once', title: '', minutes: 1 } as const;
+  const [goal, choice] = [getGoalPoll(step, duplicateAJob), getChoicePoll(step, doEachJobOnce)];
+  const room = createRoom();
+  for (const poll of [goal, choice, goal]) room.wall.client.recordPoll(poll);
+  room.wall.client.recordRun(preset(step.preset), { opened: `#/play?s=${step.preset}` }, true);
+  for (const [index, { client }] of room.phones.entries())
+    client.submit({ bets: { [choice.key]: index === 0 ? 2 : 0, ...(index > 0 && { [goal.key]: 0 }) } });
+  await room.settle();
+  room.killServer();
+  room.wall.reload();
+  room.startServer();
+  await room.settle();
+  const page = room.savePage();
+  expect(page.match(/Get a job done twice\. \d did it/g)).toEqual(['Get a job done twice. 2 did it']);
+  expect(page).toContain('Send each request only once. 2 voted for it.');
+  expect(page).toContain('<strong>This fixes it.</strong> 1 voted for it.');
+  expect(page).not.toContain('bet on it');
+});
+
 const post = async () => ({ status: 204 });
 
 test('a changed run stays one run when the wall is reloaded under its changed link', () => {
@@ -217,6 +240,21 @@ test('a changed run stays one run when the wall is reloaded under its changed li
   const reloaded = createRecorder(options);
   for (const now of [undefined, '#/c', '#/d']) reloaded.recordRun(RUNS[0]!, { opened: '#/b', now }, true);
   expect(getRecordedRuns(reloaded.read())).toMatchObject([{ opened: '#/a', now: '#/d' }]);
+});
+
+test('goes on with a record of 1.3.0, which has no goals or choices', () => {
+  const storage = createStorage();
+  const released = {
+    version: 1,
+    updatedAtMs: 1,
+    lesson: '04-consensus',
+    runs: [],
+    submissions: { phone: { bets: { question: 1 }, sentences: {}, results: [] } },
+    areActionsAllowed: true,
+    shownSentences: [],
+  };
+  storage.write(getRecordKey(workshop), released);
+  expect(createRecorder({ workshop, storage, post, onWrite() {} }).read()).toEqual({ ...released, polls: [] });
 });
 
 test('reports a storage that refuses, and sets aside a record from a later release', () => {

@@ -1,0 +1,39 @@
+import { render, screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import RunSheetPage from '../../src/app/pages/RunSheetPage.tsx';
+import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
+import { getLessonSteps } from '../../src/features/lessons/lessonSteps.ts';
+import { lessons } from '../../src/worlds/lessons.ts';
+import { preset } from '../features/panels/testSession.tsx';
+
+async function openSheet(id: string) {
+  const { main } = getLessonPath(await getLessonSteps(lessons.find((lesson) => lesson.id === id)!).load());
+  render(<RunSheetPage id={id} />);
+  await screen.findByText('Break.');
+  const getRow = (step: string) => document.querySelector(`table a[href$="step=${step}"]`)!.closest('tr')!.textContent;
+  return {
+    main,
+    getRow,
+    minutes: [...document.querySelectorAll('tbody th')].map((cell) => cell.textContent.split('–').map(Number)),
+  };
+}
+
+test('the run sheet gives the answer to each bet, goal, choice, question and exercise', async () => {
+  const { main, getRow } = await openSheet('04-consensus');
+  const { question, answers } = preset(main.find(({ step }) => step.id === 'kill-the-leader')!.step.preset);
+  expect(getRow('kill-the-leader')).toContain(question);
+  expect(getRow('kill-the-leader')).toContain(answers!.find(({ right }) => right)!.text);
+  expect(getRow('retries')).toMatch(/Get a job done twice\.SolutionPress Lose a reply/);
+  expect(getRow('idempotency-key')).toMatch(/4 of 6 done.*1 duplicate.*6 done, none twice\. This fixes it\./);
+  expect(getRow('grant-vote')).toMatch(/Version [A-D] passes every check/);
+  const answered = main.filter(({ step }) => step.kind === 'ask' && step.answer);
+  expect(answered).not.toHaveLength(0);
+  for (const { step } of answered) expect(getRow(step.id)).toMatch(/Answer.{20}/);
+});
+
+test('the break is in the middle third, and the steps after it start later', async () => {
+  const { minutes } = await openSheet('01-work-queues');
+  expect(minutes.slice(1).map(([from]) => from)).toEqual(minutes.slice(0, -1).map(([, to]) => to));
+  const breakMinute = Number.parseInt(screen.getByText('Break.').closest('tr')!.textContent, 10);
+  expect(Math.abs(breakMinute / minutes.at(-1)![1]! - 1 / 2)).toBeLessThan(1 / 6);
+});

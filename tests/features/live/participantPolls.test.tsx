@@ -1,0 +1,116 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { GOAL_MET, getChoicePoll, getGoalPoll } from '../../../src/features/lessons/polls.ts';
+import { createParticipantClient } from '../../../src/features/live/participantClient.ts';
+import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
+import {
+  type PresenterLocation,
+  parseParticipantUpdate,
+  parsePresenterUpdate,
+  type SessionUpdate,
+} from '../../../src/live-protocol/messages.ts';
+import { createSession } from '../../../src/playback/session.ts';
+import { getLessonState } from '../../../src/state/lessonPosition.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { doEachJobOnce } from '../../../src/worlds/replicated-queue/lesson/choices.ts';
+import { duplicateAJob } from '../../../src/worlds/replicated-queue/lesson/goals.ts';
+import { preset } from '../panels/testSession.tsx';
+
+const step = { kind: 'fix', id: 'retries', preset: 'at-least-once', title: '', minutes: 1 } as const;
+const world = getWorld('replicated-queue')!;
+const goal = getGoalPoll(step, duplicateAJob);
+const choice = getChoicePoll(step, doEachJobOnce);
+
+let detach = () => {};
+afterEach(() => {
+  detach();
+  vi.unstubAllGlobals();
+  localStorage.clear();
+});
+
+/** A participant's real client and the server's real state, joined by a stream instead of HTTP. */
+function join() {
+  const server = new LiveSession('boot', 0);
+  vi.stubGlobal('fetch', async (url: string, { body }: RequestInit) => {
+    if (url.endsWith('/say'))
+      return Response.json(server.updateParticipant('id', parseParticipantUpdate(`${body}`)!, 0));
+    const start = (stream: ReadableStreamDefaultController) => {
+      const send = (line: string) => {
+        stream.enqueue(new TextEncoder().encode(`${line}\n`));
+        return true;
+      };
+      server.subscribe({ role: 'phone', lastVersion: 0, send }, 'id', 0);
+    };
+    return new Response(new ReadableStream({ start }));
+  });
+  let submissions: SessionUpdate['submissions'];
+  const send = (line: string) => {
+    submissions = (JSON.parse(line) as SessionUpdate).submissions ?? submissions;
+    return true;
+  };
+  server.subscribe({ role: 'wall', lastVersion: 0, send }, 'wall', 0);
+
+  const client = createParticipantClient('workshop', 'key');
+  const session = createSession({ world, scenario: preset(step.preset), now: () => 0, hash: true });
+  detach = client.attach(session);
+  let updateCount = 0;
+  async function present(changes: Partial<PresenterLocation>): Promise<void> {
+    const place = { lesson: '04-consensus', stage: 'observe', step: step.id, ...changes };
+    const deed = `${++updateCount}`;
+    const update = { sinceMs: 1, place, deed, run: { opened: `#/play?s=${step.preset}` } };
+    server.updateFromPresenter(parsePresenterUpdate(JSON.stringify(update))!);
+    await expect.poll(() => client.store.getState().lastAction, { interval: 1 }).toBe(deed);
+  }
+  const getState = client.store.getState;
+  return { client, session, present, getState, getBetsOnWall: () => submissions?.id?.bets };
+}
+
+test('a press at an open goal starts the participant’s own run, until the wall’s run starts', async () => {
+  const { client, session, present, getState, getBetsOnWall } = join();
+  await present({ poll: goal, phase: 'read' });
+  session.getState().perform({ do: 'crash', target: 'server-2' });
+  expect(getState().isFollowing).toBe(false);
+  expect(session.getState().scenario.script).toContainEqual(expect.objectContaining({ do: 'crash' }));
+
+  // The wall reloads.
+  await present({ poll: goal });
+  await present({ poll: goal, phase: 'read' });
+  expect(getState().isFollowing).toBe(false);
+  client.answerPoll(goal, GOAL_MET);
+  await expect.poll(getBetsOnWall).toEqual({ 'goal retries at-least-once': 0 });
+
+  await present({ poll: goal, phase: 'run' });
+  expect(getState().isFollowing).toBe(true);
+  session.getState().play();
+  expect(getState().isFollowing).toBe(true);
+});
+
+test('a goal doesn’t count from the wall’s run, after the solution, or for another lesson’s step', async () => {
+  const { client, present, getState } = join();
+  await present({ poll: goal, phase: 'read' });
+  client.answerPoll(goal, GOAL_MET);
+  client.stopFollowing();
+  client.answerPoll(getGoalPoll({ ...step, preset: 'retry-storm' }, duplicateAJob), GOAL_MET);
+  await present({ poll: goal, phase: 'verdict' });
+  client.answerPoll(goal, GOAL_MET);
+  expect(getState()).toMatchObject({ isFollowing: false });
+  expect(getState().bets).toEqual({});
+});
+
+test('a participant has one vote, which is final once an option runs', async () => {
+  const { client, present, getBetsOnWall, getState } = join();
+  await present({ poll: choice, phase: 'bet' });
+  client.answerPoll(choice, 0);
+  client.answerPoll(choice, 1);
+  for (const place of [{ phase: 'run' }, { phase: 'bet', tried: [1] }] as const) {
+    await present({ poll: choice, ...place });
+    client.answerPoll(choice, 2);
+  }
+  expect(getState().bets).toEqual({ 'choice retries at-least-once': 1 });
+  await expect.poll(getBetsOnWall).toEqual(getState().bets);
+  expect(client.sessionLog.polls()).toEqual([{ ...choice, counts: [0, 1] }]);
+});
+
+test('a late joiner gets the options that the wall has tried', async () => {
+  await join().present({ poll: choice, phase: 'verdict', tried: [1, 0] });
+  expect(getLessonState().step).toMatchObject({ id: step.id, tried: [1, 0] });
+});

@@ -19,6 +19,7 @@ export type Workshop = {
   readonly title: string;
   readonly subtitle: string;
   readonly about: string;
+  /** The time to book: the steps' minutes, rounded up to a quarter of an hour. */
   readonly minutes: number;
   /** The preset that its card shows. */
   readonly picture: string;
@@ -29,6 +30,8 @@ export type Workshop = {
     readonly storageKeys: readonly string[];
   }[];
 };
+
+const SLOT_MINUTES = 15;
 
 const contents = byWorld(
   import.meta.glob<WorkshopContent>('./*/lesson/workshop.ts', { import: 'workshop', eager: true }),
@@ -48,7 +51,7 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     title: topic,
     subtitle: capitalize(subtitle),
     about,
-    minutes: sumBy(stages, ({ minutes }) => minutes),
+    minutes: Math.ceil(sumBy(stages, ({ minutes }) => minutes) / SLOT_MINUTES) * SLOT_MINUTES,
     picture: stages.find((stage) => stage.id === 'observe')!.opens,
     stages: stages.map((stage) => ({
       id: stage.id,

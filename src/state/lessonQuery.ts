@@ -10,7 +10,7 @@ export type OpenLesson = {
   readonly step: string | undefined;
   /** The preset that the URL names. */
   readonly preset: string | undefined;
-  /** The preset to open if the URL names no scenario. */
+  /** The preset to open if the URL names no scenario: the step's, or else the stage's. */
   readonly defaultPreset: string;
   /** The URL says nothing about the run, so the step chooses it. */
   readonly isBare: boolean;
@@ -23,12 +23,13 @@ export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined
   const lesson = lessonDefaults.find(({ id }) => id === query.get('lesson'));
   if (lesson === undefined) return undefined;
   const stage = stageIds.find((id) => id === query.get('stage')) ?? stageIds[0];
+  const step = query.get('step') ?? undefined;
   return {
     id: lesson.id,
     stage,
-    step: query.get('step') ?? undefined,
+    step,
     preset: query.get('s') ?? undefined,
-    defaultPreset: lesson.opens[stage],
+    defaultPreset: lesson.stepPresets.find(([id]) => id === step)?.[1] ?? lesson.opens[stage],
     isBare: [...query.keys()].every((key) => BARE_KEYS.includes(key)),
   };
 }

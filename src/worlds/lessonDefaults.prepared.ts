@@ -1,6 +1,7 @@
 import type { StageId } from '../curriculum/lesson.ts';
 import { getLessonPath } from '../curriculum/lessonPath.ts';
 import { getStages } from '../curriculum/stages.ts';
+import { getStepIds } from '../curriculum/step.ts';
 import type { WorkshopContent } from '../curriculum/workshop.ts';
 import { lessons } from './lessons.ts';
 import { byWorld } from './order.ts';
@@ -17,6 +18,8 @@ export type LessonDefaults = {
   readonly number: number;
   /** The default scenario of each lesson stage, used when the URL names none. */
   readonly opens: { readonly [stage in StageId]: string };
+  /** Each step's id and preset, also for the released steps that it replaces. */
+  readonly stepPresets: readonly (readonly [step: string, preset: string])[];
 };
 
 const contents = byWorld(
@@ -30,4 +33,7 @@ export const lessonDefaults: readonly LessonDefaults[] = lessons.map(({ id, worl
   opens: Object.fromEntries(
     getStages(getLessonPath(contents[world]!)).map((stage) => [stage.id, stage.opens]),
   ) as LessonDefaults['opens'],
+  stepPresets: [...getLessonPath(contents[world]!).all.values()].flatMap(({ step }) =>
+    getStepIds(step).map((stepId) => [stepId, step.preset] as const),
+  ),
 }));

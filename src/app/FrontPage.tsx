@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useWorkshopProgress } from '../state/workshopProgress.ts';
+import { useWorkshopPlaces } from '../state/workshopProgress.ts';
 import { ChevronRightIcon, LinkButton, PlayIcon } from '../ui/index.ts';
 import { workshops } from '../worlds/workshops.prepared.ts';
 import { Card, CardGrid } from './Card.tsx';
@@ -95,15 +95,19 @@ export default function FrontPage() {
   );
 }
 
-/** Continues the first unfinished workshop that the learner has begun, or else starts the first new one. */
+/** Continues the workshop that the learner has left last. After a finished one, it offers the next that isn't. */
 function NextWorkshopButton() {
-  const progress = useWorkshopProgress(workshops);
-  const all = workshops.map((workshop, index) => ({ ...workshop, stage: workshop.stages[progress[index] ?? -1] }));
-  const unfinished = all.find(({ stage, stages }) => stage !== undefined && stage !== stages.at(-1));
-  const { lesson, number, stage } = unfinished ?? all.find((workshop) => workshop.stage === undefined) ?? all.at(-1)!;
+  const places = useWorkshopPlaces(workshops);
+  const all = workshops.map((workshop) => ({ ...workshop, place: places[workshop.lesson] }));
+  const begun = all.flatMap(({ place }, index) => (place ? [{ ...place, index }] : []));
+  // Places from earlier releases have no time, so an unfinished one comes first.
+  const [latest] = begun.toSorted((a, b) => b.savedAtMs - a.savedAtMs || Number(a.isFinished) - Number(b.isFinished));
+  const candidates = [...all.slice(latest?.index), ...all];
+  const { lesson, number, place } = candidates.find((workshop) => !workshop.place?.isFinished) ?? candidates[0]!;
+  const href = to.lesson(lesson, place?.stage, place?.step);
   return (
-    <LinkButton kind="primary" size="large" icon={<PlayIcon size={20} />} href={to.lesson(lesson, stage?.id)}>
-      {`${stage ? 'Continue' : 'Start'} Workshop ${number}`}
+    <LinkButton kind="primary" size="large" icon={<PlayIcon size={20} />} href={href}>
+      {`${place ? 'Continue' : 'Start'} Workshop ${number}`}
     </LinkButton>
   );
 }

@@ -1,4 +1,4 @@
-import { useWorkshopProgress } from '../state/workshopProgress.ts';
+import { useWorkshopPlaces, type WorkshopPlace } from '../state/workshopProgress.ts';
 import { ChevronRightIcon, VisuallyHidden } from '../ui/index.ts';
 import { type Workshop, workshops } from '../worlds/workshops.prepared.ts';
 import { Card, CardGrid } from './Card.tsx';
@@ -13,36 +13,31 @@ export const WORKSHOPS_HEADING = `${NUMBER_WORDS[workshops.length - 2] ?? worksh
 const durations = workshops.map(({ minutes }) => minutes);
 const [minMinutes, maxMinutes] = [Math.min(...durations), Math.max(...durations)];
 
-export const WORKSHOPS_NOTE = `${minMinutes === maxMinutes ? minMinutes : `${minMinutes} to ${maxMinutes}`} minutes each, alone or with a room`;
+export const WORKSHOPS_NOTE = `30 to 50 minutes each alone, ${minMinutes === maxMinutes ? minMinutes : `${minMinutes} to ${maxMinutes}`} with a room`;
 
-/** One card for each workshop. A workshop that the learner has begun opens at the furthest stage reached. */
+/** One card for each workshop. A workshop that the learner has begun opens where they left it. */
 export function WorkshopCards() {
-  const progress = useWorkshopProgress(workshops);
+  const places = useWorkshopPlaces(workshops);
   return (
     <CardGrid>
-      {workshops.map((workshop, index) => (
-        <WorkshopCard key={workshop.lesson} workshop={workshop} stageIndex={progress[index]} />
+      {workshops.map((workshop) => (
+        <WorkshopCard key={workshop.lesson} workshop={workshop} place={places[workshop.lesson]} />
       ))}
     </CardGrid>
   );
 }
 
-function WorkshopCard({
-  workshop,
-  stageIndex,
-}: {
-  readonly workshop: Workshop;
-  readonly stageIndex: number | undefined;
-}) {
+function WorkshopCard({ workshop, place }: { readonly workshop: Workshop; readonly place: WorkshopPlace | undefined }) {
   const { lesson, number, title, subtitle, about, picture, stages } = workshop;
-  const stage = stageIndex === undefined ? undefined : stages[stageIndex];
-  const reachedCount = (stageIndex ?? -1) + 1;
+  const stageIndex = stages.findIndex(({ id }) => id === place?.stage);
+  const stage = stages[stageIndex];
+  const reachedCount = stageIndex + 1;
   return (
     <Card
       picture={<Thumbnail set="front" preset={picture} />}
       kicker={`${number} · ${title}`}
       title={
-        <a href={to.lesson(lesson, stage?.id)}>
+        <a href={to.lesson(lesson, place?.stage, place?.step)}>
           <VisuallyHidden>{`${stage ? 'Continue workshop' : 'Workshop'} ${number}, ${title}:`}</VisuallyHidden>{' '}
           {subtitle}
         </a>

@@ -80,7 +80,8 @@ function toSearch(values: { readonly [key: string]: string }): string {
 export const to = {
   front: '#/',
   play: (preset: string) => `#/play?s=${encodeURIComponent(preset)}`,
-  lesson: (lesson: string, stage = '') => `#/learn/${encodeURIComponent(lesson)}${toSearch({ stage })}`,
+  lesson: (lesson: string, stage = '', step = '') =>
+    `#/learn/${encodeURIComponent(lesson)}${toSearch({ stage, step })}`,
   lessonEditor: '#/play?s=naive&p=editor',
   workshops: '#/workshops',
   scenarios: ({ query = '', topic = '' } = {}) => `#/scenarios${toSearch({ topic, q: query })}`,

@@ -1,30 +1,51 @@
+import { useMemo } from 'react';
 import { type StageId, stageIds } from '../curriculum/lesson.ts';
+import { isObject } from '../utils/values.ts';
 import type { Workshop } from '../worlds/workshops.prepared.ts';
 import { readStored, useStored, writeStored } from './storage.ts';
 
-const getStorageKey = (lesson: string) => `lockstep.progress.${lesson}`;
+/** Where the learner left a workshop. */
+export type WorkshopPlace = {
+  readonly stage: StageId;
+  /** Releases up to 1.3.0 stored only a stage. */
+  readonly step?: string;
+  /** Nothing follows this place. */
+  readonly isFinished: boolean;
+  readonly savedAtMs: number;
+};
+
+const getStorageKey = (lesson: string) => `lockstep.place.${lesson}`;
 
 const isStageId = (value: unknown): value is StageId => stageIds.some((id) => id === value);
 const isPresent = (value: unknown): value is unknown => value !== undefined && value !== '';
+const isPlace = (value: unknown): value is WorkshopPlace =>
+  isObject(value) &&
+  isStageId(value.stage) &&
+  typeof value.step === 'string' &&
+  typeof value.isFinished === 'boolean' &&
+  typeof value.savedAtMs === 'number';
 
-/** Records that the learner has gone to a stage. Going back to an earlier one keeps the furthest. */
-export function saveStageReached(lesson: string, stage: StageId): void {
-  const furthest = readStored(getStorageKey(lesson), isStageId);
-  if (furthest === undefined || stageIds.indexOf(stage) > stageIds.indexOf(furthest))
-    writeStored(getStorageKey(lesson), stage);
+export function saveWorkshopPlace(lesson: string, place: Required<Omit<WorkshopPlace, 'savedAtMs'>>): void {
+  writeStored(getStorageKey(lesson), { ...place, savedAtMs: Date.now() });
 }
 
-/** The index of the furthest stage that the learner has gone to or has saved work in, or -1. */
-function readFurthestStage({ lesson, stages }: Workshop): number {
-  const furthest = readStored(getStorageKey(lesson), isStageId);
-  return stages.findLastIndex(
-    ({ id, storageKeys }) => id === furthest || storageKeys.some((key) => readStored(key, isPresent) !== undefined),
+/** The furthest stage that a release up to 1.3.0 has recorded, or that has saved work. */
+function readFurthestStage({ lesson, stages }: Workshop): WorkshopPlace | undefined {
+  const recorded = readStored(`lockstep.progress.${lesson}`, isStageId);
+  const stage = stages.findLast(
+    ({ id, storageKeys }) => id === recorded || storageKeys.some((key) => readStored(key, isPresent) !== undefined),
   );
+  return stage && { stage: stage.id, isFinished: stage === stages.at(-1), savedAtMs: 0 };
 }
 
-/** For each workshop, the index of the furthest stage reached. Undefined for one that the learner has not begun. */
-export function useWorkshopProgress(workshops: readonly Workshop[]): readonly (number | undefined)[] {
+const readPlace = (workshop: Workshop): WorkshopPlace | undefined =>
+  readStored(getStorageKey(workshop.lesson), isPlace) ?? readFurthestStage(workshop);
+
+/** The places by lesson id. A workshop that the learner has not begun has none. */
+export function useWorkshopPlaces(workshops: readonly Workshop[]): { readonly [lesson: string]: WorkshopPlace } {
   // A string, because the snapshot is compared by identity.
-  const snapshot = useStored(() => workshops.map(readFurthestStage).join());
-  return snapshot.split(',').map((index) => (Number(index) < 0 ? undefined : Number(index)));
+  const json = useStored(() =>
+    JSON.stringify(Object.fromEntries(workshops.map((workshop) => [workshop.lesson, readPlace(workshop)]))),
+  );
+  return useMemo(() => JSON.parse(json), [json]);
 }

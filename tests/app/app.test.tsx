@@ -5,7 +5,7 @@ import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../../src/app/App.tsx';
 import { commonQuestions, outageQuestions } from '../../src/app/questions.ts';
 import { parseRoute } from '../../src/app/route.ts';
-import { saveStageReached } from '../../src/state/workshopProgress.ts';
+import { saveWorkshopPlace } from '../../src/state/workshopProgress.ts';
 import { preloadModules } from '../../src/ui/index.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
 import { outages } from '../../src/worlds/outages.ts';
@@ -64,9 +64,8 @@ describe('the front page', () => {
     expect(controls.length - lessons.length).toBeLessThanOrEqual(20);
   });
 
-  it('continues a begun workshop at the furthest stage reached', () => {
-    saveStageReached('02-sharing-work', 'implement');
-    saveStageReached('02-sharing-work', 'observe');
+  it('continues a begun workshop at the stage that an earlier release saved', () => {
+    localStorage.setItem('lockstep.progress.02-sharing-work', '"implement"');
     render(<App />);
     const href = '#/learn/02-sharing-work?stage=implement';
     expect(screen.getByRole('link', { name: 'Continue Workshop 2' })).toHaveAttribute('href', href);
@@ -76,10 +75,23 @@ describe('the front page', () => {
   });
 
   it('offers the next workshop once the last stage is reached, and ignores invalid progress', () => {
-    saveStageReached('01-work-queues', 'reflect');
+    localStorage.setItem('lockstep.progress.01-work-queues', '"reflect"');
+    localStorage.setItem('lockstep.place.02-sharing-work', '{"stage":7}');
     localStorage.setItem('lockstep.progress.02-sharing-work', '"nonsense"');
     render(<App />);
     expect(screen.getByRole('link', { name: 'Start Workshop 2' })).toHaveAttribute('href', '#/learn/02-sharing-work');
+  });
+
+  it.each([
+    ['observe', 'quorum', false, 'Continue Workshop 4', '#/learn/04-consensus?stage=observe&step=quorum'],
+    ['reflect', 'your-state', false, 'Continue Workshop 4', '#/learn/04-consensus?stage=reflect&step=your-state'],
+    ['reflect', 'recap', true, 'Start Workshop 5', '#/learn/05-streams'],
+  ] as const)('leads on from the step that was left last: %s, %s', (stage, step, isFinished, name, href) => {
+    localStorage.setItem('lockstep.progress.01-work-queues', '"observe"');
+    localStorage.setItem('lockstep.progress.04-consensus', '"test"');
+    saveWorkshopPlace('04-consensus', { stage, step, isFinished });
+    render(<App />);
+    expect(screen.getByRole('link', { name })).toHaveAttribute('href', href);
   });
 
   it('takes progress from a rule that an earlier release saved', () => {

@@ -21,7 +21,7 @@ import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
 import { readLessons } from '../../src/state/savedLessons.ts';
 import { loadUndoHistory } from '../../src/state/undoStorage.ts';
-import { useWorkshopProgress } from '../../src/state/workshopProgress.ts';
+import { useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { getWorld } from '../../src/worlds/index.ts';
@@ -55,11 +55,8 @@ const LOCAL_READERS: { readonly [name: string]: (id: string) => unknown } = {
     renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
   rule: (id) => renderHook(() => useSavedRule(exercises.find((exercise) => exercise.id === id)!)).result.current,
   guess: (id) => render(<RecalledGuess id={id} />).container.querySelector('blockquote')?.textContent,
-  progress: (id) => {
-    const workshop = workshops.find(({ lesson }) => lesson === id)!;
-    const [furthest] = renderHook(() => useWorkshopProgress([workshop])).result.current;
-    return workshop.stages[furthest!]?.id;
-  },
+  progress: (id) => renderHook(() => useWorkshopPlaces(workshops)).result.current[id]?.stage,
+  place: (id) => renderHook(() => useWorkshopPlaces(workshops)).result.current[id],
   record: (id) => listRecords().find(({ workshop }) => workshop === id)?.record,
 };
 

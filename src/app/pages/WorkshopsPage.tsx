@@ -9,7 +9,7 @@ export function WorkshopsPage() {
       <header>
         <h1 className={page.title}>Workshops</h1>
         <p className={page.lead}>
-          {`${WORKSHOPS_NOTE}. You place a bet, watch the run, and then write the rule that fixes it. This browser remembers how far you got.`}
+          {`${WORKSHOPS_NOTE}. You place a bet, watch the run, and then write the rule that fixes it. This browser remembers where you left off.`}
         </p>
       </header>
       <section aria-labelledby="workshops">

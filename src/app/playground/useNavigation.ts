@@ -19,7 +19,6 @@ import { createLink, createVerifiedLink, toLessonLink } from '../../state/links.
 import { useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
-import { saveStageReached } from '../../state/workshopProgress.ts';
 
 export type RunToOpen = {
   readonly scenario: Scenario;
@@ -76,10 +75,7 @@ export function useNavigation(
         longRuns.open(scenario);
         setLessonState({ lesson: owner, step });
       } else if ('key' in owner) pushEntry(fragment!, { lesson: owner, step });
-      else {
-        saveStageReached(owner.id, owner.stage);
-        pushEntry(toLessonLink(fragment!, owner.id, owner.stage, step.id), { step });
-      }
+      else pushEntry(toLessonLink(fragment!, owner.id, owner.stage, step.id), { step });
     }
 
     function openLesson(id: string): void {

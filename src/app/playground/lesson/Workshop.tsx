@@ -7,6 +7,7 @@ import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
+import { saveWorkshopPlace } from '../../../state/workshopProgress.ts';
 import { Lazy } from '../../../ui/index.ts';
 import { lessons } from '../../../worlds/lessons.ts';
 import { useNavigationContext } from '../navigationContext.ts';
@@ -48,6 +49,13 @@ function LoadedWorkshop({
     const notice = `This workshop has no step ${describeValue(link.step)}, so it opens at “${linked.step.title}”.`;
     if (isUnknown) session.setState({ notice });
   }, [session, isUnknown, link.step, linked]);
+
+  // Opening a link stores nothing: the history entry names a step only once the learner has pressed something.
+  const hasActed = stepId !== undefined;
+  useEffect(() => {
+    const { stage, step, index } = placed;
+    if (hasActed) saveWorkshopPlace(lesson.id, { stage, step: step.id, isFinished: index === path.main.length - 1 });
+  }, [hasActed, lesson, path, placed]);
 
   const next = lessons[lessons.indexOf(lesson) + 1];
   const finish = next

@@ -9,7 +9,7 @@ const stressTest: Step = {
   title: 'A hundred other days',
   ...CALM,
   exercise: 'choose-worker',
-  say: 'Your policy has met one slow worker and one broken one. Now each case runs a hundred times, with random arrivals. If a run fails, watch the queues just before it does. Would you ship it?',
+  say: 'The exercise had one slow worker and one broken one. Now each case runs a hundred times, with random arrivals. If a run fails, watch the queues just before it does. Would you ship the policy below?',
   minutes: 6,
   sections: ['attack'],
   notes:

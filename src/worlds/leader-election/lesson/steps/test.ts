@@ -9,7 +9,7 @@ export const test: readonly Step[] = [
     minutes: 5.5,
     sections: ['attack'],
     exercise: 'may-still-act',
-    say: `Your rule has seen each situation once. Now it meets each a hundred times, with irregular delays, partitions and a slow clock.
+    say: `The exercise ran each situation once. Now the rule below meets each a hundred times, with irregular delays, partitions and a slow clock.
 
 If a run fails, watch it, and look at the last renewal before the failure.`,
     notes:
@@ -27,7 +27,7 @@ If a run fails, watch it, and look at the last renewal before the failure.`,
             minutes: 4,
             sections: ['attack'],
             part: 'hundred',
-            say: 'Your settings meet each situation a hundred times, with less regular messages and a slower disk. Which goals depend on luck, and which hold in every run?',
+            say: 'The sliders’ settings meet each situation a hundred times, with less regular messages and a slower disk. Which goals depend on luck, and which hold in every run?',
           },
         ],
       },

@@ -8,9 +8,9 @@ export const test: readonly Step[] = [
     title: 'A hundred runs',
     ...BOTH_HAVE_READ,
     exercise: 'save',
-    say: 'A test with one request at a time never meets a race. Stress-test your rule: a hundred runs in which three apps add likes, and are paused at random. How many will it survive?',
+    say: 'A test with one request at a time never meets a race. Stress-test the rule below: a hundred runs in which three apps add likes, and are paused at random.',
     minutes: 3.5,
-    notes: 'Everyone says a number first. If a run fails, watch it, and find the commit between a read and its write.',
+    notes: 'If a run fails, watch it, and find the commit between a read and its write.',
     slack: 'Stress-test one rule, on the wall.',
   },
   {

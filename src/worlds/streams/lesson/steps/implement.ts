@@ -46,7 +46,7 @@ With the sliders these settings work: commit in one transaction, dead letters or
             id: 'one-more-joins',
             title: 'Who gets which partition?',
             preset: 'one-more-joins',
-            say: 'Your rule says where a new owner starts. Another rule, the **assignor**, says who the new owner is. It runs at every [rebalance](rebalances). Nothing fails here: one more consumer joins, to help.',
+            say: 'The first exercise’s rule says where a new owner starts. Another rule, the **assignor**, says who the new owner is. It runs at every [rebalance](rebalances). Nothing fails here: one more consumer joins, to help.',
             minutes: 3,
             sections: ['assign'],
           },

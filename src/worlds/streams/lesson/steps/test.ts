@@ -11,11 +11,10 @@ export const test: readonly Step[] = [
     // Before the consumers stop.
     atMs: 2_800,
     exercise: 'offset-to-commit',
-    say: 'A wrong commit does no harm until a new owner reads it, so it can hide for months. Stress-test your rule: a hundred runs, with failing records and random crashes. How many will it survive?',
+    say: 'A wrong commit does no harm until a new owner reads it, so it can hide for months. Stress-test the rule below: a hundred runs, with failing records and random crashes.',
     minutes: 5,
     sections: ['attack'],
-    notes:
-      'Everyone says a number first. Let two pairs compare. If a run fails, watch it, and look at the committed offset just before the crash.',
+    notes: 'Let two pairs compare. If a run fails, watch it, and look at the committed offset just before the crash.',
     slack: 'Stress-test one rule, on the wall.',
     more: [
       {

@@ -9,7 +9,7 @@ export const test: readonly Step[] = [
     preset: 'visibility-too-short',
     minutes: 6,
     exercise: 'after-failure',
-    say: 'One good run proves little. Your policy now meets each situation a hundred times, with random arrivals and transient failures. Guess how many runs it survives. If one fails, watch it and press the job that went wrong.',
+    say: 'One good run proves little. The policy below now meets each situation a hundred times, with random arrivals and transient failures. If a run fails, watch it and press the job that went wrong.',
     notes: `“Most, but not all” is the dangerous result: on your own machine everything looks fine. Ask: *would you ship 97 of 100?* Random waits are shorter on average, so a pair that added jitter but no attempts probably sees this.
 
 Let two pairs with different rules compare their counts. If both survive everything, the pair with fewer calls to the store has the better rule. Ask: *which of these numbers would you put on a dashboard at work?*`,
@@ -26,7 +26,7 @@ Let two pairs with different rules compare their counts. If both survive everyth
             preset: 'retry-at-once',
             minutes: 3,
             part: 'hundred',
-            say: 'Your settings meet each situation a hundred times, with random arrivals and transient failures.',
+            say: 'The sliders’ settings meet each situation a hundred times, with random arrivals and transient failures.',
             sections: ['attack'],
           },
         ],
@@ -39,7 +39,7 @@ Let two pairs with different rules compare their counts. If both survive everyth
     title: 'A slow job',
     preset: 'visibility-too-short',
     minutes: 2.5,
-    say: 'Your policy handles failures. In this run nothing fails and nobody crashes. The work takes {processingMs}, and the visibility timeout is {visibilityTimeoutMs}.\n\nWatch the ring around job 1, and the album.',
+    say: 'A retry policy handles failures. In this run nothing fails and nobody crashes. The work takes {processingMs}, and the visibility timeout is {visibilityTimeoutMs}.\n\nWatch the ring around job 1, and the album.',
     sections: ['visibility-too-short'],
     more: [
       {

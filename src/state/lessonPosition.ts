@@ -40,6 +40,8 @@ export type StepState = {
   readonly isReturn?: boolean;
   /** The user has gone on from the step's text to its bet or its answer, so a reload does too. */
   readonly isPastText?: boolean;
+  /** The step's exercise or table has opened this entry's run, so it belongs to the step. */
+  readonly isOwnRun?: boolean;
   /** The user has asked to be shown how a goal is met, so its preset plays without a bet. */
   readonly isSolution?: boolean;
   /** The options of a choice whose verdicts the user has seen. */

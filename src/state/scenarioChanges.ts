@@ -20,11 +20,15 @@ export function isChangedRun(opened: Scenario, scenario: Scenario): boolean {
 export function differsFromBaseline(baseline: Scenario, scenario: Scenario): boolean {
   if (baseline.seed !== scenario.seed || baseline.rule?.name !== scenario.rule?.name) return true;
   if (SETUP_FIELDS.some((field) => toCachedJson(baseline[field]) !== toCachedJson(scenario[field]))) return true;
-  const added = subtract(scenario.script, baseline.script);
+  const added = getAddedCommands(baseline, scenario);
   if (added === undefined) return true;
   const actions = added.filter((entry) => !isOfferedStep(baseline, entry.do)).map(({ atMs: _, ...action }) => action);
   return subtract(baseline.offers ?? [], actions) === undefined;
 }
+
+/** The entries that `scenario` adds to the script of `baseline`. Undefined if it lacks one of those. */
+export const getAddedCommands = (baseline: Scenario, scenario: Scenario): Scenario['script'] | undefined =>
+  subtract(scenario.script, baseline.script);
 
 const isOfferedStep = ({ world, offers = [] }: Scenario, verb: string): boolean =>
   offers.some((offer) => offer.do === verb) && isStep(getLoadedWorld(world), verb);

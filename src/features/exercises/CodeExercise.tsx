@@ -1,15 +1,25 @@
-import { type ComponentProps, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
+import {
+  type ComponentProps,
+  type ReactNode,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import type { GradedTestCase } from '../../grader/gradeVersion.ts';
 import type { CheckFailure } from '../../narration/entries.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { allowCode } from '../../state/allowedCodeStore.ts';
+import { allowCode, isCodeAllowed } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, Segmented } from '../../ui/index.ts';
 import { type Exercise, type GeneratedRule, type Hint, withStopAtFailure } from '../../worlds/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
+import { OtherRunNotice } from '../lessons/parts/OtherRunNotice.tsx';
 import { UnsavedWarning } from '../lessons/parts/UnsavedWarning.tsx';
 import { RUN_CHECKS_LABEL, useStepTask } from '../lessons/stepTask.ts';
-import { useSessionStore } from '../panels/useSession.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { applyGradedRule, findOpenTestCase } from './applyGradedRule.ts';
 import { CheckList } from './CheckList.tsx';
 import styles from './CodeExercise.module.css';
@@ -24,6 +34,7 @@ import {
   restoreRuleBackup,
   saveRuleCode,
   useSavedRule,
+  useSavedTab,
 } from './savedRule.ts';
 import { type GradingState, getCheckStatus, getNextHint, passesAllChecks, useGrading } from './useGrading.ts';
 
@@ -39,7 +50,7 @@ export type CodeExerciseProps = {
 
 /** A coding exercise. The stage runs the learner's rule as they type, and the check results appear below the editor. */
 export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) {
-  const [tab, setTab] = useState<Tab>('typescript');
+  const [tab, setTab] = useSavedTab<Tab>(exercise, ['typescript', 'csharp', ...(sliders ? ['sliders' as const] : [])]);
   const [hints, setHints] = useState<readonly Hint[]>([]);
   const gradingRef = useRef<GradingState>(undefined);
   const showNextHint = () => {
@@ -119,6 +130,8 @@ function RuleEditor({
   const saved = useSavedRule(exercise);
   const code = saved.code ?? starter.code.trimEnd();
   const [isPlainText, setPlainText] = useState(false);
+  const isLinkedRule = useIsLinkedRule(code);
+  const [initialCode] = useState(code);
   const hasOpened = useRef(false);
   /** The run that was open when the code last changed, or that this component has opened since. */
   const expectedRun = useRef<Scenario>(undefined);
@@ -139,6 +152,8 @@ function RuleEditor({
     const { edited, scenario, opened } = session.getState();
     // Don't replace a run that the user opened during grading.
     if (opened !== expectedRun.current) return;
+    // Nor a run that a link has brought, until the learner writes.
+    if (isLinkedRule && code === initialCode) return;
     const isElsewhere = findOpenTestCase(exercise, scenario) === undefined;
     if (hasOpened.current || !isElsewhere || edited) return applyGradedRule(session, exercise, graded);
     // Open the exercise's test case on the first result.
@@ -177,6 +192,9 @@ function RuleEditor({
   const name = `Your rule: ${exercise.question}`;
   return (
     <>
+      {isLinkedRule && (
+        <OtherRunNotice onBack={showResults}>This run was made with another rule than the one below.</OtherRunNotice>
+      )}
       {isPlainText ? (
         <textarea
           className={styles.plain}
@@ -212,7 +230,7 @@ function RuleEditor({
       <div ref={results}>
         <CheckList exercise={exercise} grading={grading} onOpen={open} />
       </div>
-      <StressTest exercise={exercise} code={code} isReady={isPassed} />
+      <StressTest exercise={exercise} code={code} />
       <dl className={styles.apiReference}>
         {exercise.api.map(({ signature, description }) => (
           <div key={signature} className={styles.apiEntry}>
@@ -238,6 +256,15 @@ function RuleEditor({
       </p>
     </>
   );
+}
+
+/** Whether the stage shows a rule that came with a link, and isn't `code`. */
+function useIsLinkedRule(code: string): boolean {
+  const opened = useSession((state) => state.opened);
+  const shown = useSession((state) => state.scenario.code);
+  // Decided when the run opens, because agreeing to run that rule doesn't make it the learner's.
+  const linked = useMemo(() => (isCodeAllowed(opened.code) ? undefined : opened.code), [opened]);
+  return linked !== undefined && linked === shown && linked.trim() !== code.trim();
 }
 
 /** The `console.log` output of all test cases. */

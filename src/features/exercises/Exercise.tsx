@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { Challenge } from '../../curriculum/challenge.ts';
 import { Segmented, useIsPhone } from '../../ui/index.ts';
 import { exercises } from '../../worlds/exercises.ts';
@@ -7,6 +7,7 @@ import type { ExerciseProps } from '../lessons/lessonContext.ts';
 import { ChallengeSettings } from '../lessons/parts/ChallengeSettings.tsx';
 import { CodeExercise, type CodeExerciseProps } from './CodeExercise.tsx';
 import { MultipleChoice } from './MultipleChoice.tsx';
+import { useSavedTab } from './savedRule.ts';
 
 /** A coding exercise, or its multiple-choice version on a phone. */
 export default function Exercise({ id, challenge, children }: ExerciseProps) {
@@ -26,7 +27,7 @@ export default function Exercise({ id, challenge, children }: ExerciseProps) {
 }
 
 function PhoneExercise({ exercise, sliders }: Pick<CodeExerciseProps, 'exercise'> & { readonly sliders: ReactNode }) {
-  const [tab, setTab] = useState<'code' | 'sliders'>('code');
+  const [tab, setTab] = useSavedTab<'code' | 'sliders'>(exercise, sliders ? ['code', 'sliders'] : ['code']);
   return (
     <>
       {sliders && (

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { GradedTestCase } from '../../grader/gradeVersion.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
@@ -9,7 +9,7 @@ import { RUN_CHECKS_LABEL, useStepTask } from '../lessons/stepTask.ts';
 import { gradeInWorker } from './gradeInWorker.ts';
 import { renderInlineCode } from './inlineCode.tsx';
 import styles from './MultipleChoice.module.css';
-import { markExercisePassed, saveRuleCode, useSavedRule } from './savedRule.ts';
+import { markExercisePassed, saveGradedVersion, saveRuleCode, useSavedRule } from './savedRule.ts';
 import { TweakSolution } from './TweakSolution.tsx';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
@@ -38,15 +38,15 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
     (version) => getRuleVersions(exercise).find((one) => one.id === version)!,
   );
   const { solution } = exercise;
-  const { code } = useSavedRule(exercise);
+  const saved = useSavedRule(exercise);
+  const { code } = saved;
 
   const hasOwnCode = code !== undefined && versions.every((one) => one.code !== code);
   /** Saves the choice for the stress test, unless that would overwrite the learner's own code. */
   const save = (version: string) => {
     if (!hasOwnCode) saveRuleCode(exercise, versions.find(({ id }) => id === version)!.code, code);
   };
-  const grade = (version: string) => {
-    save(version);
+  const grade = (version: string, onFinished?: (testCases: readonly GradedTestCase[]) => void) => {
     stop.current();
     const testCases: GradedTestCase[] = [];
     // Drop the results of any grading that this one cancels.
@@ -59,11 +59,28 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
       const result = { testCases: [...testCases], isFinished: one === undefined };
       setResults((before) => new Map(before).set(version, result));
       if (one !== undefined) return;
-      if (!hasOwnCode && !testCases.some(isBroken)) markExercisePassed(exercise);
-      participant?.reportChecks(exercise.id, testCases);
+      onFinished?.(testCases);
       resultCache.set(exercise.id, new Map(resultCache.get(exercise.id)).set(version, result));
     });
   };
+  const submit = (version: string) => {
+    save(version);
+    grade(version, (testCases) => {
+      const hasPassed = !testCases.some(isBroken);
+      saveGradedVersion(exercise, version, hasPassed);
+      if (!hasOwnCode && hasPassed) markExercisePassed(exercise);
+      participant?.reportChecks(exercise.id, testCases);
+    });
+  };
+  // Results aren't stored, so a reload grades the version again. Releases up to 1.3.0 stored only its code.
+  const restore = useEffectEvent(() => {
+    const savedId = saved.passedVersion ?? saved.version;
+    const version = versions.find((one) => (savedId === undefined ? one.code === code : one.id === savedId));
+    if (version === undefined || resultCache.has(exercise.id)) return;
+    setSelectedId(version.id);
+    grade(version.id);
+  });
+  useEffect(() => restore(), []);
   const select = (version: string) => {
     setSelectedId(version);
     if (results.get(version)?.isFinished) save(version);
@@ -76,7 +93,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
     label: RUN_CHECKS_LABEL,
     isDisabled: selectedId === undefined || isGraded,
     isDone: isSolved && selected?.isFinished === true,
-    onPress: () => grade(selectedId!),
+    onPress: () => submit(selectedId!),
   });
   const selectedCard = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -117,9 +134,9 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
                 <code>
                   {getFunctionBody(version.code)
                     .split('\n')
-                    .map((line) => (
+                    .map((line, row) => (
                       <span
-                        key={line}
+                        key={row}
                         className={cx(result?.isFinished && isDistinguishingLine(line, version) && styles.highlighted)}
                       >
                         {line}

@@ -4,7 +4,7 @@ import type { BrokenRun, StressTestProgress } from '../../grader/messages.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
-import { Button, NumberField, PlayIcon, Slider } from '../../ui/index.ts';
+import { Button, PlayIcon } from '../../ui/index.ts';
 import { type Exercise, withStopAtFailure } from '../../worlds/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { STRESS_TEST_LABEL, useStepTask } from '../lessons/stepTask.ts';
@@ -23,29 +23,22 @@ type State = {
   readonly codeError?: CodeError;
 };
 
-/**
- * Stress-tests the learner's rule with 100 runs that vary the seed, network conditions and faults. The learner first
- * bets how many will pass.
- */
+/** Stress-tests a rule with 100 runs that vary the seed, network conditions and faults. */
 export function StressTest({
   exercise,
   code,
-  isReady,
   isStepTask = false,
 }: {
   readonly exercise: Exercise;
   readonly code: string;
-  /** Whether the rule passes the visible checks. */
-  readonly isReady: boolean;
   /** The step's button starts it. */
   readonly isStepTask?: boolean;
 }) {
   const { onOpen } = useLessonHost();
-  const [bet, setBet] = useState(RUN_COUNT);
   const participant = useParticipant();
   const [state, setState] = useState<State>();
   const stop = useRef(() => {});
-  // biome-ignore lint/correctness/useExhaustiveDependencies: editing the code cancels the runs and clears their counts; a `key` would clear the bet too.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: editing the code cancels the runs and clears their counts.
   useEffect(() => {
     setState(undefined);
     return () => stop.current();
@@ -81,18 +74,6 @@ export function StressTest({
   useStepTask(isStepTask ? task : undefined);
   return (
     <div className={styles.stressTest}>
-      {isReady && (
-        <Slider
-          Field={NumberField}
-          label="How many of 100 runs will hold?"
-          value={bet}
-          min={0}
-          max={RUN_COUNT}
-          step={1}
-          onCommit={setBet}
-          disabled={state !== undefined}
-        />
-      )}
       {!isRunning && !isStepTask && (
         <Button icon={<PlayIcon />} onClick={start}>
           {`Stress-test with ${RUN_COUNT} runs`}
@@ -149,7 +130,7 @@ export function StressTest({
             {state.isFinished &&
               (state.codeError
                 ? `${state.codeError.line === undefined ? '' : `Line ${state.codeError.line}: `}${state.codeError.sentence}`
-                : `${isReady ? `You said ${bet}. ` : ''}${totalPassed} of ${runs} runs hold. ${describeCoverage(exercise)}`)}
+                : `${totalPassed} of ${runs} runs hold. ${describeCoverage(exercise)}`)}
           </p>
         </>
       )}

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
 
@@ -8,6 +9,12 @@ type SavedRule = {
   /** A backup of code that was replaced or reset. */
   readonly before?: string;
   readonly hasPassed?: boolean;
+  /** The id of the multiple-choice version that was graded last. */
+  readonly version?: string;
+  /** The id of the multiple-choice version that has passed. */
+  readonly passedVersion?: string;
+  /** The way in which the learner solves the exercise, such as the sliders. */
+  readonly tab?: string;
 };
 
 export const getRuleStorageKey = ({ id }: Exercise) => `lockstep.rule.${id}`;
@@ -49,6 +56,23 @@ export function importRuleCode(exercise: Exercise, code: string): void {
 export function restoreRuleBackup(exercise: Exercise): void {
   const { code, before, ...rest } = readSavedRule(exercise);
   if (before !== undefined) write(exercise, { ...rest, code: before, ...(code !== undefined && { before: code }) });
+}
+
+export function saveGradedVersion(exercise: Exercise, version: string, hasPassed: boolean): void {
+  write(exercise, { ...readSavedRule(exercise), version, ...(hasPassed && { passedVersion: version }) });
+}
+
+/** The exercise's open tab, which a reload keeps. It defaults to the first. */
+export function useSavedTab<Tab extends string>(
+  exercise: Exercise,
+  tabs: readonly Tab[],
+): readonly [Tab, (tab: Tab) => void] {
+  const [chosen, setChosen] = useState(() => readSavedRule(exercise).tab);
+  const choose = (tab: Tab) => {
+    setChosen(tab);
+    write(exercise, { ...readSavedRule(exercise), tab });
+  };
+  return [tabs.find((tab) => tab === chosen) ?? tabs[0]!, choose];
 }
 
 export function markExercisePassed(exercise: Exercise): void {

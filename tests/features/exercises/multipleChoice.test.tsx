@@ -3,9 +3,11 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
 import { MultipleChoice } from '../../../src/features/exercises/MultipleChoice.tsx';
+import { getRuleStorageKey, readSavedRule } from '../../../src/features/exercises/savedRule.ts';
 import { LessonHostContext } from '../../../src/features/lessons/lessonContext.ts';
 import { type StepTask, StepTaskContext } from '../../../src/features/lessons/stepTask.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import type { RuleVersion } from '../../../src/worlds/exercise.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
@@ -53,6 +55,7 @@ it('grades the selected version, and offers its failing run from shortly before 
   await userEvent.click(runChecks());
   await screen.findByText(/^This one meets every guarantee/);
   await screen.findByRole('button', { name: 'Done' });
+  expect(readSavedRule(exercise).passedVersion).toBe(exercise.solution.id);
 });
 
 it('grades only the version checked last', () => {
@@ -61,4 +64,16 @@ it('grades only the version checked last', () => {
     fireEvent.click(runChecks());
   }
   expect(screen.getAllByText('Trying it …')).toHaveLength(1);
+});
+
+it.each([
+  ['this release, beside own code', 'save', ({ id }: RuleVersion) => ({ code: '// Mine.', passedVersion: id })],
+  ['an earlier release', 'on-result', ({ code }: RuleVersion) => ({ code, hasPassed: true })],
+])('is solved after a reload, as stored by %s', async (_, id, getStored) => {
+  const exercise = exercises.find((one) => one.id === id)!;
+  const stored = getStored(exercise.solution);
+  localStorage.setItem(getRuleStorageKey(exercise), JSON.stringify(stored));
+  renderExercise(id);
+  await screen.findByRole('button', { name: 'Done' });
+  expect(readSavedRule(exercise)).toEqual(stored);
 });

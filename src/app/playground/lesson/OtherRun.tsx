@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Phase } from '../../../curriculum/step.ts';
+import { OtherRunNotice } from '../../../features/lessons/parts/OtherRunNotice.tsx';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { RunPanel } from '../panel/RunPanel.tsx';
 import { BACK_TO_LESSON } from './useStepMoves.tsx';
@@ -16,14 +17,17 @@ export function OtherRun({ intro, onLeave, onPhase }: OtherRunProps) {
   const title = useSession((state) => state.opened.title);
   const leave = { label: BACK_TO_LESSON, onPress: onLeave };
   return (
-    <RunPanel
-      title={intro?.title ?? title}
-      reading={intro?.text}
-      betting={intro ? 'none' : 'optional'}
-      getExits={() => ({ next: leave })}
-      getBack={(phase) => (phase === 'verdict' ? undefined : { ...leave, label: 'Leave this run' })}
-      leave={leave}
-      onPhase={onPhase}
-    />
+    <>
+      {intro === undefined && <OtherRunNotice />}
+      <RunPanel
+        title={intro?.title ?? title}
+        reading={intro?.text}
+        betting={intro ? 'none' : 'optional'}
+        getExits={() => ({ next: leave })}
+        getBack={(phase) => (phase === 'verdict' ? undefined : { ...leave, label: 'Leave this run' })}
+        leave={leave}
+        onPhase={onPhase}
+      />
+    </>
   );
 }

@@ -1,8 +1,11 @@
 import type { ReactNode } from 'react';
 import type { FixStep, RunStep } from '../../../curriculum/step.ts';
+import { OtherRunNotice } from '../../../features/lessons/parts/OtherRunNotice.tsx';
+import { useDiffersFromStep } from '../../../features/lessons/stepVersion.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { setPastStepText, useStepState } from '../../../state/lessonPosition.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
 import { RunPanel } from '../panel/RunPanel.tsx';
 import { useRunKey } from '../panel/useRunKey.ts';
 import { OtherRun } from './OtherRun.tsx';
@@ -12,6 +15,7 @@ import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
 const isVersionOf = (run: Scenario, original: Scenario): boolean =>
   run.world === original.world &&
   run.preset === original.preset &&
+  run.code === original.code &&
   run.rule?.name === original.rule?.name &&
   (run.compare === undefined) === (original.compare === undefined);
 
@@ -25,10 +29,15 @@ export function PlayedStep({ step, placed, scenario, moves, links, onPhase }: Pl
   const opened = useSession((state) => state.opened);
   const { isReturn = false, isPastText = false } = useStepState() ?? {};
   const key = useRunKey();
+  const differs = useDiffersFromStep(scenario);
+  const { isFollowing } = useFollowing();
   if (scenario === undefined) return null;
   if (!isVersionOf(opened, scenario)) return <OtherRun key={key} onLeave={moves.restart.onPress} onPhase={onPhase} />;
-  const text = (markup: string | undefined) =>
-    markup ? <StepText {...{ step, scenario }} text={markup} /> : undefined;
+  const text = (markup: string | undefined) => {
+    if (!markup) return undefined;
+    if (differs) return <OtherRunNotice onBack={isFollowing ? undefined : moves.restart.onPress} />;
+    return <StepText {...{ step, scenario }} text={markup} />;
+  };
   const firstPhase = step.kind === 'run' && step.say !== '' ? 'read' : 'bet';
   return (
     <RunPanel

@@ -13,13 +13,16 @@ import {
   type StepTask,
   StepTaskContext,
 } from '../../../features/lessons/stepTask.ts';
+import { useDiffersFromStep } from '../../../features/lessons/stepVersion.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
-import { setPastStepText, useStepState } from '../../../state/lessonPosition.ts';
-import { useFollowing, useParticipant } from '../../../state/liveSession.ts';
+import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
+import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Button, useIsPhone } from '../../../ui/index.ts';
 import styles from '../panel/text.module.css';
+import { useRunKey } from '../panel/useRunKey.ts';
 import { useIsProjected } from '../useIsProjected.ts';
+import { OtherRun } from './OtherRun.tsx';
 import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
 import { BACK_TO_LESSON } from './useStepMoves.tsx';
@@ -30,12 +33,29 @@ type StillStepProps = StepProps<ReadStep | AskStep | CodeStep | TestStep> & { re
 const getPendingTask = (label: string): StepTask => ({ label, isDisabled: true, isDone: false, onPress: () => {} });
 
 /** A step that doesn't play its run: a text, a question, an exercise or a stress test. */
-export function StillStep({ step, placed, scenario, moves, onPhase, content }: StillStepProps) {
+export function StillStep(props: StillStepProps) {
+  const { step, scenario, moves, onPhase } = props;
+  const key = useRunKey();
+  const isOwnRun = useStepState()?.isOwnRun === true;
+  const isParticipant = useParticipant() !== undefined;
+  const differs = useDiffersFromStep(scenario);
+  // An editor replaces the step's run with its own, and a participant works on whatever the wall shows.
+  const isWorkKept = step.kind === 'code' || (isParticipant && (needsScreen(step) || 'field' in step));
+  if (differs && !isOwnRun && !isWorkKept)
+    return <OtherRun key={key} onLeave={() => moves.goTo(step.id)} onPhase={onPhase} />;
+  return <StillStepContent {...props} />;
+}
+
+const needsScreen = (step: StillStepProps['step']): boolean =>
+  step.kind === 'code' || step.kind === 'test' || (step.kind === 'read' && step.part !== undefined);
+
+function StillStepContent({ step, placed, scenario, moves, onPhase, content }: StillStepProps) {
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
   const { isFollowing } = useFollowing();
   const participant = useParticipant();
+  const isPresenter = usePresenter() !== undefined;
 
   const answer = step.kind === 'ask' ? step.answer : undefined;
   const stepState = useStepState();
@@ -58,10 +78,11 @@ export function StillStep({ step, placed, scenario, moves, onPhase, content }: S
       ...outerHost,
       onOpen(...run) {
         outerHost.onOpen(...run);
+        updateStepState(step.id, { isOwnRun: true });
         setWatching(true);
       },
     }),
-    [outerHost],
+    [outerHost, step.id],
   );
   const showsRun = isPhone && isWatching;
 
@@ -88,13 +109,16 @@ export function StillStep({ step, placed, scenario, moves, onPhase, content }: S
     return moves.next;
   }
   const back = showsAnswer ? { label: 'Back to the question', onPress: () => showAnswer(false) } : moves.back;
-  const needsScreen = isExercise || (step.kind === 'read' && step.part !== undefined);
   usePanelControls({
-    layout: showsRun ? 'run' : needsScreen ? 'full' : 'text',
+    layout: showsRun ? 'run' : needsScreen(step) ? 'full' : 'text',
     primary: getPrimary(),
     back: isFollowing || showsRun ? undefined : back,
   });
 
+  const field = step.kind === 'ask' ? step.field : undefined;
+  // A participant may still be writing when the wall shows the answer.
+  const isWriting = !showsAnswer || participant !== undefined;
+  const quote = field && !isWriting && <RecalledGuess id={field} />;
   const text = (markup: string | undefined) => markup && <StepText {...{ step, scenario }} text={markup} />;
   return (
     <LessonHostContext value={host}>
@@ -105,16 +129,19 @@ export function StillStep({ step, placed, scenario, moves, onPhase, content }: S
           <div className={styles.prose}>
             {step.kind !== 'code' && !showsAnswer && text(step.say)}
             {step.kind === 'read' && step.part && <StepFigure part={step.part} content={content} />}
-            {step.kind === 'ask' && step.recalls && !showsAnswer && <RecalledGuess id={step.recalls} />}
+            {step.kind === 'ask' && step.recalls && <RecalledGuess id={step.recalls} />}
             {step.kind === 'ask' &&
-              (step.field && !showsAnswer ? (
-                <Guess id={step.field}>{step.question}</Guess>
+              (field && isWriting ? (
+                <Guess id={field}>{step.question}</Guess>
               ) : (
                 <p>
                   <strong>{step.question}</strong>
                 </p>
               ))}
+            {!isPresenter && quote}
             {showsAnswer && text(answer)}
+            {/* The room's sentences could push the answer off the wall. */}
+            {isPresenter && quote}
             {step.kind === 'code' && (
               <Exercise id={step.exercise} challenge={step.sliders === undefined ? undefined : content.challenge}>
                 {text(step.sliders)}

@@ -51,7 +51,8 @@ export function useStepMoves(
     // The notes may know another version of a custom lesson.
     if (target === undefined) return;
     const { step } = target;
-    if ('isContinuation' in step && step.preset === placed.step.preset && step.own === placed.step.own) {
+    const isSameRun = step.preset === placed.step.preset && step.own === placed.step.own;
+    if ('isContinuation' in step && isSameRun && step !== placed.step) {
       setOpenDrawer(undefined);
       return openStep(getOwner(target), { id });
     }

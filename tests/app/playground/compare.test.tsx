@@ -133,3 +133,8 @@ it('shows a notice if the runs have different leaders, or none', () => {
   });
   expect(session.getState().notice).toMatch(/^Nothing happened in “As it was”: /);
 });
+
+it('titles the chart with the line that it draws', () => {
+  renderComparison('kill-the-coordinator', 1_000_000, { processingMs: 700 });
+  expect(screen.getByRole('figure')).toHaveTextContent(/^What went wrong with the jobs\? Assigned late so far/);
+});

@@ -12,7 +12,7 @@ import styles from './ComparisonChart.module.css';
 const HEIGHT = 4.25;
 const MARGIN = { left: 3.25, right: 1.5, top: 0.5, bottom: 1.25 };
 
-/** Plots the headline metric of both sides over time in one chart. */
+/** Plots the headline metric of both sides over time in one chart. It is one line of a world's chart, so the title names that line. */
 export function ComparisonChart({ second }: { readonly second: Session }) {
   const first = useHeadlineSeries();
   return (
@@ -61,7 +61,11 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
   return (
     <figure ref={box} className={styles.chart}>
       <figcaption className={styles.title}>
-        {first?.chart}
+        {first && (
+          <span>
+            {first.chart} <strong>{first.label}</strong>
+          </span>
+        )}
         {(['first', 'second'] as const).map((side, index) => (
           <span key={side} className={styles.side}>
             <svg className={styles.key} viewBox="0 0 28 4" aria-hidden="true">

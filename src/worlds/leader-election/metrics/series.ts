@@ -37,8 +37,12 @@ const CHARTS: readonly Chart<Bucket>[] = [
   {
     title: 'How many jobs wait to be assigned?',
     unit: 'count',
+    lines: [{ id: 'jobsWaiting', label: 'Waiting', at: ({ waiting }) => waiting }],
+  },
+  {
+    title: 'What went wrong with the jobs?',
+    unit: 'count',
     lines: [
-      { id: 'jobsWaiting', label: 'Waiting', at: ({ waiting }) => waiting },
       { id: 'jobsLate', label: 'Assigned late so far', tone: 'suspect', at: ({ counts }) => counts.jobsLate },
       {
         id: 'jobsAssignedTwice',

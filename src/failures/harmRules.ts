@@ -29,6 +29,8 @@ export type HarmRules<W extends WorldTypes = WorldTypes, MetricId extends string
   readonly invariantSeverities?: { readonly [invariantId: string]: Severity };
   /** The metrics that count useful work, each with the noun for what it counts. A fix must not lower them much. */
   readonly work: readonly { readonly id: MetricId; readonly noun: string }[];
+  /** How long one job takes. A run that is shorter can't show that a fix has no effect. */
+  getJobMs?(parameters: W['params']): number;
   /** The metric that counts the arriving jobs. */
   readonly loadMetricId: MetricId;
   /** Process kinds of which one instance can be shut down while the others continue. */

@@ -12,6 +12,11 @@ import { getAmount, type RunSummary } from './summary.ts';
 import { type Baseline, MIN_CHANGE, type Trial } from './trial.ts';
 import { getFixVendorKeys } from './vendorKeys.ts';
 
+const NOT_CHECKED_REASONS = {
+  tooLong: 'the changed run is too long to replay',
+  tooShort: 'the run ends before any job can finish',
+};
+
 /** "no dead letters (was 20)" */
 export function describeChangeOf(harm: Harm, before: RunSummary, after: RunSummary): string {
   const text = harm.describe(getAmount(after, harm));
@@ -20,7 +25,7 @@ export function describeChangeOf(harm: Harm, before: RunSummary, after: RunSumma
 
 /** What a replay measured: the target, then what got worse, then a guarantee that is still violated. */
 export function describeTrial({ run: before, harm, focus }: Baseline, trial: Trial): string {
-  if (trial.outcome === 'notChecked') return 'Not checked: the changed run is too long to replay.';
+  if (trial.outcome === 'notChecked') return `Not checked: ${NOT_CHECKED_REASONS[trial.because]}.`;
   const { run, worsened, gain } = trial;
   // A focus that is a duration says all about its harm. Any other has a text only for being gone.
   const isHarmTold = focus === undefined || (focus.unit !== 'ms' && (gain <= 0 || getAmount(before, harm) > 0));

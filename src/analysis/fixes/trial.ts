@@ -2,6 +2,7 @@ import type { StandardFix } from '../../failures/failure.ts';
 import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { harmRulesByWorld } from '../../worlds/harms.ts';
 import {
   type Focus,
   getAmount,
@@ -47,7 +48,7 @@ export type HelpfulTrial = Replay<'ends' | 'helps'>;
 export type Trial =
   | HelpfulTrial
   | Replay<'noEffect' | 'backfires'>
-  | { readonly outcome: 'notChecked'; readonly scenario: Scenario };
+  | { readonly outcome: 'notChecked'; readonly scenario: Scenario; readonly because: 'tooLong' | 'tooShort' };
 
 export const isHelpful = (trial: Trial): trial is HelpfulTrial => trial.outcome === 'ends' || trial.outcome === 'helps';
 
@@ -71,7 +72,7 @@ export function runTrial(
   { trades = [], restoresRule }: Pick<StandardFix, 'trades' | 'restoresRule'> = {},
 ): Trial {
   const run = replay(baseline, scenario);
-  if (run === undefined) return { outcome: 'notChecked', scenario };
+  if (run === undefined) return { outcome: 'notChecked', scenario, because: 'tooLong' };
   const { run: before, harm, focus } = baseline;
   const worsened = getHarms(run.world, scenario).filter((other) => other.id !== harm.id && isWorse(other, before, run));
   const gain = getGain(baseline, run);
@@ -83,10 +84,15 @@ export function runTrial(
   if (isIdle || worsened.some(isAsBad)) return { ...result, outcome: 'backfires' };
   // If one job is spared but the harm stays, another job was hit instead.
   const hasMoved = focus?.unit === 'flag' && showsHarm(before, harm) && getHarmGain(harm, before, run) < MIN_CHANGE;
+  if (gain < MIN_CHANGE && endsWithinFirstJob(run)) return { outcome: 'notChecked', scenario, because: 'tooShort' };
   if (gain < MIN_CHANGE || hasMoved) return { ...result, outcome: 'noEffect' };
   const isGone = !showsHarm(run, harm) && (gain === 1 || showsHarm(before, harm));
   return { ...result, outcome: isGone ? 'ends' : 'helps' };
 }
+
+const endsWithinFirstJob = ({ world, scenario, work }: RunSummary): boolean =>
+  work.every((done) => done === 0) &&
+  (harmRulesByWorld[world.id]!.getJobMs?.(scenario.parameters) ?? 0) >= scenario.untilMs;
 
 const isLoss = ({ invariantIds = [] }: Harm): boolean => invariantIds.includes('noJobLost');
 

@@ -33,6 +33,7 @@ export const harmRules: HarmRules<Distribution, DistributionMetricId> = {
     countedHarm('takenOut', 1, ['worker taken out', 'workers taken out']),
   ],
   work: [{ id: 'inTime', noun: 'timely answer' }],
+  getJobMs: ({ processingMs }) => processingMs,
   loadMetricId: 'arrivals',
   replaceableKinds: ['worker'],
   faultTargetKinds: ['dispatcher', 'worker'],

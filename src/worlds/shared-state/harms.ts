@@ -48,6 +48,7 @@ export const harmRules: HarmRules<SharedState, SharedStateMetricId> = {
     { id: 'jobsDone', noun: 'finished job' },
     { id: 'likesCommitted', noun: 'committed like' },
   ],
+  getJobMs: ({ processingMs }) => processingMs,
   loadMetricId: 'arrivals',
   replaceableKinds: ['app'],
   faultTargetKinds: ['app', 'web-app', 'relay', 'worker', 'database'],

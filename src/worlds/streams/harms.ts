@@ -32,6 +32,7 @@ export const harmRules: HarmRules<Streams, StreamsMetricId> = {
   ],
   invariantSeverities: { customerOrderKept: 3, oneConsumerPerPartition: 1 },
   work: [{ id: 'completions', noun: 'processed record' }],
+  getJobMs: ({ processingMs }) => processingMs,
   loadMetricId: 'arrivals',
   replaceableKinds: ['consumer'],
   faultTargetKinds: ['consumer'],

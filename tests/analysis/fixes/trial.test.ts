@@ -3,7 +3,7 @@ import { withChanges } from '../../../src/analysis/fixes/changes.ts';
 import { findWorstHarm, getHarms } from '../../../src/analysis/fixes/summary.ts';
 import { runTrial } from '../../../src/analysis/fixes/trial.ts';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { loadCase, summarize } from '../../support/fixes.ts';
+import { getFixes, loadCase, summarize } from '../../support/fixes.ts';
 
 type Options = { readonly harmId?: string; readonly trades?: readonly string[] };
 
@@ -40,4 +40,13 @@ test('a change that ends lost updates because nothing commits backfires', () => 
 
 test('a change that finishes a quarter less work backfires', () => {
   expect(getOutcome('reports/q3-lambda-throttled-2876', { workers: 0 })).toBe('backfires');
+});
+
+test('a fix is not checked if it shows no effect in a run that is shorter than one job', () => {
+  const [fix] = getFixes(loadCase('s=hot-key&set=consumers:1,processingMs:7200000'));
+  expect(fix).toMatchObject({
+    id: 'longer-poll-interval',
+    outcome: 'notChecked',
+    effect: 'Not checked: the run ends before any job can finish.',
+  });
 });

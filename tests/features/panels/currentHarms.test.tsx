@@ -48,6 +48,11 @@ describe('an outage of the leader', () => {
     });
   });
 
+  it('doesn’t promise a leader at the end of a run in which most messages are lost', () => {
+    const session = createRun('kill-the-leader', 6_000, [], { messageLossProbability: 0.9 });
+    expect(getHarmsAt(session, 6_000)[0]?.detail).toBe('A quorum is up, but has no leader.');
+  });
+
   it('goes when it is over, and follows rewinding', () => {
     const session = createRaftRun();
     expect(getTextAt(session, 5_000)).not.toContain('no leader');

@@ -88,7 +88,7 @@ function getVerdict(state: LeaderWithinState, { atMicros, view }: VerdictContext
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
   if (findConnectedMajority(view) === undefined)
     return { kind: 'pending', because: 'No quorum is up and connected, so no leader can be elected.' };
-  return { kind: 'pending', because: 'No majority has a leader yet, but there is still time.' };
+  return { kind: 'pending', because: 'A quorum is up, but has no leader.' };
 }
 
 function findOverdue(

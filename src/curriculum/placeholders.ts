@@ -17,6 +17,9 @@ export type ValueSource = {
 /** `metric.lost`, `metric.second.lost`, or `metric.lost as job`, which gives "1 job" or "7 jobs". */
 const METRIC_PATTERN = /^metric\.(?<second>second\.)?(?<id>\w+)(?: as (?<noun>\w+))?$/;
 
+/** Whether markup has a number that depends on the moment of the run. */
+export const quotesMetric = (markup: string): boolean => markup.includes('{metric.');
+
 /** The text for `{reference}`, or undefined if there is no such value. */
 export function fillPlaceholder(reference: string, source: ValueSource): string | undefined {
   const { second, id, noun } = METRIC_PATTERN.exec(reference)?.groups ?? {};

@@ -14,6 +14,8 @@ export type WhyQuery = {
   /** The scenario at the time of the question. */
   readonly scenario: Scenario;
   readonly side: SideName;
+  /** The answer knows the run up to here. */
+  readonly knownMicros: Micros;
   readonly answer: Answer | undefined;
   readonly examples?: FailureExamples | undefined;
   /** The steps, the cause or the fixes are still pending. */
@@ -52,7 +54,8 @@ export function askWhy(session: Session, about: Subject, atMicros?: Micros): voi
       about.kind === 'address' ? viewMicros : about.kind === 'run' ? (atMicros ?? frontierMicros) : frontierMicros,
     userActionMicros: marks.filter(({ own }) => own).map((mark) => mark.atMicros),
   };
-  useWhyStore.setState({ query: { about, scenario, side, answer: undefined, isLoading: true } });
+  const { knownMicros } = question;
+  useWhyStore.setState({ query: { about, scenario, side, knownMicros, answer: undefined, isLoading: true } });
   const request = { kind: 'explain', scenario, question, side } as const;
   let stopWorker = () => {};
   // The shared worker is already running, so it has the steps soonest. The rest would hold up its captions.

@@ -113,7 +113,7 @@ export const captionRules: readonly CaptionRule[] = [
       return {
         text: `At least ${count} jobs wait for ${run.name(to)}.`,
         holds: () => countWaiting(to, run) >= count,
-        past: `The queue of ${run.name(to)} grew to ${count} jobs.`,
+        past: `Jobs piled up at ${run.name(to)}.`,
       };
     },
   }),
@@ -149,11 +149,12 @@ export const captionRules: readonly CaptionRule[] = [
     priority: countedPriority,
     format(entry, run) {
       const [subject, job, ordinal] = [run.subject(entry.address), getJobId(entry), run.ordinal(entry)];
+      if (ordinal === 1) return { text: `${subject} failed job ${job} after ${formatSpan(getAttemptMs(entry, run))}.` };
+      const past = `${subject} failed job ${job}.`;
       return {
-        text:
-          ordinal === 1
-            ? `${subject} failed job ${job} after ${formatSpan(getAttemptMs(entry, run))}.`
-            : `${subject} failed job ${job}. That was the ${formatOrdinal(ordinal)} failure.`,
+        text: `${past} That was the ${formatOrdinal(ordinal)} failure.`,
+        holds: run.untilNext(entry.kind),
+        past,
       };
     },
   }),
@@ -206,11 +207,12 @@ export const captionRules: readonly CaptionRule[] = [
     priority: countedPriority,
     format(entry, run) {
       const [job, ordinal] = [getJobId(entry), run.ordinal(entry)];
+      if (ordinal === 1) return { text: `Job ${job} is rejected: ${entry.data.open} were unfinished.` };
+      const past = `Job ${job} is rejected.`;
       return {
-        text:
-          ordinal === 1
-            ? `Job ${job} is rejected: ${entry.data.open} were unfinished.`
-            : `Job ${job} is rejected. That was the ${formatOrdinal(ordinal)} rejection.`,
+        text: `${past} That was the ${formatOrdinal(ordinal)} rejection.`,
+        holds: run.untilNext(entry.kind),
+        past,
       };
     },
   }),
@@ -229,7 +231,7 @@ export const captionRules: readonly CaptionRule[] = [
       return {
         text: `At least ${count} jobs wait outside the load balancer.`,
         holds: () => countOutside(run) >= count,
-        past: `The queue outside the load balancer grew to ${count} jobs.`,
+        past: 'Jobs piled up outside the load balancer.',
       };
     },
   }),
@@ -238,10 +240,9 @@ export const captionRules: readonly CaptionRule[] = [
     on: ['clientGaveUp'],
     priority: countedPriority,
     format(entry, run) {
-      const ordinal = run.ordinal(entry);
-      return {
-        text: `The client of job ${getJobId(entry)} gives up. ${ordinal === 1 ? 'Nobody tells the worker.' : `It is the ${formatOrdinal(ordinal)} to do so.`}`,
-      };
+      const [past, ordinal] = [`The client of job ${getJobId(entry)} gives up.`, run.ordinal(entry)];
+      if (ordinal === 1) return { text: `${past} Nobody tells the worker.` };
+      return { text: `${past} It is the ${formatOrdinal(ordinal)} to do so.`, holds: run.untilNext(entry.kind), past };
     },
   }),
   rule({

@@ -26,7 +26,10 @@ export const harmRules: HarmRules<LeaderElection, LeaderElectionMetricId> = {
     durationHarm(
       'splitBrainMs',
       2,
-      { describe: (time) => `${time} with two leaders`, summarize: (time) => `There were two leaders for ${time}` },
+      {
+        describe: (time) => `${time} with two leaders`,
+        summarize: (time) => `In total, there were two leaders for ${time}`,
+      },
       { invariantIds: ['atMostOneLeader', 'leaderKnowsItLeads'] },
     ),
     leaderlessTime('someoneLeadsEventually', (parameters) => 2 * harmRules.waitMs(parameters as Params)),

@@ -38,7 +38,10 @@ export const leaderlessTime = (
   durationHarm(
     'leaderlessMs',
     2,
-    { describe: (time) => `${time} without a leader`, summarize: (time) => `There was no leader for ${time}` },
+    {
+      describe: (time) => `${time} without a leader`,
+      summarize: (time) => `In total, there was no leader for ${time}`,
+    },
     {
       invariantIds: [invariantId],
       getNormalAmount(bands, parameters) {

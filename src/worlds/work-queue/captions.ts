@@ -386,7 +386,7 @@ export const captionRules: readonly CaptionRule[] = [
       return {
         text: `At least ${count} jobs wait.${describeBottleneck(run)}`,
         holds: () => countWaiting(run) >= count && isSameBottleneck(),
-        past: `The queue grew to ${count} waiting jobs.`,
+        past: 'Jobs piled up in the queue.',
       };
     },
   }),

@@ -1,4 +1,5 @@
 import type { HarmRules } from '../../failures/harmRules.ts';
+import { formatCounted } from '../../format/format.ts';
 import { countedHarm, countedWere, durationHarm } from '../../simulation/scenarios/harm.ts';
 import { backlog, deadLetters, duplicates, ignoredDuplicates, lostJobs, sumOf } from '../shared/commonHarms.ts';
 import type { WorkQueueMetricId } from './metrics/index.ts';
@@ -13,7 +14,11 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
       invariantIds: ['noJobLost'],
       summarize: (count) => `${countedWere(count, 'job')} given up by a producer`,
     }),
-    deadLetters('deadLettered'),
+    {
+      ...deadLetters('deadLettered'),
+      // A redrive empties the dead-letter queue, so the headline's count may be lower.
+      summarize: (count) => `In total, there ${count === 1 ? 'was' : 'were'} ${formatCounted(count, 'dead letter')}`,
+    },
     // The jobs that are being worked on are not done either.
     { ...backlog('open'), getFloor: ({ workers }) => Number(workers) },
     durationHarm('wastedWorkMs', 2, {
@@ -33,6 +38,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
     ignoredDuplicates('recognised'),
   ],
   work: [{ id: 'completions', noun: 'finished job' }],
+  getJobMs: ({ processingMs }) => processingMs,
   loadMetricId: 'arrivals',
   replaceableKinds: ['worker'],
   faultTargetKinds: ['broker', 'worker'],

@@ -71,7 +71,14 @@ function renderWhy(session: Session) {
   const steps = ['Server 3 voted at {760000}.', 'Servers 2 and 5 waited.'].map((text) => ({ text, entryIds: [] }));
   const answer = { kind: 'trouble', question: 'Why?', steps } as const;
   const { scenario } = session.getState();
-  const query: WhyQuery = { about: { kind: 'noLeader' }, scenario, side: 'first', answer, isLoading: false };
+  const query: WhyQuery = {
+    about: { kind: 'noLeader' },
+    scenario,
+    side: 'first',
+    knownMicros: 0,
+    answer,
+    isLoading: false,
+  };
   return renderWithSession(session, <Why query={query} place="panel" onOpen={() => {}} />);
 }
 

@@ -552,3 +552,13 @@ describe('an on-call round', () => {
     }
   });
 });
+
+it('a verdict names the moment of its numbers once the playhead has left it', async () => {
+  open('s=naive');
+  await betAndRun();
+  await playToEnd();
+  await panel().findByText('6 jobs lost');
+  expect(panel().queryByText(/These numbers are from/)).toBeNull();
+  act(() => getRun().seek(8_000_000));
+  await panel().findByText('These numbers are from 14.5 s into the run.');
+});

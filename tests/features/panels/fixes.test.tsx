@@ -139,6 +139,24 @@ const showWhy: Show = (failures, examples, scenario) => {
   sendAnswer({ ...STEPS, failures }, lastWorker(), examples);
 };
 
+describe('numbers that don’t end at the playhead', () => {
+  it('name the whole run in “What would have saved it?”', () => {
+    showFixes([createDiagnosis()]);
+    expect(screen.getByRole('region')).toHaveTextContent(/In the whole run of 40 s9 jobs were lost/);
+  });
+
+  it('name their periods in “Why?”: the fixes always, and the harm after rewinding', async () => {
+    const session = renderAnswers();
+    act(() => askWhy(session, { kind: 'run' }));
+    sendAnswer(STEPS);
+    sendAnswer({ ...STEPS, failures: [createDiagnosis()] });
+    screen.getByText('Fixes, measured over the whole run of 40 s');
+    expect(screen.queryByText('In the first 5 s')).toBeNull();
+    act(() => session.getState().seek(2_000_000));
+    await screen.findByText('In the first 5 s');
+  });
+});
+
 describe.for([
   ['What would have saved it?', showFixes],
   ['Why?', showWhy],

@@ -53,17 +53,14 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
     (truth, count, who) => getQueue(parseProcess(who), truth).length >= Number(count),
   ),
   verifier(
-    'The queue of @ grew to #',
-    (truth, who, count) => truth.findEntries('jobDispatched', { to: parseProcess(who) }).length >= Number(count),
+    'Jobs piled up at @',
+    (truth, who) => truth.findEntries('jobDispatched', { to: parseProcess(who) }).length >= 2,
   ),
   verifier(
     'At least # jobs wait outside',
     (truth, count) => truth.memoryOrDisk('dispatcher').outside.size >= Number(count),
   ),
-  verifier(
-    'outside the load balancer grew to #',
-    (truth, count) => truth.findEntries('jobHeldBack').length >= Number(count),
-  ),
+  verifier('Jobs piled up outside', (truth) => truth.findEntries('jobHeldBack').length >= 4),
   verifier('Job # had to wait outside', hasJobEntry('jobHeldBack')),
   verifier(`Job # had to wait for ${DURATION}`, (truth, job, duration) => {
     const [created] = truth.findEntries('itemCreated', { itemId: Number(job) });

@@ -154,10 +154,7 @@ const commitVerifiers: readonly CaptionVerifier[] = [
       error: source === 'outside' ? 'unknownMember' : 'illegalGeneration',
     }),
   ),
-  verifier(
-    'At least # commits were refused',
-    (truth, count) => truth.findEntries('commitRefused').length >= Number(count),
-  ),
+  verifier('Commit after commit was refused', (truth) => truth.findEntries('commitRefused').length > 2),
   verifier(
     `A batch of # records? takes ${DURATION}, but the max poll interval is ${DURATION}`,
     ({ view: { parameters } }, size, span, limit) =>

@@ -20,6 +20,7 @@ import type { Diagnosis, Fix } from '../../../narration/fix.ts';
 import type { Answer } from '../../../narration/why.ts';
 import { plainText } from '../../../narration/wording.ts';
 import { afterSeek, type Session } from '../../../playback/session.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Command, Micros } from '../../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
@@ -44,7 +45,7 @@ const CARD_WIDTHS_REM = [27, 24, 21, 18];
 
 /** The answer to *Why?*: the failure's name, up to three steps whose times are seek links, the cause, and the fixes. */
 export function Why({ query, sceneController, place, onOpen }: WhyProps) {
-  const { about, answer, examples, isLoading, hasFailed, scenario, side } = query;
+  const { about, answer, examples, isLoading, hasFailed, scenario, side, knownMicros } = query;
   const canRevealAnswers = useContext(CanRevealAnswersContext);
   const session = useSessionStore();
   // Decided once for each question, because a link to a time seeks back to before the run's outcome.
@@ -59,6 +60,7 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
   const action = showsFixes ? answer?.action : undefined;
   // An example would give the fix away. An embed has no Back, so its link opens a new tab.
   const nameProps = { examples: showsFixes ? examples : undefined, onOpen: place === 'panel' ? onOpen : undefined };
+  const period = { knownMicros, untilMicros: msToMicros(scenario.untilMs) };
   const renderFix = (fix: Fix) => (
     <FixCard
       fix={fix}
@@ -103,8 +105,8 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
       </div>
       {answer && <Steps steps={answer.steps} side={side} />}
       <div className={styles.result} aria-live="polite">
-        {first && <CauseAndFixes diagnosis={first} renderFix={renderFix} />}
-        {second && <SecondFailure diagnosis={second} {...nameProps} renderFix={renderFix} />}
+        {first && <CauseAndFixes diagnosis={first} period={period} renderFix={renderFix} />}
+        {second && <SecondFailure diagnosis={second} period={period} {...nameProps} renderFix={renderFix} />}
         {action && (
           <FixCard fix={action} buttonLabel="Do it now" onPress={() => performAtFrontier(session, action.commands)} />
         )}

@@ -13,6 +13,7 @@ import { getShownView } from '../../../state/offeredViews.ts';
 import { PanelLink } from './PanelLink.tsx';
 import { RealOutage } from './RealOutage.tsx';
 import styles from './text.module.css';
+import { VerdictTime } from './VerdictTime.tsx';
 import { Badge, QuestionLinks, VerdictTitle } from './verdictParts.tsx';
 
 type WrittenVerdictProps = {
@@ -60,6 +61,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
       )}
       <VerdictTitle badge={badge}>{concept}</VerdictTitle>
       {betResult}
+      {moment && <VerdictTime verdict={verdict} moment={moment} />}
       <div className={styles.prose}>{after ?? <LessonMarkup {...values}>{say}</LessonMarkup>}</div>
       {children}
       {(settings || code) && (

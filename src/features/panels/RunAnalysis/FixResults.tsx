@@ -1,6 +1,7 @@
 import { useId, useLayoutEffect, useRef } from 'react';
 import { formatCounted } from '../../../format/format.ts';
 import { type Diagnosis, type Fix, formatFailureName } from '../../../narration/fix.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { Button, CloseIcon, IconButton, useEscape, VisuallyHidden } from '../../../ui/index.ts';
 import { SideSwitch } from '../parts/SideSwitch.tsx';
 import { getSideSession, isViolated } from '../sides.ts';
@@ -35,6 +36,8 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
   const played = [...playerFixes, ...actions.filter((fix) => attempt && findPlayerMicros(fix, attempt) !== undefined)];
   const otherActions = actions.filter((fix) => !played.includes(fix));
   const outcome = attempt && describeAttempt(attempt, state === 'over' ? played : undefined, world);
+  const untilMicros = msToMicros(run.untilMs);
+  const period = { knownMicros: untilMicros, untilMicros };
   const renderFix = (fix: Fix) => (
     <FixCard fix={fix} onPress={() => onOpen(compareWithFix(run, fix), session.getState().viewMicros)}>
       {fix.deadline && (
@@ -72,10 +75,12 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
         <>
           {attempt && <p className={styles.eyebrow}>If nobody acts</p>}
           <FailureName diagnosis={first} examples={examples} onOpen={onOpen} />
-          <CauseAndFixes diagnosis={first} renderFix={renderFix} />
+          <CauseAndFixes diagnosis={first} period={period} renderFix={renderFix} />
         </>
       )}
-      {second && <SecondFailure diagnosis={second} examples={examples} onOpen={onOpen} renderFix={renderFix} />}
+      {second && (
+        <SecondFailure diagnosis={second} period={period} examples={examples} onOpen={onOpen} renderFix={renderFix} />
+      )}
       {otherActions.length > 0 && (
         <Disclosure
           summary={`What an operator could have done (${otherActions.length})`}

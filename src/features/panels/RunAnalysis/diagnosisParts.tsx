@@ -1,6 +1,9 @@
 import type { ReactNode } from 'react';
+import { formatDuration } from '../../../format/format.ts';
 import { type Diagnosis, type Fix, formatDiagnosis } from '../../../narration/fix.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import { TimedText } from '../parts/TimedText.tsx';
+import { useSession } from '../useSession.ts';
 import styles from './Diagnosis.module.css';
 import { FailureName, type FailureNameProps } from './FailureName.tsx';
 
@@ -30,13 +33,27 @@ export function Disclosure({ summary, isOpen = false, children }: DisclosureProp
   );
 }
 
-type CauseAndFixesProps = { readonly diagnosis: Diagnosis; readonly renderFix: RenderFix };
+type CauseAndFixesProps = {
+  readonly diagnosis: Diagnosis;
+  /** The harm is measured up to `knownMicros`, and the fixes up to the run's end. */
+  readonly period: { readonly knownMicros: Micros; readonly untilMicros: Micros };
+  readonly renderFix: RenderFix;
+};
 
-/** The harm, its cause, the advice and the fixes. Weaker and rejected fixes are folded. */
-export function CauseAndFixes({ diagnosis, renderFix }: CauseAndFixesProps) {
-  const { advice, fixes, foldedFixes, rejectedFixes } = diagnosis;
+/** The harm, its cause, the advice and the fixes. Weaker and rejected fixes are folded. Numbers that don't end at the playhead name their period. */
+export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesProps) {
+  const { harm, advice, fixes, foldedFixes, rejectedFixes } = diagnosis;
+  const { knownMicros, untilMicros } = period;
+  const namesHarmPeriod = useSession(({ viewMicros }) => viewMicros !== knownMicros) && harm !== '';
+  const isWholeRun = knownMicros >= untilMicros;
+  const wholeRun = `the whole run of ${formatDuration(untilMicros)}`;
   return (
     <>
+      {namesHarmPeriod && (
+        <p className={styles.eyebrow}>
+          {isWholeRun ? `In ${wholeRun}` : `In the first ${formatDuration(knownMicros)}`}
+        </p>
+      )}
       <p className={styles.cause}>
         <TimedText text={formatDiagnosis({ ...diagnosis, advice: undefined })} />
       </p>
@@ -44,6 +61,9 @@ export function CauseAndFixes({ diagnosis, renderFix }: CauseAndFixesProps) {
         <p>
           <TimedText text={advice} />
         </p>
+      )}
+      {!isWholeRun && fixes.length + foldedFixes.length + rejectedFixes.length > 0 && (
+        <p className={styles.eyebrow}>{`Fixes, measured over ${wholeRun}`}</p>
       )}
       <FixList fixes={fixes} renderFix={renderFix} />
       {foldedFixes.length > 0 && (
@@ -72,7 +92,7 @@ export function SecondFailure({ renderFix, ...props }: FailureNameProps & CauseA
     <div className={styles.second}>
       <p className={styles.eyebrow}>A second failure in this run</p>
       <FailureName {...props} />
-      <CauseAndFixes diagnosis={props.diagnosis} renderFix={renderFix} />
+      <CauseAndFixes diagnosis={props.diagnosis} period={props.period} renderFix={renderFix} />
     </div>
   );
 }

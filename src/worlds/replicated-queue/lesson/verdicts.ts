@@ -40,7 +40,7 @@ const elections: Verdicts = {
     settings: { stack: 'etcd', names: ['electionTimeoutMinMs', 'heartbeatIntervalMs'] },
   },
   'split-vote': {
-    result: '{metric.termsWithoutLeader as term} with no leader',
+    result: '{metric.termsWithoutLeader} of {metric.termsStarted as term} leaderless',
     tone: 'bad',
     concept: 'Split vote',
     say: 'The followers time out together and vote for themselves, so no candidate gets a majority. Raft breaks such ties with [jitter](jitter): random timeouts.',
@@ -54,7 +54,7 @@ const elections: Verdicts = {
     code: { vendor: 'Raft', say: '`RequestVote` carries `lastLogTerm` and `lastLogIndex`' },
   },
   'too-tight': {
-    result: '{metric.termsWithoutLeader as term} with no leader',
+    result: '{metric.termsWithoutLeader} of {metric.termsStarted as term} leaderless',
     tone: 'bad',
     concept: 'Election storm',
     say: 'The timeout was shorter than a round trip, so each election interrupted the one before. Raft stayed safe, but not available. Longer timeouts detect a crash later.',

@@ -166,7 +166,7 @@ export const verdicts: Verdicts = {
     },
   },
   inbox: {
-    result: '{metric.duplicatesSkipped as duplicate} skipped',
+    result: '{metric.duplicatesSkipped as repeat} skipped',
     tone: 'good',
     concept: 'Inbox: idempotent consumer',
     say: 'The [inbox](inbox) already had the job’s id. But the album is outside the transaction: a worker that crashes before its commit still repeats the work.',

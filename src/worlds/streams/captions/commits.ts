@@ -169,10 +169,9 @@ export const commitRules: readonly CaptionRule[] = [
   rule({
     id: 'refusedAgain',
     on: ['commitRefused'],
-    maxCount: 3,
     priority: (entry, run) => (isMilestone(run.ordinal(entry), MIN_NOTABLE_REFUSALS) ? Priority.High : undefined),
-    format: (entry, run) => ({
-      text: `At least ${run.ordinal(entry)} commits were refused. Each time, the batch counts as not processed.`,
+    format: (entry) => ({
+      text: 'Commit after commit was refused. Each time, the batch counts as not processed.',
       about: aboutEntry(entry),
     }),
   }),

@@ -216,7 +216,7 @@ export const groupRules: readonly CaptionRule[] = [
         return {
           text: `The ${formatOrdinal(count)} rebalance begins, because ${reason}.`,
           holds: whileRebalancing(run),
-          past: `The ${formatOrdinal(count)} rebalance began, because ${reason}.`,
+          past: `Another rebalance began, because ${reason}.`,
           about: aboutEntry(entry),
         };
       const effect = isCooperative(run.parameters) ? 'The members keep working.' : 'All must give up their partitions.';

@@ -13,6 +13,7 @@ import type { Mentions } from './mentions.ts';
 import { MIN_FONT_PX, Painter } from './painter.ts';
 import { getPartitionSides } from './partitionGroups.ts';
 import { isDeepEqual } from './parts/isDeepEqual.ts';
+import { drawRingWarning } from './ringWarning.ts';
 import type { Mark, Scene, SceneNode, SceneObject, Sprite, Viewport } from './scene.ts';
 import type { LayoutBand, SceneContext, SceneDescription } from './sceneDescription.ts';
 import { getFallingSprites, getLostSprites, getTraffic } from './traffic.ts';
@@ -72,11 +73,11 @@ export function layoutScene(
   if (isCompared !== true) {
     let layout = layoutBands(bands);
     for (const space of smaller) if (layout.overflows) layout = layoutScaled(bands, space);
-    // Above a phone's panel, a ring may need smaller discs to keep its labels apart.
-    if (viewport.isPhone && layout.isCrowded)
+    // Above a phone's panel, smaller discs may make room for their labels.
+    if (viewport.isPhone && lacksLabelRoom(layout))
       for (const space of smaller.slice(0, RING_SCALE_COUNT)) {
         const scaled = layoutScaled(bands, space);
-        if (!scaled.isCrowded && !scaled.overflows) return scaled;
+        if (!lacksLabelRoom(scaled) && !scaled.overflows) return scaled;
       }
     return layout;
   }
@@ -97,6 +98,9 @@ export function layoutScene(
   }
   return best!;
 }
+
+const lacksLabelRoom = ({ isCrowded, placements }: SceneLayout): boolean =>
+  isCrowded || [...placements.values()].some(({ isRound, size }) => isRound && size === 'bare');
 
 /** At smaller scales, a disc can't hold its name. */
 const RING_SCALE_COUNT = 2;
@@ -182,6 +186,12 @@ export function buildScene(
     // The notes reserve no space, so an overlay may cover them.
     const box = { ...layout.bounds, width: 0, height: 0 };
     staticObjects.push(drawCached(layout, 'offstage faults', offstage, createPainter, draw, { box, isRecord: true }));
+  }
+  const warning = world.getRingWarning?.(context);
+  if (warning !== undefined) {
+    const draw = (painter: Painter): void => drawRingWarning(warning, layout, painter);
+    const box = { ...layout.bounds, width: 0, height: 0 };
+    staticObjects.push(drawCached(layout, 'ring warning', warning, createPainter, draw, { box, isRecord: true }));
   }
   const { sprites, flows } = getTraffic(world, layout, view, { speed: options.speed, followedJob });
   const all = [

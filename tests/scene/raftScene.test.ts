@@ -60,6 +60,21 @@ describe('the ring', () => {
     expect(getTexts(labels.filter((label) => isInside(getCentre(getTextBox(label)))))).toEqual([]);
   });
 
+  it.each(Object.entries(SCREENS))(
+    'says that three crashes end the quorum, and two don’t, on the %s',
+    (_, { single }) => {
+      const { run, draw } = runTo(getPreset('kill-two-kill-three'), 0);
+      const countCrashed = () => run.view.addresses().filter((id) => run.view.process(id)?.status === 'crashed').length;
+      let ms = 0;
+      const getTextsAfter = (crashes: number) => {
+        for (; ms < 2_000 && countCrashed() < crashes; ms += 10) run.runUntil(msToMicros(ms));
+        return getTexts(getGridMarks(draw(single).scene));
+      };
+      expect(getTextsAfter(2)).not.toContain('no quorum');
+      expect(getTextsAfter(3)).toEqual(expect.arrayContaining(['2 of 5 up', 'no quorum']));
+    },
+  );
+
   it('numbers the last entry of each log in a comparison on a phone', () => {
     const { nodes } = runTo(getPreset('kill-the-leader'), 1000).draw(SCREENS.phone.compared, true).scene;
     const texts = getTexts(nodes.flatMap(({ marks }) => marks));

@@ -112,6 +112,16 @@ export const stage: SceneDescription<ReplicatedQueue> = {
     );
   },
 
+  getRingWarning(context) {
+    const { view } = context;
+    // During a partition, each side has its own label.
+    if (getPartitionSides(view).filter((side) => side.length > 0).length > 1) return undefined;
+    const { voters } = getConfiguration(context);
+    const up = voters.filter((server) => view.process(server)?.status === 'up').length;
+    if (voters.length === 0 || up >= getMajoritySize(voters.length)) return undefined;
+    return [`${up} of ${voters.length} up`, 'no quorum'];
+  },
+
   describeNode(address, context) {
     const process = context.view.process(address)!;
     if (process.kind !== 'server') return { name: getDisplayName(address), ...describeRequests(process) };
@@ -302,7 +312,8 @@ function getServerProps(address: Address, context: Moment): DiscProps {
   const configuration = getConfiguration(context);
   const hasLogTail = !isDead && context.isPlaced?.(logs) === false;
   const { lastIndex } = getDisk(process).log;
-  const isIndexShown = hasLogTail && lastIndex > 0;
+  // In a partition's small rings, long labels run into each other and hide the terms.
+  const isIndexShown = hasLogTail && lastIndex > 0 && (context.isCompared || getPartitionSides(view).length === 1);
   // Half of a small stage has no room for long labels.
   const withIndex = context.isCompared
     ? [`T${term} #${lastIndex}`]

@@ -30,8 +30,8 @@ export type StillSource = {
 export const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 const getWorld = (scenario: Scenario) => catalogue.worlds.find(({ id }) => id === scenario.world)!;
 
-export function toScenario(input: object): Scenario {
-  const checked = checkScenario(input as JsonObject, catalogue);
+function toScenario(input: JsonObject): Scenario {
+  const checked = checkScenario(input, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
 }
@@ -105,7 +105,9 @@ export function addPresses(scenario: Scenario, presses: readonly Press[]): Scena
       action?.kind === 'cutOff'
         ? { do: 'partition', sides: action.sides(simulation.view, 1 + (button % 2)) }
         : action?.kind === 'press' && action.command(simulation.view);
-    if (command) pressed = toScenario({ ...pressed, script: [...pressed.script, { ...command, atMs: atMs + 0.001 }] });
+    if (!command) continue;
+    const script = [...pressed.script, { ...command, atMs: atMs + 0.001 }].sort((a, b) => a.atMs - b.atMs);
+    pressed = { ...pressed, script };
   }
   return pressed;
 }

@@ -14,6 +14,9 @@ export type FormInput = {
   readonly isDecided: boolean;
 };
 
+/** Room for "and 120 more events". */
+const REST_WIDTH = 135;
+
 export const NAME_STYLE = { size: 13, isStrong: true } as const;
 
 export const describeFact = ({ label, result }: Fact): string => (result === undefined ? label : `${label}: ${result}`);
@@ -29,12 +32,21 @@ export function getPanelBoxes(sheet: Sheet, box: Box, runs: readonly Selection[]
         [box.x, box.x + box.width].map((x) => ({ x, y })),
         'var(--line-strong)',
       );
-    sheet.write(fitText([label], box.width, NAME_STYLE.size, true) ?? '', { x: box.x, y: y + 9 }, NAME_STYLE);
+    sheet.write(
+      fitText([label], box.width - REST_WIDTH, NAME_STYLE.size, true) ?? '',
+      { x: box.x, y: y + 9 },
+      NAME_STYLE,
+    );
     return { ...box, y: y + 17, height: height - 18 };
   });
 }
 
-/** Writes what was left out into a panel's last line. */
-export function writePanelFooter(sheet: Sheet, box: Box, rest: readonly string[]): void {
-  sheet.write(rest.join(', '), { x: box.x, y: box.y + box.height - LINE / 2 }, { tone: 'soft' });
+/** The count of what was left out takes a line below a single run. With two, it stands beside each run's label. */
+export const getFooterHeight = (runs: readonly Selection[], hidden: number): number =>
+  runs.length === 1 && hidden > 0 ? LINE + 1 : 0;
+
+export function writeRest({ sheet, runs }: FormInput, box: Box, rest: readonly string[]): void {
+  const at =
+    runs.length === 1 ? { x: box.x, y: box.y + box.height - LINE / 2 } : { x: box.x + box.width, y: box.y - 8 };
+  sheet.write(rest.join(', '), at, { tone: 'soft', anchor: runs.length === 1 ? 'start' : 'end' });
 }

@@ -12,7 +12,8 @@ export type Lane = {
   /** The lane's centre line. */
   readonly y: number;
   readonly barHeight: number;
-  readonly hasRoomBelow: boolean;
+  /** Where labels go that don't fit into their bars. */
+  readonly labelRoom: 'beside' | 'above' | 'aboveAndBelow';
 };
 
 const POINT_SIZE = 9;
@@ -95,10 +96,10 @@ function getClearPart(placed: PlacedFact, lane: Lane): readonly [left: number, r
   return greatest(parts, ([left, right]) => right - left) ?? [placed.left, placed.left];
 }
 
-/** Writes into a bar what fits. Returns whether that includes its label. */
-function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): boolean {
+/** Writes into a bar what fits. Returns the label that it used. */
+function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): string | undefined {
   const { label, shortLabel, result, tone, shape } = placed.fact;
-  if (!isBar(placed.fact) || lane.barHeight < LINE || placed.right - placed.left < POINT_SIZE) return false;
+  if (!isBar(placed.fact) || lane.barHeight < LINE || placed.right - placed.left < POINT_SIZE) return undefined;
   const [left, right] = getClearPart(placed, lane);
   const style: TextStyle = { tone, isStrong: true, isInverse: shape === 'solid', anchor: 'middle' };
   const fits = (text: string | undefined): text is string => text !== undefined && measure(text, style) <= right - left;
@@ -107,20 +108,26 @@ function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): boolean {
   const name = [label, shortLabel].find(fits);
   if (name === undefined) {
     if (fits(result)) write(result);
-    return false;
+    return undefined;
   }
-  if (!fits(result)) return write(name) && isWord(name);
-  if (lane.barHeight < 2 * LINE) return write([`${name}: ${result}`].find(fits) ?? name);
-  write(result, LINE / 2, false);
-  return write(name, -LINE / 2);
+  const hasTwoLines = fits(result) && lane.barHeight >= 2 * LINE;
+  if (hasTwoLines) write(result, LINE / 2, false);
+  const inOneLine = [`${name}: ${result}`].find((text) => result !== undefined && fits(text)) ?? name;
+  return (hasTwoLines ? write(name, -LINE / 2) : write(inOneLine)) ? name : undefined;
 }
 
 function writeOutside(sheet: Sheet, placed: PlacedFact, lane: Lane, texts: readonly string[]): boolean {
   const { fact, left, right } = placed;
   const offset = lane.barHeight / 2 + LINE / 2 + 1;
   const [above, below] = [lane.y - offset, lane.y + offset + (fact.shape === 'bracket' ? 6 : 1)];
-  const heights = !lane.hasRoomBelow ? [above] : fact.shape === 'bracket' ? [below] : [above, below];
+  const heights = lane.labelRoom === 'above' ? [above] : fact.shape === 'bracket' ? [below] : [above, below];
   const style = { tone: fact.tone, isStrong: !isOrdinary(fact) };
+  if (lane.labelRoom === 'beside') {
+    const { x, width } = getBox(placed, lane);
+    const writeAt = (text: string, at: number, anchor: 'start' | 'end') =>
+      sheet.write(text, { x: at, y: lane.y }, { ...style, anchor });
+    return texts.some((text) => writeAt(text, x + width + 2, 'start') || writeAt(text, x - 2, 'end'));
+  }
   const getX = (text: string) => (fact.shape === 'line' ? left + measure(text, style) / 2 - 4 : (left + right) / 2);
   return texts.some((text) => heights.some((y) => sheet.writeNear(text, { x: getX(text), y }, style)));
 }
@@ -156,7 +163,13 @@ export function writeLabels(
     })
     .sort((a, b) => getPriority(a.fact) - getPriority(b.fact));
   const written = new Set<string | undefined>();
-  for (const { placed, lane, key, series } of queue) if (writeInside(sheet, placed, lane)) written.add(key).add(series);
+  for (const { placed, lane, fact, key, series } of queue) {
+    const label = writeInside(sheet, placed, lane);
+    if (isWord(label)) written.add(key);
+    if (label === fact.label) written.add(series);
+  }
+  for (const { placed, lane, fact } of queue)
+    if (lane.labelRoom === 'beside' && isBar(fact)) sheet.reserve(getBox(placed, lane));
   const tried = new Set<string>();
   for (const { placed, lane, fact, index, key, series, isLast } of queue) {
     const isFollowUp = series !== undefined && written.has(series);

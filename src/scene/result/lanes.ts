@@ -5,7 +5,7 @@ import { clamp } from '../../utils/math.ts';
 import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Fact } from './fact.ts';
-import { describeFact, type FormInput, getPanelBoxes, NAME_STYLE, writePanelFooter } from './form.ts';
+import { describeFact, type FormInput, getFooterHeight, getPanelBoxes, NAME_STYLE, writeRest } from './form.ts';
 import { drawShapes, highlightFacts, type Lane, writeLabels } from './lane.ts';
 import {
   getAxisPeriod,
@@ -21,7 +21,9 @@ import { getEnd, isBackground, type Selection } from './selection.ts';
 import { getLineColour, LINE, measure, type Sheet } from './sheet.ts';
 
 const MAX_ROWS = { oneRun: 6, twoRuns: 4 } as const;
-const MIN_ROW_HEIGHT = 22;
+const MIN_ROW_HEIGHT = 18;
+/** From this height on, a row has a line of labels above its bars. */
+const LABELLED_ROW_HEIGHT = 30;
 /** From this height on, a row has its name and total above the lane, which then gets the whole width. */
 const TALL_ROW_HEIGHT = 72;
 const AXIS_HEIGHT = 20;
@@ -36,7 +38,13 @@ const MAX_COLUMN_SHARE = 0.25;
 const MAX_FACTS_READ_OUT = 12;
 
 type Scale = ScaleLinear<number, number>;
-type Panel = { readonly run: Selection; readonly rows: readonly Row[]; readonly hidden: number; readonly box: Box };
+type Panel = {
+  readonly run: Selection;
+  readonly rows: readonly Row[];
+  readonly hidden: number;
+  readonly capacity: number;
+  readonly box: Box;
+};
 type Layout = { readonly x: Scale; readonly period: Period; readonly rowHeight: number; readonly isTall: boolean };
 
 const getTotal = ({ facts }: Row) => facts.findLast(isTotal);
@@ -45,19 +53,31 @@ const getTotal = ({ facts }: Row) => facts.findLast(isTotal);
 export function drawLanes(input: FormInput, evidence: LanesEvidence): string[] {
   const { sheet, box, runs, world, isDecided } = input;
   const boxes = getPanelBoxes(sheet, { ...box, height: box.height - AXIS_HEIGHT }, runs);
-  const getRowsHeight = (panelBox: Box, hidden: number) => panelBox.height - STRIP_HEIGHT - (hidden > 0 ? LINE : 0);
+  const getRowsHeight = (panelBox: Box, hidden: number) =>
+    panelBox.height - STRIP_HEIGHT - getFooterHeight(runs, hidden);
   const limit = runs.length > 1 ? MAX_ROWS.twoRuns : MAX_ROWS.oneRun;
   const panels = runs.map((run, index): Panel => {
     const all = getRows(run, evidence, world);
+    // A single run would rather show fewer rows than lose their labels.
+    const minHeight = runs.length > 1 ? MIN_ROW_HEIGHT : LABELLED_ROW_HEIGHT;
     const getCapacity = (hidden: number) =>
-      clamp(Math.floor(getRowsHeight(boxes[index]!, hidden) / MIN_ROW_HEIGHT), 1, limit);
+      clamp(Math.floor(getRowsHeight(boxes[index]!, hidden) / minHeight), 1, limit);
     const rows = keepNearestRows(all, getCapacity(all.length - getCapacity(0)), run, evidence);
-    return { run, rows, hidden: all.length - rows.length, box: boxes[index]! };
+    return {
+      run,
+      rows,
+      hidden: all.length - rows.length,
+      box: boxes[index]!,
+      capacity: getCapacity(all.length - rows.length),
+    };
   });
   // Jobs appear one by one. Their rows keep their places while the run plays.
-  const minSlots = evidence.rows === 'job' && !isDecided && !evidence.oneJob ? limit : 2;
+  const isFilling = evidence.rows === 'job' && !isDecided && !evidence.oneJob;
   const rowHeight = Math.min(
-    ...panels.map(({ box, rows, hidden }) => getRowsHeight(box, hidden) / Math.max(minSlots, rows.length)),
+    ...panels.map(
+      ({ box, rows, hidden, capacity }) =>
+        getRowsHeight(box, hidden) / Math.max(rows.length, isFilling ? capacity : Math.min(2, capacity)),
+    ),
   );
   const isTall = rowHeight >= TALL_ROW_HEIGHT;
   const allRows = panels.flatMap(({ rows }) => rows);
@@ -102,11 +122,11 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
   const top = box.y + STRIP_HEIGHT;
   const noun = evidence.rows === 'job' ? (input.world.jobNoun ?? 'job') : 'lane';
   const rest = hidden > 0 ? [`and ${formatCounted(hidden, `more ${noun}`)}`] : [];
-  writePanelFooter(sheet, box, rest);
+  writeRest(input, box, rest);
   const heading = isTall ? undefined : rows.map(getTotal).find((total) => total !== undefined)?.label;
   sheet.write(heading ?? '', { x: box.x + box.width, y: box.y + LINE / 2 }, { tone: 'soft', anchor: 'end' });
   const bands = evidence.fromStart ? [] : run.facts.filter((fact) => isBackground(fact) && isInPeriod(fact, period));
-  const bandBox = { ...box, height: box.height - (hidden > 0 ? LINE : 0) };
+  const bandBox = { ...box, height: box.height - getFooterHeight(input.runs, hidden) };
   drawBands(sheet, bands, run, bandBox, x);
 
   const lanes = rows.map((row, index) => {
@@ -157,21 +177,23 @@ function describeTime({ fromMicros, toMicros }: Fact, zeroMicros: number): strin
 
 const getFullName = ({ name, note }: Row) => (note === undefined ? name : `${name}, ${note}`);
 
-/** A row has its heading if it is tall, then a line of labels, the bars, and perhaps more labels. */
+/** A row has its heading if it is tall, then a line of labels, the bars, and perhaps more labels. A low one has only bars. */
 function getLane({ facts, zeroMicros }: Row, box: Box, { x, period, isTall }: Layout): Lane {
+  const placed = facts
+    .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
+    .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) }));
+  if (box.height < LABELLED_ROW_HEIGHT) {
+    // A faint line would only strike through the labels.
+    const shown = placed.filter(({ fact }) => fact.shape !== 'line' || fact.tone !== 'soft');
+    return { y: box.y + box.height / 2, barHeight: box.height - 4, labelRoom: 'beside', facts: shown };
+  }
   const heading = isTall ? 24 : 0;
   const free = box.height - heading - LINE - 2;
   const barHeight = clamp(free - 4, Math.min(free, 16), isTall ? 36 : 30);
   const spare = free - barHeight;
-  const hasRoomBelow = spare >= LINE + 8;
-  return {
-    y: box.y + heading + LINE + 1 + barHeight / 2 + (isTall || hasRoomBelow ? 0 : spare / 3),
-    barHeight,
-    hasRoomBelow,
-    facts: facts
-      .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
-      .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) })),
-  };
+  const labelRoom = spare >= LINE + 8 ? 'aboveAndBelow' : 'above';
+  const y = box.y + heading + LINE + 1 + barHeight / 2 + (isTall || labelRoom !== 'above' ? 0 : spare / 3);
+  return { y, barHeight, labelRoom, facts: placed };
 }
 
 function writeRowHeading(sheet: Sheet, row: Row, box: Box): void {

@@ -3,7 +3,7 @@ import { clamp, sumBy } from '../../utils/math.ts';
 import { type Box, inflate } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Fact } from './fact.ts';
-import { describeFact, type FormInput, getPanelBoxes, NAME_STYLE, writePanelFooter } from './form.ts';
+import { describeFact, type FormInput, getFooterHeight, getPanelBoxes, NAME_STYLE, writeRest } from './form.ts';
 import { isBackground, keepCheapest, type Selection } from './selection.ts';
 import { FONT, getLineColour, getOutlinedStyle, LINE, measure, type Sheet } from './sheet.ts';
 
@@ -31,7 +31,8 @@ export function drawLedger(input: FormInput): string[] {
   ]);
 }
 
-function drawPanel({ sheet, world, isDecided }: FormInput, run: Selection, box: Box): string[] {
+function drawPanel(input: FormInput, run: Selection, box: Box): string[] {
+  const { sheet, world, isDecided } = input;
   const all = run.facts.map((fact): Line => {
     if (isBackground(fact)) return { fact, column: undefined, actor: '' };
     const name =
@@ -39,14 +40,15 @@ function drawPanel({ sheet, world, isDecided }: FormInput, run: Selection, box: 
     const column = fact.column ?? name;
     return { fact, column, actor: column === name ? '' : name };
   });
-  const getHeight = (shown: readonly Line[]) => box.height - HEADER_HEIGHT - (shown.length < all.length ? LINE : 0);
+  const getHeight = (shown: readonly Line[]) =>
+    box.height - HEADER_HEIGHT - getFooterHeight(input.runs, all.length - shown.length);
   const fits = (shown: readonly Line[]) =>
     sumBy(shown, getShare) * CARD_HEIGHT.min <= getHeight(shown) && getColumns(shown).length <= MAX_COLUMNS;
   let lines = keepNearestLines(all, MAX_LINES, run);
   while (lines.length > 1 && !fits(lines)) lines = keepNearestLines(all, lines.length - 1, run);
 
   const rest = lines.length < all.length ? [`and ${formatCounted(all.length - lines.length, 'more event')}`] : [];
-  writePanelFooter(sheet, box, rest);
+  writeRest(input, box, rest);
   const allColumns = getColumns(all);
   const columns = allColumns.filter((column) => allColumns.length <= MAX_COLUMNS || getColumns(lines).includes(column));
   const columnWidth = (box.width - NUMBER_WIDTH + COLUMN_GAP) / Math.max(1, columns.length) - COLUMN_GAP;

@@ -1,11 +1,11 @@
-import type { WorldFacts } from '../../scene/result/fact.ts';
+import type { Fact, WorldFacts } from '../../scene/result/fact.ts';
 import type { TraceEntry } from '../../simulation/kernel/types.ts';
 import { getJobFacts } from './facts/jobs.ts';
 import { getLeadershipFacts } from './facts/leadership.ts';
 import { getName, isClient } from './facts/names.ts';
 import { getOperationFacts } from './facts/operations.ts';
 import { readRequests } from './facts/requests.ts';
-import { assignSides } from './facts/sides.ts';
+import { assignSides, MINORITY_SIDE } from './facts/sides.ts';
 import type { Params } from './parameters.ts';
 import type { RaftEntryKind, RaftTraceEntry } from './types.ts';
 
@@ -43,6 +43,10 @@ function isRelevant(entry: RaftTraceEntry): boolean {
   }
 }
 
+/** A follower that lags gives stale answers on any side. Only those on the minority side are the partition's doing. */
+const markMinorityRead = (fact: Fact): Fact =>
+  fact.kind === 'staleAnswer' && fact.column === MINORITY_SIDE ? { ...fact, kind: 'minorityStaleAnswer' } : fact;
+
 export const facts: WorldFacts = {
   isRelevant: (entry: TraceEntry) => isRelevant(entry as RaftTraceEntry),
   getFacts(entries, untilMicros, anyParameters) {
@@ -52,7 +56,10 @@ export const facts: WorldFacts = {
       ...getLeadershipFacts(trace, untilMicros),
       ...getOperationFacts(trace, requests, untilMicros, parameters),
     ];
-    return [...assignSides(ofProcesses, trace, parameters), ...getJobFacts(trace, requests, untilMicros, parameters)];
+    return [
+      ...assignSides(ofProcesses, trace, parameters).map(markMinorityRead),
+      ...getJobFacts(trace, requests, untilMicros, parameters),
+    ];
   },
   getProcessName: getName,
   spanMs: 1_200,
@@ -63,6 +70,7 @@ export const facts: WorldFacts = {
       'candidate',
       'leader',
       'leaderless',
+      'twoLeaders',
       'stepDown',
       'diskHung',
       'truncation',

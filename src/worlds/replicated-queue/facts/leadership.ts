@@ -1,7 +1,9 @@
 import { formatCounted, formatDuration } from '../../../format/format.ts';
+import { inWords } from '../../../format/inWords.ts';
 import type { Fact } from '../../../scene/result/fact.ts';
 import { Periods } from '../../../scene/result/periods.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import { formatList } from '../../../utils/text.ts';
 import type { Term } from '../protocol/index.ts';
 import type { RaftTraceEntry } from '../types.ts';
 import { getName } from './names.ts';
@@ -13,7 +15,6 @@ const STEP_DOWN_CAUSES = {
 } as const;
 
 const ROLES: { readonly [state: string]: Pick<Fact, 'result' | 'tone'> } = {
-  leader: { result: 'leader', tone: 'active' },
   candidate: { result: 'candidate', tone: 'suspect' },
   down: { result: 'down', tone: 'failed' },
 };
@@ -21,7 +22,7 @@ const ROLES: { readonly [state: string]: Pick<Fact, 'result' | 'tone'> } = {
 export const getLeadershipFacts = (trace: readonly RaftTraceEntry[], untilMicros: Micros): Fact[] => [
   ...getRoleFacts(trace, untilMicros),
   ...getCurrentRoles(trace, untilMicros),
-  ...getLeaderlessFacts(trace, untilMicros),
+  ...getLeaderCountFacts(trace, untilMicros),
   ...getLostTermFacts(trace, untilMicros),
   ...getTimeoutChanges(trace),
 ];
@@ -121,13 +122,16 @@ function getRoleFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros): Fa
 
 function getCurrentRoles(trace: readonly RaftTraceEntry[], fromMicros: Micros): Fact[] {
   const states = new Map<Address, string>();
+  const terms = new Map<Address, Term>();
   for (const { kind, address, data } of trace) {
     if (kind === 'stateEntered') states.set(address, data.state);
     if (kind === 'crashed' && states.has(address)) states.set(address, 'down');
+    if (kind === 'leaderElected') terms.set(address, data.term);
     if (kind === 'left') states.delete(address);
   }
   return [...states].map(([process, state]) => ({
     ...(ROLES[state] ?? { result: 'follower', tone: 'soft' }),
+    ...(state === 'leader' && { result: `leads term ${terms.get(process)}`, tone: 'active' }),
     kind: 'role',
     process,
     label: 'now',
@@ -136,10 +140,11 @@ function getCurrentRoles(trace: readonly RaftTraceEntry[], fromMicros: Micros): 
   }));
 }
 
-/** The periods after the first election in which no server even believes that it leads. */
-function getLeaderlessFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros): Fact[] {
+/** The periods after the first election in which no server believes that it leads, or several do. */
+function getLeaderCountFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros): Fact[] {
   const facts: Fact[] = [];
   const leaders = new Set<Address>();
+  const overlaps = new Periods();
   let lost: RaftTraceEntry | undefined;
   const close = (toMicros: Micros, successor?: Address) => {
     if (lost === undefined) return;
@@ -163,15 +168,25 @@ function getLeaderlessFacts(trace: readonly RaftTraceEntry[], untilMicros: Micro
     if (entry.kind === 'leaderElected') {
       close(entry.atMicros, entry.address);
       leaders.add(entry.address);
+      const sentence = `${formatList([...leaders].map(getName))} led at the same time.`;
+      const overlap = {
+        kind: 'twoLeaders',
+        label: `${inWords(leaders.size)} leaders`,
+        tone: 'duplicate',
+        sentence,
+        severity: 3,
+      } as const;
+      if (leaders.size > 1) overlaps.begin('leaders', entry.atMicros, () => overlap);
     }
     const endsLeadership =
       entry.kind === 'crashed' ||
       entry.kind === 'left' ||
       (entry.kind === 'stateEntered' && entry.data.from === 'leader');
     if (endsLeadership && leaders.delete(entry.address) && leaders.size === 0) lost = entry;
+    if (leaders.size < 2) overlaps.end('leaders', entry.atMicros);
   }
   close(untilMicros);
-  return facts;
+  return [...facts, ...overlaps.getFacts(untilMicros)];
 }
 
 /** One period, from the first to the last term that no candidate has won. */

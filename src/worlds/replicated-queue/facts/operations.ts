@@ -77,7 +77,11 @@ function getLedgerLine(request: Request, missedWrite: Request | undefined): Fact
   const line = { process: invoked.address, fromMicros: invoked.atMicros };
   const failure = { result: isRefused(request) ? 'refused' : 'no answer', tone: 'suspect' } as const;
   if (operation.op === 'write') {
-    const outcome = getConfirmation(request) ? ({ result: 'OK', tone: 'working' } as const) : failure;
+    // A confirmed write stands at its OK, so that only the reads below it must see it.
+    const confirmation = getConfirmation(request);
+    const outcome = confirmation
+      ? ({ result: 'OK', tone: 'working', fromMicros: confirmation.atMicros } as const)
+      : failure;
     return { ...line, ...outcome, kind: 'write', label: `writes ${formatEntry(operation)}` };
   }
   if (operation.op !== 'read') return undefined;
@@ -133,18 +137,19 @@ function getAvailability(trace: readonly RaftTraceEntry[], requests: readonly Re
   if (start === undefined) return [];
   const endId = trace.find(({ kind, id }) => kind === 'healed' && id > start.id)?.id ?? Infinity;
   const sent = requests.filter(({ invoked }) => invoked.id > start.id && invoked.id < endId);
-  return [...new Set(sent.map(({ invoked }) => invoked.address))].map((process) => {
+  return [...new Set(sent.map(({ invoked }) => invoked.address))].flatMap((process) => {
     const own = sent.filter(({ invoked }) => invoked.address === process);
-    const answered = own.filter((request) => (getConfirmation(request)?.id ?? Infinity) < endId).length;
-    return {
-      kind: answered === 0 ? 'unavailable' : 'available',
-      process,
-      label: 'answered',
-      result: `${answered} of ${own.length}`,
-      tone: answered === 0 ? 'failed' : 'working',
-      shape: 'total',
-      fromMicros: untilMicros,
+    const getTotal = (counted: readonly Request[], label: string) => {
+      const answered = counted.filter((request) => (getConfirmation(request)?.id ?? Infinity) < endId).length;
+      const [result, tone] = [`${answered} of ${counted.length}`, answered === 0 ? 'failed' : 'working'] as const;
+      return { process, label, result, tone, shape: 'total', fromMicros: untilMicros } as const;
     };
+    const all = getTotal(own, 'answered');
+    const writes = own.filter(({ operation }) => operation.op !== 'read');
+    return [
+      { ...all, kind: all.tone === 'failed' ? 'unavailable' : 'available' },
+      { ...getTotal(writes, 'writes OK'), kind: 'confirmedWrites' },
+    ];
   });
 }
 

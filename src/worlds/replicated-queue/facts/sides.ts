@@ -4,6 +4,8 @@ import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { RaftTraceEntry } from '../types.ts';
 
+export const MINORITY_SIDE = 'Minority side';
+
 type Partition = { readonly atMicros: Micros; readonly columns: ReadonlyMap<Address, string> };
 
 /** Puts each fact into the column of its process's side: in the latest partition before it, or else in the first. */
@@ -21,7 +23,9 @@ export function assignSides(
     const hasMajority = sides.map((side) => 2 * voters.filter((voter) => side.includes(voter)).length > voters.length);
     const getColumn = (index: number) =>
       sides.length === 2 && hasMajority.includes(true)
-        ? `${hasMajority[index] ? 'Majority' : 'Minority'} side`
+        ? hasMajority[index]
+          ? 'Majority side'
+          : MINORITY_SIDE
         : `Side ${index + 1}`;
     const columns = new Map(
       sides.flatMap((side, index) => side.map((address) => [address, getColumn(index)] as const)),

@@ -51,7 +51,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'too-tight': showRoles('lostTerms', 'Short timeouts cause election after election.', ['timeoutChange']),
   disruptive: showRoles('stepDown', 'The leader has not stepped down.'),
   'disruptive-with-pre-vote': {
-    ...showRoles('leader', 'S5 starts no new term, so S1 keeps leading.', ['timeout']),
+    ...showRoles('leader', 'S5 starts no new term, so S1 keeps leading.', ['timeout', 'stepDown']),
     before: 'disruptive',
   },
   'cloudflare-2020': showRoles('stepDown', 'The leader has not stepped down.'),
@@ -74,5 +74,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'stale-read-lease': showOperations('unansweredRead', 'S1’s lease has run out, so it refuses the read.'),
   'stale-read-lease-drift': staleReads,
   'cap-consistent': showAnswers('unavailable', 'Only the majority side gets answers.', ['available']),
-  'cap-stale': showAnswers('staleAnswer', 'The minority side reads old data, and can’t write.'),
+  'cap-stale': showAnswers('minorityStaleAnswer', 'The minority side reads old data, and can’t write.', [
+    'confirmedWrites',
+  ]),
 };

@@ -1,0 +1,199 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type Box, contains, overlap } from '../../src/scene/parts/box.ts';
+import { estimateTextWidth } from '../../src/scene/parts/text.ts';
+import { drawResult, type ResultDrawing } from '../../src/scene/result/drawResult.ts';
+import type { Evidence } from '../../src/scene/result/evidence.ts';
+import type { Fact, WorldFacts } from '../../src/scene/result/fact.ts';
+import type { Mark } from '../../src/scene/scene.ts';
+import { formatAddress } from '../../src/simulation/kernel/addresses.ts';
+import { factLoaders } from '../../src/worlds/loaders.ts';
+import '../support/propertySeed.ts';
+import { addPresses, getStill, loadStillSources, readRuns, type Still } from '../support/stills.ts';
+
+const PHONE = { size: { width: 366, height: 280 }, minFontPx: 12 };
+const STAGES = [
+  PHONE,
+  { size: { width: 390, height: 340 }, minFontPx: 12 },
+  { size: { width: 960, height: 540 }, minFontPx: 14 },
+  { size: { width: 1920, height: 1080 }, minFontPx: 22 },
+];
+
+const getTexts = ({ marks }: ResultDrawing) => marks.filter(({ tag }) => tag === 'text');
+const getWords = (drawing: ResultDrawing) => getTexts(drawing).map(({ text }) => text!);
+const hasHighlight = ({ marks }: ResultDrawing) => marks.some(({ attributes }) => attributes.className === 'highlight');
+
+function getTextBox({ attributes, text = '' }: Mark): Box {
+  const size = Number(attributes.fontSize);
+  const width = estimateTextWidth(text, size, Number(attributes.fontWeight) >= 600);
+  const offset = { middle: width / 2, end: width }[String(attributes.textAnchor)] ?? 0;
+  return { x: Number(attributes.x) - offset, y: Number(attributes.y) - 0.85 * size, width, height: 1.05 * size };
+}
+
+/** Draws a still on each stage, and checks its text. */
+function drawLegibly(still: Still): ResultDrawing[] {
+  return STAGES.map((stage) => {
+    const drawing = drawResult({ ...still, ...stage });
+    const texts = getTexts(drawing).map((mark) => ({ mark, box: getTextBox(mark) }));
+    const problems = texts.flatMap(({ mark, box }, index) => [
+      ...(contains({ x: 0, y: 0, ...stage.size }, box, 1) && !mark.text!.includes('…')
+        ? []
+        : [`${mark.text} is clipped`]),
+      ...(Number(mark.attributes.fontSize) >= stage.minFontPx ? [] : [`${mark.text} is too small`]),
+      ...texts
+        .slice(0, index)
+        .flatMap((other) => (overlap(box, other.box, 1) ? `${mark.text} covers ${other.mark.text}` : [])),
+    ]);
+    expect(problems, `${stage.size.width} px`).toEqual([]);
+    expect(JSON.stringify(drawing)).not.toMatch(/NaN|Infinity|undefined|null/);
+    expect(getWords(drawing).join(' ')).toContain(drawing.headline);
+    return drawing;
+  });
+}
+
+/** The sheet drops text that has no room, so legible text alone doesn't prove that the point is drawn. */
+function expectPoint({ evidence, runs }: Still, drawing: ResultDrawing): void {
+  const pointed = runs.at(-1)!.facts.findLast(({ kind }) => kind === evidence!.point);
+  expect(pointed, `a fact of the kind ${evidence!.point}`).toBeDefined();
+  expect(hasHighlight(drawing)).toBe(true);
+  const { label, shortLabel = label, result, shape } = pointed!;
+  const drawn = getWords(drawing).join(' ').replace(drawing.headline, '');
+  const names = shape === 'total' ? [result!] : [label, ...(shortLabel.length > 1 ? [shortLabel] : [])];
+  expect(
+    names.some((name) => drawn.includes(name)),
+    `${label} in ${drawn}`,
+  ).toBe(true);
+}
+
+for (const worldId of Object.keys(factLoaders)) {
+  const { facts, authored, goals } = await loadStillSources(worldId);
+
+  describe(`the stills of ${worldId}`, () => {
+    it.each(authored)('$name shows its highlighted fact, with legible text', (source) => {
+      const { still } = getStill(facts, source);
+      for (const drawing of drawLegibly(still)) if (source.evidence!.point) expectPoint(still, drawing);
+      drawLegibly({ ...still, evidence: undefined, isDecided: false });
+    });
+
+    it.each(goals)('$name stays legible after random presses, and highlights a win', (source) => {
+      const press = fc.record({ button: fc.nat(3), share: fc.integer({ min: 0, max: 45 }).map((n) => n / 100) });
+      let wins = 0;
+      const check = fc.property(fc.array(press, { minLength: 1, maxLength: 8, size: 'max' }), (presses) => {
+        const { still, moment } = getStill(facts, { ...source, scenario: addPresses(source.scenario, presses) });
+        const drawings = drawLegibly(still);
+        drawLegibly({
+          ...still,
+          isDecided: false,
+          runs: readRuns(facts, moment.scenario, Math.round(moment.atMicros * 0.8)),
+        });
+        if (!moment.isRevealed) return;
+        wins++;
+        if (source.evidence?.point) for (const drawing of drawings) expectPoint(still, drawing);
+      });
+      fc.assert(check, { numRuns: 8 });
+      expect(wins).toBeGreaterThan(0);
+    });
+  });
+}
+
+describe('the forms', () => {
+  const world: WorldFacts = {
+    isRelevant: () => false,
+    getFacts: () => [],
+    getProcessName: formatAddress,
+    spanMs: 10_000,
+    defaultKinds: { process: ['work'], job: ['work'] },
+  };
+  const getWork = (n: number, more: Partial<Fact> = {}): Fact => ({
+    kind: 'work',
+    label: 'works',
+    tone: 'working',
+    process: `worker-${n}`,
+    job: n,
+    fromMicros: n * 100_000,
+    toMicros: n * 100_000 + 50_000,
+    ...more,
+  });
+  const repeat = {
+    kind: 'repeat',
+    label: 'again',
+    tone: 'duplicate',
+    sentence: 'Job 9 ran again.',
+    severity: 2,
+  } as const;
+  const facts = Array.from({ length: 20 }, (_, index) => getWork(index + 1, index === 8 ? repeat : {}));
+  const common = { kinds: ['work'], point: 'repeat', title: 'No job ran again.' };
+  const byJob: Evidence = { ...common, form: 'lanes', rows: 'job' };
+  const draw = (changes: Partial<Still>) =>
+    drawLegibly({ world, evidence: byJob, runs: [{ facts, untilMicros: 3_000_000 }], isDecided: true, ...changes })[0]!;
+  const getRowNames = (drawing: ResultDrawing) => getWords(drawing).filter((text) => /^(job|worker) \d+$/.test(text));
+
+  it('keep the six lanes nearest to the highlighted fact, and count the rest', () => {
+    const drawing = draw({});
+    expect(getRowNames(drawing)).toEqual([7, 8, 9, 10, 11, 12].map((job) => `job ${job}`));
+    expect(getWords(drawing)).toContain('and 14 more jobs');
+    expect(drawing.lines).toContain('job 9: again from 900 ms to 950 ms');
+  });
+
+  it('give each of two runs four named lanes, above one axis', () => {
+    const drawing = draw({ runs: ['Before', 'Now'].map((label) => ({ label, facts, untilMicros: 3_000_000 })) });
+    const words = getWords(drawing);
+    expect(getRowNames(drawing)).toHaveLength(8);
+    expect(words).toEqual(expect.arrayContaining(['Before', 'Now']));
+    expect(words.filter((text) => text === 'and 16 more jobs')).toHaveLength(2);
+    expect(words.filter((text) => text === '1 s')).toHaveLength(1);
+  });
+
+  it('keep each card of a ledger inside its column, and at most seven', () => {
+    const sided = facts.map((fact, index) => ({ ...fact, column: index % 2 ? 'Right' : 'Left' }));
+    const still = {
+      world,
+      evidence: { ...common, form: 'ledger' } as const,
+      runs: [{ facts: sided, untilMicros: 3_000_000 }],
+    };
+    const drawing = drawResult({ ...still, isDecided: true, ...STAGES[1]! });
+    const cards = drawing.marks.filter(
+      ({ tag, attributes }) => tag === 'rect' && String(attributes.fill).includes('state'),
+    );
+    const edges = cards.map(({ attributes: { x, width } }) => [Number(x), Number(x) + Number(width)] as const);
+    const lefts = [...new Set(edges.map(([left]) => left))].sort((a, b) => a - b);
+    expect(cards).toHaveLength(7);
+    expect(lefts).toHaveLength(2);
+    expect(edges.filter(([left, right]) => left === lefts[0] && right > lefts[1]!)).toEqual([]);
+    expect(drawing.lines).toEqual(expect.arrayContaining(['Left: worker 9 again', 'and 13 more events']));
+  });
+
+  it('state the title only at the verdict, unless a highlighted fact has a sentence', () => {
+    const runs = [{ facts: facts.slice(0, 3), untilMicros: 400_000 }];
+    expect(draw({ runs, isDecided: false }).headline).toBe('What has happened to each job');
+    expect(draw({ runs }).headline).toBe('No job ran again.');
+    expect(draw({ isDecided: false }).headline).toBe('Job 9 ran again.');
+  });
+
+  it('show the worst fact of a run without evidence', () => {
+    const milder = getWork(21, { kind: 'late', severity: 1, sentence: 'Job 21 was late.' });
+    const drawing = draw({
+      evidence: undefined,
+      isDecided: false,
+      runs: [{ facts: [...facts, milder], untilMicros: 3_000_000 }],
+    });
+    expect(drawing.headline).toBe('Job 9 ran again.');
+    expect(getRowNames(drawing)).toContain('job 9');
+  });
+
+  it('keep the axis and the lanes in place while a run plays', () => {
+    const places = [2, 3, 4, 5, 6].map((count) => {
+      const drawing = draw({
+        isDecided: false,
+        runs: [{ facts: facts.slice(0, count), untilMicros: count * 110_000 }],
+      });
+      return JSON.stringify(getTexts(drawing).filter(({ text }) => /^(job 2|\d+ s)$/.test(text!)));
+    });
+    expect(new Set(places).size).toBe(1);
+  });
+
+  it('draw a run in which nothing has happened yet', () => {
+    for (const evidence of [undefined, byJob, { ...common, form: 'ledger' } as const])
+      expect(draw({ evidence, isDecided: false, runs: [{ facts: [], untilMicros: 0 }] }).lines).toEqual([]);
+  });
+});

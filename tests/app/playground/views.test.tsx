@@ -18,7 +18,17 @@ const radio = (name: string) => screen.findByRole('radio', { name });
 const chart = () => screen.findByRole('region', { name: 'States' });
 const picture = () => screen.findByRole('region', { name: 'Who is doing what?' });
 
-beforeAll(() => loadCatalogue('work-queue'));
+const result = () => screen.findByRole('region', { name: 'Result' });
+const getRadioNames = () =>
+  within(screen.getByRole('radiogroup', { name: 'The stage shows' }))
+    .getAllByRole('radio')
+    .map((radio) => radio.parentElement!.textContent);
+async function getSharedLink() {
+  await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
+  return within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
+}
+
+beforeAll(() => Promise.all(['work-queue', 'replicated-queue'].map(loadCatalogue)));
 beforeEach(() => localStorage.clear());
 afterEach(() => {
   localStorage.clear();
@@ -91,15 +101,13 @@ describe('the view in a link', () => {
 
   it('is shared with the selected process', async () => {
     open('s=naive&sel=worker-2&view=states');
-    await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
-    const link = await within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
+    const link = await getSharedLink();
     expect(link).toHaveDisplayValue(/#\/play\?s=naive&r=3&sel=worker-2&view=states&e=4$/);
   });
 
   it('is ignored by a comparison', async () => {
     open('s=herd&vs=herd-with-jitter&view=states&e=4');
-    await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
-    const link = await within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
+    const link = await getSharedLink();
     expect(link).not.toHaveDisplayValue(/view=/);
     expect(screen.queryByRole('radio', { name: 'States' })).toBeNull();
     expect(screen.queryByRole('region', { name: 'States' })).toBeNull();
@@ -112,5 +120,49 @@ describe('the view in a link', () => {
     await screen.findByText(/view is "chart": expected picture, messages, states or result/);
     const back = screen.getByRole('link', { name: /as you left it/ });
     expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=4');
+  });
+});
+
+describe('the Result view', () => {
+  // The drawing waits for its size, and jsdom lays nothing out.
+  beforeEach(() => {
+    const sizes = [
+      vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(960),
+      vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(540),
+    ];
+    return () => {
+      for (const size of sizes) size.mockRestore();
+    };
+  });
+
+  it('opens from a link, lists its facts for screen readers, and is shared', async () => {
+    open('s=kill-the-leader-scripted&t=1500&view=result&e=4');
+    const lines = await within(await result()).findAllByRole('listitem');
+    expect(lines.map((line) => line.textContent).join('\n')).toMatch(/crash/);
+    expect(await getSharedLink()).toHaveDisplayValue(/&view=result&/);
+  });
+
+  it('is the only other view of a comparison, also for the V key', async () => {
+    open('s=at-least-once&vs=exactly-once&e=4');
+    await radio('Result');
+    expect(getRadioNames()).toEqual(['Picture', 'Result']);
+    await userEvent.keyboard('v');
+    await result();
+    await waitFor(() => expect(location.hash).toContain('&view=result&'));
+    await userEvent.keyboard('v');
+    expect(await radio('Picture')).toBeChecked();
+  });
+
+  it('is shown in an embed of a comparison', async () => {
+    open('ui=stage&s=at-least-once&vs=exactly-once&view=result&e=4');
+    expect(await within(await result()).findByRole('heading')).not.toBeEmptyDOMElement();
+  });
+
+  it('gives way to the picture in a world without facts', async () => {
+    open('s=naive&view=result');
+    await picture();
+    expect(await radio('Picture')).toBeChecked();
+    expect(getRadioNames()).toEqual(['Picture', 'Messages', 'States']);
+    expect(await getSharedLink()).not.toHaveDisplayValue(/view=/);
   });
 });

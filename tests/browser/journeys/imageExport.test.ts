@@ -52,6 +52,28 @@ test('dropping an exported image opens its run at the saved time', async ({ open
   await start.getByText('There is no link to a run in the picture holiday.png').waitFor();
 });
 
+test('an image of the Result view shows that view, and opens it', async ({ open }) => {
+  const { page } = await open('#/play?s=at-least-once&t=900');
+  const savePicture = async () => {
+    await button(page, 'Share').click();
+    const png = await download(page, 'Picture', 'Save');
+    await page.keyboard.press('Escape');
+    return png;
+  };
+  // The link comes before the pixels.
+  const getPixels = (png: Buffer) => png.subarray(png.indexOf('IDAT'));
+  await waitForPlayground(page);
+  const picture = await savePicture();
+  await page.getByRole('radiogroup').getByText('Result').click();
+  const result = await savePicture();
+  expect(getPixels(result).equals(getPixels(picture))).toBe(false);
+
+  await page.getByRole('radiogroup').getByText('Picture').click();
+  await dropFileOnPage(page, 'a.png', result);
+  await page.getByRole('region', { name: 'Result' }).getByRole('listitem').first().waitFor({ state: 'attached' });
+  expect(await findAccessibilityViolations(page, '[aria-label="Result"]')).toEqual([]);
+});
+
 test('an exported clip is animated', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
   await waitForPlayground(page);

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { MIN_FONT_PX } from '../../../scene/painter.ts';
+import type { Box } from '../../../scene/parts/box.ts';
 import { drawResult } from '../../../scene/result/drawResult.ts';
 import type { Viewport } from '../../../scene/scene.ts';
 import { Lazy, VisuallyHidden } from '../../../ui/index.ts';
@@ -31,12 +32,9 @@ function WorldResult({ content, insets, onController }: MessagesProps & { readon
   useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
   const drawing = useMemo(() => {
     if (model === undefined || viewport === undefined) return undefined;
-    const { size, insets, unit, isPhone } = viewport;
-    return drawResult({
-      ...model,
-      size: { width: size.width, height: Math.max(0, size.height - insets.top - insets.bottom) },
-      minFontPx: MIN_FONT_PX[isPhone ? 'y' : 'x'] * unit,
-    });
+    const { x, y, ...size } = getDrawingBox(viewport);
+    const minFontPx = MIN_FONT_PX[viewport.isPhone ? 'y' : 'x'] * viewport.unit;
+    return { x, y, ...drawResult({ ...model, size, minFontPx }) };
   }, [model, viewport]);
   return (
     <section ref={section} className={stage.stage} aria-label="Result" aria-busy={drawing === undefined}>
@@ -44,7 +42,7 @@ function WorldResult({ content, insets, onController }: MessagesProps & { readon
       {drawing && (
         <>
           <svg className={stage.background} aria-hidden="true">
-            <g transform={`translate(0 ${viewport!.insets.top})`}>
+            <g transform={`translate(${drawing.x} ${drawing.y})`}>
               <SvgMarks marks={drawing.marks} />
             </g>
           </svg>
@@ -60,6 +58,15 @@ function WorldResult({ content, insets, onController }: MessagesProps & { readon
       )}
     </section>
   );
+}
+
+/** In units. */
+const SIDE_MARGIN = { phone: 4, wide: 12 };
+
+function getDrawingBox({ size, insets, unit, isPhone }: Viewport): Box {
+  const x = SIDE_MARGIN[isPhone ? 'phone' : 'wide'] * unit;
+  const height = Math.max(0, size.height - insets.top - insets.bottom);
+  return { x, y: insets.top, width: size.width - 2 * x, height };
 }
 
 /** Insets that clear whatever lies over the stage. During playback they only grow, so that captions don't shake it. */

@@ -132,7 +132,8 @@ function belongsToTarget({ target, code }: KeyPress): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest(TEXT_INPUT_SELECTOR) || target.closest('dialog[open]')) return true;
   // If a node was focused by mouse, Space toggles playback instead of reopening the node's menu.
-  if (code === 'Space') return !target.matches('[data-by-mouse],[data-enter-only]') && target.closest(HANDLES_SPACE_SELECTOR) !== null;
+  if (code === 'Space')
+    return !target.matches('[data-by-mouse],[data-enter-only]') && target.closest(HANDLES_SPACE_SELECTOR) !== null;
   if (code.startsWith('Arrow')) return target.closest(HANDLES_ARROWS_SELECTOR) !== null;
   return false;
 }

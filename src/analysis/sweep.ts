@@ -1,7 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Json, Parameters } from '../simulation/kernel/types.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
-import { checkScenario } from '../simulation/scenarios/schema.ts';
+import { recheckScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { getRunOutcome, type InvariantResult, type MetricResults, startRun } from './run.ts';
@@ -63,7 +63,7 @@ export function planSweep(
   if (total > MAX_RUNS) return refuse('sweep', `the sweep has ${total} runs: expected at most ${MAX_RUNS}`);
   const combinations = combine(vary);
   for (const combination of combinations) {
-    const checked = checkScenario({ ...scenario, parameters: { ...scenario.parameters, ...combination } }, catalogue);
+    const checked = recheckScenario({ ...scenario, parameters: { ...scenario.parameters, ...combination } }, catalogue);
     if (!checked.ok) return checked;
   }
   const first = Math.floor(((shard.index - 1) * total) / shard.of);

@@ -7,7 +7,7 @@ import { withParameter, withSeed } from '../simulation/scenarios/compare.ts';
 import type { OpenedLink } from '../simulation/scenarios/link.ts';
 import { getReplayOff } from '../simulation/scenarios/logReplay.ts';
 import { endingAt } from '../simulation/scenarios/scenario.ts';
-import { checkScenario } from '../simulation/scenarios/schema.ts';
+import { recheckScenario } from '../simulation/scenarios/schema.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
@@ -111,7 +111,7 @@ function applyOverrides(scenario: Scenario, { args, catalogue }: CommandContext)
     for (const [name, value] of Object.entries(getReplayOff(next, world.value)))
       next = withParameter(next, name, value);
   for (const { name, value } of assignments.value) next = withParameter(next, name, value);
-  return next === scenario ? accept(scenario) : checkScenario(next, catalogue);
+  return next === scenario ? accept(scenario) : recheckScenario(next, catalogue);
 }
 
 /** The invariant id given with `--guarantee`, or undefined without that option. */

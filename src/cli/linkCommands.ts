@@ -1,3 +1,4 @@
+import { getBasePreset } from '../simulation/scenarios/catalogue.ts';
 import { linkClass, writeLink } from '../simulation/scenarios/link.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
@@ -49,7 +50,8 @@ export const openCommand: CliCommand = {
   async run(context) {
     const loaded = await loadScenarioOperand(context, 'LINK');
     if (!loaded.ok) return loaded;
-    await write(context.stdout, exportScenario(loaded.value.scenario, loaded.value.world));
+    const { scenario, world } = loaded.value;
+    await write(context.stdout, exportScenario(scenario, world, getBasePreset(context.catalogue, scenario)));
     return accept(0);
   },
 };

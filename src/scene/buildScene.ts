@@ -73,11 +73,11 @@ export function layoutScene(
   if (isCompared !== true) {
     let layout = layoutBands(bands);
     for (const space of smaller) if (layout.overflows) layout = layoutScaled(bands, space);
-    // Above a phone's panel, smaller discs may make room for their labels.
-    if (viewport.isPhone && lacksLabelRoom(layout))
+    // Above a phone's panel, a ring may need smaller discs to keep its labels apart.
+    if (viewport.isPhone && layout.isCrowded)
       for (const space of smaller.slice(0, RING_SCALE_COUNT)) {
         const scaled = layoutScaled(bands, space);
-        if (!lacksLabelRoom(scaled) && !scaled.overflows) return scaled;
+        if (!scaled.isCrowded && !scaled.overflows) return scaled;
       }
     return layout;
   }
@@ -98,9 +98,6 @@ export function layoutScene(
   }
   return best!;
 }
-
-const lacksLabelRoom = ({ isCrowded, placements }: SceneLayout): boolean =>
-  isCrowded || [...placements.values()].some(({ isRound, size }) => isRound && size === 'bare');
 
 /** At smaller scales, a disc can't hold its name. */
 const RING_SCALE_COUNT = 2;

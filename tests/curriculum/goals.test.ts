@@ -4,9 +4,14 @@ import { getGoalRule, isGoalAttempt } from '../../src/features/lessons/goalAttem
 import { getGoalScenario } from '../../src/features/lessons/stepRun.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
+import { exportScenario, isSameScenario } from '../../src/simulation/scenarios/scenario.ts';
+import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
 import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
 import type { Scenario, StageAction, World } from '../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
+import { createLink } from '../../src/state/links.ts';
+import { openLink } from '../../src/state/openLink.ts';
+import { catalogue } from '../../src/worlds/released.ts';
 import { GOAL_ATTEMPTS, type Press } from './support/goalAttempts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { playGoal } from './support/playGoal.ts';
@@ -60,6 +65,13 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
   it('has one or two controls, and a solution', () => {
     expect([1, 2]).toContain(start.actions?.length);
     expect(solutions).not.toEqual({});
+  });
+
+  it('keeps its start in a link and in a file', () => {
+    expect(openLink(createLink(start)!)).toMatchObject({
+      value: { scenario: expect.toSatisfy((run) => isSameScenario(run, start)) },
+    });
+    expect(readScenarioText(exportScenario(start, world, preset), catalogue)).toEqual({ ok: true, value: start });
   });
 
   it.each(Object.entries(solutions))('is met by %s, and its verdict has that run’s numbers', (_, presses) => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Viewport } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { createViewport, getPreset, getTexts, runTo } from './support.ts';
+import { createViewport, getTexts, runTo } from './support.ts';
 
 const onPhone = (viewport: Viewport): Viewport => ({ ...viewport, isPhone: true, isUpright: true });
 
@@ -48,8 +48,3 @@ it.each(catalogue.worlds.map(({ id }) => id))(
     expect([...problems]).toEqual([]);
   },
 );
-
-it('keeps the coordinators’ labels in a phone’s lowest picture', () => {
-  const { nodes } = runTo(getPreset('paused-zombie'), 1_000).draw(ABOVE_VERDICT).scene;
-  expect(getTexts(nodes.flatMap(({ marks }) => marks))).toEqual(expect.arrayContaining(['leads', 'standby']));
-});

@@ -71,7 +71,8 @@ function examine({ known, whole, harm, focus, summary }: DiagnosisQuery) {
   const baseline = { run: whole, harm, focus };
   const { matches, triggers } = findMatches(soFar);
   const { tried, advised } = tryFixes(matches, baseline, findViolatedId(known, harm) !== undefined);
-  const working = tried.filter(isWorking);
+  // Advice is worth more than a fix that the run was too short to judge.
+  const working = tried.filter((fix) => isWorking(fix) && !(advised && isInconclusive(fix)));
   // A failure can be present without being the cause. The cause is the first one whose fix works.
   const match = working[0]?.match ?? advised ?? matches[0];
   // A partial fix is shown only for the cause, and only before the first complete one.
@@ -137,6 +138,7 @@ function findMatches(baseline: Baseline): { matches: readonly Match[]; triggers:
 
 const isComplete = ({ trial, proxy }: TriedFix): boolean => trial.outcome === 'ends' && proxy === undefined;
 const isWorking = ({ trial }: TriedFix): boolean => trial.outcome !== 'noEffect' && trial.outcome !== 'backfires';
+const isInconclusive = ({ trial }: TriedFix): boolean => trial.outcome === 'notChecked' && trial.because === 'tooShort';
 
 /** Replays the fixes of all specific failures, and of general ones until there is an answer. */
 function tryFixes(matches: readonly Match[], baseline: Baseline, isViolation: boolean) {

@@ -4,6 +4,7 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { type LinkView, linkClass } from '../../simulation/scenarios/linkFormat.ts';
+import { withRemovedFields } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
@@ -106,7 +107,8 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   };
   const download = () => {
     const name = `${scenario.preset ?? 'scenario'}-seed-${scenario.seed}.json`;
-    saveFile(name, `${JSON.stringify(scenario, null, 2)}\n`, 'application/json');
+    const contents = withRemovedFields(scenario, getLoadedPreset(scenario.preset));
+    saveFile(name, `${JSON.stringify(contents, null, 2)}\n`, 'application/json');
     setStatus('The download has started.');
   };
 

@@ -31,7 +31,7 @@ export type Fact = {
 };
 
 /** `trace` has the entries up to `untilMicros` that `isFactEntry` keeps. `parameters` are those at the start. */
-export type GetFacts = (trace: readonly TraceEntry[], untilMicros: Micros, parameters: Parameters) => Fact[];
+type GetFacts = (trace: readonly TraceEntry[], untilMicros: Micros, parameters: Parameters) => Fact[];
 
 /** What a world's `facts.ts` exports as `facts`. The facts of faults are added for every world. */
 export type WorldFacts = {

@@ -5,7 +5,7 @@ import type { Fact } from './fact.ts';
 import { getLineColour, getOutlinedStyle, LINE, measure, type Sheet, type TextStyle } from './sheet.ts';
 
 /** A fact with its horizontal extent on the sheet. */
-export type PlacedFact = { readonly fact: Fact; readonly left: number; readonly right: number };
+type PlacedFact = { readonly fact: Fact; readonly left: number; readonly right: number };
 
 export type Lane = {
   readonly facts: readonly PlacedFact[];

@@ -107,5 +107,7 @@ export function getAxisPeriod(
   const step = typicalSpan / 4;
   const start = Math.floor(from / step) * step;
   if (evidence.lastMs !== undefined) return [start, Math.max(start + typicalSpan + step, Math.ceil(to / step) * step)];
-  return [start, start + typicalSpan * 2 ** Math.ceil(Math.log2(Math.max(1, (to - start) / typicalSpan)))];
+  let span = typicalSpan;
+  while (start + span < to) span *= 2;
+  return [start, start + span];
 }

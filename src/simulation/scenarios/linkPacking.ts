@@ -7,7 +7,7 @@ import { type JsonObject, sortedJson } from './json.ts';
 import { type LinkView, readSeed, type SplitLink, splitLink } from './linkFormat.ts';
 import { compareWithPreset, openSplitLink, withChanges } from './linkReading.ts';
 import { differingParameters, diffFromPreset, isSameScenario } from './scenario.ts';
-import { checkScenario } from './schema.ts';
+import { recheckScenario } from './schema.ts';
 import { writeTaps } from './taps.ts';
 import type { Checked, Scenario, World } from './types.ts';
 import { accept, refuse } from './validation.ts';
@@ -25,7 +25,7 @@ export function writeLink(scenario: Scenario, view: LinkView, catalogue: Catalog
 
 /** Validates a scenario and returns its link, or undefined if it is invalid. */
 export function linkTo(scenario: Scenario, view: LinkView, catalogue: Catalogue): string | undefined {
-  const checked = checkScenario(scenario, catalogue);
+  const checked = recheckScenario(scenario, catalogue);
   return checked.ok ? writeLink(checked.value, view, catalogue) : undefined;
 }
 

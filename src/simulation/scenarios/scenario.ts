@@ -51,12 +51,18 @@ export function differingParameters(scenario: Scenario, preset: Scenario): Param
   return differing;
 }
 
+/** A whole scenario as input for `checkScenario`, which would otherwise restore the preset's fields that it lacks. */
+export function withRemovedFields(scenario: Scenario, preset: Scenario | undefined): object {
+  const removed = SCENARIO_KEYS.filter((key) => scenario[key] === undefined && preset?.[key] !== undefined);
+  return { ...scenario, ...Object.fromEntries(removed.map((key) => [key, null])) };
+}
+
 /**
  * A scenario as file contents: indented, in canonical order, and complete, so that it does not depend on defaults that
  * may change.
  */
-export function exportScenario(scenario: Scenario, world: World): string {
-  return `${JSON.stringify(canonicalScenario(scenario, world), null, 2)}\n`;
+export function exportScenario(scenario: Scenario, world: World, preset?: Scenario): string {
+  return `${JSON.stringify(withRemovedFields(canonicalScenario(scenario, world), preset), null, 2)}\n`;
 }
 
 /** Changes the end of a run, dropping everything scheduled after it. */

@@ -1,13 +1,14 @@
 import type { Json, Parameters } from '../kernel/types.ts';
 import { checkTarget } from './addresses.ts';
 import { canonicalScenario } from './canonical.ts';
-import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
+import { type Catalogue, findPreset, findWorld, getBasePreset } from './catalogue.ts';
 import { getCommands } from './commands.ts';
 import { getSideScenario, SIDES } from './compare.ts';
 import { isJsonObject, type JsonObject } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import { fillParameters } from './parameters.ts';
 import { plainCopy } from './plainCopy.ts';
+import { withRemovedFields } from './scenario.ts';
 import { checkChange, checkCommand, checkProcessCount, checkScript } from './scriptValidation.ts';
 import { checkShape, type ParsedScenario } from './shape.ts';
 import { areComparable, sideBySide } from './sideBySide.ts';
@@ -36,6 +37,10 @@ export function checkScenario(input: unknown, catalogue: Catalogue): Checked<Sce
   if (!shaped.ok) return shaped;
   return checkAgainstWorld(shaped.value, catalogue);
 }
+
+/** Validates a whole scenario after a change. Unlike a diff, it inherits nothing from its preset. */
+export const recheckScenario = (scenario: Scenario, catalogue: Catalogue): Checked<Scenario> =>
+  checkScenario(withRemovedFields(scenario, getBasePreset(catalogue, scenario)), catalogue);
 
 function checkFormat(input: JsonObject): Checked<true> {
   const { format } = input;

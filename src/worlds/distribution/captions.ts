@@ -113,7 +113,7 @@ export const captionRules: readonly CaptionRule[] = [
       return {
         text: `At least ${count} jobs wait for ${run.name(to)}.`,
         holds: () => countWaiting(to, run) >= count,
-        past: `Jobs piled up at ${run.name(to)}.`,
+        past: `At least ${count} jobs had piled up at ${run.name(to)}.`,
       };
     },
   }),
@@ -231,7 +231,7 @@ export const captionRules: readonly CaptionRule[] = [
       return {
         text: `At least ${count} jobs wait outside the load balancer.`,
         holds: () => countOutside(run) >= count,
-        past: 'Jobs piled up outside the load balancer.',
+        past: `At least ${count} jobs had piled up outside the load balancer.`,
       };
     },
   }),

@@ -312,12 +312,12 @@ function getServerProps(address: Address, context: Moment): DiscProps {
   const configuration = getConfiguration(context);
   const hasLogTail = !isDead && context.isPlaced?.(logs) === false;
   const { lastIndex } = getDisk(process).log;
-  // In a partition's small rings, long labels run into each other and hide the terms.
-  const isIndexShown = hasLogTail && lastIndex > 0 && (context.isCompared || getPartitionSides(view).length === 1);
-  // Half of a small stage has no room for long labels.
-  const withIndex = context.isCompared
-    ? [`T${term} #${lastIndex}`]
-    : [`term ${term} · entry ${lastIndex}`, `term ${term} · #${lastIndex}`];
+  const isIndexShown = hasLogTail && lastIndex > 0;
+  // Half of a small stage, or one side of a partition, has no room for long labels.
+  const withIndex =
+    context.isCompared || getPartitionSides(view).length > 1
+      ? [`T${term} #${lastIndex}`]
+      : [`term ${term} · entry ${lastIndex}`, `term ${term} · #${lastIndex}`];
   const location = getLocation(address, view);
   const longest = msToMicros(view.parameters.electionTimeoutMaxMs);
   return {

@@ -159,9 +159,10 @@ describe('the run', () => {
     await playToEnd();
     await heading('Leader election and terms');
     panel().getByText('Your bet was right');
-    expect(getPanel()).toHaveTextContent(
-      new RegExp(`No leader for ${Math.round(Number(getMetric('leaderlessLastMs')))}\\sms`),
-    );
+    expect(await screen.findByRole('region', { name: 'Result' })).toBeInTheDocument();
+    await screen.findByRole('heading', {
+      name: new RegExp(`elected ${Math.round(Number(getMetric('leaderlessLastMs')))}\\sms later`),
+    });
   });
 
   it('keeps the answer out of the DOM until the verdict', async () => {

@@ -56,7 +56,7 @@ export function getStepTexts(step: Step): string[] {
   return present([step.title, say, question, answer, after, sliders]);
 }
 
-export const getWrongFixTexts = ({ say, result, concept, because, rightWhen }: WrongFix): string[] =>
+const getWrongFixTexts = ({ say, result, concept, because, rightWhen }: WrongFix): string[] =>
   present([say, result, concept, because, rightWhen]);
 
 /** What a learner reads in a step's goal or choice. */

@@ -53,14 +53,14 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
     (truth, count, who) => getQueue(parseProcess(who), truth).length >= Number(count),
   ),
   verifier(
-    'Jobs piled up at @',
-    (truth, who) => truth.findEntries('jobDispatched', { to: parseProcess(who) }).length >= 2,
+    '# jobs had piled up at @',
+    (truth, count, who) => truth.findEntries('jobDispatched', { to: parseProcess(who) }).length >= Number(count),
   ),
   verifier(
     'At least # jobs wait outside',
     (truth, count) => truth.memoryOrDisk('dispatcher').outside.size >= Number(count),
   ),
-  verifier('Jobs piled up outside', (truth) => truth.findEntries('jobHeldBack').length >= 4),
+  verifier('# jobs had piled up outside', (truth, count) => truth.findEntries('jobHeldBack').length >= Number(count)),
   verifier('Job # had to wait outside', hasJobEntry('jobHeldBack')),
   verifier(`Job # had to wait for ${DURATION}`, (truth, job, duration) => {
     const [created] = truth.findEntries('itemCreated', { itemId: Number(job) });

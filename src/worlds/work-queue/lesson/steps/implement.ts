@@ -141,7 +141,7 @@ With the sliders these settings work: backoff from a base of about half a second
     preset: 'exponential',
     atMs: 9_000,
     minutes: 1.5,
-    say: 'The rule in that exercise is a **retry policy**: it decides whether a failed job waits below the queue, and for how long.\n\nAt work, keep it in *one* place. If the SDK, your code and the queue all retry, the attempts multiply.',
+    say: 'That exercise’s rule is a **retry policy**: it decides whether a failed job gets a retry, and when.\n\nAt work, keep it in *one* place. If the SDK, your code and the queue all retry, the attempts multiply.',
     notes: 'Ask: *where is it in your system?*',
     sections: ['designed'],
     more: [realBackoff],

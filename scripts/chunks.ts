@@ -55,7 +55,9 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [
       `verdicts-${id}`,
-      ['lesson/verdicts', 'harms', 'facts'].map((file) => `worlds/${id}/${file}.ts`),
+      ['lesson/verdicts', 'harms', ...(id === 'replicated-queue' ? ['facts'] : [])].map(
+        (file) => `worlds/${id}/${file}.ts`,
+      ),
     ]),
   ),
   result: ['features/panels/Result/'],

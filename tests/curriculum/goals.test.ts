@@ -19,6 +19,8 @@ import { findPreset } from './support/playToVerdict.ts';
 import { getProse, getVerdictTexts, render, workshops } from './support/workshops.ts';
 
 const RANDOM_ATTEMPTS = 12;
+/** Two lines on a phone, where the hint stands between the goal and its controls. */
+const MAX_HINT_LENGTH = 100;
 /** The smallest cluster that has a "Partition" slider can cut off this many. */
 const MAX_CUT_OFF = 2;
 
@@ -112,6 +114,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
     for (const text of [step.say, goal.hint])
       expect(render(text, { scenario: start, getPreset: findPreset })).not.toMatch(/\{|NaN|undefined/);
     for (const text of [goal.say, goal.missed]) expect(text).not.toMatch(/[{*`[]/);
+    expect(render(goal.hint, { scenario: start, getPreset: findPreset }).length).toBeLessThanOrEqual(MAX_HINT_LENGTH);
     expect(getProse(goal.hint)).not.toMatch(/\d/);
   });
 });

@@ -1,5 +1,5 @@
 import { capitalize } from '../../utils/text.ts';
-import type { Size } from '../parts/box.ts';
+import { getCentre, type Size } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Mark } from '../scene.ts';
 import type { Evidence } from './evidence.ts';
@@ -58,6 +58,8 @@ export function drawResult({
   const box = { x: MARGIN, y: top, width: sheet.size.width - 2 * MARGIN, height: sheet.size.height - top - MARGIN / 2 };
   const input = { sheet, box, runs: selections, world, isDecided };
   const lines = evidence.form === 'lanes' ? drawLanes(input, evidence) : drawLedger(input);
+  if (lines.length === 0)
+    sheet.write('Nothing has happened yet.', getCentre(box), { size: 14, tone: 'soft', anchor: 'middle' });
   return { headline, marks: sheet.marks, lines };
 }
 

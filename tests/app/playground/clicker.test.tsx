@@ -2,7 +2,8 @@ import { waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { getPanelButton } from '../../../src/features/lessons/panelStore.ts';
-import { usePositionStore } from '../../../src/state/positionStore.ts';
+import { NO_CLOCK } from '../../../src/features/presenter/lessonClock.ts';
+import { getLessonClock, setLessonClock } from '../../../src/features/presenter/projectorStore.ts';
 import { expectPrimary, getRun, open, panel, press, setUpPlayer } from './player.tsx';
 
 setUpPlayer();
@@ -10,8 +11,10 @@ afterEach(() => document.documentElement.removeAttribute('data-theme'));
 
 async function openOnProjector(step: string): Promise<void> {
   document.documentElement.dataset.theme = 'projector';
+  setLessonClock(NO_CLOCK);
   open(`lesson=04-consensus&step=${step}&theme=projector`);
-  await waitFor(() => expect(usePositionStore.getState().shown?.step).toBe(step));
+  // The code that listens for the clicker loads on demand, and then also keeps the clock.
+  await waitFor(() => expect(getLessonClock().step).toBe(step));
 }
 
 async function pageDown(...labels: readonly string[]): Promise<void> {

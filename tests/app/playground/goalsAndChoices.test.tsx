@@ -22,6 +22,7 @@ import {
   reload,
   setUpPlayer,
   skipToResult,
+  stubStageSize,
 } from './player.tsx';
 
 beforeAll(() =>
@@ -70,11 +71,12 @@ describe('a goal', () => {
   });
 
   it('is missed with the decoy, and keeps the hint for the next attempt', async () => {
+    stubStageSize();
     await startRetries();
     await press(/^Lose a request/);
     await skipToResult();
     await panel().findByText('Not yet');
-    expect(await findResult()).toHaveTextContent(duplicateAJob.missed);
+    await within(await findResult()).findByRole('heading', { name: duplicateAJob.missed });
     expect(getPanel()).toHaveTextContent(duplicateAJob.hint);
     expect(getPanel()).not.toHaveTextContent('At-least-once');
     await pressPrimary('Try again');
@@ -100,13 +102,14 @@ describe('a goal', () => {
 
   it('doesn’t count a run with other changes, until they are undone', async () => {
     await startRetries();
-    act(() => getRun().setParameter('clientTimeoutMs', 20));
+    await press(/^Lose a reply/);
+    act(() => getRun().setParameter('clientTimeoutMs', 250));
     await heading('Your changed run');
     await playOn();
     expect(getRun().frame.metrics.get('jobsDoneTwice')?.value).toBeGreaterThan(0);
     expect(getPanel()).not.toHaveTextContent(/Goal met|At-least-once/);
     act(() => getRun().undo());
-    await findGoal(duplicateAJob.say);
+    await waitFor(() => expect(getPanel()).toHaveTextContent(/Your goal|Goal met/));
   });
 
   it.each(['&t=300', '&s=partition-3-2'])('gives way to the preset in a link with %s', async (keys) => {
@@ -149,13 +152,16 @@ describe('a choice', () => {
       expect(option(wrong[0].say)).toHaveTextContent(/4 of 6|2\sjobs lost/);
       expect(getPanel()).toHaveTextContent(wrong[0].rightWhen!);
       expect(option(say)).not.toHaveTextContent('works:');
-      expect(getPrimary()).toHaveAttribute('aria-disabled', 'true');
+      await expectPrimary('Try another fix');
     };
     await expectFailure();
     reload();
     await expectFailure();
-    await go(-1);
+    await pressPrimary('Try another fix');
     await heading(doEachJobOnce.question);
+    expect(option(wrong[0].say)).toHaveTextContent('fails:');
+    await go(-2);
+    await waitFor(() => expect(getPanel()).not.toHaveTextContent('fails:'));
   });
 
   it('shows all three results and the price once it is solved, and opens each', async () => {

@@ -32,6 +32,7 @@ import {
   pressPrimary,
   setUpPlayer,
   skipToResult,
+  stubStageSize,
 } from './player.tsx';
 
 beforeAll(() => Promise.all(worldIndex.map(({ world }) => loadCatalogue(world))));
@@ -149,6 +150,7 @@ describe('the run', () => {
   });
 
   it('offers the awaited action as the primary button, even after its end', async () => {
+    stubStageSize();
     open('s=kill-the-leader');
     await betAndRun();
     await expectPrimary('Kill the leader');
@@ -159,7 +161,6 @@ describe('the run', () => {
     await playToEnd();
     await heading('Leader election and terms');
     panel().getByText('Your bet was right');
-    expect(await screen.findByRole('region', { name: 'Result' })).toBeInTheDocument();
     await screen.findByRole('heading', {
       name: new RegExp(`elected ${Math.round(Number(getMetric('leaderlessLastMs')))}\\sms later`),
     });

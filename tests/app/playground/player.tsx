@@ -105,6 +105,12 @@ export async function playToEnd(): Promise<void> {
   }
 }
 
+/** jsdom has no layout, and a stage without a size draws nothing. */
+export function stubStageSize(): void {
+  vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(960);
+  vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(540);
+}
+
 export const getPanel = () => screen.getByRole('region', { name: 'Lesson' });
 export const panel = () => within(getPanel());
 export const heading = (name: string | RegExp) => panel().findByRole('heading', { level: 2, name });

@@ -52,6 +52,7 @@ test('on a phone, a learner misses a goal, meets it, picks a wrong fix and then 
   await expect.poll(() => result(page).locator('svg').getByText('never', { exact: true }).count()).toBe(2);
   expect(await findAccessibilityViolations(page)).toEqual([]);
 
+  await tapPrimary(page, 'Try another fix');
   await runFix(page, 'Give each request a number');
   await expect.poll(() => result(page).locator('svg').getByText('once', { exact: true }).count()).toBe(6);
   await primaryButton(page).getByText('Next').waitFor();

@@ -96,16 +96,26 @@ test('someone else’s lesson is edited as a copy, and a new lesson leaves the o
   ]);
 });
 
-test('a workshop section is added with its text, which can then be edited', async () => {
+async function addAndEditSection(section: string, name: RegExp): Promise<void> {
   openLesson();
-  fireEvent.change(screen.getByLabelText('From a workshop'), { target: { value: '04-consensus/partition-3-2' } });
+  fireEvent.change(screen.getByLabelText('From a workshop'), { target: { value: section } });
   await click('Add it');
-  expect(cards()[2]).toBe('04-consensus/partition-3-2');
-  await userEvent.click(await screen.findByRole('button', { name: /^The network splits.*Workshop 4$/ }));
+  expect(cards()[2]).toBe(section);
+  await userEvent.click(await screen.findByRole('button', { name }));
   await userEvent.click(await screen.findByRole('button', { name: 'Change these words' }));
-  const { say } = (await loadSection('04-consensus/partition-3-2'))!.steps[0] as RunStep;
+}
+
+test('editing a goal’s section yields a plain bet', async () => {
+  await addAndEditSection('04-consensus/partition-3-2', /^Who leads\?.*Workshop 4$/);
+  expect(cards()[2]).toMatchObject({ run: { preset: 'partition-3-2' } });
+  expect(cards()[2]).not.toHaveProperty('say');
+});
+
+test('a workshop section is added with its text, which can then be edited', async () => {
+  await addAndEditSection('04-consensus/split-vote', /^Equal timeouts.*Workshop 4$/);
+  const { say } = (await loadSection('04-consensus/split-vote'))!.steps[0] as RunStep;
   expect(cards()[2]).toMatchObject({
-    run: { preset: 'partition-3-2' },
+    run: { preset: 'split-vote' },
     say: expect.stringContaining(say.slice(0, 12)),
   });
 });

@@ -19,8 +19,12 @@ describe('the log grid of Figure 7', () => {
     act(() => session.getState().seek(10 * MS));
     const { logs } = session.getState().scenario.start as { readonly logs: Record<string, string> };
     for (const [address, terms] of Object.entries(logs)) {
-      const shown = getEntries(getServerNumber(address)).map((cell) => cell.textContent);
+      const server = getServerNumber(address);
+      const shown = getEntries(server).map((cell) => /of term (\d+)/.exec(cell.ariaLabel!)![1]);
       expect(shown.join(' ')).toBe(terms);
+      // Each term is written once, above its cells.
+      const written = getCells(server)[0]!.closest('[role="row"]')!.querySelectorAll('[class*=termSpan]');
+      expect([...written].map(({ textContent }) => /\d+/.exec(textContent)![0])).toEqual([...new Set(shown)]);
     }
   });
 

@@ -30,7 +30,7 @@ function run(scenario: Scenario) {
 function getFactsAtVerdict(preset: string) {
   const { still, moment } = getStill(raftFacts, { scenario: getPreset(preset), evidence: undefined });
   const ofKind = (kind: string): Fact[] => still.runs[0]!.facts.filter((fact) => fact.kind === kind);
-  return { ofKind, getMetric: (id: MetricId) => Number(moment.metrics.get(id)!.value) };
+  return { ofKind, getMetric: (id: MetricId) => Number(moment.metrics!.get(id)!.value) };
 }
 
 const library = catalogue.presets.filter((preset) => preset.world === world.id);

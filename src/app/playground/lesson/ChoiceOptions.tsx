@@ -45,7 +45,10 @@ export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote,
             <span className={cx(textStyles.number, styles.mark)} aria-hidden="true">
               {!isRevealed ? index + 1 : wrong ? <CrossIcon size={12} /> : <CheckIcon size={14} />}
             </span>
-            <span className={styles.say}>{say}</span>
+            <span className={styles.say}>
+              {say}
+              {isRevealed && wrong?.concept && <span className={styles.concept}>{` ${wrong.concept}`}</span>}
+            </span>
             <span className={styles.facts}>
               {isRevealed && (
                 <strong className={styles.result}>

@@ -175,7 +175,10 @@ function Option(props: PartProps & { readonly open: number }) {
 
   const playback = usePlaybackAction(rule);
   const picker = useOptionPicker({ ...props, tried }, open);
-  const primary = phase === 'run' ? playback.action : showsTimeline ? showVerdict : picker.primary;
+  // On a phone, the other options are below the explanation, out of view.
+  const tryAnother: PanelAction = { label: 'Try another fix', onPress: () => moves.goTo(step.id, { tried }) };
+  const afterVerdict = picker.primary.isDisabled ? tryAnother : picker.primary;
+  const primary = phase === 'run' ? playback.action : showsTimeline ? showVerdict : afterVerdict;
   usePanelControls({
     layout: showsTimeline ? 'run' : 'text',
     // An action would change the run, and the comparison of the fixes would no longer be fair.
@@ -196,7 +199,7 @@ function Option(props: PartProps & { readonly open: number }) {
       return (
         <>
           <VerdictTitle badge={<Badge tone="bad">{wrong.rightWhen ? 'Not enough here' : 'Doesn’t fix it'}</Badge>}>
-            {wrong.concept ?? 'Still broken'}
+            {wrong.concept ?? wrong.say}
           </VerdictTitle>
           <p className={styles.prose}>
             <span>

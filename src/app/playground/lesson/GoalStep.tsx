@@ -153,20 +153,23 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
   });
 
   const hint = (
-    <p className={textStyles.prose}>
-      <span>
-        <strong>Hint:</strong> <InlineMarkup run={start}>{goal.hint}</InlineMarkup>
-      </span>
-    </p>
+    <span>
+      <strong>Hint:</strong> <InlineMarkup run={start}>{goal.hint}</InlineMarkup>
+    </span>
   );
   function getContent(): ReactNode {
     if (!showsVerdict)
       return (
         <div className={cx(textStyles.step, showsTimeline && textStyles.overTimeline)}>
-          <h2 className={styles.goal}>
-            <span className={styles.label}>Your goal</span> {goal.say}
-          </h2>
-          {!showsTimeline && (
+          <div className={cx(styles.card, showsTimeline && hasHint && styles.compact)}>
+            <h2 className={styles.goal}>
+              <span className={styles.label}>Your goal</span> {goal.say}
+            </h2>
+            <p className={styles.hint} role="status">
+              {hasHint && hint}
+            </p>
+          </div>
+          {!showsTimeline && !(hasHint && isPhone) && (
             <div className={textStyles.prose}>
               {live?.role === 'presenter' && phase === 'read' ? (
                 <p>Try it on your phone.</p>
@@ -177,9 +180,6 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
           )}
           {live?.role === 'presenter' && <live.GoalCount />}
           {(canAct || isRoomTrying) && <ActionRow place="goal" />}
-          <div className={styles.hint} role="status">
-            {hasHint && hint}
-          </div>
           {(isProjected ? !hasHint : canSkip) && !isPhone && !isFollowing && (
             <div className={textStyles.links}>
               <PanelLink onPress={help.onPress}>{help.label}</PanelLink>
@@ -193,7 +193,7 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
           <VerdictTitle badge={<Badge tone="bad">Not yet</Badge>}>Your goal</VerdictTitle>
           <p className={textStyles.question}>{goal.say}</p>
           {!(showsResult && evidence) && <p className={textStyles.prose}>{goal.missed}</p>}
-          {hint}
+          <p className={textStyles.prose}>{hint}</p>
           <div className={textStyles.links}>
             {!isFollowing && !isProjected && <PanelLink onPress={showSolution}>Show me</PanelLink>}
           </div>

@@ -13,7 +13,7 @@ import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import type { Scenario, StageAction } from '../../../simulation/scenarios/types.ts';
 import { useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { Button, cx, IconButton, lazyComponent, Slider, type SliderProps } from '../../../ui/index.ts';
+import { Button, cx, IconButton, lazyComponent, Slider, type SliderProps, useIsPhone } from '../../../ui/index.ts';
 import styles from './ActionRow.module.css';
 import { SliderPopover } from './SliderPopover.tsx';
 
@@ -52,6 +52,7 @@ export const ActionRow = memo(function ActionRow({ place }: ActionRowProps) {
   // A goal is restarted instead.
   const isUndoAllowed =
     useSession(({ opened }) => !isOnCall(opened) || canRevealAnswers()) && !isFollowing && place !== 'goal';
+  const isPhone = useIsPhone();
   const row = useRef<HTMLFieldSetElement>(null);
   const shortening = useLabelShortening(row, scenario, labels);
   return (
@@ -69,7 +70,7 @@ export const ActionRow = memo(function ActionRow({ place }: ActionRowProps) {
         <Action
           key={action.id}
           action={place === 'goal' ? asEqual(action) : action}
-          isSmall={place === 'bottom'}
+          isSmall={place === 'bottom' || (place === 'goal' && isPhone && actions.length > 1)}
           shortening={shortening}
         />
       ))}

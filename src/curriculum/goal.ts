@@ -36,9 +36,11 @@ export const WITHOUT_QUESTION = {
 } as const;
 
 /** The run in which a goal is tried, as input for scenario validation. */
-export const getGoalInput = ({ preset = '' }: Scenario, { start }: Goal): JsonObject => ({
+export const getGoalInput = ({ preset = '' }: Scenario, { say, start }: Goal): JsonObject => ({
   format: 1,
   preset,
+  // The preset's title may give the solution away.
+  title: say,
   ...WITHOUT_QUESTION,
   ...start,
 });

@@ -2,6 +2,7 @@ import { memo, type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { QuestionDialog } from '../../features/authoring/QuestionDialog.tsx';
 import { ScenarioByline } from '../../features/authoring/ScenarioByline.tsx';
+import { usePanelStore } from '../../features/lessons/panelStore.ts';
 import { useSecondSession } from '../../features/panels/useSecondSession.ts';
 import { useHeadline, useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import type { SessionState } from '../../playback/types.ts';
@@ -36,15 +37,18 @@ export type TopBarProps = {
   readonly view: StageViewState;
 };
 
+const useIsStepVariant = (): boolean => usePanelStore(({ isStepVariant = false }) => isStepVariant);
+
 /** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. Its height is fixed. */
 export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, ...menu }: TopBarProps) {
   const live = useLiveSession();
+  const isStepVariant = useIsStepVariant();
   return (
     <header className={styles.bar}>
       {siteMenu}
       <div className={styles.left}>
         <ScenarioName {...menu} />
-        {!menu.isPhone && <ScenarioByline />}
+        {!menu.isPhone && !isStepVariant && <ScenarioByline />}
       </div>
       <Headline isShort={menu.isPhone} />
       <div className={styles.tools}>
@@ -135,12 +139,13 @@ function ScenarioName({ isPhone, onOpen }: Pick<TopBarProps, 'isPhone' | 'onOpen
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
   const isChanged = useMemo(() => !isRound(scenario) && isChangedRun(opened, scenario), [opened, scenario]);
+  const isStepVariant = useIsStepVariant();
   const [isAsking, setAsking] = useState(false);
   return (
     <h1 className={styles.name}>
       <MenuButton
         kind="plain"
-        label={isChanged ? `${scenario.title} (changed)` : scenario.title}
+        label={isChanged && !isStepVariant ? `${scenario.title} (changed)` : scenario.title}
         hideLabel={isPhone}
         icon={isPhone && <MoreIcon size={20} />}
         menu={(menu) => <ScenarioMenu {...{ menu, onOpen }} onEditQuestion={() => setAsking(true)} />}

@@ -29,6 +29,8 @@ export type PanelControls = {
   readonly back?: PanelAction | undefined;
   /** The panel's content has the run's actions, so the page doesn't repeat them. */
   readonly hasActions?: boolean;
+  /** The open run is a step's own variant of its preset, so it is neither a user's text nor a user's change. */
+  readonly isStepVariant?: boolean;
 };
 
 const NO_CONTROLS: PanelControls = { layout: 'text' };

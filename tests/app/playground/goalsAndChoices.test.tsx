@@ -52,6 +52,7 @@ describe('a goal', () => {
     within(controls).getByRole('button', { name: /^Kill the leader/ });
     within(controls).getByRole('slider', { name: /^Partition/ });
     expect(getPanel().querySelector('[data-answers]')).toBeNull();
+    expect(document.body).not.toHaveTextContent(/\(changed\)|Not written by|Three servers here/);
   });
 
   it('is met in the learner’s own run, which a reload keeps, and leads to the choice without naming the fix', async () => {

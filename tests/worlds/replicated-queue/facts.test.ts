@@ -54,7 +54,7 @@ describe('Raft’s facts', () => {
     const twoLeaders = ofKind('twoLeaders').filter(({ toMicros }) => toMicros === untilMicros);
     expect(twoLeaders.length > 0).toBe(getFigure('leadersNow') > 1);
     expect(ofKind('stepDown')).toHaveLength(getFigure('stepDowns'));
-    expect(Number.parseInt(ofKind('lostTerms')[0]?.label ?? '0', 10)).toBe(getFigure('termsWithoutLeader'));
+    expect(Number(/\d+/.exec(ofKind('lostTerms')[0]?.label ?? '0'))).toBe(getFigure('termsWithoutLeader'));
     const truncated = sumBy(ofKind('truncation'), ({ label }) => Number(/(\d+) entr/.exec(label)?.[1] ?? 1));
     expect(truncated).toBe(getFigure('discardedEntries'));
     if (ofKind('staleRead').length > 0) expect(promises.find(({ id }) => id === 'linearizable')!.kept).toBe(false);

@@ -183,6 +183,7 @@ function Option(props: PartProps & { readonly open: number }) {
     layout: showsTimeline ? 'run' : 'text',
     // An action would change the run, and the comparison of the fixes would no longer be fair.
     hasActions: true,
+    isStepVariant: true,
     ...(!isFollowing && { primary, back: moves.restart }),
   });
 

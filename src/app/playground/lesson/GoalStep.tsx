@@ -148,6 +148,7 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
   usePanelControls({
     layout: showsTimeline ? 'run' : 'text',
     hasActions: !showsVerdict,
+    isStepVariant: true,
     primary: !isFollowing || isRoomTrying ? getPrimary() : undefined,
     back: isFollowing ? undefined : getBack(),
   });

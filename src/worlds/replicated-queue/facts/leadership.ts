@@ -202,7 +202,7 @@ function getLostTermFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros)
   if (lost.length === 0) return [];
   const [lastTerm, lastStart] = lost.at(-1)!;
   const toMicros = Math.max(lastStart, starts.get(lastTerm + 1) ?? untilMicros);
-  const label = `${formatCounted(lost.length, 'term')} with no leader`;
+  const label = `no leader in ${lost.length} of ${formatCounted(new Set([...starts.keys(), ...won]).size, 'term')}`;
   return [{ kind: 'lostTerms', label, tone: 'failed', fromMicros: lost[0]![1], toMicros }];
 }
 

@@ -63,7 +63,7 @@ export const killTheLeaderScripted = replicatedQueueScenario('kill-the-leader-sc
 /** The election as the Raft paper describes it, without a pre-vote round. */
 export const killTheLeaderNoPreVote = replicatedQueueScenario('kill-the-leader-no-pre-vote', {
   ...shared,
-  title: 'An election without pre-vote',
+  title: 'A plain Raft election',
   watch: 'Watch the rings of the followers.',
   parameters: { ...shared.parameters, preVote: false },
   untilMs: 2_600,

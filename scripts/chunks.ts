@@ -55,7 +55,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [
       `verdicts-${id}`,
-      ['lesson/verdicts', 'harms', ...(id === 'replicated-queue' ? ['facts'] : [])].map(
+      ['lesson/verdicts', 'harms', ...(['replicated-queue', 'leader-election'].includes(id) ? ['facts'] : [])].map(
         (file) => `worlds/${id}/${file}.ts`,
       ),
     ]),

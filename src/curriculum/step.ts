@@ -78,6 +78,8 @@ export type AskStep = StillStep & {
 export type CodeStep = StillStep & {
   readonly kind: 'code';
   readonly exercise: string;
+  /** Why the exercise matters, in a sentence or two. */
+  readonly say?: string;
   /** Offers the lesson's challenge as an alternative to code, introduced by this text. */
   readonly sliders?: string;
 };

@@ -190,7 +190,7 @@ export function buildScene(
     const box = { ...layout.bounds, width: 0, height: 0 };
     staticObjects.push(drawCached(layout, 'ring warning', warning, createPainter, draw, { box, isRecord: true }));
   }
-  const { sprites, flows } = getTraffic(world, layout, view, { speed: options.speed, followedJob });
+  const { sprites, flows } = getTraffic(world, layout, view, { speed: options.speed, followedJob, isIntroduced });
   const all = [
     ...getLostSprites(world, layout, view, viewMicros, options.drops, followedJob, nodes),
     ...sprites,

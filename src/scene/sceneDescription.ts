@@ -184,7 +184,12 @@ export type SceneDescription<W extends WorldTypes = WorldTypes> = LayoutDescript
   hiddenLinks?(view: WorldView<W>): readonly (readonly [Address, Address])[];
   /** Pairs of a watching process and the process whose departure it awaits. */
   watches?(context: SceneContext<W>): readonly (readonly [Address, Address])[];
-  getMessageAppearance(message: MessageOf<W>, from: Address, view: WorldView<W>): MessageAppearance | undefined;
+  getMessageAppearance(
+    message: MessageOf<W>,
+    from: Address,
+    view: WorldView<W>,
+    isIntroduced?: SceneContext['isIntroduced'],
+  ): MessageAppearance | undefined;
   /** What is wrong with a ring as a whole, in short lines: "2 of 5 up", "no quorum". */
   getRingWarning?(context: SceneContext<W>): readonly string[] | undefined;
   /** Whether the jobs come from a real queue, and so have no photos. */

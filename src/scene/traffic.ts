@@ -9,7 +9,7 @@ import { type Box, centredBox, contains, distance, getCentre, overlap, type Poin
 import { getItemHue } from './parts/hue.ts';
 import { isDeepEqual } from './parts/isDeepEqual.ts';
 import type { EdgeFlow, MessageAppearance, SceneObject, Sprite } from './scene.ts';
-import { FALL_MICROS, type Fall, type SceneDescription } from './sceneDescription.ts';
+import { FALL_MICROS, type Fall, type SceneContext, type SceneDescription } from './sceneDescription.ts';
 
 /** Messages other than cards travel this far to the right of their edge, which separates the two directions. */
 const SIDE_OFFSET = 8;
@@ -30,20 +30,24 @@ const MINOR_HIDDEN_MS = 180;
 const MINOR_OPAQUE_MS = 360;
 
 /** `speed` is in simulated seconds per wall-clock second, and absent while paused. */
-export type TrafficOptions = { readonly speed?: number | undefined; readonly followedJob?: number | undefined };
+export type TrafficOptions = {
+  readonly speed?: number | undefined;
+  readonly followedJob?: number | undefined;
+  readonly isIntroduced?: SceneContext['isIntroduced'];
+};
 
 /** Sprites for in-flight messages (minor ones first), and flows for edges whose messages are too fast to follow. */
 export function getTraffic(
   world: SceneDescription,
   layout: SceneLayout,
   view: WorldView,
-  { speed, followedJob }: TrafficOptions,
+  { speed, followedJob, isIntroduced }: TrafficOptions,
 ): { readonly sprites: Sprite[]; readonly flows: EdgeFlow[] } {
   const sprites: Sprite[] = [];
   const counts = new Map<string, { readonly edge: Edge; count: number; latencyMicros: number }>();
   for (const flight of view.inFlight()) {
     const { from, to, message, sentMicros, dueMicros, id, copy } = flight;
-    const appearance = fitToLayout(world.getMessageAppearance(message, from, view), layout);
+    const appearance = fitToLayout(world.getMessageAppearance(message, from, view, isIntroduced), layout);
     if (appearance === undefined) continue;
     const opacity = getOpacity(flight, appearance.isMinor === true, speed);
     // Reuse an unchanged sprite, so that it is not sent to the renderer again.

@@ -58,7 +58,8 @@ function expectPoint({ evidence, runs }: Still, drawing: ResultDrawing): void {
   expect(hasHighlight(drawing)).toBe(true);
   const { label, shortLabel = label, result, shape } = pointed!;
   const drawn = getWords(drawing).join(' ').replace(drawing.headline, '');
-  const names = shape === 'total' ? [result!] : [label, ...(shortLabel.length > 1 ? [shortLabel] : [])];
+  const names =
+    shape === 'total' ? [result!] : [label, ...(shortLabel.length > 1 || shape === 'card' ? [shortLabel] : [])];
   expect(
     names.some((name) => drawn.includes(name)),
     `${label} in ${drawn}`,

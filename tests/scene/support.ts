@@ -25,7 +25,13 @@ export function runTo(scenario: Scenario, atMs: number) {
   run.runUntil(msToMicros(atMs));
   const draw = (viewport: Viewport, isCompared = false, more: Partial<SceneOptions> = {}) => {
     const stage = stages[scenario.world]!;
-    const options = { drops: [], fold: <State>(id: string): State => run.foldState(id) as State, isCompared, ...more };
+    const options = {
+      drops: [],
+      fold: <State>(id: string): State => run.foldState(id) as State,
+      isCompared,
+      introduction: scenario,
+      ...more,
+    };
     const layout = layoutScene(stage, run.view, options, viewport);
     return { layout, scene: buildScene(stage, layout, run.view, run.view.nowMicros, options) };
   };

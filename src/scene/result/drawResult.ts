@@ -2,8 +2,10 @@ import { capitalize } from '../../utils/text.ts';
 import { getCentre, type Size } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Mark } from '../scene.ts';
+import { drawChart } from './chart.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fact, WorldFacts } from './fact.ts';
+import type { FormInput } from './form.ts';
 import { drawLanes } from './lanes.ts';
 import { drawLedger } from './ledger.ts';
 import { findWorst, getDefaultEvidence, getNeutralTitle, type ResultRun, type Selection, select } from './selection.ts';
@@ -57,10 +59,15 @@ export function drawResult({
   const top = writeHeadline(sheet, headline);
   const box = { x: MARGIN, y: top, width: sheet.size.width - 2 * MARGIN, height: sheet.size.height - top - MARGIN / 2 };
   const input = { sheet, box, runs: selections, world, isDecided };
-  const lines = evidence.form === 'lanes' ? drawLanes(input, evidence) : drawLedger(input);
+  const lines = drawForm(input, evidence);
   if (lines.length === 0)
     sheet.write('Nothing has happened yet.', getCentre(box), { size: 14, tone: 'soft', anchor: 'middle' });
   return { headline, marks: sheet.marks, lines };
+}
+
+function drawForm(input: FormInput, evidence: Evidence): string[] {
+  if (evidence.form === 'lanes') return drawLanes(input, evidence);
+  return evidence.form === 'chart' ? drawChart(input, evidence) : drawLedger(input);
 }
 
 const getHighlightedFocus = ({ focus, highlighted }: Selection): Fact | undefined =>

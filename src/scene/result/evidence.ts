@@ -23,4 +23,11 @@ export type Evidence = {
       readonly lastMs?: number;
     }
   | { readonly form: 'ledger'; readonly oneJob?: true }
+  | {
+      readonly form: 'chart';
+      /** What the vertical axis measures: "Calls". */
+      readonly quantity: string;
+      /** Facts without a `value` are counted in steps of this length, and stacked in the order of `kinds`. */
+      readonly stepMs: number;
+    }
 );

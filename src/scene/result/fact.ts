@@ -13,11 +13,18 @@ export type Fact = {
   /** A fact without a process and a job concerns all: it is a band behind the lanes, and a divider in the ledger. */
   readonly process?: Address;
   readonly job?: number;
+  /** Puts it into a further lane of its process. The name follows the process's: "assigns". */
+  readonly lane?: string;
   readonly fromMicros: Micros;
   /** The end of a period, or the playhead while it lasts. */
   readonly toMicros?: Micros;
-  /** How lanes draw it. By default, a period is a bar and a moment is a dot. A `total` stands at its row's end. */
-  readonly shape?: 'solid' | 'dashed' | 'line' | 'bracket' | 'cross' | 'total';
+  /**
+   * How lanes draw it. By default, a period is a bar and a moment is a dot. A `card` is a moment that shows its
+   * `shortLabel`. A `total` stands at its row's end, or above the drawing if it concerns all.
+   */
+  readonly shape?: 'solid' | 'dashed' | 'line' | 'bracket' | 'cross' | 'card' | 'total';
+  /** A level from this moment on, such as a queue's length. A chart draws one line for each label. */
+  readonly value?: number;
   /** How it ended: "OK", "gets 1", "88 ms". A total's value. */
   readonly result?: string;
   /** Its column in the ledger; by default, each process has its own. Lanes write it after the process's name. */

@@ -1,7 +1,7 @@
-import { formatDuration } from '../../format/format.ts';
 import { isKernelEntry, type KernelEntryKind } from '../../simulation/kernel/trace.ts';
 import type { Address, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
 import type { Fact } from './fact.ts';
+import { formatTenths } from './factText.ts';
 import { Periods } from './periods.ts';
 
 /** The kinds of fact that every world has. */
@@ -9,7 +9,7 @@ export const FAULT_KINDS = ['crash', 'down', 'pause', 'partition', 'heal', 'link
 
 const ENTRY_KINDS: ReadonlySet<string> = new Set([
   ...(['crashed', 'restarted', 'left', 'paused', 'resumed', 'partitioned', 'healed'] satisfies KernelEntryKind[]),
-  ...(['linkCut', 'linkSlowed', 'linkMended'] satisfies KernelEntryKind[]),
+  ...(['linkCut', 'linkSlowed', 'linkMended', 'commanded'] satisfies KernelEntryKind[]),
   ...['outageBegan', 'outageEnded'],
 ]);
 
@@ -22,6 +22,8 @@ export function getFaultFacts(
 ): Fact[] {
   const periods = new Periods();
   const moments: Fact[] = [];
+  const stopping = new Set<Address>();
+  const firstLinks = new Map<string, { isAlone: boolean }>();
   for (const entry of trace) {
     const { address: process, atMicros } = entry;
     if (entry.kind === 'outageBegan')
@@ -29,8 +31,11 @@ export function getFaultFacts(
     if (entry.kind === 'outageEnded') periods.end(`outage ${process}`, atMicros);
     if (!isKernelEntry(entry)) continue;
     switch (entry.kind) {
+      case 'commanded':
+        if (entry.data.command.do === 'stop') stopping.add(process);
+        break;
       case 'crashed': {
-        const isPlanned = entry.data.stop !== undefined;
+        const isPlanned = stopping.delete(process) || entry.data.stop !== undefined;
         const tone = isPlanned ? 'waiting' : 'failed';
         const label = isPlanned ? 'stops' : 'crashes';
         moments.push({ kind: 'crash', process, label, tone, shape: 'cross', fromMicros: atMicros });
@@ -41,7 +46,7 @@ export function getFaultFacts(
         periods.begin(process, atMicros, (micros) => ({
           kind: 'pause',
           process,
-          label: `paused for ${formatDuration(micros)}`,
+          label: `paused for ${formatTenths(micros)}`,
           shortLabel: 'paused',
           tone: 'delayed',
           shape: 'dashed',
@@ -68,10 +73,19 @@ export function getFaultFacts(
       case 'linkSlowed': {
         const { id, from, to } = entry.data;
         const state = entry.kind === 'linkCut' ? 'down' : 'slow';
+        // One command can break several links of a process.
+        const key = `${atMicros} ${from} ${state}`;
+        const first = firstLinks.get(key);
+        if (first !== undefined) {
+          first.isAlone = false;
+          break;
+        }
+        const link = { isAlone: true };
+        firstLinks.set(key, link);
         periods.begin(`rule ${id}`, atMicros, () => ({
           kind: 'linkFault',
-          label: `link ${getName(from)}–${getName(to)} ${state}`,
-          shortLabel: `link ${state}`,
+          label: link.isAlone ? `link ${getName(from)}–${getName(to)} ${state}` : `links of ${getName(from)} ${state}`,
+          shortLabel: `${link.isAlone ? 'link' : 'links'} ${state}`,
           tone: 'suspect',
         }));
         break;

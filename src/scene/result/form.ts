@@ -1,8 +1,8 @@
 import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Fact, WorldFacts } from './fact.ts';
-import type { Selection } from './selection.ts';
-import { LINE, type Sheet } from './sheet.ts';
+import { isRunTotal, type Selection } from './selection.ts';
+import { LINE, measure, type Sheet } from './sheet.ts';
 
 /** What each form draws from. A form returns its text form. */
 export type FormInput = {
@@ -46,7 +46,22 @@ export const getFooterHeight = (runs: readonly Selection[], hidden: number): num
   runs.length === 1 && hidden > 0 ? LINE + 1 : 0;
 
 export function writeRest({ sheet, runs }: FormInput, box: Box, rest: readonly string[]): void {
-  const at =
-    runs.length === 1 ? { x: box.x, y: box.y + box.height - LINE / 2 } : { x: box.x + box.width, y: box.y - 8 };
-  sheet.write(rest.join(', '), at, { tone: 'soft', anchor: runs.length === 1 ? 'start' : 'end' });
+  const text = rest.join(', ');
+  if (runs.length === 1) sheet.write(text, { x: box.x, y: box.y + box.height - LINE / 2 }, { tone: 'soft' });
+  // The run's total may have taken the right end.
+  else
+    for (let x = box.x + box.width; x > box.x && text !== ''; x -= 8)
+      if (sheet.write(text, { x, y: box.y - 8 }, { tone: 'soft', anchor: 'end' })) return;
+}
+
+/** Writes the number that sums up a run into the top right corner of its box. Returns the text form. */
+export function writeRunTotal({ sheet, runs }: FormInput, box: Box, run: Selection): string[] {
+  const total = run.facts.findLast(isRunTotal);
+  if (total === undefined) return [];
+  const text = `${total.result} ${total.label}`.trim();
+  const width = measure(text, NAME_STYLE);
+  const at = { x: box.x + box.width - 5, y: box.y + (runs.length === 1 ? 8 : -8) };
+  if (run.highlighted.has(total)) sheet.highlight({ x: at.x - width - 5, y: at.y - 8, width: width + 10, height: 16 });
+  sheet.write(text, at, { ...NAME_STYLE, anchor: 'end' });
+  return [text];
 }

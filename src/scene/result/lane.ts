@@ -1,4 +1,5 @@
 import { greatest } from 'd3-array';
+import { clamp } from '../../utils/math.ts';
 import { getTextColour } from '../painter.ts';
 import { type Box, centredBox, inflate, overlap, union } from '../parts/box.ts';
 import type { Fact } from './fact.ts';
@@ -18,19 +19,40 @@ export type Lane = {
 
 const POINT_SIZE = 9;
 const MIN_BAR_WIDTH = 3;
+const MIN_CARD_WIDTH = 13;
 
 const isBar = ({ shape, toMicros }: Fact) =>
-  shape === 'solid' || shape === 'dashed' || (shape === undefined && toMicros !== undefined);
+  shape === 'solid' || shape === 'dashed' || shape === 'card' || (shape === undefined && toMicros !== undefined);
 const isPoint = ({ shape, toMicros }: Fact) => shape === 'cross' || (shape === undefined && toMicros === undefined);
 
+/** A harmful card stands out from the ordinary ones. */
+const isFilled = ({ shape, tone }: Fact) =>
+  shape === 'solid' || (shape === 'card' && (tone === 'duplicate' || tone === 'failed'));
+
+/** Gives cards their width. One that the next would cover moves aside, by its own width at most. */
+export function spreadCards(facts: readonly PlacedFact[]): PlacedFact[] {
+  let next: PlacedFact | undefined;
+  const spread = facts.toReversed().map((placed) => {
+    const { fact, left: at } = placed;
+    if (fact.shape !== 'card') return placed;
+    if (next?.fact.fromMicros === fact.fromMicros && next.fact.shortLabel === fact.shortLabel) return { ...next, fact };
+    const width = Math.max(MIN_CARD_WIDTH, measure(fact.shortLabel ?? '', { isStrong: true }) + 4);
+    const right = clamp(next?.left ?? Infinity, at - width / 2, at + width / 2);
+    next = { fact, left: right - width, right };
+    return next;
+  });
+  return spread.reverse();
+}
+
 /** From back to front. A fault covers what its process believes that it is doing. */
-const getLayer = (fact: Fact) => (isPoint(fact) ? 3 : fact.shape === 'dashed' ? 2 : isBar(fact) ? 1 : 0);
+const getLayer = (fact: Fact) =>
+  isPoint(fact) ? 3 : fact.shape === 'dashed' || fact.shape === 'card' ? 2 : isBar(fact) ? 1 : 0;
 
 /** The label of an ordinary fact is written once in a drawing, and any other once in a lane. */
 const isOrdinary = ({ tone }: Fact) => tone === 'working' || tone === 'waiting' || tone === 'soft';
 
-/** A symbol, such as a tick, fills a bar but doesn't explain it. */
-const isWord = (text: string | undefined): text is string => text !== undefined && text.length > 1;
+/** A number or a symbol, such as a tick, fills a bar but doesn't explain it. */
+const isWord = (text: string | undefined): text is string => text !== undefined && /[a-z]{2}/i.test(text);
 
 function getBox({ fact, left, right }: PlacedFact, { y, barHeight }: Lane): Box {
   if (isPoint(fact)) return centredBox({ x: left, y }, POINT_SIZE, POINT_SIZE);
@@ -75,7 +97,7 @@ export function drawShapes(sheet: Sheet, lane: Lane): void {
       const down = lane.barHeight / 2 + 3;
       sheet.line([at(left, down), at(left, down + 3), at(right, down + 3), at(right, down)], colour, { width: 1.3 });
     } else if (isPoint(fact)) sheet.dot(at(left), 4, colour);
-    else if (shape === 'solid') sheet.rect(box, { fill: getTextColour(tone), stroke: colour });
+    else if (isFilled(fact)) sheet.rect(box, { fill: getTextColour(tone), stroke: colour });
     else sheet.rect(box, getOutlinedStyle(tone), { isDashed: shape === 'dashed' });
   }
 }
@@ -98,10 +120,10 @@ function getClearPart(placed: PlacedFact, lane: Lane): readonly [left: number, r
 
 /** Writes into a bar what fits. Returns the label that it used. */
 function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): string | undefined {
-  const { label, shortLabel, result, tone, shape } = placed.fact;
+  const { label, shortLabel, result, tone } = placed.fact;
   if (!isBar(placed.fact) || lane.barHeight < LINE || placed.right - placed.left < POINT_SIZE) return undefined;
   const [left, right] = getClearPart(placed, lane);
-  const style: TextStyle = { tone, isStrong: true, isInverse: shape === 'solid', anchor: 'middle' };
+  const style: TextStyle = { tone, isStrong: true, isInverse: isFilled(placed.fact), anchor: 'middle' };
   const fits = (text: string | undefined): text is string => text !== undefined && measure(text, style) <= right - left;
   const write = (text: string, down = 0, isStrong = true) =>
     sheet.write(text, { x: (left + right) / 2, y: lane.y + down }, { ...style, isStrong });

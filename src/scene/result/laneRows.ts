@@ -1,11 +1,12 @@
-import { group, max, min, tickStep } from 'd3-array';
+import { group, max, min } from 'd3-array';
 import { compareAddresses } from '../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { uncapitalize } from '../../utils/text.ts';
+import { getPlayingPeriod, getRoundedPeriod, type Period } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fact, WorldFacts } from './fact.ts';
-import { getEnd, isBackground, keepCheapest, type Selection } from './selection.ts';
+import { getEnd, isBackground, isTotal, keepCheapest, type Selection } from './selection.ts';
 
 export type LanesEvidence = Extract<Evidence, { form: 'lanes' }>;
 
@@ -18,12 +19,8 @@ export type Row = {
   readonly zeroMicros: Micros;
 };
 
-export type Period = readonly [from: Micros, to: Micros];
-
 /** The share of the axis that shows what led up to the focus. */
 const LEAD_IN = 0.15;
-
-export const isTotal = ({ shape }: Fact): boolean => shape === 'total';
 
 export const isInPeriod = (fact: Fact, [from, to]: Period, zeroMicros = 0): boolean =>
   isTotal(fact) || (getEnd(fact) - zeroMicros >= from && fact.fromMicros - zeroMicros <= to);
@@ -51,9 +48,16 @@ export function getRows({ facts }: Selection, evidence: LanesEvidence, world: Wo
     }));
   return groupBy(({ process }) => process)
     .sort(([a], [b]) => compareAddresses(a, b))
-    .map(([address, own]) => {
+    .flatMap(([address, own]) => {
       const column = own.findLast((fact) => fact.column !== undefined)?.column;
-      return { name: world.getProcessName(address), note: column && uncapitalize(column), zeroMicros: 0, facts: own };
+      return [...group(own, ({ lane = '' }) => lane)]
+        .sort(([a], [b]) => Number(a !== '') - Number(b !== ''))
+        .map(([lane, facts]) => ({
+          name: `${world.getProcessName(address)} ${lane}`.trim(),
+          note: column && uncapitalize(column),
+          zeroMicros: 0,
+          facts,
+        }));
     });
 }
 
@@ -100,14 +104,9 @@ export function getAxisPeriod(
   const playhead = evidence.fromStart ? 0 : panels.at(-1)!.run.untilMicros;
   const from = min(needed, (period) => period?.[0]) ?? playhead;
   const to = max(needed, (period) => period?.[1]) ?? playhead;
-  if ((isDecided || evidence.fromStart) && to > from) {
-    const step = tickStep(from, to, 30);
-    return [Math.floor(from / step) * step, Math.ceil(to / step) * step];
-  }
+  if ((isDecided || evidence.fromStart) && to > from) return getRoundedPeriod([from, to]);
+  if (evidence.lastMs === undefined) return getPlayingPeriod([from, to], typicalSpan);
   const step = typicalSpan / 4;
   const start = Math.floor(from / step) * step;
-  if (evidence.lastMs !== undefined) return [start, Math.max(start + typicalSpan + step, Math.ceil(to / step) * step)];
-  let span = typicalSpan;
-  while (start + span < to) span *= 2;
-  return [start, start + span];
+  return [start, Math.max(start + typicalSpan + step, Math.ceil(to / step) * step)];
 }

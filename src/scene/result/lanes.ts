@@ -1,24 +1,24 @@
 import { max } from 'd3-array';
-import { type ScaleLinear, scaleLinear } from 'd3-scale';
-import { formatCounted, formatDuration } from '../../format/format.ts';
+import { scaleLinear } from 'd3-scale';
+import { formatCounted } from '../../format/format.ts';
 import { clamp } from '../../utils/math.ts';
 import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
+import { AXIS_HEIGHT, describeTime, drawAxis, drawBands, type Period, type Scale } from './axis.ts';
 import type { Fact } from './fact.ts';
-import { describeFact, type FormInput, getFooterHeight, getPanelBoxes, NAME_STYLE, writeRest } from './form.ts';
-import { drawShapes, highlightFacts, type Lane, writeLabels } from './lane.ts';
 import {
-  getAxisPeriod,
-  getRows,
-  isInPeriod,
-  isTotal,
-  keepNearestRows,
-  type LanesEvidence,
-  type Period,
-  type Row,
-} from './laneRows.ts';
-import { getEnd, isBackground, type Selection } from './selection.ts';
-import { getLineColour, LINE, measure, type Sheet } from './sheet.ts';
+  describeFact,
+  type FormInput,
+  getFooterHeight,
+  getPanelBoxes,
+  NAME_STYLE,
+  writeRest,
+  writeRunTotal,
+} from './form.ts';
+import { drawShapes, highlightFacts, type Lane, spreadCards, writeLabels } from './lane.ts';
+import { getAxisPeriod, getRows, isInPeriod, keepNearestRows, type LanesEvidence, type Row } from './laneRows.ts';
+import { getEnd, isBackground, isTotal, type Selection } from './selection.ts';
+import { LINE, measure, type Sheet } from './sheet.ts';
 
 const MAX_ROWS = { oneRun: 6, twoRuns: 4 } as const;
 const MIN_ROW_HEIGHT = 18;
@@ -26,10 +26,8 @@ const MIN_ROW_HEIGHT = 18;
 const LABELLED_ROW_HEIGHT = 30;
 /** From this height on, a row has its name and total above the lane, which then gets the whole width. */
 const TALL_ROW_HEIGHT = 72;
-const AXIS_HEIGHT = 20;
 /** The strip above the rows, for the bands' labels and the totals' heading. */
 const STRIP_HEIGHT = LINE + 2;
-const MIN_TICK_SPACING = 64;
 const GAP = 10;
 /** Enough for most totals, so that the axis keeps its length when they change. */
 const MIN_TOTALS_WIDTH = 50;
@@ -37,7 +35,6 @@ const MIN_TOTALS_WIDTH = 50;
 const MAX_COLUMN_SHARE = 0.25;
 const MAX_FACTS_READ_OUT = 12;
 
-type Scale = ScaleLinear<number, number>;
 type Panel = {
   readonly run: Selection;
   readonly rows: readonly Row[];
@@ -90,29 +87,8 @@ export function drawLanes(input: FormInput, evidence: LanesEvidence): string[] {
   const period = getAxisPeriod(panels, evidence, world, isDecided);
   const range = [box.x + getColumnWidth(({ name }) => name) + GAP, box.x + box.width - totalsWidth - GAP];
   const layout = { x: scaleLinear(period, range).clamp(true), period, rowHeight, isTall };
-  drawAxis(sheet, layout, box.y + box.height - AXIS_HEIGHT + 2);
+  drawAxis(sheet, layout.x, period, box.y + box.height - AXIS_HEIGHT + 2);
   return panels.flatMap((panel) => drawPanel(input, panel, layout, evidence));
-}
-
-function drawAxis(sheet: Sheet, { x, period }: Layout, y: number): void {
-  const [left, right] = [x(period[0]), x(period[1])];
-  const count = Math.max(2, Math.floor((right - left) / MIN_TICK_SPACING));
-  const [divisor, unit] = period[1] < 1_000_000 ? [1_000, 'ms'] : [1_000_000, 's'];
-  sheet.line(
-    [left, right].map((at) => ({ x: at, y })),
-    'var(--line-strong)',
-  );
-  for (const tick of x.ticks(count)) {
-    sheet.line(
-      [y, y + 3].map((at) => ({ x: x(tick), y: at })),
-      'var(--line-strong)',
-    );
-    sheet.writeNear(
-      tick === 0 ? '0' : `${tick / divisor} ${unit}`,
-      { x: x(tick), y: y + 4 + LINE / 2 },
-      { tone: 'soft' },
-    );
-  }
 }
 
 function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: LanesEvidence): string[] {
@@ -122,6 +98,7 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
   const top = box.y + STRIP_HEIGHT;
   const noun = evidence.rows === 'job' ? (input.world.jobNoun ?? 'job') : 'lane';
   const rest = hidden > 0 ? [`and ${formatCounted(hidden, `more ${noun}`)}`] : [];
+  const runTotal = writeRunTotal(input, box, run);
   writeRest(input, box, rest);
   const heading = isTall ? undefined : rows.map(getTotal).find((total) => total !== undefined)?.label;
   sheet.write(heading ?? '', { x: box.x + box.width, y: box.y + LINE / 2 }, { tone: 'soft', anchor: 'end' });
@@ -161,6 +138,7 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
       .join('; ');
   return [
     ...(run.label !== undefined && input.runs.length > 1 ? [run.label] : []),
+    ...runTotal,
     ...(bands.length > 0 ? [describe(bands)] : []),
     ...rows.map((row) => {
       const facts = row.facts.filter((fact) => isInPeriod(fact, period, row.zeroMicros));
@@ -170,18 +148,15 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
   ];
 }
 
-function describeTime({ fromMicros, toMicros }: Fact, zeroMicros: number): string {
-  const from = formatDuration(fromMicros - zeroMicros);
-  return toMicros === undefined ? `at ${from}` : `from ${from} to ${formatDuration(toMicros - zeroMicros)}`;
-}
-
 const getFullName = ({ name, note }: Row) => (note === undefined ? name : `${name}, ${note}`);
 
 /** A row has its heading if it is tall, then a line of labels, the bars, and perhaps more labels. A low one has only bars. */
 function getLane({ facts, zeroMicros }: Row, box: Box, { x, period, isTall }: Layout): Lane {
-  const placed = facts
-    .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
-    .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) }));
+  const placed = spreadCards(
+    facts
+      .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
+      .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) })),
+  );
   if (box.height < LABELLED_ROW_HEIGHT) {
     // A faint line would only strike through the labels.
     const shown = placed.filter(({ fact }) => fact.shape !== 'line' || fact.tone !== 'soft');
@@ -216,30 +191,4 @@ function writeRowColumns(sheet: Sheet, row: Row, box: Box, y: number, laneLeft: 
   const { result = '', tone = 'soft' } = getTotal(row) ?? {};
   const isStrong = tone !== 'working' && tone !== 'soft';
   sheet.write(result, { x: box.x + box.width, y }, { size: NAME_STYLE.size, tone, isStrong, anchor: 'end' });
-}
-
-/** Periods that concern every row are bands behind them, and such moments are vertical lines. */
-function drawBands(sheet: Sheet, bands: readonly Fact[], run: Selection, box: Box, x: Scale): void {
-  const getPriority = (fact: Fact) => (fact === run.focus ? 2 : run.highlighted.has(fact) ? 1 : 0);
-  const ordered = [...bands].sort((a, b) => getPriority(a) - getPriority(b));
-  for (const fact of ordered) {
-    const left = x(fact.fromMicros);
-    const area = { ...box, x: left, width: Math.max(2, x(getEnd(fact)) - left) };
-    if (run.highlighted.has(fact)) sheet.highlight(area, { isArea: true });
-    else if (fact.toMicros !== undefined)
-      sheet.rect(area, { fill: `var(--state-${fact.tone === 'soft' ? 'waiting' : fact.tone}-soft)`, opacity: 0.7 });
-    else
-      sheet.line(
-        [box.y + LINE, box.y + box.height].map((y) => ({ x: left, y })),
-        getLineColour(fact.tone),
-        { isDashed: true },
-      );
-  }
-  const written = new Set<string>();
-  for (const fact of ordered.reverse()) {
-    const at = { x: (x(fact.fromMicros) + x(getEnd(fact))) / 2, y: box.y + 1 + LINE / 2 };
-    const style = { isStrong: true, ...(!run.highlighted.has(fact) && { tone: fact.tone }) };
-    if (written.has(fact.label)) continue;
-    if ([fact.label, fact.shortLabel ?? ''].some((text) => sheet.writeNear(text, at, style))) written.add(fact.label);
-  }
 }

@@ -4,7 +4,7 @@ import { type Box, inflate } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Fact } from './fact.ts';
 import { describeFact, type FormInput, getFooterHeight, getPanelBoxes, NAME_STYLE, writeRest } from './form.ts';
-import { isBackground, keepCheapest, type Selection } from './selection.ts';
+import { isBackground, isTotal, keepCheapest, type Selection } from './selection.ts';
 import { FONT, getLineColour, getOutlinedStyle, LINE, measure, type Sheet } from './sheet.ts';
 
 const MAX_LINES = 7;
@@ -33,13 +33,15 @@ export function drawLedger(input: FormInput): string[] {
 
 function drawPanel(input: FormInput, run: Selection, box: Box): string[] {
   const { sheet, world, isDecided } = input;
-  const all = run.facts.map((fact): Line => {
-    if (isBackground(fact)) return { fact, column: undefined, actor: '' };
-    const name =
-      fact.process === undefined ? `${world.jobNoun ?? 'job'} ${fact.job}` : world.getProcessName(fact.process);
-    const column = fact.column ?? name;
-    return { fact, column, actor: column === name ? '' : name };
-  });
+  const all = run.facts
+    .filter((fact) => !isTotal(fact))
+    .map((fact): Line => {
+      if (isBackground(fact)) return { fact, column: undefined, actor: '' };
+      const name =
+        fact.process === undefined ? `${world.jobNoun ?? 'job'} ${fact.job}` : world.getProcessName(fact.process);
+      const column = fact.column ?? name;
+      return { fact, column, actor: column === name ? '' : name };
+    });
   const getHeight = (shown: readonly Line[]) =>
     box.height - HEADER_HEIGHT - getFooterHeight(input.runs, all.length - shown.length);
   const fits = (shown: readonly Line[]) =>

@@ -21,8 +21,14 @@ export type Selection = ResultRun & {
 
 export const getEnd = ({ fromMicros, toMicros = fromMicros }: Fact): Micros => toMicros;
 
-export const isBackground = ({ process, job, episode }: Fact): boolean =>
-  process === undefined && job === undefined && episode === undefined;
+export const isTotal = ({ shape }: Fact): boolean => shape === 'total';
+
+const concernsAll = ({ process, job, episode, value }: Fact): boolean =>
+  process === undefined && job === undefined && episode === undefined && value === undefined;
+
+export const isBackground = (fact: Fact): boolean => concernsAll(fact) && !isTotal(fact);
+
+export const isRunTotal = (fact: Fact): boolean => concernsAll(fact) && isTotal(fact);
 
 /** The latest of the most severe facts. */
 export const findWorst = (facts: readonly Fact[]): Fact | undefined =>
@@ -47,7 +53,8 @@ export function getNeutralTitle(evidence: { readonly form: Evidence['form']; rea
 }
 
 export function select(run: ResultRun, evidence: Evidence, isDecided: boolean): Selection {
-  const { kinds, point, oneJob } = evidence;
+  const { kinds, point } = evidence;
+  const oneJob = 'oneJob' in evidence;
   const ofKinds = run.facts.filter(({ kind }) => kind === point || kinds.includes(kind));
   const pointed = ofKinds.filter(({ kind }) => kind === point);
   const focus = findWorst(pointed) ?? pointed.at(-1) ?? (isDecided ? findWorst(ofKinds) : undefined);

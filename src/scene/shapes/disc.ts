@@ -1,7 +1,7 @@
 import { clamp, round1 } from '../../utils/math.ts';
 import { type GaugeSpan, getSoftColour, getStrokeColour, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
-import type { Tone } from '../scene.ts';
+import type { JobAppearance, Tone } from '../scene.ts';
 import type { LabelPlacement, Placement, Shape } from '../sceneDescription.ts';
 
 /** A process that can become leader: a server or a coordinator. */
@@ -27,6 +27,8 @@ export type DiscProps = {
   /** "term 2", "token 34". */
   readonly number?: string | readonly string[] | undefined;
   readonly numberHue?: number | undefined;
+  /** The job whose write it is preparing. */
+  readonly job?: JobAppearance | undefined;
   /** The end of its log. All discs show the same indexes, and a slot is undefined if the log lacks that entry. */
   readonly logTail?: readonly (LogCell | undefined)[] | undefined;
 };
@@ -94,6 +96,7 @@ export const disc: Shape<DiscProps> = {
       tone: isDead ? 'failed' : undefined,
     });
     if (props.logTail !== undefined) drawLogTail(props.logTail, body, painter);
+    if (props.job) painter.card(props.job, { x: centre.x + outer * 0.8, y: centre.y + outer * 0.62 }, { scale: 0.8 });
     if (placement.size !== 'bare' || placement.label !== undefined) placeLabels(props, placement, painter);
     // The upright and the fallen crown share a key, so the fall is animated. It is drawn last, or React would reinsert
     // the element to reorder it.

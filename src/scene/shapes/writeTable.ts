@@ -1,12 +1,12 @@
 import type { Painter } from '../painter.ts';
-import type { Box } from '../parts/box.ts';
+import type { Box, Point } from '../parts/box.ts';
 import { getTermHue } from '../parts/hue.ts';
 import type { JobAppearance } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 export type WriteRow = {
   readonly job: JobAppearance;
-  readonly token: number;
+  readonly token: number | undefined;
   /** "→ worker 2", or the reason for a rejected write: "33 is older than 34". */
   readonly label: readonly string[];
   readonly isRefused: boolean;
@@ -15,13 +15,14 @@ export type WriteRow = {
 };
 export type WriteTableProps = {
   readonly title: string;
-  /** The highest fencing token seen, or 0 for none. */
-  readonly highest: number;
+  /** The highest fencing token seen, or 0 for none. Undefined where tokens are left out. */
+  readonly highest: number | undefined;
   readonly rows: readonly WriteRow[];
   /** A warning beside the title: alternatives from longest to shortest. */
   readonly note: readonly string[];
 };
 
+const TITLE_HEIGHT = 40;
 const HEADER_HEIGHT = 62;
 const ROW_HEIGHT = 42;
 
@@ -34,7 +35,8 @@ export const writeTable: Shape<WriteTableProps> = {
   ],
   draw({ title, highest, rows, note }, { box }, painter) {
     const { unit } = painter;
-    const count = Math.max(1, Math.floor((box.height - HEADER_HEIGHT * unit) / (ROW_HEIGHT * unit)));
+    const headerHeight = highest === undefined ? TITLE_HEIGHT : HEADER_HEIGHT;
+    const count = Math.max(1, Math.floor((box.height - headerHeight * unit) / (ROW_HEIGHT * unit)));
     const left = box.x + 12 * unit;
     const widthPx = box.width - 24 * unit;
     painter.box(
@@ -48,23 +50,21 @@ export const writeTable: Shape<WriteTableProps> = {
       isStrong: true,
       tone: 'suspect',
     });
-    const seen =
-      highest === 0
-        ? ['no fencing token', 'no token']
-        : [`highest fencing token: ${highest}`, `fencing token ${highest}`, `token ${highest}`];
-    const hue = highest === 0 ? undefined : getTermHue(highest);
-    painter.text({ x: left, y: box.y + 40 * unit }, seen, {
-      px: 14 * unit,
-      isStrong: true,
-      hue,
-      tone: 'soft',
-      widthPx,
-    });
+    if (highest !== undefined) drawHighest(highest, { x: left, y: box.y + 40 * unit }, widthPx, painter);
     rows.slice(0, count).forEach((row, i) => {
-      drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * unit, height: ROW_HEIGHT * unit }, painter);
+      drawRow(row, { ...box, y: box.y + (headerHeight + i * ROW_HEIGHT) * unit, height: ROW_HEIGHT * unit }, painter);
     });
   },
 };
+
+function drawHighest(highest: number, at: Point, widthPx: number, painter: Painter): void {
+  const seen =
+    highest === 0
+      ? ['no fencing token', 'no token']
+      : [`highest fencing token: ${highest}`, `fencing token ${highest}`, `token ${highest}`];
+  const hue = highest === 0 ? undefined : getTermHue(highest);
+  painter.text(at, seen, { px: 14 * painter.unit, isStrong: true, hue, tone: 'soft', widthPx });
+}
 
 function drawRow(row: WriteRow, box: Box, painter: Painter): void {
   const { unit } = painter;
@@ -86,6 +86,7 @@ function drawRow(row: WriteRow, box: Box, painter: Painter): void {
     painter.text({ x, y }, label, { px: 15 * unit, isStrong: true, tone: 'failed', widthPx: right - x });
     return;
   }
+  if (row.token === undefined) return painter.text({ x, y }, label, { px: 14 * unit, widthPx: right - x });
   painter.text({ x, y }, String(row.token), { px: 15 * unit, isNumber: true, hue: getTermHue(row.token) });
   painter.text({ x: x + 26 * unit, y }, label, { px: 14 * unit, widthPx: right - x - 26 * unit });
 }

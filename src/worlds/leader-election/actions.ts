@@ -71,4 +71,18 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
       ['rest'],
     ],
   },
+  {
+    id: 'cut-from-standbys',
+    kind: 'press',
+    label: 'Cut it off from the standbys',
+    shortLabel: 'Cut its links',
+    icon: 'cut',
+    sentence: 'The leader’s links to the other coordinators fail. It can still reach storage.',
+    command(view) {
+      const leader = findLeader(view);
+      const isCutOff = view.rules().some((rule) => rule.kind === 'cut' && rule.from === leader);
+      if (leader === undefined || isCutOff || getCoordinatorAddresses(view).length < 2) return undefined;
+      return { do: 'cut', from: 'leader', to: 'other-coordinators' };
+    },
+  },
 ];

@@ -124,7 +124,8 @@ export const captionRules: readonly CaptionRule[] = [
         isSameLeaders() && leaders.every((leader) => run.isUp(leader) && listLeaders(run).includes(leader));
       if (leaders.length > 1)
         return { text: `${subject} each think that they lead.`, holds, past: `${subject} each took the lead.` };
-      const token = run.scenario.headline === 'stale' ? `, with fencing token ${getToken(entry)}` : '';
+      const hasToken = run.scenario.headline === 'stale' && run.parameters.storageChecksTokens;
+      const token = hasToken ? `, with fencing token ${getToken(entry)}` : '';
       const text = `${subject} leads${run.ordinal(entry) === 1 ? '' : ' now'}${token}.`;
       const past = `${subject} took the lead${token}.`;
       const others = listLeaders(run).filter((leader) => leader !== entry.address);

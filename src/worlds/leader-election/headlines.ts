@@ -40,12 +40,12 @@ export function formatLeaderElectionHeadline(
       if (value('token') < value('highestToken'))
         return isShort
           ? `C${count('leader')} thinks it leads`
-          : `coordinator ${count('leader')} thinks it leads with fencing token ${count('token')} · ${late}`;
-      if (isShort) return `C${count('leader')} leads, token ${count('token')}`;
+          : `coordinator ${count('leader')} thinks it leads · ${late}`;
+      if (isShort) return `C${count('leader')} leads`;
       // A failover may have no gap: the new leader can start before the old one stops.
       const hadGap = value('failovers') > 0 && metrics.get('leaderlessLastMs')?.value !== undefined;
       const gap = hadGap ? ` · the last gap was ${seconds('leaderlessLastMs')}` : '';
-      return `coordinator ${count('leader')} leads with fencing token ${count('token')}${gap} · ${late}`;
+      return `coordinator ${count('leader')} leads${gap} · ${late}`;
     }
   }
 }

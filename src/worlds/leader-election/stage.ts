@@ -1,6 +1,6 @@
 import { getTermHue } from '../../scene/parts/hue.ts';
 import type { MessageAppearance } from '../../scene/scene.ts';
-import { group, type NodeDescription, type SceneDescription } from '../../scene/sceneDescription.ts';
+import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../scene/sceneDescription.ts';
 import { type DiscProps, disc } from '../../scene/shapes/disc.ts';
 import { type LockProps, lock } from '../../scene/shapes/lock.ts';
 import { album, board, type ShelfProps } from '../../scene/shapes/shelf.ts';
@@ -49,19 +49,23 @@ export const stage: SceneDescription<LeaderElection> = {
       { dropOrder: 2, groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))] },
       {
         groups: [
-          group(disc, coordinators, (address, { view }) =>
-            getCoordinatorProps(getProcess(view, 'coordinator', address)!),
+          group(disc, coordinators, (address, context) =>
+            getCoordinatorProps(getProcess(context.view, 'coordinator', address)!, showsTokens(context)),
           ),
         ],
       },
       {
         groups: [
           ...(hasLockService(view.parameters.strategy)
-            ? [group<LockProps, LeaderElection>(lock, [LOCK_SERVICE], (_, { view }) => getLockProps(view))]
+            ? [
+                group<LockProps, LeaderElection>(lock, [LOCK_SERVICE], (_, context) =>
+                  getLockProps(context.view, showsTokens(context)),
+                ),
+              ]
             : []),
-          group(writeTable, [STORAGE], (_, { view, isPlaced }) => ({
-            ...getWriteTableProps(view),
-            note: isPlaced?.(board) === false ? describeBacklog(view) : [],
+          group(writeTable, [STORAGE], (_, context) => ({
+            ...getWriteTableProps(context.view, showsTokens(context)),
+            note: context.isPlaced?.(board) === false ? describeBacklog(context.view) : [],
           })),
         ],
       },
@@ -103,13 +107,18 @@ export const stage: SceneDescription<LeaderElection> = {
     });
   },
 
-  getMessageAppearance(message, _from, view): MessageAppearance {
+  getMessageAppearance(message, _from, view, isIntroduced): MessageAppearance {
     const hue = 'token' in message ? getTermHue(message.token) : undefined;
     switch (message.kind) {
       case 'submit':
         return { form: 'card', job: { id: message.item.id } };
       case 'write':
-        return { form: 'card', job: { id: message.jobId }, label: String(message.token), hue };
+        return {
+          form: 'card',
+          job: { id: message.jobId },
+          hue,
+          ...(showsTokens({ view, isIntroduced }) && { label: String(message.token) }),
+        };
       case 'written':
         // An accepted write shows up in the ledger. A refused one travels back as a card.
         return message.accepted
@@ -154,6 +163,12 @@ export const stage: SceneDescription<LeaderElection> = {
   },
 };
 
+/** Tokens appear once the scenario's text has introduced them, or storage has refused a write. */
+function showsTokens({ view, isIntroduced }: Pick<SceneContext<LeaderElection>, 'view' | 'isIntroduced'>): boolean {
+  if (isIntroduced === undefined || isIntroduced('fencing') || isIntroduced('token')) return true;
+  return getDataOrDisk(getProcess(view, STORAGE))?.ledger.some(({ accepted }) => !accepted) ?? false;
+}
+
 const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'Jobs to assign', [RESULT_STORE]: 'Album' };
 
 const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
@@ -179,13 +194,15 @@ const ROLE_LABELS = {
 } as const;
 
 /** Gets no view, because a label shows only what its coordinator knows. */
-function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>): DiscProps {
+function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, hasTokens = true): DiscProps {
   const { address, status, data, timers } = process;
   const isLeader = data?.role === 'leading';
   const lease = timers.find(({ name }) => name === `deadline:${data?.renewedBy}`);
   const standbyWait = timers.find(({ name }) => name === 'observed');
   const ring = data && getTimerProgress(process, isLeader ? lease : standbyWait);
   const token = data?.role === 'leading' || data?.role === 'steppedDown' ? data.token : undefined;
+  const preparing =
+    status !== 'crashed' && data?.round?.checking === undefined ? data?.round?.assignments[0] : undefined;
   // A coordinator that led until it went down has crashed; others may have been shut down.
   const isCrashed = status === 'crashed' && process.state === 'leading';
   const labels =
@@ -204,7 +221,8 @@ function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>):
     ring: ring && { ...ring, tone: isLeader ? 'active' : 'suspect' },
     label: labels,
     labelTone: isCrashed ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
-    number: token === undefined ? [] : [`fencing token ${token}`, `token ${token}`],
+    job: preparing && { id: preparing.jobId },
+    number: token === undefined || !hasTokens ? [] : [`fencing token ${token}`, `token ${token}`],
     numberHue: token === undefined ? undefined : getTermHue(token),
   };
 }
@@ -222,7 +240,7 @@ function getLease(view: View) {
   return { holder, token, startMicros, endMicros, isExpired: endMicros <= view.nowMicros };
 }
 
-function getLockProps(view: View): LockProps {
+function getLockProps(view: View, hasTokens = true): LockProps {
   const titles = { title: 'lock service', shortTitle: 'lock' };
   const { status } = view.process(LOCK_SERVICE)!;
   if (status !== 'up') return { ...titles, label: [status] };
@@ -233,7 +251,9 @@ function getLockProps(view: View): LockProps {
   if (isExpired) return { ...titles, label: [`${name}’s lease expired`, 'lease expired', 'expired'] };
   return {
     ...titles,
-    label: [`${name} holds token ${token}`, `${name} holds ${token}`],
+    label: hasTokens
+      ? [`${name} holds token ${token}`, `${name} holds ${token}`]
+      : [`${name} holds the lease`, `${name} holds it`],
     hue: getTermHue(token),
     // If standbys judge expiry by their own clocks, the countdown ring is drawn at each standby instead.
     lease: isJudgedByService(view.parameters) ? { startMicros, endMicros } : undefined,
@@ -258,20 +278,23 @@ function describeBacklog(view: View): readonly string[] {
   return count < 2 ? [] : [`${count} jobs to assign`, `${count} to assign`, `${count} wait`];
 }
 
-function getWriteTableProps(view: View): Omit<WriteTableProps, 'note'> {
+function getWriteTableProps(view: View, hasTokens = true): Omit<WriteTableProps, 'note'> {
   const { highestToken = 0, ledger: lines = [] } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
   return {
     title: 'storage',
-    highest: highestToken,
+    highest: hasTokens ? highestToken : undefined,
     rows: classifyLedgerLines(lines)
       .slice(-12)
       .toReversed()
       .map(({ jobId, token, highest, worker: by, look }) => ({
         job: { id: jobId },
-        token,
+        token: hasTokens ? token : undefined,
         isRefused: look === 'refused',
         isStale: look === 'stale',
-        label: LEDGER_LABELS[look](token, highest, parseAddress(by).number ?? 0),
+        label:
+          look === 'stale' && !hasTokens
+            ? ['stale write', 'stale']
+            : LEDGER_LABELS[look](token, highest, parseAddress(by).number ?? 0),
       })),
   };
 }

@@ -44,7 +44,8 @@ function getDrawnBounds(page: Page): Promise<Box> {
 for (const [device, theme, options, minCoverage, discPx] of [
   ['a laptop', 'light', LAPTOP, 0.55, 96],
   ['a projector', 'projector', PROJECTOR, 0.52, 84],
-  ['a phone', 'dark', PHONE, 0.6, 64],
+  // The picture keeps the size that it has beside the bet and the verdict.
+  ['a phone', 'dark', PHONE, 0.5, 64],
   ['a phone on its side', 'light', PHONE_LANDSCAPE, 0.52, 48],
 ] as const) {
   test(`on ${device} the stage covers most of the page, and the scene fills it, in every world`, async ({ open }) => {
@@ -52,7 +53,6 @@ for (const [device, theme, options, minCoverage, discPx] of [
       const { page } = await open(`#/play?s=${scenario}&theme=${theme}`, options);
       await waitForPlayground(page);
       expect(await findAccessibilityViolations(page), `the bet of ${scenario}`).toEqual([]);
-      // A phone's picture is smaller until the run has begun.
       await page.keyboard.press('ArrowRight');
       await page.locator('[data-answers]').waitFor({ state: 'detached' });
       await page.getByRole('region', { name: 'Transport' }).waitFor();

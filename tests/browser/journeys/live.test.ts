@@ -135,14 +135,14 @@ test('the trainer’s phone controls the presenter’s lesson', async ({ room })
   await notes.getByRole('button', { name: /^4\. / }).click();
   await notes.getByRole('heading', { name: 'Context · 1 of' }).waitFor();
   await notes.getByText('All steps').click();
-  await notes.getByRole('button', { name: /^3\. / }).click();
+  await notes.getByRole('button', { name: /^2\. / }).click();
   await button(notes, 'Place your bet').click();
   await phone.locator('[data-answers] button').nth(1).click();
   await notes.getByText('1 here, 1 have bet').waitFor();
   await notes.getByRole('button', { name: 'Show the bets' }).click();
   await presenter.getByRole('listitem').filter({ hasText: /^2/ }).getByText('1', { exact: true }).waitFor();
-  await presenter.getByText(/Context · 3 of/).waitFor();
-  await notes.getByRole('heading', { name: 'Context · 3 of' }).waitFor();
+  await presenter.getByText(/Context · 2 of/).waitFor();
+  await notes.getByRole('heading', { name: 'Context · 2 of' }).waitFor();
   await button(notes, 'Run it').click();
   await primaryButton(presenter).getByText('Kill the leader').waitFor();
   // The phone is still the trainer's after a reload.

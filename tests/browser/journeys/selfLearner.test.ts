@@ -14,7 +14,7 @@ import {
   waitForPlayground,
 } from '../../support/journey.ts';
 
-/** What is wrong with the panel as it stands: text that is cut off, or a primary button that isn't alone and in view. */
+/** What is wrong with the panel as it stands: text that can't be reached, an answer out of view, or a primary button that isn't alone and in view. */
 const findLayoutFaults = (page: Page): Promise<string[]> =>
   panel(page).evaluate((section) => {
     const content = section.querySelector('[data-panel-content]')!;
@@ -23,12 +23,15 @@ const findLayoutFaults = (page: Page): Promise<string[]> =>
     const primaries = [...document.querySelectorAll('button, a')].filter(
       (control) => control.checkVisibility() && /primary/.test(control.className),
     );
-    // An exercise or a table has the whole screen, and may scroll.
-    const mayScroll = section.dataset.layout === 'full';
+    const isCutOff = (box: Element) =>
+      box.scrollHeight > box.clientHeight + 1 && getComputedStyle(box).overflowY !== 'auto';
+    // A verdict may scroll, but a question's answers must all be in view.
+    const lastAnswer = content.querySelector('[data-verdict]')
+      ? undefined
+      : content.querySelector('[data-answers] > :last-child');
     const faults = [
-      !mayScroll &&
-        [content, content.parentElement!].some((box) => box.scrollHeight > box.clientHeight + 1) &&
-        'the text is cut off',
+      [content, content.parentElement!].some(isCutOff) && 'the text is cut off',
+      (lastAnswer?.getBoundingClientRect().bottom ?? 0) > y && 'an answer is out of view',
       content.scrollWidth > content.clientWidth + 1 && 'the text is too wide',
       bottom > innerHeight && 'the button is out of view',
       !primary.contains(document.elementFromPoint(x + width / 2, y + height / 2)) && 'the button is covered',
@@ -121,7 +124,7 @@ test.for(Object.entries(CORE_IDEAS))(
       } else if (label === 'Run checks') await solveExercise(page);
       else if (label.startsWith('Step app')) await stepToVerdict(page);
       else if (label === 'Play the game') await playGame(page);
-      else if (/^(Next|Try the fix|Choose a fix)$/.test(label)) {
+      else if (/^(Next|Try the fix|Choose a fix|Try another fix)$/.test(label)) {
         if (hasRun) await panel(page).locator('[data-verdict]').waitFor();
         if (await panel(page).locator('[data-verdict]').isVisible()) verdicts.push(await panel(page).innerText());
         hasRun = false;
@@ -132,7 +135,6 @@ test.for(Object.entries(CORE_IDEAS))(
         const answers = page.locator('[data-answers] button[aria-pressed]');
         const count = await answers.count();
         if (count > 0) {
-          if (await panel(page).locator('[data-verdict]').isVisible()) verdicts.push(await panel(page).innerText());
           expect(await primaryButton(page).getAttribute('aria-disabled'), step).toBe('true');
           await answers.nth(presses % count).tap();
         }

@@ -52,7 +52,7 @@ test('on a phone a user loses a like by hand, asks why and steps the fix to its 
   await step(page, 1);
   await action(page, 'Step app 1').tap();
   await panel(page).getByRole('heading', { name: 'Lost update' }).waitFor();
-  expect(await panel(page).innerText()).toMatch(/1 like lost\s+Your bet was right/);
+  expect(await panel(page).innerText()).toMatch(/1 like lost.*Your bet was right/s);
 
   const { page: shared } = await open(await getShareLink(page), LAPTOP);
   await panel(shared).getByText('1 like lost').waitFor();

@@ -5,6 +5,23 @@ type Attempts = { readonly [name: string]: readonly Press[] };
 
 /** By `<workshop>/<step>`. Every goal needs a solution. `misses` are the decoys and near misses. */
 export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Attempts; readonly misses: Attempts } } = {
+  '03-leader-election/cut-off': {
+    solutions: {
+      'cutting the links': [[3_000, 'cut-from-standbys']],
+      'a kill, then a cut': [
+        [2_000, 'kill-leader'],
+        [8_000, 'cut-from-standbys'],
+      ],
+    },
+    misses: { 'a kill': [[3_000, 'kill-leader']] },
+  },
+  '03-leader-election/pause': {
+    solutions: {
+      'a pause during a write': [[4_400, 'pause-leader']],
+      'a pause at the end of a write': [[9_650, 'pause-leader']],
+    },
+    misses: { 'a kill': [[4_400, 'kill-leader']], 'a pause between two writes': [[4_850, 'pause-leader']] },
+  },
   '04-consensus/quorum': {
     solutions: {
       'three followers': [

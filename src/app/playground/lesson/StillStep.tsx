@@ -127,7 +127,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content }: S
         <div className={styles.step} hidden={showsRun}>
           {!('isContinuation' in step) && <h2 className={styles.title}>{step.title}</h2>}
           <div className={styles.prose}>
-            {step.kind !== 'code' && !showsAnswer && text(step.say)}
+            {!showsAnswer && text(step.say)}
             {step.kind === 'read' && step.part && <StepFigure part={step.part} content={content} />}
             {step.kind === 'ask' && step.recalls && <RecalledGuess id={step.recalls} />}
             {step.kind === 'ask' &&

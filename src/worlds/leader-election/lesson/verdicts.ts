@@ -1,4 +1,5 @@
-import type { Fix, RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
+import { type Fix, type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { evidenceByPreset } from './evidence.ts';
 
 const leaseFix: Fix = {
   preset: 'cut-off-with-lease',
@@ -36,7 +37,7 @@ const failover: RunVerdict = {
   settings: leaseWait,
 };
 
-export const verdicts: Verdicts = {
+const texts: Verdicts = {
   'kill-the-coordinator': failover,
   'kill-the-coordinator-scripted': failover,
   'no-standby': {
@@ -62,7 +63,7 @@ export const verdicts: Verdicts = {
     },
   },
   'naive-heartbeat': {
-    result: TWO_LEADERS,
+    result: '{metric.jobsAssignedTwice as job} assigned twice',
     tone: 'bad',
     concept: 'Split brain',
     say: 'A standby took silence for a crash. The old leader noticed nothing. In a [split brain](split-brain) both sides act reasonably, and both assign the same jobs.',
@@ -73,7 +74,7 @@ export const verdicts: Verdicts = {
     result: 'Never two leaders',
     tone: 'good',
     concept: 'Lease',
-    say: 'The leader couldn’t renew, so it stepped down at its renew deadline. The standbys waited out the whole lease. Nobody led for {metric.leaderlessLastMs}, on purpose.',
+    say: 'A lock service grants a [lease](leases) for {leaseDurationMs}. The leader couldn’t renew it, so it stepped down before a standby took over. That needs steady clocks, and no long pause.',
     settings: leaseMargin,
   },
   'timeout-too-short': {
@@ -134,7 +135,7 @@ export const verdicts: Verdicts = {
     result: 'Never two leaders',
     tone: 'good',
     concept: 'Clock drift tolerance',
-    say: 'Divide the lease by the renew deadline: clock speeds may differ by that factor. The old leader then stops sending in time, but a write on its way can still arrive.',
+    say: 'Clock speeds may differ by the ratio of lease to renew deadline. A larger drift, a pause or a write that is still on its way can defeat any margin.',
     settings: leaseMargin,
   },
   'paused-zombie': {
@@ -142,13 +143,8 @@ export const verdicts: Verdicts = {
     tone: 'bad',
     concept: 'Zombie leader',
     say: 'A paused process can’t look at its clock. It resumes in the middle of its write, long after it was replaced. No lease is longer than every possible pause.',
-    code: noFencing,
-    // The fix that everyone suggests first. Its own verdict leads on to the one that works.
-    fix: {
-      preset: 'check-before-write',
-      say: 'Check the lease before each write.',
-      price: 'a round trip for each write. But is it enough?',
-    },
+    code: { vendor: 'Kubernetes', say: 'client-go’s `leaderelection` doesn’t guarantee that only one leader acts.' },
+    fix: fencingFix,
   },
   'check-before-write': {
     result: STALE_ACCEPTED,
@@ -162,7 +158,7 @@ export const verdicts: Verdicts = {
     result: STALE_REFUSED,
     tone: 'good',
     concept: 'Fencing token',
-    say: 'The zombie still writes. But storage has seen [fencing token](fencing-tokens) {metric.highestToken}, and refuses every lower one. It needs no clock for that, so no pause is too long.',
+    say: 'Each lease comes with a higher number, the [fencing token](fencing-tokens), and each write carries it. Storage refuses any below the highest. That needs no clock, so no pause is too long.',
     code: fencedUpdate,
   },
   'fence-forgotten': {
@@ -307,3 +303,5 @@ export const verdicts: Verdicts = {
     fix: fencingFix,
   },
 };
+
+export const verdicts: Verdicts = withEvidence(texts, evidenceByPreset);

@@ -14,11 +14,11 @@ export const workshop: WorkshopContent = {
   verdicts,
   challenge,
   names: { beside: 'elsewhere', pairs: names },
-  shortPath: ['one-in-charge', 'cut-off', 'lease', 'pause', 'check-first', 'fencing', 'recap'],
+  shortPath: ['one-in-charge', 'cut-off', 'lease', 'pause', 'fencing', 'recap'],
   contingencies: [
     {
       when: '“Just ask the lock service before each write.”',
-      then: '“Good. When would a pause have to come?” Play the step “Check, then write”.',
+      then: '“Good. When would a pause have to come?” Run that option in the step “A zombie’s write”.',
     },
     { when: '“Isn’t the fencing token the same as Raft’s term?”', then: '“Yes! Keep that for Workshop 4.”' },
     {

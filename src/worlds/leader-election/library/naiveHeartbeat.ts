@@ -14,7 +14,7 @@ export const naiveHeartbeat = leaderElectionScenario('naive-heartbeat', {
   headline: 'splitBrain',
   panels: ['leadership', 'jobs', 'promises', 'log'],
   actions: ['kill-leader', 'pause-leader', 'cut-off'],
-  shownWhen: { figure: 'leadersNow', min: 2 },
+  shownWhen: { figure: 'jobsAssignedTwice', min: 3 },
   question: 'Three coordinators are healthy. One loses its links to the other two. How many lead?',
   answers: [
     { text: 'One.' },

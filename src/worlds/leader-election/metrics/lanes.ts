@@ -91,7 +91,7 @@ function bands({ beliefs, overlaps }: LeadershipLanes): readonly Band[] {
       ...{ fromMicros, toMicros, term: token },
       words: `${who} acts as leader with fencing token ${token}`,
       because: ended && `then it ${ended}`,
-      short: [`${token} · ${name} leads`, `${token} · ${name}`, String(token)],
+      short: [`${name} leads`, name],
     };
   });
   const overlapBands = overlaps.map(({ who, fromMicros, toMicros }): Band => {

@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../format/format.ts';
 import type { Fact } from '../../../scene/result/fact.ts';
+import { formatTimesDone, nameOrCount } from '../../../scene/result/factText.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { formatList } from '../../../utils/text.ts';
+import { capitalize } from '../../../utils/text.ts';
 import type { Params } from '../parameters.ts';
 import type { Result } from '../protocol/index.ts';
 import type { RaftTraceEntry } from '../types.ts';
@@ -9,8 +9,6 @@ import { getConfirmation, type Request } from './requests.ts';
 
 type Work = { readonly started: RaftTraceEntry<'workStarted'>; ended?: RaftTraceEntry };
 type Job = { readonly id: number; readonly requests: Request[]; readonly works: Work[] };
-
-const MAX_JOBS_NAMED = 3;
 
 const hasSucceeded = ({ ended }: Work) => ended?.kind === 'workSucceeded';
 const getPosition = (result: Result | undefined) => (result && 'position' in result ? result.position : undefined);
@@ -36,10 +34,7 @@ export function getJobFacts(
 ): Fact[] {
   const jobs = readJobs(trace, requests);
   const lostIds = jobs.filter(isLost).map(({ id }) => id);
-  const lostJobs =
-    lostIds.length > MAX_JOBS_NAMED
-      ? formatCounted(lostIds.length, 'job')
-      : `${lostIds.length === 1 ? 'Job' : 'Jobs'} ${formatList(lostIds)}`;
+  const lostJobs = capitalize(nameOrCount(lostIds));
   return jobs.flatMap((job) => {
     const facts = [
       ...job.requests.flatMap((request) => getSubmissionFacts(job.id, request, untilMicros)),
@@ -51,7 +46,7 @@ export function getJobFacts(
       const sentence = `${lostJobs} never reached the queue.`;
       facts.push({ ...total, kind: 'lostJob', result: 'never', tone: 'failed', sentence, severity: 3 });
     } else if (workers > 0 || job.works.length > 0) {
-      const result = ['not yet', 'once', 'twice'][count] ?? `${count} times`;
+      const result = formatTimesDone(count);
       facts.push({
         ...total,
         kind: 'outcome',

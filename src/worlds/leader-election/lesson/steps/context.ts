@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { keepOneLeader } from '../choices.ts';
+import { assignJobsTwice } from '../goals.ts';
 import { otherElections } from './otherElections.ts';
 import { whyALeader } from './questions.ts';
 
@@ -47,44 +49,27 @@ The circles are **coordinators**. The one with the crown is the **leader**: it a
   {
     kind: 'run',
     id: 'cut-off',
-    title: 'The leader is cut off',
+    title: 'Heartbeats alone',
     preset: 'naive-heartbeat',
-    minutes: 3,
+    minutes: 4,
     sections: ['naive-heartbeat'],
-    say: `The leader sends a [heartbeat](heartbeats) every second. A standby that hears none for {failureTimeoutMs} takes over. Many people have built this.
-
-Soon the leader loses its links to both standbys. Watch the crown.`,
+    say: 'The leader sends a [heartbeat](heartbeats) every second. A standby that hears none for {failureTimeoutMs} takes over. Many people have built this.\n\nWatch the crown, and the jobs in storage.',
+    goal: assignJobsTwice,
     notes:
-      'Ask: “They are all healthy. Which one leads?” Everyone bets. Press “Show the bets”, then run it. After the verdict, play on and point at the duplicates.',
+      'Most people kill the leader first, and see a clean failover. Then ask: “All three are healthy. What does the standby know? What does the old leader know?”',
   },
   {
-    kind: 'run',
+    kind: 'fix',
     id: 'lease',
-    title: 'Ask a lock service',
+    title: 'Only one leader',
     preset: 'cut-off-with-lease',
-    minutes: 2.5,
+    minutes: 5,
     sections: ['who-chooses'],
-    say: `Now a **lock service** grants the right to lead for {leaseDurationMs}: a [lease](leases). The leader keeps renewing it. Its ring shows the time that it has left.
-
-This time it is cut off from the lock service too.`,
-    notes:
-      'The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first.',
-  },
-  {
-    kind: 'read',
-    id: 'rings-and-tokens',
-    title: 'Rings and numbers',
-    preset: 'cut-off-with-lease',
-    atMs: 12_000,
-    minutes: 2,
-    sections: ['who-chooses'],
-    say: `That was [leader election](leader-election). Each ring runs on its owner’s clock: a standby’s shows how long it still waits.
-
-Each grant comes with a higher number, the **fencing token**. Every write carries it. You will need it later.`,
-    notes: 'Point at the crown, a ring and the fencing token. The crown marks every coordinator that *acts* as leader.',
+    choice: keepOneLeader,
+    replaces: ['rings-and-tokens'],
     more: [
       {
-        label: 'What other products call these',
+        label: 'Other names, and other elections',
         steps: [
           {
             kind: 'read',
@@ -95,9 +80,11 @@ Each grant comes with a higher number, the **fencing token**. Every write carrie
             part: 'names',
             say: 'Kubernetes, etcd, Consul and ZooKeeper have the same parts, under other names.',
           },
+          ...otherElections.steps,
         ],
       },
-      otherElections,
     ],
+    notes:
+      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Switch to the picture, and point at the rings: each runs on its owner’s clock.',
   },
 ];

@@ -9,14 +9,17 @@ export const discuss: readonly Step[] = [
     preset: 'kill-the-coordinator',
     minutes: 4,
     sections: ['discuss'],
-    field: 'lease-margin',
     question: 'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',
     misconception: 'They are wasted time.',
     answer:
       'They are the safety margin. The old leader must stop before a new one starts, and each counts by its own clock. 15 to 10 tolerates clock speeds that differ by a factor of 1.5.',
     notes:
-      'Wait until everyone has written something. Let them talk in pairs, then hear two or three answers without judging them. If they disagree, let a run decide: when renewals get lost, the gap without a leader is there on purpose. If nobody makes the common mistake, move on. For experts: client-go starts the deadline one retry period after the last renewal, so its real margin is 3 seconds. The work in progress must stop within that time too.',
+      'Let them talk in pairs, then hear two or three answers without judging them. If they disagree, let a run decide: when renewals get lost, the gap without a leader is there on purpose. If nobody makes the common mistake, move on. For experts: client-go starts the deadline one retry period after the last renewal, so its real margin is 3 seconds. The work in progress must stop within that time too.',
     slack: 'Leave it out.',
+    removedFields: {
+      'lease-margin':
+        'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',
+    },
     more: [
       {
         label: 'When a link fails one way',

@@ -2,53 +2,11 @@ import type { Step } from '../../../../curriculum/step.ts';
 
 export const implement: readonly Step[] = [
   {
-    kind: 'read',
-    id: 'leaders-half',
-    title: 'The leader’s part',
-    preset: 'kill-the-coordinator',
-    minutes: 5,
-    sections: ['rule'],
-    say: `Fencing protects storage, but not an email or a payment. So a leader must still stop in time, with only its own clock to go by.
-
-That rule drives the leader’s ring. Now you write it.`,
-    notes: 'Take a five-minute break, and leave this on the wall.',
-    slack: 'Break for three minutes.',
-    more: [
-      {
-        label: 'What each setting costs',
-        steps: [
-          {
-            kind: 'read',
-            id: 'timing-costs',
-            title: 'The times',
-            preset: 'kill-the-coordinator',
-            minutes: 1,
-            say: `- **Long lease:** survives lost messages; slow failover.
-- **Short lease:** fast failover; healthy leaders lose it too.
-- **Early renew deadline:** tolerates slower clocks; the leader steps down sooner.
-- **Frequent retries:** one lost message doesn’t matter; more load on the lock service.`,
-          },
-          {
-            kind: 'read',
-            id: 'safeguard-costs',
-            title: 'The safeguards',
-            preset: 'paused-zombie-fenced',
-            atMs: 13_850,
-            minutes: 1,
-            say: `- **Release on shutdown:** quick restarts; no help after a crash.
-- **Lock delay:** fewer stale writes; a longer wait after each crash.
-- **Fencing tokens:** safe with any clock and any pause; storage must check them and remember the highest.`,
-          },
-        ],
-      },
-    ],
-  },
-  {
     kind: 'code',
     id: 'rule',
     title: 'Am I still the leader?',
     preset: 'kill-the-coordinator',
-    minutes: 16,
+    minutes: 17,
     sections: ['rule'],
     exercise: 'may-still-act',
     sliders: `Find settings that survive all five situations.
@@ -68,6 +26,8 @@ What people often try first. *A short lease, to fail over fast*: a deadline of o
 
 Quick pairs write storage’s rule, or make the time without a leader as short as they can while all goals are still met.`,
     slack: 'After ten minutes, read the first hint aloud.',
+    replaces: ['leaders-half'],
+    say: 'Fencing protects storage, but not an email or a payment. So a leader must still stop in time, with only its own clock to go by.',
     more: [
       {
         label: 'Tips for the sliders',
@@ -130,6 +90,34 @@ The retry interval is the time between two renewals.`,
             atMs: 13_000,
             minutes: 8,
             exercise: 'accept',
+          },
+        ],
+      },
+
+      {
+        label: 'What each setting costs',
+        steps: [
+          {
+            kind: 'read',
+            id: 'timing-costs',
+            title: 'The times',
+            preset: 'kill-the-coordinator',
+            minutes: 1,
+            say: `- **Long lease:** survives lost messages; slow failover.
+- **Short lease:** fast failover; healthy leaders lose it too.
+- **Early renew deadline:** tolerates slower clocks; the leader steps down sooner.
+- **Frequent retries:** one lost message doesn’t matter; more load on the lock service.`,
+          },
+          {
+            kind: 'read',
+            id: 'safeguard-costs',
+            title: 'The safeguards',
+            preset: 'paused-zombie-fenced',
+            atMs: 13_850,
+            minutes: 1,
+            say: `- **Release on shutdown:** quick restarts; no help after a crash.
+- **Lock delay:** fewer stale writes; a longer wait after each crash.
+- **Fencing tokens:** safe with any clock and any pause; storage must check them and remember the highest.`,
           },
         ],
       },

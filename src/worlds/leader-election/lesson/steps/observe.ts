@@ -1,5 +1,18 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import { refuseStaleWrites, tolerateASlowClock } from '../choices.ts';
+import { landAStaleWrite } from '../goals.ts';
 import { checkIsEnough, clocksDiffer, silence, twoCrowns, whyWait } from './questions.ts';
+
+const checkFirst: RunStep = {
+  kind: 'run',
+  id: 'check-first',
+  title: 'Check, then write',
+  preset: 'check-before-write',
+  minutes: 2.5,
+  sections: ['check-before-write'],
+  say: 'This leader asks the lock service before each write. Soon it is paused. Watch storage when it resumes.',
+  notes: 'It is the race condition of Workshop 1 again, also known as time of check to time of use (TOCTOU).',
+};
 
 export const observe: readonly Step[] = [
   {
@@ -9,11 +22,9 @@ export const observe: readonly Step[] = [
     preset: 'kill-the-coordinator',
     minutes: 5,
     sections: ['kill-the-coordinator'],
-    say: `This time the leader really fails, and you choose the moment. Two healthy standbys are ready, and the lease is {leaseDurationMs}.
-
-Watch the standbys’ rings.`,
+    say: 'That was [leader election](leader-election). Now the leader really fails, and you choose the moment. Two healthy standbys are ready, and the lease is {leaseDurationMs}.\n\nWatch their rings: each runs on its owner’s clock.',
     notes:
-      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. The next leader gets the next token. No job is lost, because every coordinator had them all on its list. Then switch on “Everyone may break it” for two minutes.',
+      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. Then switch on “Everyone may break it” for two minutes.',
     slack: 'Leave out “Everyone may break it”.',
     more: [{ label: 'Why wait for a crashed leader?', steps: [whyWait] }],
   },
@@ -75,11 +86,12 @@ Compare the rings.`,
   {
     kind: 'fix',
     id: 'longer-lease',
-    title: 'A longer lease',
+    title: 'A margin for the clock',
     preset: 'drift-long-lease',
-    minutes: 2,
+    minutes: 4,
     sections: ['drift'],
     slack: 'Leave it out: the first question of Discuss covers it.',
+    choice: tolerateASlowClock,
     more: [
       {
         label: 'Two more wrong clocks',
@@ -110,36 +122,26 @@ Compare the rings.`,
   {
     kind: 'run',
     id: 'pause',
-    title: 'The leader is paused',
+    title: 'Clocks and network are fine',
     preset: 'paused-zombie',
-    minutes: 4,
+    minutes: 5,
     sections: ['paused-zombie'],
-    say: `Clocks and network are fine, and storage is an ordinary database. While the leader prepares a write, it is paused for {script.pause..resume}: a long garbage collection, or a virtual machine being moved.
-
-Watch storage when it resumes.`,
+    say: 'Storage is an ordinary database. Each second, the leader takes a job’s card, prepares its write for {prepareMs}, and sends it.\n\nA pause stands for a long garbage collection.',
+    goal: landAStaleWrite,
     notes:
-      'This and the next two steps matter most. A closed laptop or a throttled container has the same effect, and the process notices nothing. Before you run it, or right after, collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the pause have to come to defeat it?” You can also ask the page: *What would have saved it?* is under Guarantees.',
-  },
-  {
-    kind: 'fix',
-    id: 'check-first',
-    title: 'Check, then write',
-    preset: 'check-before-write',
-    minutes: 2.5,
-    sections: ['check-before-write'],
-    notes:
-      'Nearly everyone suggests this fix. It is the race condition of Workshop 1 again, also known as time of check to time of use (TOCTOU).',
-    more: [{ label: 'What if the check comes later?', steps: [checkIsEnough] }],
+      'This step and the next matter most. A moved virtual machine, a closed laptop or a throttled container has the same effect, and the process notices nothing. After the verdict, collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the pause have to come to defeat it?”',
   },
   {
     kind: 'fix',
     id: 'fencing',
-    title: 'Storage checks fencing tokens',
+    title: 'A zombie’s write',
     preset: 'paused-zombie-fenced',
-    minutes: 3.5,
+    minutes: 6,
     sections: ['paused-zombie-fenced'],
     notes:
-      'The sentence to leave in the room: **the lock service can’t protect storage. Storage can.** For a moment two coordinators still act as leader; fencing makes that harmless. The classic text is [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), by Martin Kleppmann.',
+      'Nearly everyone wants to check first. That is the race of Workshop 1 again, also known as time of check to time of use (TOCTOU). The sentence to leave in the room: **the lock service can’t protect storage. Storage can.** For a moment two coordinators still act as leader; fencing makes that harmless. The classic text is [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), by Martin Kleppmann.',
+    choice: refuseStaleWrites,
+    replaces: [checkFirst],
     more: [
       {
         label: 'Look inside the coordinators',
@@ -173,6 +175,7 @@ Count the circles in the box *Leader*.`,
 Watch storage.`,
           },
           twoCrowns,
+          checkIsEnough,
         ],
       },
     ],

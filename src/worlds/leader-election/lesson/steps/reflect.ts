@@ -30,20 +30,6 @@ Soon the leader crashes.`,
     more: [kubernetesDetails],
   },
   {
-    kind: 'read',
-    id: 'your-settings',
-    title: 'Check on Monday',
-    preset: 'defaults-kubernetes',
-    minutes: 1.5,
-    sections: ['designed'],
-    say: `Your scheduler and your database’s standby have such settings too, chosen for someone else’s network. Find out:
-
-- How long is the lease? [Check yours](#/check?stack=client-go).
-- Does the leader release it on shutdown?
-- Does anything check a fencing token?`,
-    more: [tokenSources, lockServices, azure],
-  },
-  {
     kind: 'ask',
     id: 'this-week',
     title: 'One thing for this week',
@@ -75,6 +61,25 @@ Soon the leader crashes.`,
     notes:
       'Everyone copies the link of a run that they want to keep: it replays exactly what they saw, including what they did. Press “Keep this workshop”.',
     more: [
+      {
+        label: 'What to check on Monday',
+        steps: [
+          {
+            kind: 'read',
+            id: 'your-settings',
+            title: 'Check on Monday',
+            preset: 'defaults-kubernetes',
+            minutes: 1.5,
+            sections: ['designed'],
+            say: `Your scheduler and your database’s standby have such settings too, chosen for someone else’s network. Find out:
+
+- How long is the lease? [Check yours](#/check?stack=client-go).
+- Does the leader release it on shutdown?
+- Does anything check a fencing token?`,
+            more: [tokenSources, lockServices, azure],
+          },
+        ],
+      },
       {
         label: 'What is still imperfect',
         steps: [

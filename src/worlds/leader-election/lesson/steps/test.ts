@@ -13,7 +13,7 @@ export const test: readonly Step[] = [
 
 If a run fails, watch it, and look at the last renewal before the failure.`,
     notes:
-      'Everyone first says how many runs their rule will survive. Most, but not all, is the dangerous result: two leaders, but only on some days. Watch one run that failed, and ask: “Which clock was wrong?”',
+      'To survive most runs, but not all, is the dangerous result: two leaders, but only on some days. Watch one run that failed, and ask: “Which clock was wrong?”',
     slack: 'Stress-test one rule, on the wall.',
     more: [
       {
@@ -35,24 +35,32 @@ If a run fails, watch it, and look at the last renewal before the failure.`,
   },
   {
     kind: 'run',
-    id: 'bad-day',
+    id: 'bad-day-fenced',
     title: 'A really bad day',
-    preset: 'fencing-off-chaos',
-    minutes: 2,
+    preset: 'fencing-on-chaos',
+    minutes: 3,
     sections: ['fencing-off-chaos'],
-    say: `Now everything at once, at random: crashes, pauses, slow clocks and partitions. The leaders follow the lease rules, but storage checks no fencing tokens.
+    say: 'Now everything at once, at random: crashes, pauses, slow clocks and partitions. The leaders follow the lease rules, and storage checks fencing tokens.\n\nWatch storage.',
+    more: [
+      {
+        label: 'The same day without fencing',
+        steps: [
+          {
+            kind: 'run',
+            id: 'bad-day',
+            title: 'A bad day without fencing',
+            preset: 'fencing-off-chaos',
+            minutes: 2,
+            sections: ['fencing-off-chaos'],
+            say: `Crashes, pauses, slow clocks and partitions come at random. The leaders follow the lease rules, but storage checks no fencing tokens.
 
 Watch storage.`,
-    notes:
-      'We searched for a seed on which this goes wrong. Try another seed, and another: most days are good. That is why it takes so long until someone notices.',
-  },
-  {
-    kind: 'fix',
-    id: 'bad-day-fenced',
-    title: 'The same day, with fencing',
-    preset: 'fencing-on-chaos',
-    minutes: 2,
-    sections: ['fencing-off-chaos'],
+            notes:
+              'We searched for a seed on which this goes wrong. Try another seed, and another: most days are good. That is why it takes so long until someone notices.',
+          },
+        ],
+      },
+    ],
     notes:
       '“A new leader comes soon” is *liveness*: it depends on settings and on luck. “No stale write is accepted” is *safety*: with fencing it holds in **every** run, with any settings. You want the lease, so that there is rarely anything to refuse, and fencing for when there is.',
   },
@@ -64,7 +72,6 @@ Watch storage.`,
     atMs: 13_850,
     minutes: 3.5,
     sections: ['fencing-off-chaos'],
-    field: 'useful-token',
     question: 'What must storage do to make a fencing token useful?',
     misconception: 'A token protects just because it exists.',
     answer:
@@ -72,6 +79,7 @@ Watch storage.`,
     notes:
       'Ask for two more gaps. *A write that goes around the check*: one table checks tokens, another doesn’t. *A receiver that can’t check*: an email server, a payment provider, a printer.',
     slack: 'Leave it out.',
+    removedFields: { 'useful-token': 'What must storage do to make a fencing token useful?' },
     more: [
       {
         label: 'When storage restarts',

@@ -3,7 +3,7 @@ import { WORLD_IDS } from '../src/worlds/order.ts';
 
 /**
  * The named chunks. Each contains the modules under its paths in `src/` and their static imports, except those in an
- * earlier chunk. `tests/browser/journeys/firstLoad.test.ts` checks what a first visit downloads.
+ * earlier chunk. A file that a chunk names is left out of other chunks' folders. `tests/browser/journeys/firstLoad.test.ts` checks what a first visit downloads.
  */
 export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // The entry point, and small modules that several routes share.
@@ -51,13 +51,14 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'raft-panels': ['features/panels/raftPanels.ts'],
   views: ['features/panels/secondaryViews.ts'],
   // A library link loads these during its first run.
+  'harms-shared': ['commonHarms', 'faultExplanations', 'jobExplanations', 'jobImpediments', 'unfinishedJobs'].map(
+    (name) => `worlds/shared/${name}.ts`,
+  ),
   verdict: ['app/playground/panel/WrittenVerdict.tsx'],
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [
       `verdicts-${id}`,
-      ['lesson/verdicts', 'harms', ...(['replicated-queue', 'leader-election'].includes(id) ? ['facts'] : [])].map(
-        (file) => `worlds/${id}/${file}.ts`,
-      ),
+      ['lesson/verdicts', 'harms', 'facts'].map((file) => `worlds/${id}/${file}.ts`),
     ]),
   ),
   result: ['features/panels/Result/'],
@@ -87,8 +88,14 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'live-presenter': ['features/live/'],
 };
 
+const isAt = (id: string, path: string) => normalizePath(id).includes(`/src/${path}`);
+const NAMED_FILES = Object.values(CHUNKS)
+  .flat()
+  .filter((path) => !path.endsWith('/'));
+
 export const chunkGroups: Rolldown.CodeSplittingGroup[] = Object.entries(CHUNKS).map(([name, paths], index, all) => ({
   name,
-  test: (id) => paths.some((path) => normalizePath(id).includes(`/src/${path}`)),
+  test: (id) =>
+    paths.some((path) => isAt(id, path) && !(path.endsWith('/') && NAMED_FILES.some((file) => isAt(id, file)))),
   priority: all.length - index,
 }));

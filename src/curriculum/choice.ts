@@ -7,7 +7,7 @@ import { WITHOUT_QUESTION } from './goal.ts';
 export type WrongFix = {
   /** The change, as a plain action: "Send each request only once". Plain text. */
   readonly say: string;
-  /** Parameters that undo the right fix and make this change. In a comparison, they apply to the second side. */
+  /** Parameters that undo the right fix and make this change. A comparison shows them beside neither of its sides' changes. */
   readonly set: JsonObject;
   /** The run stops here. In a comparison, it is about the second side. */
   readonly failsWhen: RunCondition;
@@ -24,7 +24,7 @@ export type WrongFix = {
 
 /** Three fixes, each of which runs. The right one is the step's preset. The choice replaces the bet. */
 export type Choice = {
-  /** The preset that shows the problem. The step opens at its verdict, whose `fix` gives the price. */
+  /** The preset that shows the problem. The step opens at its verdict, whose fixes lead to the right option and give its price. */
   readonly problem: string;
   readonly question: string;
   /** The right fix, worded like the wrong ones. */
@@ -51,6 +51,8 @@ export function getOptions({ say, result, rightAt, wrong }: Choice): readonly Ch
 export function getWrongFixInput({ preset = '', compare }: Scenario, { say, set }: WrongFix): JsonObject {
   const base = { format: 1, preset, ...WITHOUT_QUESTION, title: say };
   if (compare === undefined) return { ...base, parameters: set };
-  const second = { ...compare.second, label: say, parameters: { ...compare.second.parameters, ...set } };
-  return { ...base, compare: { first: compare.first, second } as JsonObject };
+  return {
+    ...base,
+    compare: { first: { label: 'Before', parameters: {} }, second: { label: 'After', parameters: set } },
+  };
 }

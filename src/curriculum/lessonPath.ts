@@ -67,14 +67,24 @@ export function getLessonPath(content: Content): LessonPath {
       optional.splice(start, 0, ...detourSteps.map((_, index) => place(detourSteps, index, { ...where, detour })));
       return detourSteps[0]!.id;
     };
+    // A choice comes to its fix in its own way.
+    const isChoiceNext = next !== undefined && isPlayed(next) && next.choice !== undefined;
     const fix = getFix(step, content);
+    const { more = [] } = step;
+    const fixDetour = more.find(({ steps: [first] }) => first?.kind === 'fix');
     return {
       ...where,
       step,
       previous: steps[at - 1]?.id,
       next: next?.id,
-      fix: fix && (playsFix(next, fix) ? next!.id : addDetour({ label: FIX_LABEL, steps: [createFixStep(step, fix)] })),
-      links: (step.more ?? []).map((detour) => ({ label: detour.label, step: addDetour(detour) })),
+      fix:
+        fix &&
+        (isChoiceNext || playsFix(next, fix)
+          ? next!.id
+          : addDetour(fixDetour ?? { label: FIX_LABEL, steps: [createFixStep(step, fix)] })),
+      links: more
+        .filter((detour) => detour !== fixDetour)
+        .map((detour) => ({ label: detour.label, step: addDetour(detour) })),
     };
   }
 

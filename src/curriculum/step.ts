@@ -48,7 +48,11 @@ type StepBase = StepRun & {
 };
 
 /** The run of a step that doesn't play it stands still, at this time or else at its start. */
-type StillStep = StepBase & { readonly atMs?: number };
+type StillStep = StepBase & {
+  readonly atMs?: number;
+  /** No run shows what the text is about, so the text takes the stage's room. */
+  readonly hidesRun?: true;
+};
 
 export type ReadStep = StillStep & {
   readonly kind: 'read';

@@ -36,6 +36,12 @@ export type RunVerdict = {
 /** By preset. They are not part of a scenario, so links and files don't carry them. */
 export type Verdicts = { readonly [preset: string]: RunVerdict };
 
+/** The fix that leads to `preset`, among those that follow one another from the verdict of `problem`. */
+export function findFix(verdicts: Verdicts, problem: string, preset: string): Fix | undefined {
+  const fix = verdicts[problem]?.fix;
+  return fix === undefined || fix.preset === preset ? fix : findFix(verdicts, fix.preset, preset);
+}
+
 export const withEvidence = (verdicts: Verdicts, evidenceByPreset: { readonly [preset: string]: Evidence }): Verdicts =>
   Object.fromEntries(
     Object.entries(verdicts).map(([preset, verdict]) => {

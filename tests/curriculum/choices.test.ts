@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { getOptions } from '../../src/curriculum/choice.ts';
 import { isPlayed } from '../../src/curriculum/step.ts';
+import { findFix } from '../../src/curriculum/verdict.ts';
 import { getWrongFixScenario } from '../../src/features/lessons/stepRun.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
@@ -24,9 +25,9 @@ describe.each(choices)('the choice of $name', ({ step, before, choice, verdicts 
   const preset = getPreset(step.preset);
   beforeAll(() => loadCatalogue(world.id));
 
-  it('follows its problem, whose verdict has the right fix and its price', () => {
+  it('follows its problem, whose fixes lead to the right option', () => {
     expect(before?.preset).toBe(choice.problem);
-    expect(verdicts[choice.problem]?.fix?.preset).toBe(step.preset);
+    expect(findFix(verdicts, choice.problem, step.preset)).toBeDefined();
   });
 
   it('doesn’t give away the right option', () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CHECKED_STACKS } from '../../src/config-reader/types.ts';
 import { stageIds } from '../../src/curriculum/lesson.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
+import { BREAK_MINUTES } from '../../src/curriculum/schedule.ts';
 import { getStages } from '../../src/curriculum/stages.ts';
 import { getStepIds, getTextFields, isPlayed, type Step } from '../../src/curriculum/step.ts';
 import { getSections } from '../../src/curriculum/stepSections.ts';
@@ -64,7 +65,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     expect(stages.map(({ id }) => id)).toEqual(stageIds);
     const total = sumBy(stages, ({ minutes }) => minutes);
     expect(total).toBeGreaterThanOrEqual(75);
-    expect(total).toBeLessThanOrEqual(90);
+    expect(total + BREAK_MINUTES).toBeLessThanOrEqual(90);
   });
 
   it('gives each step time for its text, bet, run and question', () => {

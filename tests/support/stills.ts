@@ -6,12 +6,12 @@ import type { ResultInput, ResultRun } from '../../src/scene/result/drawResult.t
 import type { Evidence } from '../../src/scene/result/evidence.ts';
 import type { WorldFacts } from '../../src/scene/result/fact.ts';
 import { isFactEntry, readFacts } from '../../src/scene/result/readFacts.ts';
-import type { Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
+import type { Command, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import type { JsonObject } from '../../src/simulation/scenarios/json.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import type { Scenario, StageAction } from '../../src/simulation/scenarios/types.ts';
 import type { VerdictRule } from '../../src/state/runProgress.ts';
 import { workshopLoaders } from '../../src/worlds/lessonLoaders.ts';
 import { factLoaders } from '../../src/worlds/loaders.ts';
@@ -90,10 +90,17 @@ export async function loadStillSources(worldId: string) {
 /** A press of one of a scenario's buttons, modulo their number, after a share of the run. */
 export type Press = { readonly button: number; readonly share: number };
 
+/** A slider moves to one of four places. */
+function getCommand(action: StageAction, view: WorldView, button: number): Command | undefined {
+  if (action.kind === 'press') return action.command(view);
+  if (action.kind === 'cutOff') return { do: 'partition', sides: action.sides(view, 1 + (button % 2)) };
+  return { do: 'set', parameter: action.parameter, value: Math.round(((action.max ?? 1) * (button + 1)) / 5) };
+}
+
 /** Adds presses to a scenario's script. A button that is disabled at its moment does nothing. */
 export function addPresses(scenario: Scenario, presses: readonly Press[]): Scenario {
   const world = getWorld(scenario);
-  const actions = getStageActions(world, scenario).filter(({ kind }) => kind !== 'parameter');
+  const actions = getStageActions(world, scenario);
   const fromMs = scenario.opensAtMs ?? 0;
   let pressed = scenario;
   for (const { button, share } of [...presses].sort((a, b) => a.share - b.share)) {
@@ -101,10 +108,7 @@ export function addPresses(scenario: Scenario, presses: readonly Press[]): Scena
     const simulation = startRun(pressed, world);
     simulation.runUntil(atMs * 1_000);
     const action = actions[button % actions.length];
-    const command =
-      action?.kind === 'cutOff'
-        ? { do: 'partition', sides: action.sides(simulation.view, 1 + (button % 2)) }
-        : action?.kind === 'press' && action.command(simulation.view);
+    const command = action && getCommand(action, simulation.view, button);
     if (!command) continue;
     const script = [...pressed.script, { ...command, atMs: atMs + 0.001 }].sort((a, b) => a.atMs - b.atMs);
     pressed = { ...pressed, script };

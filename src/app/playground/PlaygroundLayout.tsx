@@ -101,6 +101,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const [drawerSlot, setDrawerSlot] = useState<HTMLElement | null>(null);
   // A phone has room for either the panel's text or the run's caption and timeline.
   const showsRun = usePanelStore(({ layout }) => !isPhone || layout === 'run') && !(isPhone && isCovered);
+  const isPage = usePanelStore(({ layout }) => layout === 'page') && !isCovered && !isSheetOpen;
   const panelHasActions = usePanelHasActions();
   const custom = usePlayedCustomLesson();
   const isInLesson = lesson !== undefined || custom !== undefined;
@@ -176,6 +177,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
             isInLesson && styles.lesson,
             secondSession && styles.comparison,
             showsRun && styles.withCaption,
+            isPage && styles.page,
           )}
           style={{ '--unit': fontScale } as CSSProperties}
         >

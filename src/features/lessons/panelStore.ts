@@ -18,9 +18,9 @@ export type PanelAction = {
 
 /**
  * How a phone shares its screen. `text`: the picture above the panel's text. `run`: a large picture above the timeline.
- * `full`: the panel alone, for an editor or a table.
+ * `full`: the panel alone, for an editor or a table. `page`: the panel alone on every screen.
  */
-type PanelLayout = 'text' | 'run' | 'full';
+type PanelLayout = 'text' | 'run' | 'full' | 'page';
 
 /** The buttons at the foot of the panel. They outlive its content, so they keep their place and the focus. */
 export type PanelControls = {

@@ -14,6 +14,7 @@ export type Scale = ScaleLinear<number, number>;
 
 export const AXIS_HEIGHT = 20;
 const MIN_TICK_SPACING = 64;
+const MAX_LABELS_OF_A_MOMENT = 2;
 const MINUTE_MICROS = 60_000_000;
 
 /** The period at a verdict: what is needed, and little more. */
@@ -80,6 +81,14 @@ export function drawBands(sheet: Sheet, bands: readonly Fact[], run: Selection, 
   for (const fact of ordered.reverse()) {
     const at = { x: (x(fact.fromMicros) + x(getEnd(fact))) / 2, y: box.y + 1 + LINE / 2 };
     const style = { isStrong: true, ...(!run.highlighted.has(fact) && { tone: fact.tone }) };
+    if (fact.toMicros === undefined) {
+      if (bands.filter(({ label }) => label === fact.label).indexOf(fact) >= MAX_LABELS_OF_A_MOMENT) continue;
+      const writeBeside = (text: string) =>
+        sheet.write(text, { ...at, x: at.x - 3 }, style) ||
+        sheet.write(text, { ...at, x: at.x + 3 }, { ...style, anchor: 'end' });
+      [fact.label, fact.shortLabel ?? ''].some(writeBeside);
+      continue;
+    }
     if (written.has(fact.label)) continue;
     // Another band's label may have taken the middle.
     const write = (text: string) =>

@@ -83,7 +83,9 @@ export function drawChart(input: FormInput, evidence: ChartEvidence): string[] {
   const left = box.x + measure(String(top)) + 6;
   const layout = { x: scaleLinear(period, [left, box.x + box.width - 4]).clamp(true), period, stepMicros, top };
   const isCounting = panels.some(({ bars }) => bars.length > 0);
-  const quantity = isCounting ? `${evidence.quantity} per ${formatDuration(stepMicros)}` : evidence.quantity;
+  const quantity = isCounting
+    ? `${evidence.quantity} per ${stepMicros === 1_000_000 ? 'second' : formatDuration(stepMicros)}`
+    : evidence.quantity;
   writeLegend(
     sheet,
     quantity,
@@ -125,7 +127,7 @@ function drawPanel(input: FormInput, { run, box, bars, lines }: Panel, layout: L
   }
   for (const [step, counts] of getStacks(bars, stepMicros)) {
     const left = x(step * stepMicros);
-    const width = Math.max(2, x(stepMicros) - x(0) - 1);
+    const width = Math.max(2, x((step + 1) * stepMicros) - left - 1);
     let base = 0;
     for (const [index, count] of counts.entries()) {
       const bar = { x: left, y: y(base + count), width, height: y(base) - y(base + count) };
@@ -150,7 +152,7 @@ function drawPanel(input: FormInput, { run, box, bars, lines }: Panel, layout: L
   return run.label !== undefined && runs.length > 1 ? [run.label, ...described] : described;
 }
 
-/** Draws levels as steps, and labels each at its end, the highest first. */
+/** Draws levels as steps. Those that stand out have a label at their end, and the ordinary ones share one. */
 function drawLines(sheet: Sheet, lines: readonly Series[], run: Selection, x: Scale, y: Scale): void {
   const getLast = ({ facts }: Series) => facts.at(-1)!.value!;
   const ordered = lines.toSorted((a, b) => getLast(b) - getLast(a));
@@ -167,21 +169,24 @@ function drawLines(sheet: Sheet, lines: readonly Series[], run: Selection, x: Sc
       ];
     });
     const { tone } = facts.at(-1)!;
-    sheet.line(points, getLineColour(tone), { width: tone === 'soft' || tone === 'waiting' ? 1.3 : 2.4 });
+    sheet.line(points, getLineColour(tone), { width: tone === 'waiting' ? 1.3 : 2.4 });
   }
-  for (const { facts } of ordered) {
-    const last = facts.at(-1)!;
-    const text = `${last.label}: ${last.value}`;
-    const isHighlighted = run.highlighted.has(last);
-    const style = { isStrong: true, anchor: 'end', ...(!isHighlighted && { tone: last.tone }) } as const;
+  const isOrdinary = ({ facts }: Series) => facts.at(-1)!.tone === 'waiting';
+  const prominent = ordered.filter((series) => !isOrdinary(series));
+  const others = prominent.length === 0 ? undefined : ordered.find(isOrdinary);
+  for (const series of others ? [...prominent, others] : prominent) {
+    const { facts } = series;
+    const { label, tone, value } = facts.at(-1)!;
+    const text = series === others ? 'the others' : label;
+    const style = { isStrong: true, anchor: 'end', tone } as const;
     const width = measure(text, style);
     const end = Math.max(right, x(0) + width + 4);
     const recent = facts.filter(
       ({ fromMicros }, index) => x(facts[index + 1]?.fromMicros ?? fromMicros) >= end - width,
     );
-    const at = { x: end - 2, y: y(max(recent, ({ value }) => value) ?? last.value!) - LINE / 2 - 2 };
-    if (sheet.write(text, at, style) && isHighlighted)
-      sheet.highlight({ x: at.x - width - 3, y: at.y - LINE / 2, width: width + 6, height: LINE });
+    const above = y(max(recent, (fact) => fact.value) ?? value!) - LINE / 2 - 2;
+    // The run's total may be in the way.
+    [above, above + LINE + 2].some((at, index) => sheet.write(text, { x: end - 2 - index * 16, y: at }, style));
   }
 }
 

@@ -47,6 +47,8 @@ export type WorldFacts = {
   readonly getFacts: GetFacts;
   /** As in the picture: "S1", "client 2". */
   readonly getProcessName: (address: Address) => string;
+  /** The kinds of process, in the order of their lanes. By default, the order is alphabetical. */
+  readonly processKinds?: readonly string[];
   /** What its users call a job, if not "job". */
   readonly jobNoun?: string;
   /** How long a typical story takes in this world. A time axis starts at this length, and doubles as the run plays. */

@@ -62,6 +62,6 @@ export function writeRunTotal({ sheet, runs }: FormInput, box: Box, run: Selecti
   const width = measure(text, NAME_STYLE);
   const at = { x: box.x + box.width - 5, y: box.y + (runs.length === 1 ? 8 : -8) };
   if (run.highlighted.has(total)) sheet.highlight({ x: at.x - width - 5, y: at.y - 8, width: width + 10, height: 16 });
-  sheet.write(text, at, { ...NAME_STYLE, anchor: 'end' });
+  sheet.write(text, { ...at, x: at.x - width / 2 }, { ...NAME_STYLE, anchor: 'middle' });
   return [text];
 }

@@ -29,17 +29,17 @@ const isPoint = ({ shape, toMicros }: Fact) => shape === 'cross' || (shape === u
 const isFilled = ({ shape, tone }: Fact) =>
   shape === 'solid' || (shape === 'card' && (tone === 'duplicate' || tone === 'failed'));
 
-/** Gives cards their width. One that the next would cover moves aside, by its own width at most. */
+/** Gives cards their width. One that a later card or cross would cover moves aside, by up to three times its width. */
 export function spreadCards(facts: readonly PlacedFact[]): PlacedFact[] {
-  let next: PlacedFact | undefined;
+  let limit = Infinity;
   const spread = facts.toReversed().map((placed) => {
     const { fact, left: at } = placed;
+    if (fact.shape === 'cross') limit = Math.min(limit, at - POINT_SIZE / 2);
     if (fact.shape !== 'card') return placed;
-    if (next?.fact.fromMicros === fact.fromMicros && next.fact.shortLabel === fact.shortLabel) return { ...next, fact };
     const width = Math.max(MIN_CARD_WIDTH, measure(fact.shortLabel ?? '', { isStrong: true }) + 4);
-    const right = clamp(next?.left ?? Infinity, at - width / 2, at + width / 2);
-    next = { fact, left: right - width, right };
-    return next;
+    const right = clamp(limit, at - 2.5 * width, at + width / 2);
+    limit = right - width;
+    return { fact, left: limit, right };
   });
   return spread.reverse();
 }
@@ -185,8 +185,10 @@ export function writeLabels(
     })
     .sort((a, b) => getPriority(a.fact) - getPriority(b.fact));
   const written = new Set<string | undefined>();
+  const numbered = new Set<Fact>();
   for (const { placed, lane, fact, key, series } of queue) {
     const label = writeInside(sheet, placed, lane);
+    if (label !== undefined) numbered.add(fact);
     if (isWord(label)) written.add(key);
     if (label === fact.label) written.add(series);
   }
@@ -196,7 +198,7 @@ export function writeLabels(
   for (const { placed, lane, fact, index, key, series, isLast } of queue) {
     const isFollowUp = series !== undefined && written.has(series);
     const place = `${index} ${fact.label} ${Math.round(placed.left / 8)}`;
-    if (written.has(key) || tried.has(place) || (isFollowUp && !isLast)) continue;
+    if (written.has(key) || tried.has(place) || (isFollowUp && (!isLast || numbered.has(fact)))) continue;
     tried.add(place);
     const short = isWord(fact.shortLabel) ? [fact.shortLabel] : [];
     const texts = isFollowUp && short.length > 0 ? short : [fact.label, ...short];

@@ -1,7 +1,7 @@
 import { group, max, min } from 'd3-array';
-import { compareAddresses } from '../../simulation/kernel/addresses.ts';
+import { compareAddresses, parseAddress } from '../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import { uncapitalize } from '../../utils/text.ts';
 import { getPlayingPeriod, getRoundedPeriod, type Period } from './axis.ts';
 import type { Evidence } from './evidence.ts';
@@ -46,8 +46,9 @@ export function getRows({ facts }: Selection, evidence: LanesEvidence, world: Wo
       zeroMicros: 0,
       facts: own,
     }));
+  const getRank = (address: Address) => world.processKinds?.indexOf(parseAddress(address).kind) ?? 0;
   return groupBy(({ process }) => process)
-    .sort(([a], [b]) => compareAddresses(a, b))
+    .sort(([a], [b]) => getRank(a) - getRank(b) || compareAddresses(a, b))
     .flatMap(([address, own]) => {
       const column = own.findLast((fact) => fact.column !== undefined)?.column;
       return [...group(own, ({ lane = '' }) => lane)]

@@ -100,7 +100,7 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
   const rest = hidden > 0 ? [`and ${formatCounted(hidden, `more ${noun}`)}`] : [];
   const runTotal = writeRunTotal(input, box, run);
   writeRest(input, box, rest);
-  const heading = isTall ? undefined : rows.map(getTotal).find((total) => total !== undefined)?.label;
+  const heading = isTall ? undefined : rows.map(getTotal).find((total) => total?.label)?.label;
   sheet.write(heading ?? '', { x: box.x + box.width, y: box.y + LINE / 2 }, { tone: 'soft', anchor: 'end' });
   const bands = evidence.fromStart ? [] : run.facts.filter((fact) => isBackground(fact) && isInPeriod(fact, period));
   const bandBox = { ...box, height: box.height - getFooterHeight(input.runs, hidden) };

@@ -12,6 +12,10 @@ export class Periods {
     this.#open.set(key, (toMicros) => ({ ...describe(toMicros - fromMicros), fromMicros, toMicros }));
   }
 
+  isOpen(key: string): boolean {
+    return this.#open.has(key);
+  }
+
   end(key: string, atMicros: Micros): void {
     const close = this.#open.get(key);
     if (close !== undefined) this.#closed.push(close(atMicros));

@@ -167,7 +167,12 @@ export type StageAction<W extends WorldTypes = WorldTypes> = {
       /** The current label of a button that toggles: "Photo store back". */
       getCurrentLabel?(view: WorldView<W>): string;
     }
-  | { readonly kind: 'parameter'; readonly parameter: ParamName<W> }
+  | {
+      readonly kind: 'parameter';
+      readonly parameter: ParamName<W>;
+      /** Ends the slider earlier than the parameter's own, so that small values are easy to hit. */
+      readonly max?: number;
+    }
   | {
       readonly kind: 'cutOff';
       /** How many processes can be cut off, out of how many, and how many currently are. */

@@ -80,6 +80,7 @@ export const distributionActions: readonly StageAction<Distribution>[] = [
     icon: 'lose',
     sentence: 'The load balancer accepts a job only while fewer than this many are unfinished.',
     parameter: 'openJobsLimit',
+    max: 20,
   },
   {
     id: 'budget',

@@ -25,8 +25,10 @@ export function formatLeaderElectionHeadline(
         return `two ${value('leadersNow') > 1 ? 'leaders' : 'led'} at once${suffix(twice)}`;
       return `two ${value('leadersNow') > 1 ? 'leaders' : 'led'}${isShort ? ':' : ' for'} ${seconds('splitBrainMs')}${suffix(twice)}`;
     case 'stale':
+      if (isShort && value('staleWritesRefused') === 0)
+        return formatCounted(value('staleWritesAccepted'), 'stale write');
       return isShort
-        ? `${count('staleWritesAccepted')} stale in, ${count('staleWritesRefused')} fenced`
+        ? `${count('staleWritesAccepted')} stale in, ${count('staleWritesRefused')} refused`
         : `stale writes: ${count('staleWritesAccepted')} accepted · ${count('staleWritesRefused')} refused`;
     case 'watches':
       return `${count('watchesFired')} notified${suffix(failovers)}`;

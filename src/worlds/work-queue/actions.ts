@@ -130,4 +130,24 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     'batchFailure',
     'perJob',
   ),
+  {
+    id: 'job-time',
+    kind: 'parameter',
+    label: 'Job time',
+    icon: 'pause',
+    sentence: 'How long a worker takes for each job that it starts from now on.',
+    parameter: 'processingMs',
+    max: 5_000,
+  },
+  createSetParameterAction(
+    {
+      id: 'deploy-fix',
+      label: 'Deploy the fix',
+      shortLabel: 'Fix',
+      icon: 'add',
+      sentence: 'From now on the workers run new code that can handle the poison messages.',
+    },
+    'poisonMended',
+    true,
+  ),
 ];

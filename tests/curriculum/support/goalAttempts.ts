@@ -5,6 +5,49 @@ type Attempts = { readonly [name: string]: readonly Press[] };
 
 /** By `<workshop>/<step>`. Every goal needs a solution. `misses` are the decoys and near misses. */
 export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Attempts; readonly misses: Attempts } } = {
+  '01-work-queues/worker-dies': {
+    solutions: { 'killing a busy worker': [[5_000, 'kill-worker']] },
+    misses: { 'killing an idle worker': [[500, 'kill-worker']] },
+  },
+  '01-work-queues/retry-at-once': {
+    solutions: {
+      'an outage of two seconds': [
+        [5_000, 'outage'],
+        [7_000, 'outage'],
+      ],
+      'an outage without end': [[5_000, 'outage']],
+    },
+    misses: {
+      'an outage of one second': [
+        [5_000, 'outage'],
+        [6_000, 'outage'],
+      ],
+    },
+  },
+  '01-work-queues/visibility-too-short': {
+    solutions: {
+      'a slow job': [[4_000, 'job-time', 2_500]],
+      'a job that is a little shorter than the timeout': [[4_000, 'job-time', 1_500]],
+    },
+    misses: { 'a slightly slower job': [[4_000, 'job-time', 1_200]] },
+  },
+  '01-work-queues/dead-letters': {
+    solutions: {
+      'the fix, then a redrive': [
+        [10_000, 'deploy-fix'],
+        [12_000, 'redrive'],
+      ],
+    },
+    misses: { 'a redrive alone': [[10_000, 'redrive']], 'the fix alone': [[10_000, 'deploy-fix']] },
+  },
+  '02-sharing-work/overload': {
+    solutions: {
+      'a limit of 2': [[6_000, 'limit', 2]],
+      'a limit of 6': [[6_000, 'limit', 6]],
+      'a limit of 10': [[1_000, 'limit', 10]],
+    },
+    misses: { 'a limit of 1': [[6_000, 'limit', 1]], 'a limit of 12': [[6_000, 'limit', 12]] },
+  },
   '03-leader-election/cut-off': {
     solutions: {
       'cutting the links': [[3_000, 'cut-from-standbys']],
@@ -67,6 +110,105 @@ export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Att
       'a read during the write': [
         [950, 'client-2-writes'],
         [960, 'client-1-reads'],
+      ],
+    },
+  },
+  '05-streams/crash': {
+    solutions: { 'a kill long after a commit': [[9_500, 'kill-consumer']] },
+    misses: { 'a kill just after a commit': [[5_700, 'kill-consumer']] },
+  },
+  '05-streams/commit-first': {
+    solutions: { 'a kill during a batch': [[9_500, 'kill-consumer']] },
+    misses: {},
+  },
+  '05-streams/zombie': { solutions: { 'a pause during a record': [[6_000, 'pause-consumer']] }, misses: {} },
+  '06-shared-state/lose-a-like': {
+    solutions: {
+      'two reads before a commit': [
+        [500, 'step-app-1'],
+        [1200, 'step-app-2'],
+        [1900, 'step-app-1'],
+        [2600, 'step-app-2'],
+        [3300, 'step-app-1'],
+        [4000, 'step-app-1'],
+        [4700, 'step-app-2'],
+        [5400, 'step-app-2'],
+      ],
+    },
+    misses: {
+      'one app after the other': [
+        [500, 'step-app-1'],
+        [1200, 'step-app-1'],
+        [1900, 'step-app-1'],
+        [2600, 'step-app-1'],
+        [3300, 'step-app-2'],
+        [4000, 'step-app-2'],
+        [4700, 'step-app-2'],
+        [5400, 'step-app-2'],
+      ],
+    },
+  },
+  '06-shared-state/two-claim-one': {
+    solutions: {
+      'steps in turn': [
+        [5500, 'step-app-1'],
+        [6200, 'step-app-2'],
+        [6900, 'step-app-1'],
+        [7600, 'step-app-2'],
+        [8300, 'step-app-1'],
+        [9000, 'step-app-2'],
+      ],
+    },
+    misses: {
+      'a claim before the second read': [
+        [5500, 'step-app-1'],
+        [6200, 'step-app-1'],
+        [6900, 'step-app-2'],
+      ],
+    },
+  },
+  '06-shared-state/slow-commit': {
+    solutions: {
+      'a read before the commit': [
+        [5500, 'step-web-app'],
+        [6200, 'step-web-app'],
+        [6900, 'step-web-app'],
+        [7600, 'step-worker'],
+        [8300, 'step-worker'],
+      ],
+    },
+    misses: {
+      'a commit before the read': [
+        [5500, 'step-web-app'],
+        [6200, 'step-web-app'],
+        [6900, 'step-web-app'],
+        [7600, 'step-web-app'],
+        [8300, 'step-worker'],
+        [9000, 'step-worker'],
+      ],
+    },
+  },
+  '06-shared-state/dual-write': {
+    solutions: {
+      'a crash after the commit': [
+        [5500, 'step-web-app'],
+        [6200, 'step-web-app'],
+        [6900, 'step-web-app'],
+        [7600, 'kill-app'],
+      ],
+    },
+    misses: {
+      'a crash before the commit': [
+        [5500, 'step-web-app'],
+        [6200, 'step-web-app'],
+        [6900, 'kill-app'],
+      ],
+      'a crash after the send': [
+        [5500, 'step-web-app'],
+        [6200, 'step-web-app'],
+        [6900, 'step-web-app'],
+        [7600, 'step-web-app'],
+        [8300, 'kill-app'],
       ],
     },
   },

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { Choice } from '../../../curriculum/choice.ts';
 import type { FixStep, RunStep } from '../../../curriculum/step.ts';
+import { findFix } from '../../../curriculum/verdict.ts';
 import { getOptionRuns, isSameRun, type OptionRun } from '../../../features/lessons/choiceRuns.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
@@ -214,7 +215,7 @@ function Option(props: PartProps & { readonly open: number }) {
         </>
       );
     if (!loaded || !verdict) return picker.list;
-    const price = loaded.verdicts[choice.problem]?.fix?.price;
+    const price = findFix(loaded.verdicts, choice.problem, step.preset)?.price;
     return (
       <loaded.WrittenVerdict
         {...{ verdict, moment }}

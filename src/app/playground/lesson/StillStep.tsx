@@ -110,7 +110,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content }: S
   }
   const back = showsAnswer ? { label: 'Back to the question', onPress: () => showAnswer(false) } : moves.back;
   usePanelControls({
-    layout: showsRun ? 'run' : needsScreen(step) ? 'full' : 'text',
+    layout: showsRun ? 'run' : step.hidesRun ? 'page' : needsScreen(step) ? 'full' : 'text',
     primary: getPrimary(),
     back: isFollowing || showsRun ? undefined : back,
   });

@@ -187,9 +187,9 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
       action={action}
       value={Number(value)}
       min={parameter.min}
-      max={getSliderMax(parameter)}
+      max={action.max === undefined ? getSliderMax(parameter) : Math.max(action.max, Number(value))}
       step={parameter.step}
-      scale={parameter.scale}
+      scale={action.max === undefined ? parameter.scale : undefined}
       unit={getUnitLabel(parameter)}
       displayMultiplier={parameter.unit === 'probability' ? 100 : 1}
       valueLabels={parameter.words}

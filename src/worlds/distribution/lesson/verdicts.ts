@@ -1,7 +1,8 @@
-import type { Verdicts } from '../../../curriculum/verdict.ts';
+import { type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { evidenceByPreset } from './evidence.ts';
 
 /** Most presets compare two sides, and the second side is the fix. So few verdicts need another run for it. */
-export const verdicts: Verdicts = {
+const texts: Verdicts = {
   'be-the-dispatcher': {
     result: '{metric.totalWaitMs} of waiting',
     tone: 'neutral',
@@ -46,7 +47,7 @@ export const verdicts: Verdicts = {
     result: '{metric.failures} vs {metric.second.failures} failed',
     tone: 'good',
     concept: 'Circuit breaker',
-    say: 'The breaker had to see failures before it opened. Later it went **half-open** and let a test job through, until one succeeded. Envoy calls this **outlier detection**.',
+    say: 'A [circuit breaker](circuit-breakers) counts failures, then **opens** and lets nothing pass. Later it goes **half-open**, and tests with one job. Envoy calls this **outlier detection**.',
     settings: { stack: 'envoy', names: ['breakerFailures', 'breakerOpenMs'] },
   },
   'dead-worker': {
@@ -64,10 +65,10 @@ export const verdicts: Verdicts = {
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
   },
   'more-than-they-can-do': {
-    result: '{metric.inTime} vs {metric.second.inTime} in time',
+    result: 'More jobs in time',
     tone: 'good',
     concept: 'Load shedding',
-    say: 'Without a limit, the workers were busy with jobs whose clients had left. With it, {metric.second.refused as job} got an immediate “not now”, and no accepted job timed out.',
+    say: 'Without a limit, the workers stay busy with jobs whose clients have left. With one, some jobs get an immediate “not now”, and more of the others finish in time.',
     code: { vendor: 'ASP.NET Core', say: '`AddConcurrencyLimiter` rejects beyond `PermitLimit` + `QueueLimit`' },
   },
   'full-house': {
@@ -100,14 +101,14 @@ export const verdicts: Verdicts = {
     fix: {
       preset: 'storm-cures',
       say: 'Delay the retries, or ration them.',
-      price: 'a client waits longer, or gives up sooner.',
+      price: 'a client may give up although one more try would have worked.',
     },
   },
   'storm-cures': {
     result: '{metric.inTime} vs {metric.second.inTime} in time',
     tone: 'good',
     concept: 'Retry budget',
-    say: 'Backoff only postpones a retry, so the load stays the same. A budget allows few retries while few jobs succeed, so the load falls and the queues drain.',
+    say: 'A [retry budget](retry-budgets) allows few retries while few jobs succeed, so the load falls and the queues drain. Backoff only postpones them. Keep it, and add the budget.',
     code: { vendor: 'Envoy', say: '`retry_budget.budget_percent` caps retries at a share of the active requests' },
   },
   'short-rush': {
@@ -146,3 +147,5 @@ export const verdicts: Verdicts = {
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
   },
 };
+
+export const verdicts: Verdicts = withEvidence(texts, evidenceByPreset);

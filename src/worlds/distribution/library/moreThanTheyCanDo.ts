@@ -13,7 +13,7 @@ export const moreThanTheyCanDo = distributionScenario('more-than-they-can-do', {
   headline: 'inTime',
   actions: ['limit', 'jobs', 'add-worker'],
   panels: ['charts', 'promises'],
-  shownWhen: { figure: 'gaveUp', min: 20 },
+  shownWhen: { figure: 'gaveUp', min: 23 },
   question: 'Three jobs arrive each second, but the workers can do two. Does it help to reject some?',
   answers: [
     {

@@ -92,7 +92,7 @@ function describeAssignment({ entry, isStale, firstWriter }: Write, repeatSenten
         };
   if (!isStale) return [assignment];
   const sentence = `${getName(from)} had been replaced, but storage took its write.`;
-  return [assignment, { ...card, kind: 'staleWrite', label: 'stale write', tone: 'failed', sentence, severity: 3 }];
+  return [{ ...card, kind: 'staleWrite', label: 'stale write', tone: 'failed', sentence, severity: 3 }];
 }
 
 /** The write that was under way when its leader was paused. */

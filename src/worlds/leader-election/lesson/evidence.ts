@@ -17,7 +17,11 @@ const gap = show('leaderless', 'Somebody always led.', ['leader', 'stepDown', 'w
 const refusedToken = showTokens('refusedToken', 'Storage had no write to refuse.');
 
 export const overlap = show('twoLeaders', 'There were never two leaders.', ['leader', 'stepDown', 'wrongClock']);
-export const duplicates = show('secondAssignment', 'No job was assigned twice.', ['leader', 'assignment']);
+export const duplicates = show('secondAssignment', 'No job was assigned twice.', [
+  'leader',
+  'assignment',
+  'staleWrite',
+]);
 export const staleWrite = show('staleWrite', 'No stale write reached storage.', ['leader', 'assignment', 'slowWrite']);
 
 /** By preset. The other verdicts keep the picture. */

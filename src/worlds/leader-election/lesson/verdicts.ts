@@ -144,7 +144,12 @@ const texts: Verdicts = {
     concept: 'Zombie leader',
     say: 'A paused process can’t look at its clock. It resumes in the middle of its write, long after it was replaced. No lease is longer than every possible pause.',
     code: { vendor: 'Kubernetes', say: 'client-go’s `leaderelection` doesn’t guarantee that only one leader acts.' },
-    fix: fencingFix,
+    // The fix that everyone suggests first. Its own verdict leads on to the one that works.
+    fix: {
+      preset: 'check-before-write',
+      say: 'Check the lease before each write.',
+      price: 'a round trip for each write. But is it enough?',
+    },
   },
   'check-before-write': {
     result: STALE_ACCEPTED,

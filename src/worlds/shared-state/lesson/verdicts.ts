@@ -1,4 +1,5 @@
-import type { RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
+import { type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { evidenceByPreset } from './evidence.ts';
 
 const postgres = (say: string): RunVerdict['code'] => ({ vendor: 'PostgreSQL', say });
 const ISOLATION: RunVerdict['settings'] = { stack: 'postgresql', names: ['isolation'] };
@@ -6,12 +7,12 @@ const ISOLATION: RunVerdict['settings'] = { stack: 'postgresql', names: ['isolat
 const LIKES_LOST = '{metric.lostUpdates as like} lost';
 const LIKES_COUNTED = '{metric.likesCounted as like} counted, {metric.lostUpdates} lost';
 const DUPLICATES = '{metric.duplicates as duplicate}';
-const FORGOTTEN = '{metric.forgotten as job} forgotten';
+const FORGOTTEN = '{metric.forgotten as job} never done';
 const DONE_ONCE = '{metric.completions as job} done, {metric.duplicates as duplicate}';
-const NONE_FORGOTTEN = '{metric.completions as job} done, {metric.forgotten} forgotten';
+const NONE_FORGOTTEN = '{metric.completions as job} done, {metric.forgotten} lost';
 const DONE_IN = '{metric.completions as job} in {metric.lastDoneMs}';
 
-export const verdicts: Verdicts = {
+const texts: Verdicts = {
   // The learner orders the steps of these two runs. So their verdicts name no app, and don't assume that one had to wait.
   'lose-a-like': {
     result: LIKES_LOST,
@@ -101,7 +102,7 @@ export const verdicts: Verdicts = {
     tone: 'bad',
     concept: 'Check-then-insert race',
     say: 'All apps checked before the first one inserted. A row lock can’t help, because there is no row to lock yet.',
-    code: postgres('`SELECT`, then `INSERT`, with no `UNIQUE`'),
+    code: postgres('A `SELECT`, and then an `INSERT`'),
     fix: {
       preset: 'unique-key',
       say: 'Make the time slot a unique key.',
@@ -116,7 +117,7 @@ export const verdicts: Verdicts = {
     code: postgres('`UNIQUE (slot)`, and `INSERT … ON CONFLICT DO NOTHING`'),
   },
   'job-before-commit': {
-    result: FORGOTTEN,
+    result: '{metric.missingRows as job} dropped',
     tone: 'bad',
     concept: 'Enqueue before commit',
     say: 'The queue is outside the transaction, so the job overtook the commit. The worker couldn’t see the row yet, and dropped the job.',
@@ -143,14 +144,14 @@ export const verdicts: Verdicts = {
     fix: {
       preset: 'outbox',
       say: 'Commit the job too, in an outbox table.',
-      price: 'you need a relay, which can send a job twice.',
+      price: 'one more table, and a relay that you must run and monitor.',
     },
   },
   outbox: {
     result: NONE_FORGOTTEN,
     tone: 'good',
     concept: 'Transactional outbox',
-    say: 'One commit saved the row and its job. The relay sent the job from the [outbox](outbox), without the web app. If the relay crashes, it may send a job twice.',
+    say: 'One commit saved the row, and its job in an [outbox](outbox) table. A separate process, the **relay**, sends the jobs from there. It needs nothing from the web app.',
     code: { vendor: 'MassTransit', say: '`AddEntityFrameworkOutbox`, with its table `OutboxMessage`' },
   },
   'relay-crashes': {
@@ -173,3 +174,5 @@ export const verdicts: Verdicts = {
     code: postgres('`INSERT INTO inbox … ON CONFLICT DO NOTHING`, then check the row count'),
   },
 };
+
+export const verdicts: Verdicts = withEvidence(texts, evidenceByPreset);

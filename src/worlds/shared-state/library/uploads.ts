@@ -91,7 +91,7 @@ export const outbox = sharedStateScenario('outbox', {
     { text: 'No: the web app never sent it.' },
     { text: 'Only after the web app restarts.' },
     {
-      text: 'Yes: the relay sends it.',
+      text: 'Yes: another app sends it.',
       right: true,
       because: 'One commit saved both rows. The relay finds the job in the outbox, and needs nothing from the web app.',
     },

@@ -9,7 +9,7 @@ import { album } from '../../../scene/shapes/shelf.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
-import { DATABASE, WEB_APP } from '../protocol/constants.ts';
+import { DATABASE, WEB_APP, WORKER } from '../protocol/constants.ts';
 import { type Line, PROGRAMS, selectProgram } from '../protocol/programs.ts';
 import { getApps } from '../queries.ts';
 import type { SharedState, View } from '../types.ts';
@@ -52,8 +52,8 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   const apps = getApps(view).map(({ address }) => address);
   const stores = [DATABASE, BROKER, RESULT_STORE].filter((address) => view.process(address));
   const needs = {
-    apps: Math.max(1, apps.length),
-    lines: Math.max(1, ...apps.map((app) => getLines(app, view).length)),
+    programs: apps.length === 0 ? [1] : apps.map((app) => getLines(app, view).length),
+    subject: view.parameters.inbox ? Math.max(0, apps.indexOf(WORKER)) : 0,
     tables: getTableNames(view.parameters).length,
     sideStores: Math.max(0, stores.length - 1),
   };

@@ -1,13 +1,14 @@
 import { type Box, centredBox, getCentre } from '../../../scene/parts/box.ts';
 import { splitBox, trimBox, trimTop } from '../../../scene/shapes/rowParts.ts';
-import { clamp } from '../../../utils/math.ts';
+import { clamp, sum } from '../../../utils/math.ts';
 
 /* Divides the stage between the apps and the stores. All lengths are in layout units. */
 
 export type Needs = Readonly<{
-  apps: number;
-  /** The length of the longest program. */
-  lines: number;
+  /** The length of each app's program. */
+  programs: readonly number[];
+  /** The index of the app that the scenario is about. On a phone, its program is the last to be cut. */
+  subject: number;
   tables: number;
   /** The stores besides the database: none, the album, or the queue and the album. */
   sideStores: number;
@@ -39,7 +40,8 @@ export const isTooSmall = ({ apps, stores }: FloorPlan, needs: Needs): boolean =
 /** SQL needs width, so apps stand side by side only where each gets enough. */
 export function getFloorPlan(area: Box, needs: Needs): FloorPlan {
   const { width, height, appWidth } = ROWS_NEED;
-  if (area.width >= Math.max(width, needs.apps * appWidth) && area.height >= height) return planRows(area, needs);
+  if (area.width >= Math.max(width, needs.programs.length * appWidth) && area.height >= height)
+    return planRows(area, needs);
   return area.width >= MIN_COLUMNS_WIDTH ? planColumns(area, needs) : planStack(area, needs);
 }
 
@@ -49,7 +51,8 @@ const limit = (box: Box, width: number, height = box.height): Box =>
 const getFullAppHeight = (lines: number): number => 46 + 29 * lines;
 
 /** The apps above, the stores below. */
-function planRows(whole: Box, { apps, lines, sideStores }: Needs): FloorPlan {
+function planRows(whole: Box, { programs, sideStores }: Needs): FloorPlan {
+  const [apps, lines] = [programs.length, Math.max(...programs)];
   const area = limit(whole, whole.width, Math.max(560, 0.76 * whole.height));
   const height = Math.min(getFullAppHeight(lines), 0.43 * area.height);
   const below = trimTop(area, height + 0.1 * area.height);
@@ -65,7 +68,8 @@ function planRows(whole: Box, { apps, lines, sideStores }: Needs): FloorPlan {
 }
 
 /** The apps at the left, the stores at the right. */
-function planColumns(area: Box, { apps, lines, sideStores }: Needs): FloorPlan {
+function planColumns(area: Box, { programs, sideStores }: Needs): FloorPlan {
+  const [apps, lines] = [programs.length, Math.max(...programs)];
   const width = Math.max(0.55 * area.width, Math.min(370, area.width - 214));
   const right = trimBox(area, width + 0.04 * area.width);
   const isHigh = area.height >= 300;
@@ -80,20 +84,37 @@ function planColumns(area: Box, { apps, lines, sideStores }: Needs): FloorPlan {
   return { kind: 'columns', apps: slots.map((slot) => limit(slot, width, getFullAppHeight(lines))), stores };
 }
 
+/** Each app gets one line, then the subject its whole program, and then the others the rest in turn. */
+function shareLines({ programs, subject }: Needs, budget: number): number[] {
+  const shown = programs.map((): number => (budget >= programs.length ? 1 : 0));
+  if (budget < programs.length) return shown;
+  shown[subject] = Math.min(programs[subject]!, 1 + budget - programs.length);
+  for (let line = 2; line <= Math.max(...programs); line++)
+    for (const [app, length] of programs.entries())
+      if (app !== subject && line <= length && sum(shown) < budget) shown[app] = line;
+  return shown;
+}
+
+function getAppHeights(available: number, wantedByStores: number, needs: Needs): number[] {
+  const { programs } = needs;
+  const getHeight = (lines: number) => PHONE.heading + PHONE.line * lines;
+  const spare = (available - wantedByStores - sum(programs.map(getHeight))) / programs.length;
+  if (spare >= 0) return programs.map((lines) => Math.min(getHeight(lines) + spare, 30 + 22 * lines));
+  // An app gets whole lines, and the stores the rest.
+  const budget = Math.floor((available - PHONE.minStores - programs.length * PHONE.heading) / PHONE.line);
+  return shareLines(needs, budget).map(getHeight);
+}
+
 /** A phone: every app has the full width, and the stores lie before the last one. */
 function planStack(area: Box, needs: Needs): FloorPlan {
-  const { apps, lines, sideStores } = needs;
+  const { programs, sideStores } = needs;
+  const apps = programs.length;
   const gap = area.height >= 300 ? (4 * GAP) / Math.max(2, apps) : GAP - 1;
   const available = area.height - apps * gap;
-  const wanted = clamp(0.36 * area.height, PHONE.minStores, PHONE.maxStores);
-  // An app gets whole lines, and the stores the rest.
-  const shownLines = clamp(Math.floor(((available - wanted) / apps - PHONE.heading) / PHONE.line), 0, lines);
-  const height =
-    shownLines === lines
-      ? Math.min((available - wanted) / apps, 30 + 22 * lines)
-      : PHONE.heading + PHONE.line * shownLines;
+  const heights = getAppHeights(available, clamp(0.36 * area.height, PHONE.minStores, PHONE.maxStores), needs);
+  const getTop = (app: number) => area.y + sum(heights.slice(0, app)) + app * gap;
   const above = Math.max(1, apps - 1);
-  const middle = { ...area, y: area.y + above * (height + gap), height: available - apps * height };
+  const middle = { ...area, y: getTop(above), height: available - sum(heights) };
   const side = trimBox(middle, middle.width - PHONE.sideWidth);
   const albumHeight = middle.height >= 124 ? 48 : HEADING_HEIGHT;
   const queueAndAlbum = [
@@ -102,11 +123,7 @@ function planStack(area: Box, needs: Needs): FloorPlan {
   ];
   return {
     kind: 'stack',
-    apps: Array.from({ length: apps }, (_, i) => ({
-      ...area,
-      y: area.y + i * (height + gap) + (i < above ? 0 : middle.height + gap),
-      height,
-    })),
+    apps: heights.map((height, i) => ({ ...area, y: getTop(i) + (i < above ? 0 : middle.height + gap), height })),
     stores:
       sideStores === 0
         ? [middle]

@@ -42,11 +42,17 @@ export function formatStatement(statement: Statement): readonly [string, ...stri
     case 'insert': {
       const { table, values } = statement;
       // In `runs`, the slot is the key if there is one.
-      const insert = `INSERT INTO ${table} VALUES (${formatValue(values.slot ?? values.id!)})`;
+      const insert = `INSERT INTO ${table} (${'slot' in values ? 'slot' : 'id'}) VALUES (${formatValue(values.slot ?? values.id!)})`;
       const short = `INSERT INTO ${table}`;
       if (!('id' in values)) return [insert, short];
       const full = `${insert} ON CONFLICT DO NOTHING`;
-      if (table === 'runs') return [full, 'INSERT … ON CONFLICT DO NOTHING', 'INSERT … ON CONFLICT'];
+      if (table === 'runs')
+        return [
+          full,
+          'INSERT INTO runs … ON CONFLICT DO NOTHING',
+          'INSERT … ON CONFLICT DO NOTHING',
+          'INSERT … ON CONFLICT',
+        ];
       return table === 'inbox' ? [full, `${short} … ON CONFLICT`, short] : [full, insert, short];
     }
     case 'update': {

@@ -1,4 +1,5 @@
-import type { Fix, Verdicts } from '../../../curriculum/verdict.ts';
+import { type Fix, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { evidenceByPreset } from './evidence.ts';
 
 const makeIdempotent: Fix = {
   preset: 'idempotent-consumer',
@@ -6,7 +7,7 @@ const makeIdempotent: Fix = {
   price: 'each record needs a stable id, and the database must remember it.',
 };
 
-export const verdicts: Verdicts = {
+const texts: Verdicts = {
   replay: {
     result: '{metric.duplicates as record} read again',
     tone: 'neutral',
@@ -140,13 +141,14 @@ export const verdicts: Verdicts = {
     tone: 'good',
     concept: 'Max poll interval',
     say: 'Every commit was accepted, and spare capacity worked off the backlog. Keep **batch size × slowest record** well below the max poll interval.',
-    settings: { stack: 'kafka-java', names: ['maxPollRecords', 'maxPollIntervalMs'] },
+    settings: { stack: 'kafka-java', names: ['maxPollRecords'] },
+    code: { vendor: '.NET', say: '`Consume` has no batch. Raise `MaxPollIntervalMs` instead' },
   },
   zombie: {
     result: '{metric.duplicates as duplicate}',
     tone: 'bad',
     concept: 'Zombie consumer',
-    say: 'The generation is a [fencing token](fencing-tokens), but only Kafka checks it. The late commit was refused. The late write to the album was not.',
+    say: 'The generation is a [fencing token](fencing-tokens), but only Kafka checks it. It refused the late commit. The album checks nothing, so it took the record from both owners.',
     settings: { stack: 'kafka-java', names: ['sessionTimeoutMs'] },
     fix: {
       preset: 'storage-checks-offsets',
@@ -155,10 +157,10 @@ export const verdicts: Verdicts = {
     },
   },
   'storage-checks-offsets': {
-    result: '{metric.duplicatesIgnored} late write ignored',
+    result: '{metric.duplicatesIgnored} second write ignored',
     tone: 'good',
     concept: 'Fencing at the storage',
-    say: 'You can’t stop a zombie from working, but the storage can refuse its writes. The album saves each offset, and ignores those that it has passed.',
+    say: 'You can’t stop a zombie from working, so two consumers wrote the same record. But the album saves each offset, and ignores one that it has passed. Only one write counts.',
     code: { vendor: 'SQL', say: '`UPDATE offsets … WHERE last_offset < @offset`; roll back if no row changes' },
   },
   'rolling-deploy': {
@@ -166,11 +168,11 @@ export const verdicts: Verdicts = {
     tone: 'bad',
     concept: 'Rebalances in a rolling deploy',
     say: 'Each consumer causes one rebalance when it leaves, and another when it joins as a new member. With the range assignor, each one stops all partitions.',
-    settings: { stack: 'kafka-java', names: ['staticMembers'] },
+    settings: { stack: 'kafka-java', names: ['assignor'] },
     fix: {
       preset: 'static-members',
       say: 'Give each consumer a fixed instance id.',
-      price: 'the session timeout must outlast a restart, so crashes are noticed late.',
+      price: 'stable names, and a long session timeout, so crashes are noticed late.',
     },
   },
   'static-members': {
@@ -188,3 +190,5 @@ export const verdicts: Verdicts = {
     settings: { stack: 'kafka-java', names: ['offsetReset', 'retentionMs'] },
   },
 };
+
+export const verdicts: Verdicts = withEvidence(texts, evidenceByPreset);

@@ -1,4 +1,5 @@
-import type { Fix, RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
+import { type Fix, type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { evidenceByPreset } from './evidence.ts';
 
 const backoff: Fix = {
   preset: 'exponential',
@@ -20,7 +21,7 @@ const heartbeats: Fix = {
 
 const visibilityTimeout: RunVerdict['settings'] = { stack: 'sqs-lambda', names: ['visibilityTimeoutMs'] };
 
-export const verdicts: Verdicts = {
+const texts: Verdicts = {
   naive: {
     result: '{metric.lost as job} lost',
     tone: 'bad',
@@ -78,7 +79,7 @@ export const verdicts: Verdicts = {
     result: '{metric.lost as job} lost',
     tone: 'bad',
     concept: 'Retry storm',
-    say: 'The jobs used up their attempts while the store was still down. And the store, already in trouble, got {metric.calls as call} for {metric.arrivals as job}.',
+    say: 'Attempts without a pause are used up while the store is still down. And the store, already in trouble, got {metric.calls as call} for {metric.arrivals as job}.',
     code: { vendor: 'Polly', say: '`MaxRetryAttempts` with `Delay = TimeSpan.Zero`' },
     fix: backoff,
   },
@@ -102,7 +103,7 @@ export const verdicts: Verdicts = {
     tone: 'bad',
     concept: 'Thundering herd',
     say: 'Jobs that fail together wait equally long and return together. The store serves {dependencyConcurrency}, refuses the rest, and is idle until the next wave.',
-    code: { vendor: 'Polly', say: '`UseJitter = false` (the default)' },
+    code: { vendor: 'Polly', say: 'By default, every caller waits exactly as long as the others' },
     fix: {
       preset: 'herd-with-jitter',
       say: 'Make each wait random.',
@@ -137,17 +138,17 @@ export const verdicts: Verdicts = {
     code: { vendor: 'SQS', say: '`maxReceiveCount` in the `RedrivePolicy`' },
   },
   'dead-letters': {
-    result: 'Dead letters again',
-    tone: 'bad',
+    result: 'All {metric.completions} done',
+    tone: 'good',
     concept: 'Redrive',
-    say: 'A redrive fixes nothing, so the jobs failed as before. Read the reasons, fix the cause, then redrive slowly. Here the fix is deployed at {script.set.atMs}.',
+    say: 'A redrive alone fixes nothing: the jobs fail as before. And a fix alone moves no dead letter. Read the reasons, fix the cause, and then redrive slowly.',
     code: { vendor: 'SQS', say: '`StartMessageMoveTask` with `MaxNumberOfMessagesPerSecond`' },
   },
   'worker-dies': {
     result: 'Delivered again, {metric.lost} lost',
     tone: 'good',
     concept: 'Failure detection by timeout',
-    say: 'A crashed worker can’t tell anyone. The queue only saw that no delete came within {visibilityTimeoutMs}. This is the simplest [failure detection](failure-detection).',
+    say: 'A crashed worker can’t tell anyone. The queue only saw that no delete came within the visibility timeout. This is the simplest [failure detection](failure-detection).',
     settings: { stack: 'service-bus', names: ['visibilityTimeoutMs'] },
     code: { vendor: 'RabbitMQ', say: 'Requeues when the connection closes, or after `consumer_timeout`' },
   },
@@ -267,3 +268,5 @@ export const verdicts: Verdicts = {
     fix: idempotency,
   },
 };
+
+export const verdicts: Verdicts = withEvidence(texts, evidenceByPreset);

@@ -31,7 +31,7 @@ export const deadLetters = workQueueScenario('dead-letters', {
   panels: ['jobs'],
   actions: ['redrive', 'kill-worker', 'fails'],
   // By then, both jobs have arrived in the dead-letter queue again.
-  shownWhen: { after: 'redrive', figure: 'completions', min: 9 },
+  shownWhen: { after: 'redrive', figure: 'completions', min: 14 },
   question: `${capitalize(countInWords)} jobs are in the dead-letter queue. You send them back. What happens?`,
   answers: [
     {

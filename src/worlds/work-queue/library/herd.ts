@@ -1,6 +1,5 @@
-import { formatSecondsInWords, inWords } from '../../../format/inWords.ts';
+import { inWords } from '../../../format/inWords.ts';
 import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
-import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
 import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import type { WorkQueue } from '../types.ts';
@@ -32,7 +31,6 @@ export const herdScript = [
 
 const all = inWords(herdParameters.itemCount);
 const served = inWords(herdParameters.dependencyConcurrency);
-const back = formatSecondsInWords(getFirstCommandMs(herdScript, 'recover'));
 
 export const herd = workQueueScenario('herd', {
   title: 'Everyone at the same moment',
@@ -44,12 +42,12 @@ export const herd = workQueueScenario('herd', {
   panels: ['charts'],
   actions: ['outage', 'add-worker'],
   shownWhen: { figure: 'completions', min: herdParameters.itemCount },
-  question: `${capitalize(all)} jobs failed together. The store is back after ${back}. When are all done?`,
+  question: `${capitalize(all)} jobs failed together, and use the same backoff. How do their retries arrive?`,
   answers: [
-    { text: 'After about 5 seconds.' },
-    { text: 'After about 10 seconds.' },
+    { text: 'Evenly spread out over time.' },
+    { text: 'More spread out with each retry.' },
     {
-      text: 'After about 20 seconds.',
+      text: 'In waves, all at once.',
       right: true,
       because: `Jobs that failed together wait equally long and come back together. The store serves ${served} of them and refuses the rest, which all wait again.`,
     },

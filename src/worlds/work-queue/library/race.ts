@@ -23,7 +23,7 @@ export const race = workQueueScenario('race', {
   headline: 'duplicates',
   panels: ['jobs', 'promises'],
   shownWhen: { figure: 'completions', min: 1 },
-  question: `The visibility timeout is ${formatSecondsInWords(visibilityTimeoutMs)}. One job arrives. Is it done once or twice?`,
+  question: `Some photos outlast the timeout of ${formatSecondsInWords(visibilityTimeoutMs)}. Is the next job done once or twice?`,
   answers: [
     {
       text: 'It depends on the photo.',

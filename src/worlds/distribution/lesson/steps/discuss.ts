@@ -31,23 +31,4 @@ export const discuss: readonly Step[] = [
       },
     ],
   },
-  {
-    kind: 'ask',
-    id: 'your-limit',
-    title: 'Your own limit',
-    preset: 'more-than-they-can-do',
-    atMs: 17_000,
-    say: 'Write down a guess before you look it up.',
-    question:
-      'Which load balancer or queue do you use at work, and how many requests does it accept before it says “not now”?',
-    field: 'your-limit',
-    answer:
-      'Often nobody chose a limit. **Little’s law** gives a ceiling: throughput × client timeout. Here that is 2 jobs/s × 5 s = 10 jobs. Stay below it: a limit of 9 serves 36 in time, and 12 only 16.',
-    misconception: 'The longer the queue, the safer.',
-    minutes: 4,
-    sections: ['discuss'],
-    notes:
-      'Wait until everyone has written: a guess that isn’t written down soon turns into “I knew that”. Hear two or three without judging them. If nobody makes the common mistake, move on. The guesses come back in Reflect. The numbers are those of the first 20 seconds.',
-    slack: 'Hear only one answer.',
-  },
 ];

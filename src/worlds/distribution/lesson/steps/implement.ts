@@ -15,9 +15,9 @@ export const implement: readonly Step[] = [
 - **A slow worker:** no long wait, no rejection.
 - **Videos among the photos:** no long wait, no rejection.
 - **More jobs than capacity:** most jobs that can be done finish in time.`,
-    minutes: 20,
+    minutes: 16,
     sections: ['rule'],
-    notes: `Begin with a break of 5 minutes, and leave the task on the wall. Then work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
+    notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
 
 Nearly everybody writes the shortest queue, which is right for the slow worker. Let them watch the other run before they read a hint. The sentence to hear from the room: “the worker that fails at once has the shortest queue, so our clever rule gives it the most jobs”.
 
@@ -26,7 +26,7 @@ With the sliders these settings work: least outstanding requests with a limit of
 In our C# programs, \`ChooseWorker\` and \`Admit\` make these two choices.
 
 Quick pairs go on to the second exercise. Or ask them: among equally busy workers, our policy takes the next in turn. *What if fifty load balancers all took the first?*`,
-    slack: 'Shorten the break to 3 minutes. After 10 minutes of work, read the first hint aloud.',
+    slack: 'After 10 minutes of work, read the first hint aloud.',
     more: [
       {
         label: 'A tip for the sliders',

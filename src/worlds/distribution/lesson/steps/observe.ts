@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { avoidABrokenWorker } from '../choices.ts';
+import { answerInTime } from '../goals.ts';
 
 const policies: readonly Step[] = [
   {
@@ -126,13 +128,13 @@ const failures: readonly Step[] = [
     ],
   },
   {
-    kind: 'run',
+    kind: 'fix',
     id: 'circuit-breaker',
-    title: 'A circuit breaker',
+    title: 'Avoid the broken worker',
     preset: 'breaker',
-    say: 'A [circuit breaker](circuit-breakers) counts a worker’s failures. When it **opens**, nothing passes, as with an electrical switch. The picture then shows a shut gate. This time, worker 2 recovers after {script.set..set}.',
-    minutes: 2.5,
+    minutes: 4.5,
     sections: ['breaker'],
+    choice: avoidABrokenWorker,
     notes:
       'Polly’s breaker sits in the client and opens at a `FailureRatio`. Behind one address it sees the whole service, so it can’t single out a worker. What Envoy calls `circuit_breakers` are concurrency limits.',
   },
@@ -145,7 +147,7 @@ const failures: readonly Step[] = [
     minutes: 2.5,
     sections: ['breaker'],
     notes:
-      'Ask: *would these checks have found the worker that failed every job?* No: it still answered them. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
+      'These checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
   },
   {
     kind: 'run',
@@ -181,11 +183,12 @@ const overload: readonly Step[] = [
     id: 'overload',
     title: 'More jobs than capacity',
     preset: 'more-than-they-can-do',
-    say: 'Until now there were enough workers. Here {arrivalRatePerSecond as number} jobs arrive each second, and the workers can finish 2. Clients time out after {clientTimeoutMs}, and their jobs turn grey. The second side rejects jobs while 8 are unfinished.',
-    minutes: 3,
+    say: 'Until now there were enough workers. Here {arrivalRatePerSecond as number} jobs arrive each second, and the workers can finish 2. Clients time out after {clientTimeoutMs}, and their jobs turn grey. The load balancer rejects any job beyond its **concurrency limit**.',
+    minutes: 4.5,
     sections: ['more-than-they-can-do'],
     notes:
-      'Both sides work equally hard, and no policy could have saved the first. Open “What would have saved it?”, and let the room choose a price.',
+      'The solution shows a limit of 8 beside none. Both sides work equally hard, and no policy could have saved the first. Ask who found the highest limit that works, and why a higher one fails.',
+    goal: answerInTime,
     more: [
       {
         label: 'Isn’t rejecting bad service?',

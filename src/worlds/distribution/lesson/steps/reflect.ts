@@ -15,6 +15,7 @@ const furtherReading: Detour = {
 - How many workers do you need? See [autoscaling](auto-scaling).
 - A simulation fails only in ways we thought of. See [Not modelled](#/limits).`,
       minutes: 1,
+      hidesRun: true,
     },
     {
       kind: 'read',
@@ -25,6 +26,7 @@ const furtherReading: Detour = {
 - [Addressing Cascading Failures](https://sre.google/sre-book/addressing-cascading-failures/), in Google’s SRE book: overload in practice.
 - [Further reading](#/reading) has more.`,
       minutes: 1,
+      hidesRun: true,
     },
   ],
 };
@@ -49,12 +51,19 @@ export const reflect: readonly Step[] = [
     say: 'Look up the policy and the limit of a load balancer or queue at work. [In the cloud](#/cloud) lists the defaults.',
     question: 'What do your two settings assume, and is that true for you?',
     field: 'what-they-assume',
-    recalls: 'your-limit',
     answer:
-      'Most people find round robin and no limit, because nobody ever chose. That assumes equal requests, equal servers and clients that wait for ever. Compare your longest wait with your clients’ timeout: does anyone wait longer than they want to?',
-    minutes: 4,
-    sections: ['this-week'],
-    notes: 'Three people read theirs aloud.',
+      'Most people find round robin and no limit, because nobody ever chose. **Little’s law** gives a ceiling: throughput × client timeout. In the overload, that was 2 jobs/s × 5 s = 10 jobs. Stay below it.',
+    minutes: 5,
+    sections: ['discuss', 'this-week'],
+    hidesRun: true,
+    replaces: ['your-limit'],
+    removedFields: {
+      'your-limit':
+        'Which load balancer or queue do you use at work, and how many requests does it accept before it says “not now”?',
+    },
+    misconception: 'The longer the queue, the safer.',
+    notes:
+      'Round robin without a limit assumes equal requests, equal servers and clients that wait for ever. In the first 20 seconds of the overload, a limit of 9 serves 36 in time, and 12 only 16. Three people read their answers aloud.',
     slack: 'Never leave this out.',
   },
   {

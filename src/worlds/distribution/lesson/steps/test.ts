@@ -1,4 +1,5 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { endARetryStorm } from '../choices.ts';
 
 /** Before the workers turn slow. */
 const CALM = { preset: 'slow-spell', atMs: 3_000 };
@@ -13,7 +14,7 @@ const stressTest: Step = {
   minutes: 6,
   sections: ['attack'],
   notes:
-    'Everyone first says how many runs their rule will survive. Let two pairs compare. Ask: *would you ship 60 of 100, and what would you need to know first?* With the sliders, the best settings are work stealing and least outstanding requests, with a limit of 9 or 10.',
+    'Let two pairs compare. Ask: *would you ship 60 of 100, and what would you need to know first?* With the sliders, the best settings are work stealing and least outstanding requests, with a limit of 9 or 10.',
   slack: 'Stress-test one rule, on the wall.',
   more: [
     {
@@ -62,13 +63,13 @@ const retries: readonly Step[] = [
     ],
   },
   {
-    kind: 'run',
+    kind: 'fix',
     id: 'retry-budget',
-    title: 'Backoff or budget?',
+    title: 'End the storm',
     preset: 'storm-cures',
-    say: 'One side adds [exponential backoff](exponential-backoff) with [jitter](jitter), as in Workshop 1. The other has a [retry budget](retry-budgets): its clients earn one retry for every ten answered jobs.',
-    minutes: 3,
+    minutes: 4.5,
     sections: ['storm-cures'],
+    choice: endARetryStorm,
     notes:
       'In Workshop 1 a store was down, and the attempts had to outlast the outage. Here the attempts *are* the outage. gRPC’s budget is called `retryThrottling`.',
   },
@@ -80,15 +81,18 @@ const retries: readonly Step[] = [
     atMs: 18_000,
     question:
       'The workers are fast again, but retries keep the service down. You can’t change the clients. What do you do?',
-    field: 'end-retry-storm',
     answer:
       'Cut the load until the queues are empty: set a limit, or block new jobs. At this moment, ten seconds without jobs are enough, and later you need more. Adding one worker doesn’t help.',
     misconception: 'When the cause is gone, the system recovers.',
     minutes: 4,
     sections: ['slow-spell'],
+    removedFields: {
+      'end-retry-storm':
+        'The workers are fast again, but retries keep the service down. You can’t change the clients. What do you do?',
+    },
     notes:
       'Let someone end it with the sliders: no jobs for a while, a limit of 8, or a retry budget. Restarting one server doesn’t help either, because the retries come straight back.',
-    slack: 'Ask without writing.',
+    slack: 'Read the answer aloud, without the discussion.',
   },
 ];
 

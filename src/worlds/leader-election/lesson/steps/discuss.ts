@@ -20,6 +20,7 @@ export const discuss: readonly Step[] = [
       'lease-margin':
         'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',
     },
+    hidesRun: true,
     more: [
       {
         label: 'When a link fails one way',

@@ -76,6 +76,7 @@ Soon the leader crashes.`,
 - How long is the lease? [Check yours](#/check?stack=client-go).
 - Does the leader release it on shutdown?
 - Does anything check a fencing token?`,
+            hidesRun: true,
             more: [tokenSources, lockServices, azure],
           },
         ],
@@ -128,6 +129,7 @@ Several lock services would have to agree. That is [consensus](consensus), and W
             say: `- [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), Martin Kleppmann: pauses, fencing tokens, and why time proves nothing.
 - [Leader Election pattern](https://learn.microsoft.com/azure/architecture/patterns/leader-election), Azure Architecture Center: when to use it, and when not.
 - Our [C# notes](#/csharp).`,
+            hidesRun: true,
           },
           {
             kind: 'read',
@@ -139,6 +141,7 @@ Several lock services would have to agree. That is [consensus](consensus), and W
 - [The Chubby lock service](https://research.google.com/archive/chubby-osdi06.pdf), Burrows: sequencers and the lock delay in production.
 - [Designing Data-Intensive Applications](https://dataintensive.net/), Kleppmann and Riccomini: “The Trouble with Distributed Systems”.
 - More in [Further reading](#/reading).`,
+            hidesRun: true,
           },
         ],
       },

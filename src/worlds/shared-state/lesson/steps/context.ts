@@ -1,4 +1,17 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import { loseALike } from '../goals.ts';
+
+const twoLikes: RunStep = {
+  kind: 'run',
+  id: 'two-likes',
+  title: 'Two likes at once',
+  preset: 'lose-a-like-scripted',
+  say: 'When the order of steps decides the result, you have a [race condition](race-conditions). Now the apps run by themselves, without the version check. An update **locks** its row until the commit. Watch the second update.',
+  minutes: 3,
+  sections: ['two-likes'],
+  notes: 'Pause while app 2 waits, and ask: *there is a lock, so why doesn’t it help?* The read came before it.',
+  slack: 'Take the bet by a show of hands.',
+};
 
 export const context: readonly Step[] = [
   {
@@ -7,10 +20,11 @@ export const context: readonly Step[] = [
     title: 'Two apps, one counter',
     preset: 'lose-a-like',
     say: 'Two people like a photo at once. Each **app** adds one like in a **transaction**: it reads the counter’s **row** from the database, writes it, and commits. You choose which app runs its next line.',
-    minutes: 4.5,
+    minutes: 5,
     sections: ['by-hand'],
+    goal: loseALike,
     notes:
-      'Show the QR code, and ask: *who runs more than one instance against one database?* Let the room call out which app goes next. The primary button alternates the apps, which loses a like. Stop after the second read, and ask: *what will each app write?* If one app commits before the other reads, nothing is lost: press “Like again”.',
+      'Show the QR code, and ask: *who runs more than one instance against one database?* Everyone tries it on their own phone. In the solution, the primary button steps the apps in turn. Stop after the second read, and ask: *what will each app write?*',
   },
   {
     kind: 'fix',
@@ -24,23 +38,14 @@ export const context: readonly Step[] = [
   },
   {
     kind: 'run',
-    id: 'two-likes',
-    title: 'Two likes at once',
-    preset: 'lose-a-like-scripted',
-    say: 'When the order of steps decides the result, you have a [race condition](race-conditions). Now the apps run by themselves, without the version check. An update **locks** its row until the commit. Watch the second update.',
-    minutes: 3,
-    sections: ['two-likes'],
-    notes: 'Pause while app 2 waits, and ask: *there is a lock, so why doesn’t it help?* The read came before it.',
-    slack: 'Take the bet by a show of hands.',
-  },
-  {
-    kind: 'fix',
     id: 'atomic-update',
     title: 'The database adds one',
     preset: 'atomic-update',
-    minutes: 2,
+    minutes: 3,
     sections: ['two-likes'],
+    replaces: [twoLikes],
+    say: 'When the order of steps decides the result, you have a [race condition](race-conditions). Here is another fix: the apps don’t read the count at all. An update **locks** its row until the commit. Watch the second update.',
     notes:
-      'Prefer this for counters and stock. Use a version when your code or a person decides the new value, as in an edit form.',
+      'Ask: *the first run had that lock too, so why didn’t it help?* The read came before it. Prefer this for counters and stock. Use a version when your code or a person decides the new value, as in an edit form.',
   },
 ];

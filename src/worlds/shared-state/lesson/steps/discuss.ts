@@ -1,24 +1,33 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { overtakeTheCommit } from '../goals.ts';
 
 export const discuss: readonly Step[] = [
   {
     kind: 'run',
     id: 'slow-commit',
-    title: 'A slow commit',
+    title: 'A row and a job',
     preset: 'job-before-commit',
     say: 'Now there are two systems. A **web app** saves each upload as a row, and sends a job to a **queue**. A **worker** takes the job, and reads its row. The web app sends from inside its transaction.',
-    minutes: 3.5,
+    minutes: 4.5,
     sections: ['send-order'],
+    goal: overtakeTheCommit,
+    more: [
+      {
+        label: 'Try the fix',
+        steps: [
+          {
+            kind: 'fix',
+            id: 'send-after-commit',
+            title: 'Commit, then send',
+            preset: 'send-after-commit',
+            minutes: 2,
+            sections: ['send-order'],
+          },
+        ],
+      },
+    ],
     notes:
       'First take a vote: *do you send before the commit, or after it?* In production this bug is a rare “not found” for a row that is there when you look.',
-  },
-  {
-    kind: 'fix',
-    id: 'send-after-commit',
-    title: 'Commit, then send',
-    preset: 'send-after-commit',
-    minutes: 2,
-    sections: ['send-order'],
   },
   {
     kind: 'ask',

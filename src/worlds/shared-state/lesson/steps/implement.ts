@@ -15,16 +15,16 @@ export const implement: readonly Step[] = [
 - **Likes:** no loss, and no retry.
 - **A backlog and a crash:** every job is done once, and soon.
 - **Cron:** one collage for each slot.`,
-    minutes: 14,
+    minutes: 11,
     sections: ['rule'],
-    notes: `Begin with a break of 4 minutes, and leave the task on the wall. Then work in pairs: one types, and the other says which check will turn green.
+    notes: `Work in pairs: one types, and the other says which check will turn green.
 
 The starter has no condition. A condition on a version that is never raised always matches. A condition on the new version never does, so the app retries forever.
 
 A condition on the old number of likes is right too. Ask quick pairs: *when would you still need a version?* When the new value depends on other columns as well.
 
 With the sliders, choose the atomic update, SKIP LOCKED and the unique key.`,
-    slack: 'Shorten the break to 2 minutes. After 5 minutes of work, read the first hint aloud.',
+    slack: 'After 5 minutes of work, read the first hint aloud.',
   },
   {
     kind: 'read',

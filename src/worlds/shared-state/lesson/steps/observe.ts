@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { runEachSlotOnce } from '../choices.ts';
+import { claimOneJobTwice } from '../goals.ts';
 
 export const observe: readonly Step[] = [
   {
@@ -7,8 +9,9 @@ export const observe: readonly Step[] = [
     title: 'A table as a queue',
     preset: 'two-claim-one',
     say: 'Each uploaded photo is now a row in a table: a **job**. An app looks for a new row, and **claims** it by marking it as taken. Then it makes a thumbnail for the album.',
-    minutes: 3.5,
+    minutes: 4,
     sections: ['claim'],
+    goal: claimOneJobTwice,
     notes:
       'Ask: *who has a table with a status column?* Someone will suggest a transaction. In read committed, the second update then waits, and still succeeds.',
   },
@@ -29,11 +32,11 @@ export const observe: readonly Step[] = [
     preset: 'conditional-claim',
     atMs: 7_000,
     question: 'A job was marked as taken an hour ago, and isn’t done. Can you safely reset it?',
-    field: 'stuck-claim',
     answer:
       'Only if repeating it is harmless. Its app may have crashed before the work, or after it, or may just be slow. Give each claim an expiry time, like a [visibility timeout](visibility-timeouts), and make the work [idempotent](idempotency).',
     misconception: 'A job that isn’t marked as done has had no effect.',
     minutes: 4,
+    removedFields: { 'stuck-claim': 'A job was marked as taken an hour ago, and isn’t done. Can you safely reset it?' },
     notes: 'One minute in pairs, then hear two answers. Workshops 1 and 3 show what happens when such claims expire.',
     slack: 'Read the answer aloud, without the discussion.',
   },
@@ -79,7 +82,7 @@ export const observe: readonly Step[] = [
     id: 'cron',
     title: 'Cron on three apps',
     preset: 'cron-times-three',
-    say: 'A **cron job** makes one collage for each time slot. You have scaled out to {apps} apps, and each has the timer. So each first looks for the slot’s row, and inserts it if it is missing.',
+    say: 'A **cron job** makes one collage for each time slot, and each of {apps} apps has the timer. The table `runs` has a column `slot`. Each app looks for the slot’s row, and inserts it if it is missing.',
     minutes: 3,
     sections: ['cron'],
     notes: 'Ask: *where else do you check, then insert?* User names, orders, and every “get or create”.',
@@ -88,10 +91,11 @@ export const observe: readonly Step[] = [
   {
     kind: 'fix',
     id: 'unique-key',
-    title: 'Cron with a unique key',
+    title: 'One collage for each slot',
     preset: 'unique-key',
-    minutes: 2.5,
+    minutes: 4,
     sections: ['cron'],
+    choice: runEachSlotOnce,
     notes:
       'The key is the planned slot, not the time at which an app starts. Ask: *what do the fixes so far have in common?* No other write can come between the check and the write.',
   },

@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { keepRowAndJobTogether } from '../choices.ts';
+import { forgetAJob } from '../goals.ts';
 import { BOTH_HAVE_READ } from './implement.ts';
 
 export const test: readonly Step[] = [
@@ -16,22 +18,24 @@ export const test: readonly Step[] = [
   {
     kind: 'run',
     id: 'dual-write',
-    title: 'The web app crashes',
+    title: 'Commit, then send',
     preset: 'dual-write',
-    say: 'The web app commits each upload’s row, then sends a job through the queue to the worker. The first upload goes well. During the second, the web app crashes. Watch its last two lines.',
-    minutes: 3,
+    say: 'Now the web app commits each upload’s row first, and then sends its job. So the worker always finds the row. That looks safe.',
+    minutes: 3.5,
     sections: ['outbox'],
+    goal: forgetAJob,
     notes: 'Ask: *which alarm would ring?* The queue is empty, and no job has failed. Only the row’s age shows it.',
   },
   {
     kind: 'fix',
     id: 'outbox',
-    title: 'An outbox table',
+    title: 'Two writes, one crash',
     preset: 'outbox',
-    minutes: 2.5,
+    minutes: 4.5,
     sections: ['outbox'],
+    choice: keepRowAndJobTogether,
     notes:
-      'The crash comes at the same moment. Point at the two inserts before the one commit. The outbox must be in the same database as the row.',
+      'The crash comes at the same moment in all three runs. Point at the two inserts before the one commit. The outbox must be in the same database as the row.',
   },
   {
     kind: 'run',
@@ -60,11 +64,14 @@ export const test: readonly Step[] = [
     preset: 'inbox',
     atMs: 10_000,
     question: 'A worker with an inbox calls a payment service. Can a customer be charged twice?',
-    field: 'inbox-payment',
     answer:
       'Yes. A crash before the commit rolls back the inbox row, but not the payment. An inbox protects only the writes in its own transaction. Send the job’s id to the payment service as an [idempotency key](idempotency).',
     misconception: 'With an outbox and an inbox, everything happens exactly once.',
     minutes: 3,
-    notes: 'Here the album stands for the payment service, and the setting “Idempotent album” for the key.',
+    removedFields: {
+      'inbox-payment': 'A worker with an inbox calls a payment service. Can a customer be charged twice?',
+    },
+    hidesRun: true,
+    notes: 'In the runs, the album stood for the payment service. The setting “Idempotent album” stands for the key.',
   },
 ];

@@ -15,6 +15,7 @@ export const discuss: readonly Step[] = [
     field: 'slowest-record',
     minutes: 3,
     sections: ['discuss'],
+    hidesRun: true,
     notes: 'Everyone writes **before** anyone talks or looks it up. Remind them to count timeouts and retries.',
   },
   {

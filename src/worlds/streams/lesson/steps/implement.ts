@@ -15,14 +15,14 @@ export const implement: readonly Step[] = [
 - **A crash:** no loss, no duplicates, no long wait.
 - **A poison message:** no loss, and no other record waits for it.
 - **A rolling deploy:** no rebalance.`,
-    minutes: 19,
+    minutes: 14,
     sections: ['rule'],
-    notes: `Begin with a break of 4 minutes, and leave the task on the wall. Then work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Ask: *where does the next owner start?* Quick pairs go on to the assignor.
+    notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Ask: *where does the next owner start?* Quick pairs go on to the assignor.
 
 The starter commits the last processed offset. So each new owner repeats a record, because a commit names the **next** record to read. Many pairs then commit the end of the batch, and lose the record that failed. The sentence to hear from the room: “the first one that isn’t done, or else the last plus one”.
 
 With the sliders these settings work: commit in one transaction, dead letters or a retry topic, static members, and a session timeout of 3 or 4 s. With 2 s a restart takes too long, and with 5 s the records wait too long after the crash.`,
-    slack: 'Shorten the break to 2 minutes. After 8 minutes of work, read the first hint aloud.',
+    slack: 'After 8 minutes of work, read the first hint aloud.',
     more: [
       {
         label: 'A tip for the sliders',

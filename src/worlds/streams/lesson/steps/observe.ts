@@ -1,22 +1,36 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import { loseAndRepeatNothing, spreadAHotKey } from '../choices.ts';
+import { loseARecord, repeatThreeRecords } from '../goals.ts';
 
 const AFTER_DOTNET_CRASH = { preset: 'dotnet-auto-commit', atMs: 6_000 };
+
+const commitAfter: RunStep = {
+  kind: 'run',
+  id: 'commit-after',
+  title: 'Commit after',
+  preset: 'commit-after',
+  say: 'These consumers commit each batch only after they have processed it. Soon one crashes.',
+  minutes: 2.5,
+  sections: ['commit-modes', 'commit-outcomes'],
+  notes: 'Ask: *would a commit after every record help?* It leaves fewer duplicates, but can’t rule them out.',
+};
 
 const commits: readonly Step[] = [
   {
     kind: 'run',
     id: 'crash',
-    title: 'A consumer crashes',
+    title: 'Commits on a timer',
     preset: 'crash-before-commit',
     opensAtMs: 4_000,
-    say: 'A consumer **polls** for a batch of records, and processes it. Every {autoCommitMs}, Java’s client also **commits** during a poll. A ticked record is processed, but not committed yet. Consumer 1 is going to crash.',
+    say: 'A consumer **polls** for a batch of records, and processes it. Every {autoCommitMs}, Java’s client also **commits** during a poll. A ticked record is processed, but not committed yet.',
     // The preset's own fix would skip the commit modes.
     after:
       'No [heartbeat](heartbeats) came for {sessionTimeoutMs}, the **session timeout**. So the group [rebalanced](rebalances). The new owner knew only the committed offsets, and repeated all work since then.',
-    minutes: 4,
+    minutes: 4.5,
     sections: ['crash-before-commit'],
     notes:
-      'Everyone bets; then press “Show the bets”. Pause just before the crash, and let the room name the records that will be duplicates. Then ask why nothing happens for so long: the group’s **coordinator** waits for the **session timeout**.',
+      'In the solution, pause just before the crash, and let the room name the records that will be duplicates. Then ask why nothing happens for so long: the group’s **coordinator** waits for the **session timeout**.',
+    goal: repeatThreeRecords,
     more: [
       {
         label: 'Why not a shorter session timeout?',
@@ -46,26 +60,20 @@ const commits: readonly Step[] = [
     say: 'The last crash left duplicates. So these consumers [commit](commit-modes) each batch as soon as they have fetched it, and process it afterwards. Uploads are faster too, so a batch holds several records.',
     minutes: 3,
     sections: ['commit-modes', 'commit-outcomes'],
-    notes: 'Start a table on the board: commit mode, lost, duplicates. This run and the next three each add a row.',
-  },
-  {
-    kind: 'fix',
-    id: 'commit-after',
-    title: 'Commit after',
-    preset: 'commit-after',
-    minutes: 2.5,
-    sections: ['commit-modes', 'commit-outcomes'],
-    notes: 'Ask: *would a commit after every record help?* It leaves fewer duplicates, but can’t rule them out.',
+    goal: loseARecord,
+    notes: 'Start a table on the board: commit mode, lost, duplicates. This run and the next ones each add a row.',
   },
   {
     kind: 'fix',
     id: 'idempotent-consumer',
-    title: 'An idempotent consumer',
+    title: 'No loss, no duplicate',
     preset: 'idempotent-consumer',
-    minutes: 2.5,
+    minutes: 4.5,
     sections: ['commit-modes', 'commit-outcomes'],
     notes:
       'The check and the write must be one atomic step, such as an insert with a unique key. Ask: *which id would you use at work?* Kafka’s `enable.idempotence` doesn’t do this: it only stops a producer’s retries from writing a record twice.',
+    choice: loseAndRepeatNothing,
+    replaces: [commitAfter],
     more: [
       {
         label: 'Or commit in one transaction',
@@ -142,15 +150,18 @@ The timer then commits only processed records. Duplicates remain possible. See C
     preset: 'commit-first',
     atMs: 20_000,
     question: 'Which is worse at your work: a record that is processed twice, or one that is never processed?',
-    field: 'duplicate-or-loss',
     answer:
       'A lost metric hardly matters; a lost payment does. No commit setting rules out both, because processing and committing happen in two systems. Most teams should commit after processing, and make a repeat harmless.',
     misconception: 'With the right commit setting, neither can happen.',
-    minutes: 4,
+    minutes: 3,
     sections: ['dotnet'],
+    removedFields: {
+      'duplicate-or-loss':
+        'Which is worse at your work: a record that is processed twice, or one that is never processed?',
+    },
     notes:
       'Collect one example of each: a payment, a metric, an email. Committing in one transaction escapes the choice only because one database saves both the result and the offset.',
-    slack: 'Ask without writing.',
+    slack: 'Read the answer aloud, without the discussion.',
   },
 ];
 
@@ -193,17 +204,18 @@ const scaling: readonly Step[] = [
     say: 'A hash of each record’s [key](partition-keys) picks its partition. Our key is the customer, and today most uploads are Ada’s. Watch the lag of each partition.',
     minutes: 3,
     sections: ['hot-key'],
-    notes: 'More partitions don’t help Ada, because one key is always in one partition.',
+    notes: 'Ask what the two idle consumers would have to give up to help: the order of Ada’s records.',
   },
   {
     kind: 'fix',
     id: 'finer-key',
-    title: 'A finer key',
+    title: 'Help for one partition',
     preset: 'finer-key',
-    minutes: 2.5,
+    minutes: 3.5,
     sections: ['hot-key'],
     notes:
       'Ask: *does an album need that order? Does a bank account?* If there is time, play one more minute with “Everyone may break it” on.',
+    choice: spreadAHotKey,
     more: [
       {
         label: 'Which key do you choose?',

@@ -1,4 +1,5 @@
 import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { deployWithoutRebalances } from '../choices.ts';
 
 /** A group that keeps up, after its deploy. */
 const HEALTHY = { preset: 'static-members', atMs: 22_400 };
@@ -24,6 +25,7 @@ const newerProtocol: Detour = {
       say: 'It is generally available since Kafka 4.0. A consumer chooses it with `group.protocol=consumer`. The session timeout and the heartbeat interval then become settings of the broker. Kafka plans to retire the classic protocol (KIP-1274).',
       minutes: 1,
       sections: ['newer-protocol'],
+      hidesRun: true,
     },
   ],
 };
@@ -70,6 +72,7 @@ const furtherReading: Detour = {
 - **Workshop 4:** replication keeps the log itself safe.`,
       minutes: 2,
       sections: ['series'],
+      hidesRun: true,
       notes:
         'Ask before you show this: *what did you recognise today from the other workshops?* Replication is not simulated here: the broker is one machine.',
     },
@@ -80,6 +83,7 @@ const furtherReading: Detour = {
       ...HEALTHY,
       say: 'Kafka’s **transactions** save results and offsets in one step, if the results go to Kafka too. They don’t cover your database, or an email.',
       minutes: 1,
+      hidesRun: true,
     },
     {
       kind: 'read',
@@ -88,6 +92,7 @@ const furtherReading: Detour = {
       ...HEALTHY,
       say: 'The client libraries of Kinesis and Event Hubs have no coordinator. Their consumers claim partitions in a shared store, with [leases](leases). And a simulation fails only in ways that we thought of: [Not modelled](#/limits) lists the rest.',
       minutes: 1,
+      hidesRun: true,
     },
     {
       kind: 'read',
@@ -98,6 +103,7 @@ const furtherReading: Detour = {
 - [Designing Data-Intensive Applications](https://dataintensive.net/), by Martin Kleppmann and Chris Riccomini: the chapter on stream processing.
 - [Further reading](#/reading) has more.`,
       minutes: 1,
+      hidesRun: true,
     },
   ],
 };
@@ -116,12 +122,13 @@ export const reflect: readonly Step[] = [
   {
     kind: 'fix',
     id: 'static-members',
-    title: 'Static members',
+    title: 'A calm deploy',
     preset: 'static-members',
-    minutes: 2,
+    minutes: 3,
     sections: ['ordinary-days'],
     notes:
       'The id must be unique in the group, and survive a restart. The name of a StatefulSet’s pod does; that of a Deployment’s pod doesn’t.',
+    choice: deployWithoutRebalances,
     more: [newerProtocol],
   },
   {

@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { endARebalanceLoop } from '../choices.ts';
+import { wakeAZombie } from '../goals.ts';
 
 const IN_THE_LOOP = { preset: 'rebalance-loop', atMs: 24_000 };
 
@@ -12,7 +14,7 @@ export const test: readonly Step[] = [
     atMs: 2_800,
     exercise: 'offset-to-commit',
     say: 'A wrong commit does no harm until a new owner reads it, so it can hide for months. Stress-test the rule below: a hundred runs, with failing records and random crashes.',
-    minutes: 5,
+    minutes: 4,
     sections: ['attack'],
     notes: 'Let two pairs compare. If a run fails, watch it, and look at the committed offset just before the crash.',
     slack: 'Stress-test one rule, on the wall.',
@@ -44,7 +46,7 @@ export const test: readonly Step[] = [
     minutes: 4,
     sections: ['rebalance-loop'],
     notes:
-      'Press “Why?” when a consumer leaves. Write on the board, and leave it there for Reflect: **batch size × time for a record < max poll interval**. Let the room propose a fix. A smaller batch or a longer interval ends the loop. More consumers and a longer session timeout don’t.',
+      'Press “Why?” when a consumer leaves. After the next step, write on the board, and leave it there for Reflect: **batch size × time for a record < max poll interval**.',
     more: [
       {
         label: 'Which alarm would show this?',
@@ -61,6 +63,22 @@ export const test: readonly Step[] = [
             minutes: 3,
             sections: ['rebalance-loop'],
           },
+        ],
+      },
+    ],
+  },
+  {
+    kind: 'fix',
+    id: 'smaller-batches',
+    title: 'Out of the loop',
+    preset: 'smaller-batches',
+    minutes: 3.5,
+    sections: ['rebalance-loop'],
+    choice: endARebalanceLoop,
+    more: [
+      {
+        label: 'What else ends the loop?',
+        steps: [
           {
             kind: 'read',
             id: 'what-ends-the-loop',
@@ -73,24 +91,17 @@ export const test: readonly Step[] = [
         ],
       },
     ],
-  },
-  {
-    kind: 'fix',
-    id: 'smaller-batches',
-    title: 'Smaller batches',
-    preset: 'smaller-batches',
-    minutes: 2.5,
-    sections: ['rebalance-loop'],
     notes: 'A longer max poll interval works too. Its price: a consumer that hangs keeps its partitions for longer.',
   },
   {
     kind: 'run',
     id: 'zombie',
-    title: 'A paused consumer',
+    title: 'An old generation',
     preset: 'zombie',
-    say: 'Each rebalance starts a new [generation](generations), shown above the consumers. Every commit carries that number. Now consumer 1 is paused for {script.pause.forMs} in the middle of a record, like the leader in Workshop 3.',
+    say: 'Each rebalance starts a new [generation](generations), shown above the consumers. Every commit carries that number, and Kafka refuses old ones. A pause lasts longer than the session timeout, like the leader’s in Workshop 3.',
     minutes: 3,
     sections: ['zombie'],
+    goal: wakeAZombie,
     notes: 'Ask: *who checks the number?*',
   },
   {
@@ -119,6 +130,7 @@ export const test: readonly Step[] = [
             misconception: 'Kafka has exactly-once, so nothing happens twice.',
             minutes: 3,
             sections: ['zombie'],
+            hidesRun: true,
           },
         ],
       },

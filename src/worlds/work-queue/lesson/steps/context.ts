@@ -1,4 +1,5 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { deliverAJobTwice } from '../goals.ts';
 
 export const context: readonly Step[] = [
   {
@@ -81,48 +82,57 @@ export const context: readonly Step[] = [
     preset: 'two-grab-one',
     minutes: 2,
     say: 'So a job must stay in the queue during its work. This queue does only that: it keeps each job until a worker deletes it.\n\nTwo workers are idle. Watch job 1.',
-    notes:
-      'If someone says “so use a lock”: good. Ask what happens when the worker that holds the lock crashes. The next two runs give the queue’s answer, and Workshop 3 is all about it.',
-    sections: ['two-grab-one'],
-  },
-  {
-    kind: 'fix',
-    id: 'race',
-    title: 'Hide the job',
-    preset: 'race',
-    minutes: 2,
-    notes: 'Point at the ring around the job: it counts down the visibility timeout. The room will need it all day.',
-    sections: ['two-grab-one', 'one-is-not-enough'],
     more: [
       {
-        label: 'Try a larger photo',
+        label: 'Try the fix',
         steps: [
           {
-            kind: 'run',
-            id: 'race-large-photo',
-            title: 'A larger photo',
-            preset: 'race-large-photo',
+            kind: 'fix',
+            id: 'race',
+            title: 'Hide the job',
+            preset: 'race',
             minutes: 2,
-            say: 'Only the *seed* differs: the number that decides everything random. This time the photo is larger. The ring around the job counts down its visibility timeout of {visibilityTimeoutMs}.',
-            after:
-              'The timeout ended during the work, so the job was done twice. A single test could have drawn the small photo, and passed.',
-            sections: ['one-is-not-enough'],
+            notes:
+              'Point at the ring around the job: it counts down the visibility timeout. The room will need it all day.',
+            sections: ['two-grab-one', 'one-is-not-enough'],
+            more: [
+              {
+                label: 'Try a larger photo',
+                steps: [
+                  {
+                    kind: 'run',
+                    id: 'race-large-photo',
+                    title: 'A larger photo',
+                    preset: 'race-large-photo',
+                    minutes: 2,
+                    say: 'Only the *seed* differs: the number that decides everything random. This time the photo is larger. The ring around the job counts down its visibility timeout of {visibilityTimeoutMs}.',
+                    after:
+                      'The timeout ended during the work, so the job was done twice. A single test could have drawn the small photo, and passed.',
+                    sections: ['one-is-not-enough'],
+                  },
+                ],
+              },
+            ],
           },
         ],
       },
     ],
+    notes:
+      'If someone says “so use a lock”: good. Ask what happens when the worker that holds the lock crashes. The next run gives the queue’s answer, and Workshop 3 is all about it.',
+    sections: ['two-grab-one'],
   },
   {
     kind: 'run',
     id: 'worker-dies',
-    title: 'A worker crashes',
+    title: 'A job is hidden',
     preset: 'worker-dies',
-    minutes: 3.5,
-    say: 'A job takes {processingMs}, and the ring around it counts down a visibility timeout of {visibilityTimeoutMs}. At {script.crash.atMs}, a busy worker crashes.\n\nWatch its job.',
+    minutes: 4.5,
+    say: 'Now the queue hides a delivered job for {visibilityTimeoutMs}: its [visibility timeout](visibility-timeouts), drawn as a ring. The worker needs {processingMs}, and then deletes the job.',
     notes:
-      'Someone who bet on the connection may know RabbitMQ, which requeues a job when it notices that the connection has closed. If the machine loses power, that takes a timeout too. After the verdict, play on for two minutes with “Everyone may break it” on.',
+      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job when it notices that the connection has closed. If the machine loses power, that takes a timeout too. After the solution, play on for two minutes with “Everyone may break it” on.',
     slack: 'Leave out “Everyone may break it”.',
     sections: ['worker-dies'],
+    goal: deliverAJobTwice,
     more: [
       {
         label: 'What if it had deleted the job first?',
@@ -133,7 +143,7 @@ export const context: readonly Step[] = [
             title: 'Delete first, then crash',
             preset: 'ack-first',
             minutes: 2,
-            say: 'The same worker crashes at {script.crash.atMs}. This time it has deleted its job before starting on it. Watch that job.',
+            say: 'A busy worker crashes at {script.crash.atMs}. This time it has deleted its job before starting on it. Watch that job.',
             sections: ['ack-first'],
           },
         ],

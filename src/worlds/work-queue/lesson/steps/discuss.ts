@@ -48,13 +48,14 @@ export const discuss: readonly Step[] = [
     minutes: 4,
     say: 'The file is corrupt. The store answers “busy”. Permission is denied. The customer was deleted. The connection broke. No answer came at all.',
     question: 'Which failures should never be retried?',
-    field: 'never-retry',
     answer:
       'A corrupt file, a denied permission and a deleted customer are **permanent** failures: don’t retry them. “Busy” is **transient**. The last two probably are, but the work may already be done, so a retry can cause a duplicate.',
     misconception: 'Another try is always worth it.',
     notes: 'Let the room sort the six. Keep the thought about duplicates for the stage Test.',
     slack: 'Leave out this question.',
     sections: ['discuss'],
+    removedFields: { 'never-retry': 'Which failures should never be retried?' },
+    hidesRun: true,
     more: [
       {
         label: 'Why not retry forever?',

@@ -44,50 +44,13 @@ const tips: Detour = {
   ],
 };
 
-const realBackoff: Detour = {
-  label: 'Backoff in your stack',
-  steps: [
-    {
-      kind: 'read',
-      id: 'backoff-in-the-worker',
-      title: 'Waiting in the worker',
-      preset: 'exponential',
-      atMs: 9_000,
-      minutes: 0.5,
-      say: 'Here a failed job waits in the queue, so its worker is free. Polly and the SDKs wait *inside* the worker, while the visibility timeout runs. Use them for short waits, and leave long ones to the queue.',
-    },
-    {
-      kind: 'read',
-      id: 'backoff-in-the-queue',
-      title: 'Waiting in the queue',
-      preset: 'exponential',
-      atMs: 9_000,
-      minutes: 0.5,
-      say: `- **SQS:** call \`ChangeMessageVisibility\` with the delay.
-- **Service Bus:** an abandoned message returns at once. Send a copy with \`ScheduleMessageAsync\`, and count the attempts yourself.
-- **Pub/Sub:** set \`minimumBackoff\` and \`maximumBackoff\` in the subscription’s \`retryPolicy\`.`,
-    },
-  ],
-};
-
 export const implement: readonly Step[] = [
-  {
-    kind: 'read',
-    id: 'your-turn',
-    title: 'Your turn',
-    preset: 'retry-at-once',
-    atMs: 8_000,
-    minutes: 5,
-    say: 'This worker retries at once, and loses jobs. You will write the function that it calls after each failure: retry now, retry later, or give up.\n\nOne function must handle the outage, the herd and the poison message.',
-    notes: 'Take a break of five minutes. Leave this step on the wall.',
-    slack: 'Three minutes.',
-  },
   {
     kind: 'code',
     id: 'rule',
     title: 'After a failed attempt',
     preset: 'retry-at-once',
-    minutes: 15.5,
+    minutes: 16.5,
     exercise: 'after-failure',
     sliders: `Find one set of settings for both situations.
 
@@ -101,7 +64,9 @@ What people often try first. *50 attempts at once*: survives nothing, and keeps 
 
 With the sliders these settings work: backoff from a base of about half a second, doubled each time, with a cap above the length of the outage; one or two attempts more than in the scenario *Retry with backoff*; full jitter; and as many deliveries as attempts.`,
     slack: 'After ten minutes, read the first hint aloud.',
-    sections: ['rule'],
+    sections: ['your-turn', 'rule'],
+    replaces: ['your-turn'],
+    say: 'This worker retries at once, and loses jobs. One function must handle the outage, the herd and the poison message.',
     more: [
       tips,
       {
@@ -129,21 +94,10 @@ With the sliders these settings work: backoff from a base of about half a second
             minutes: 0.5,
             say: '[The C# page](#/csharp) shows how to write a rule in C#, and which part of the simulation is which interface.',
             sections: ['one-is-not-enough'],
+            hidesRun: true,
           },
         ],
       },
     ],
-  },
-  {
-    kind: 'read',
-    id: 'designed',
-    title: 'A retry policy',
-    preset: 'exponential',
-    atMs: 9_000,
-    minutes: 1.5,
-    say: 'That exercise’s rule is a **retry policy**: it decides whether a failed job gets a retry, and when.\n\nAt work, keep it in *one* place. If the SDK, your code and the queue all retry, the attempts multiply.',
-    notes: 'Ask: *where is it in your system?*',
-    sections: ['designed'],
-    more: [realBackoff],
   },
 ];

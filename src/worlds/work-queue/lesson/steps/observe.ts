@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { breakUpAHerd, outlastAnOutage } from '../choices.ts';
+import { loseAJob } from '../goals.ts';
 
 export const observe: readonly Step[] = [
   {
@@ -7,11 +9,12 @@ export const observe: readonly Step[] = [
     title: 'Try again, at once',
     preset: 'retry-at-once',
     minutes: 3.5,
-    say: 'Workers now fetch each photo from the **photo store**, next to the album. At {script.outage.atMs} it goes down for {script.outage..recover}. Each job gets {maxAttempts} attempts, one right after the other.\n\nWatch the calls to the store.',
+    say: 'Workers now fetch each photo from the **photo store**, next to the album. Each job gets {maxAttempts} attempts, one right after the other. That sounds safe.',
     notes:
-      'This is nearly everyone’s first idea. Collect better ones before you show the fix. “What would have saved it?”, on the violated guarantee, tries them all and says until when each would have helped.',
+      'This is nearly everyone’s first idea. Ask how long an outage it survives: less than two seconds. Collect better ideas before the vote.',
     slack: 'Don’t collect ideas.',
     sections: ['retry-at-once'],
+    goal: loseAJob,
     more: [
       {
         label: 'Would another worker help?',
@@ -32,12 +35,13 @@ export const observe: readonly Step[] = [
   {
     kind: 'fix',
     id: 'exponential',
-    title: 'Later and later',
+    title: 'An outage',
     preset: 'exponential',
-    minutes: 2.5,
+    minutes: 4.5,
     notes:
-      'Before the verdict, ask what this policy does better. Somebody will say “more attempts”. It has the same number: they only have to last longer than the outage. It costs time: a job that would have worked half a second later still waits out its delay.',
+      'Ask what the right policy does better. Somebody will say “more attempts”. It has the same number: they only have to last longer than the outage. It costs time: a job that would have worked half a second later still waits out its delay.',
     sections: ['exponential'],
+    choice: outlastAnOutage,
     more: [
       {
         label: 'Attempts, or time?',
@@ -63,7 +67,7 @@ export const observe: readonly Step[] = [
   {
     kind: 'run',
     id: 'herd',
-    title: 'Everyone at the same moment',
+    title: 'Twelve jobs fail',
     preset: 'herd',
     minutes: 2.5,
     say: 'Now {itemCount} jobs fail at the same moment, and all use the same backoff. The store is back at {script.recover.atMs}, and serves {dependencyConcurrency} calls at a time.\n\nWatch the countdowns below the queue.',
@@ -72,10 +76,11 @@ export const observe: readonly Step[] = [
   {
     kind: 'fix',
     id: 'herd-with-jitter',
-    title: 'Random delays',
+    title: 'Against the waves',
     preset: 'herd-with-jitter',
-    minutes: 2,
+    minutes: 4,
     sections: ['herd-with-jitter'],
+    choice: breakUpAHerd,
     more: [
       {
         label: 'How much jitter?',

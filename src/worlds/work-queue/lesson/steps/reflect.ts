@@ -1,4 +1,5 @@
 import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { rescueDeadLetters } from '../goals.ts';
 
 const cloudDefaults: Detour = {
   label: 'SQS, Service Bus and Pub/Sub',
@@ -72,6 +73,7 @@ const furtherReading: Detour = {
       say: `- [For C# developers](#/csharp): these rules and interfaces in C#.
 - [Not modelled](#/limits): only what we thought of can go wrong in a simulation.
 - [Further reading](#/reading), with the reason for each.`,
+      hidesRun: true,
     },
     {
       kind: 'read',
@@ -83,6 +85,7 @@ const furtherReading: Detour = {
       say: `- [Exponential Backoff and Jitter](https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/), AWS: short, with measurements.
 - [Amazon SQS visibility timeout](https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html): the exact rules.
 - [Designing Data-Intensive Applications](https://dataintensive.net/), Kleppmann and Riccomini: the chapters on the trouble with distributed systems and on stream processing.`,
+      hidesRun: true,
     },
   ],
 };
@@ -94,41 +97,26 @@ export const reflect: readonly Step[] = [
     title: 'Every fix has a price',
     preset: 'retry-at-once',
     atMs: 10_000,
-    minutes: 2,
-    say: 'Retries alone left these jobs on the floor. Backoff and jitter save them, and cost time. A dead-letter queue catches the rest, and needs a person. Idempotency makes the duplicates harmless, and needs a key.',
-    notes: 'Open the table of the seven strategies.',
+    minutes: 3,
+    say: 'Each row gets the same jobs, and fixes a problem of the row above. Backoff and jitter cost time. A dead-letter queue needs a person, and idempotency needs a key.',
+    notes:
+      'Ask: where do the losses end? Where do duplicates appear, and what makes them harmless? How much longer does a job take?',
     sections: ['strategies'],
-    more: [
-      {
-        label: 'Compare seven strategies',
-        steps: [
-          {
-            kind: 'read',
-            id: 'ladder',
-            title: 'Seven strategies',
-            preset: 'retry-at-once',
-            atMs: 10_000,
-            minutes: 2,
-            part: 'ladder',
-            say: 'Each row gets the same jobs, and fixes a problem of the row above. Where do the losses end? Where do duplicates appear, and what makes them harmless? How much longer does a job take?',
-            sections: ['strategies'],
-          },
-        ],
-      },
-      cloudDefaults,
-    ],
+    part: 'ladder',
+    replaces: ['ladder'],
+    more: [cloudDefaults],
   },
   {
     kind: 'run',
     id: 'dead-letters',
     title: 'Monday morning',
     preset: 'dead-letters',
-    minutes: 3,
-    say: 'You are on call, and jobs {poisonItems} end up in the dead-letter queue. At {script.redrive.atMs} you send them back, which is called a **redrive**, without reading their reasons.\n\nWatch the dead letters.',
-    notes:
-      'Play on after the verdict: once the cause is fixed, a redrive works. Ask who gets an alarm when a dead letter comes.',
+    minutes: 3.5,
+    say: 'You are on call. A bug has sent jobs {poisonItems} to the dead-letter queue. Sending dead letters back is called a **redrive**.',
+    notes: 'Many press *Redrive* first, and see the jobs fail again. Ask who gets an alarm when a dead letter comes.',
     slack: 'Leave out this run.',
     sections: ['dead-letters'],
+    goal: rescueDeadLetters,
     more: [
       {
         label: 'What if there are 400?',
@@ -177,6 +165,7 @@ export const reflect: readonly Step[] = [
 - Does the visibility timeout outlast the longest job?
 - How many deliveries, and who hears of dead letters?
 - Which key makes a duplicate harmless?`,
+    hidesRun: true,
     notes:
       'This round matters most. Everyone writes, and three people read theirs aloud. Ask: *who counts the jobs in your system?*',
     slack: 'Never leave this out.',

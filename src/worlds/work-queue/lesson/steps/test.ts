@@ -1,5 +1,33 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { storeEachResultOnce } from '../choices.ts';
+import { duplicateWithoutACrash } from '../goals.ts';
 import { batches, deploys } from './deploys.ts';
+
+const realBackoff: Detour = {
+  label: 'Backoff in your stack',
+  steps: [
+    {
+      kind: 'read',
+      id: 'backoff-in-the-worker',
+      title: 'Waiting in the worker',
+      preset: 'exponential',
+      atMs: 9_000,
+      minutes: 0.5,
+      say: 'Here a failed job waits in the queue, so its worker is free. Polly and the SDKs wait *inside* the worker, while the visibility timeout runs. Use them for short waits, and leave long ones to the queue.',
+    },
+    {
+      kind: 'read',
+      id: 'backoff-in-the-queue',
+      title: 'Waiting in the queue',
+      preset: 'exponential',
+      atMs: 9_000,
+      minutes: 0.5,
+      say: `- **SQS:** call \`ChangeMessageVisibility\` with the delay.
+- **Service Bus:** an abandoned message returns at once. Send a copy with \`ScheduleMessageAsync\`, and count the attempts yourself.
+- **Pub/Sub:** set \`minimumBackoff\` and \`maximumBackoff\` in the subscription’s \`retryPolicy\`.`,
+    },
+  ],
+};
 
 export const test: readonly Step[] = [
   {
@@ -9,12 +37,13 @@ export const test: readonly Step[] = [
     preset: 'visibility-too-short',
     minutes: 6,
     exercise: 'after-failure',
-    say: 'One good run proves little. The policy below now meets each situation a hundred times, with random arrivals and transient failures. If a run fails, watch it and press the job that went wrong.',
+    say: 'One good run proves little. The **retry policy** below meets each situation a hundred times. If a run fails, watch it.\n\nAt work, keep it in *one* place. If the SDK, your code and the queue all retry, attempts multiply.',
     notes: `“Most, but not all” is the dangerous result: on your own machine everything looks fine. Ask: *would you ship 97 of 100?* Random waits are shorter on average, so a pair that added jitter but no attempts probably sees this.
 
 Let two pairs with different rules compare their counts. If both survive everything, the pair with fewer calls to the store has the better rule. Ask: *which of these numbers would you put on a dashboard at work?*`,
     slack: 'Stress-test one rule, on the wall.',
-    sections: ['attack'],
+    sections: ['designed', 'attack'],
+    replaces: ['designed'],
     more: [
       {
         label: 'If you used the sliders',
@@ -31,16 +60,18 @@ Let two pairs with different rules compare their counts. If both survive everyth
           },
         ],
       },
+      realBackoff,
     ],
   },
   {
     kind: 'run',
     id: 'visibility-too-short',
-    title: 'A slow job',
+    title: 'Nothing fails',
     preset: 'visibility-too-short',
-    minutes: 2.5,
-    say: 'A retry policy handles failures. In this run nothing fails and nobody crashes. The work takes {processingMs}, and the visibility timeout is {visibilityTimeoutMs}.\n\nWatch the ring around job 1, and the album.',
+    minutes: 3.5,
+    say: 'In this run nothing fails and nobody crashes. The visibility timeout is {visibilityTimeoutMs}.\n\nWatch the ring around each job, and the album.',
     sections: ['visibility-too-short'],
+    goal: duplicateWithoutACrash,
     more: [
       {
         label: 'How long should the timeout be?',
@@ -73,28 +104,14 @@ Let two pairs with different rules compare their counts. If both survive everyth
   {
     kind: 'fix',
     id: 'idempotent',
-    title: 'A store that checks',
+    title: 'Two deliveries, one result',
     preset: 'idempotent',
-    minutes: 2.5,
+    minutes: 5,
+    choice: storeEachResultOnce,
+    replaces: ['queue-deduplicates'],
+    removedFields: { 'queue-deduplicates': 'The queue removes duplicates. Can a job still be done twice?' },
     notes:
-      'No timeout can rule out a second delivery, so the last protection has to be where the result is stored. Checking the key and storing the result must be one atomic step: with a lookup and then an insert, both workers can pass the lookup.',
-    sections: ['idempotent'],
-  },
-  {
-    kind: 'ask',
-    id: 'queue-deduplicates',
-    title: 'A queue that deduplicates',
-    preset: 'idempotent',
-    atMs: 8_000,
-    minutes: 3.5,
-    say: 'Here the album checks. But SQS FIFO queues and Service Bus offer deduplication of their own.',
-    question: 'The queue removes duplicates. Can a job still be done twice?',
-    field: 'queue-deduplicates',
-    answer:
-      'Yes. The queue drops a second *submission* within a time window. It can’t prevent a second *delivery*: storing the result and deleting the job are two steps, and a crash fits between them.',
-    misconception: 'Deduplication at the queue makes the consumer idempotent.',
-    notes: 'Ask for the idempotency key: for resizing a photo, for charging a card, for sending an email.',
-    slack: 'Leave out this question.',
+      'No timeout can rule out a second delivery, so the last protection has to be where the result is stored. Checking the key and storing the result must be one atomic step: with a lookup and then an insert, both workers can pass the lookup. Ask for the key: for resizing a photo, for charging a card, for sending an email.',
     sections: ['idempotent'],
   },
   {

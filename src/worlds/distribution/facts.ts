@@ -1,0 +1,45 @@
+import type { WorldFacts } from '../../scene/result/fact.ts';
+import type { TraceEntry } from '../../simulation/kernel/types.ts';
+import { getName, LANES } from './facts/names.ts';
+import { getOutcomeFacts } from './facts/outcomes.ts';
+import { getWaitFacts } from './facts/waits.ts';
+import { getWorkerFacts } from './facts/workers.ts';
+import type { AnyEntry, Kind } from './types.ts';
+
+const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
+  'itemCreated',
+  'jobRetried',
+  'retryPlanned',
+  'clientAnswered',
+  'clientGaveUp',
+  'jobDispatched',
+  'jobRefused',
+  'jobHeldBack',
+  'jobStolen',
+  'breakerOpened',
+  'breakerClosed',
+  'checkFailed',
+  'workerTakenOut',
+  'workerTakenBack',
+  'connectionFailed',
+  'workStarted',
+  'workFinished',
+  'workFailed',
+  'parameterChanged',
+]);
+
+export const facts: WorldFacts = {
+  isRelevant: ({ kind }: TraceEntry) => RELEVANT_KINDS.has(kind),
+  getFacts(entries, untilMicros, { processingMs }) {
+    const trace = entries as readonly AnyEntry[];
+    return [
+      ...getWorkerFacts(trace, untilMicros),
+      ...getWaitFacts(trace, untilMicros),
+      ...getOutcomeFacts(trace, untilMicros, Number(processingMs)),
+    ];
+  },
+  getProcessName: getName,
+  processKinds: ['clients', 'dispatcher', 'worker', ...Object.values(LANES)],
+  spanMs: 16_000,
+  defaultKinds: { process: ['work', 'video', 'failedWork', 'stopError', 'lostJob', 'takenOut'], job: [] },
+};

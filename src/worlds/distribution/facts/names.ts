@@ -1,0 +1,13 @@
+import { formatAddress } from '../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+
+/** These stand in for processes, so that their facts have lanes of their own. */
+export const LANES = { checks: 'checks', lostJobs: 'lost-jobs', longestWait: 'longest-wait' } as const;
+
+const NAMES: { readonly [address: Address]: string } = {
+  dispatcher: 'load balancer',
+  [LANES.lostJobs]: 'lost jobs',
+  [LANES.longestWait]: 'longest wait',
+};
+
+export const getName = (address: Address): string => NAMES[address] ?? formatAddress(address);

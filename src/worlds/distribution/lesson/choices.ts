@@ -1,0 +1,67 @@
+import type { Choice } from '../../../curriculum/choice.ts';
+import { showAnswers, showFailures } from './evidence.ts';
+
+const manyFailures = { figure: 'failures', min: 12 } as const;
+const failed = '{metric.second.failures} failed';
+
+export const avoidABrokenWorker: Choice = {
+  problem: 'broken-worker',
+  question: 'Worker 2 is up, but fails every job. Which change keeps jobs away from it?',
+  say: 'Skip a worker after three errors',
+  result: failed,
+  rightAt: 2,
+  wrong: [
+    {
+      say: 'Ask each worker whether it is up',
+      set: { healthCheckMs: 2_000 },
+      failsWhen: manyFailures,
+      result: failed,
+      concept: 'Shallow health check',
+      because: 'Worker 2 is up, so it passes every check. Only its jobs fail, and this check never runs one.',
+      rightWhen: 'A check that exercises the broken path does work.',
+      evidence: showFailures('The checks pass, and the failures go on.'),
+    },
+    {
+      say: 'Take the less busy of two random workers',
+      set: { dispatchPolicy: 'twoChoices' },
+      failsWhen: manyFailures,
+      result: failed,
+      because:
+        'This policy also prefers an idle worker. Whenever worker 2 is one of the two, it looks like the better one.',
+      rightWhen: 'It is right when workers differ in speed.',
+      evidence: showFailures('The failures go on.'),
+    },
+  ],
+};
+
+const stillDown = { figure: 'gaveUp', min: 20 } as const;
+
+export const endARetryStorm: Choice = {
+  problem: 'slow-spell',
+  question: 'Retries keep the workers overloaded. Which change lets the service recover?',
+  say: 'Allow one retry for every ten answers',
+  result: 'Recovers',
+  rightAt: 1,
+  wrong: [
+    {
+      say: 'Wait a growing, random time before a retry',
+      set: { backoffBaseMs: 500, jitter: 'full' },
+      failsWhen: stillDown,
+      result: 'Still down',
+      concept: 'Backoff with jitter',
+      because:
+        'Backoff only postpones a retry. Each job still comes {maxAttempts} times, and that is more than the workers can do.',
+      rightWhen: 'It does help against short outages and herds, so keep it.',
+      evidence: showAnswers('The timeouts go on.'),
+    },
+    {
+      say: 'Add a fifth worker',
+      set: { workers: 5 },
+      failsWhen: stillDown,
+      result: 'Still down',
+      because: 'The retries have multiplied the load by {maxAttempts}. One more worker is not enough for that.',
+      rightWhen: 'Capacity does end a storm, if it covers all the retries too.',
+      evidence: showAnswers('The timeouts go on.'),
+    },
+  ],
+};

@@ -1,0 +1,68 @@
+import type { Evidence } from '../../../scene/result/evidence.ts';
+
+const showChart =
+  (quantity: string, kinds: readonly string[], point: string) =>
+  (title: string): Evidence => ({
+    form: 'chart',
+    quantity,
+    stepMs: 1_000,
+    kinds,
+    point,
+    title,
+  });
+
+const showWorkers = (point: string, title: string, kinds: readonly string[]): Evidence => ({
+  form: 'lanes',
+  rows: 'process',
+  kinds,
+  point,
+  title,
+});
+
+const showQueues = showChart('Jobs that wait at each worker', ['queue'], 'longestWait');
+export const showFailures = showChart('Jobs', ['breaker', 'done', 'failed'], 'failedCount');
+export const showAnswers = showChart(
+  'Attempts',
+  ['slowSpell', 'linkFault', 'inTime', 'timedOut', 'rejected'],
+  'inTimeCount',
+);
+
+const showEjections = (title: string) => showWorkers('takenOutCount', title, ['work', 'takenOut']);
+
+/** By preset. The other verdicts keep the picture. */
+export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
+  'one-slow-worker': showQueues('Only round robin lets the slow worker’s queue grow.'),
+  'one-die-or-two': showQueues('A second pick keeps every queue short.'),
+  'every-fourth-a-video': showWorkers('longestWait', 'Who worked on the videos?', ['work', 'video']),
+  'broken-worker': showFailures('The cleverer policy fails more jobs.'),
+  breaker: showFailures('While the breaker is open, only a test job fails.'),
+  'dead-worker': showWorkers('lostJob', 'A crashed worker gets jobs until it is taken out.', [
+    'crash',
+    'down',
+    'failedCheck',
+    'ejection',
+  ]),
+  'busy-or-dead': showEjections('A strict check takes out every busy worker.'),
+  'more-than-they-can-do': showAnswers('With a limit, jobs keep finishing in time.'),
+  'full-house': showChart('Senders', ['senders'], 'rejectedCount')('The excess is rejected, or it waits outside.'),
+  'one-queue-or-four': showWorkers('longestWait', 'Only in its own queue does a job wait behind a video.', [
+    'video',
+    'wait',
+  ]),
+  'client-timeout': showAnswers('With the short timeout, no slow job is answered.'),
+  'slow-spell': showAnswers('With retries, the timeouts outlast their cause.'),
+  'storm-cures': showAnswers('Only with a budget do the answers come back.'),
+  'errors-at-deploy': showWorkers('failedCount', 'Without the hook, each stop fails jobs.', [
+    'down',
+    'work',
+    'stopError',
+  ]),
+  'scale-in': showWorkers('failedCount', 'The short grace period ends during the video.', [
+    'down',
+    'work',
+    'video',
+    'stopError',
+  ]),
+  'aws-2015': showAnswers('The link is back, but the timeouts go on.'),
+  'gmail-2009': showEjections('Each worker that is taken out overloads the rest.'),
+};

@@ -1,0 +1,11 @@
+import type { Goal } from '../../../curriculum/goal.ts';
+
+export const answerInTime: Goal = {
+  say: 'Get 30 jobs answered in time.',
+  start: { compare: null, untilMs: 30_000, actions: ['limit'] },
+  commands: [{ do: 'set', parameter: 'openJobsLimit' }],
+  when: [{ figure: 'inTime', min: 30 }],
+  missed: 'Fewer than 30 jobs were answered in time.',
+  hint: 'Accept only as many jobs as the workers can finish before the clients time out. Act early.',
+  solution: 'Set *Concurrency limit* to anything from 2 to 10, within the first 15 seconds.',
+};

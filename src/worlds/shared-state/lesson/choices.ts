@@ -1,0 +1,61 @@
+import type { Choice } from '../../../curriculum/choice.ts';
+import { droppedJob, evidenceByPreset, unsentJob } from './evidence.ts';
+
+const duplicates = '{metric.duplicates as duplicate}';
+const evidence = evidenceByPreset['cron-times-three']!;
+
+export const runEachSlotOnce: Choice = {
+  problem: 'cron-times-three',
+  question: 'Every app checks, inserts and works. Which change gets each collage made only once?',
+  say: 'Allow only one row for each slot',
+  result: duplicates,
+  rightAt: 1,
+  wrong: [
+    {
+      say: 'Raise the isolation to repeatable read',
+      set: { scheduling: 'checkFirst', isolation: 'repeatableRead' },
+      failsWhen: { figure: 'duplicates', min: 2 },
+      result: duplicates,
+      because:
+        'Repeatable read notices two writes to the *same* row. Here each app inserts a row of its own, so nothing conflicts.',
+      rightWhen: 'In PostgreSQL, `SERIALIZABLE` does notice it, if you retry the failed transactions.',
+      evidence,
+    },
+    {
+      say: 'Run two apps instead of three',
+      set: { scheduling: 'checkFirst', apps: 2 },
+      failsWhen: { figure: 'duplicates', min: 1 },
+      result: duplicates,
+      because: 'Two are enough for a race. Even a single app has a second instance during each rolling deploy.',
+      evidence,
+    },
+  ],
+};
+
+export const keepRowAndJobTogether: Choice = {
+  problem: 'dual-write',
+  question: 'The web app can crash at any line. Which change keeps each row and its job together?',
+  say: 'Save the job in the same transaction',
+  result: 'Row and job',
+  rightAt: 2,
+  wrong: [
+    {
+      say: 'Send the job before the commit',
+      set: { publishing: 'beforeCommit' },
+      failsWhen: { figure: 'missingRows', min: 1 },
+      result: 'A job without its row',
+      because:
+        'The crash rolls the row back, but nothing takes back the job. Either order has a gap between the two writes.',
+      evidence: droppedJob,
+    },
+    {
+      say: 'Let the worker record each job it gets',
+      set: { publishing: 'afterCommit', inbox: true },
+      failsWhen: { figure: 'forgotten', min: 1 },
+      result: 'A row without its job',
+      because: 'This job never reaches the worker, so no check there can help. The gap is in the web app.',
+      rightWhen: 'It is right against jobs that arrive twice.',
+      evidence: unsentJob,
+    },
+  ],
+};

@@ -1,0 +1,43 @@
+import type { Evidence } from '../../../scene/result/evidence.ts';
+
+const showOrder = (point: string, title: string, kinds: readonly string[]): Evidence => ({
+  form: 'ledger',
+  oneJob: true,
+  kinds: ['crash', ...kinds],
+  point,
+  title,
+});
+
+const showWork = (title: string): Evidence => ({
+  form: 'lanes',
+  rows: 'process',
+  kinds: ['crash', 'down', 'work', 'repeatedWork', 'lockWait'],
+  point: 'progress',
+  title,
+});
+
+const CLAIM = ['check', 'claim', 'runsInsert', 'result', 'repeat'];
+const UPLOAD = ['photosInsert', 'outboxInsert', 'commit', 'send', 'missingRow', 'drop', 'unsent', 'result'];
+const RELAY = ['send', 'resend', 'inboxInsert', 'result', 'repeat'];
+
+export const repeatedClaim = showOrder('repeat', 'No job was done twice.', CLAIM);
+export const droppedJob = showOrder('drop', 'The worker found every row.', UPLOAD);
+export const unsentJob = showOrder('unsent', 'Every committed row has its job.', UPLOAD);
+const singleClaim = showOrder('result', 'No job is done yet.', [...CLAIM, 'skip']);
+const doneUpload = showOrder('result', 'No job is done yet.', UPLOAD);
+
+/** By preset. The counter's verdicts keep the picture, in which the database lists its reads and writes. */
+export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
+  'two-claim-one': repeatedClaim,
+  'conditional-claim': singleClaim,
+  'lock-convoy': showWork('One app works, and the others wait for its lock.'),
+  'skip-locked': { ...showWork('All apps work at the same time.'), before: 'lock-convoy' },
+  'cron-times-three': showOrder('repeatedInsert', 'Each slot has one row.', ['check', 'runsInsert']),
+  'unique-key': singleClaim,
+  'job-before-commit': droppedJob,
+  'send-after-commit': doneUpload,
+  'dual-write': unsentJob,
+  outbox: doneUpload,
+  'relay-crashes': showOrder('repeat', 'No job was done twice.', RELAY),
+  inbox: showOrder('skippedRepeat', 'The worker had no job to skip.', RELAY),
+};

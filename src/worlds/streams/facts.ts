@@ -1,0 +1,54 @@
+import type { WorldFacts } from '../../scene/result/fact.ts';
+import { formatAddress } from '../../simulation/kernel/addresses.ts';
+import type { TraceEntry } from '../../simulation/kernel/types.ts';
+import { getBatchFacts } from './facts/batches.ts';
+import { getGroupFacts } from './facts/group.ts';
+import { getLossFacts } from './facts/losses.ts';
+import { getResultFacts } from './facts/results.ts';
+import type { AnyEntry, Kind } from './types.ts';
+
+const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
+  'recordAppended',
+  'recordForwarded',
+  'rebalanceStarted',
+  'offsetsCommitted',
+  'offsetsReset',
+  'commitRefused',
+  'partitionsAssigned',
+  'batchFetched',
+  'workStarted',
+  'workFinished',
+  'workFailed',
+  'pollIntervalExceeded',
+  'effectApplied',
+  'duplicateRecognised',
+]);
+
+export const facts: WorldFacts = {
+  isRelevant: ({ kind }: TraceEntry) => RELEVANT_KINDS.has(kind),
+  getFacts(entries, untilMicros, { commit }) {
+    const trace = entries as readonly AnyEntry[];
+    return [
+      ...getResultFacts(trace),
+      ...getLossFacts(trace, commit === 'background'),
+      ...getBatchFacts(trace, untilMicros),
+      ...getGroupFacts(trace, untilMicros),
+    ];
+  },
+  getProcessName: formatAddress,
+  jobNoun: 'record',
+  spanMs: 16_000,
+  defaultKinds: {
+    process: [
+      'processed',
+      'firstResult',
+      'repeat',
+      'ignored',
+      'lastCommit',
+      'lostRecord',
+      'refusedCommit',
+      'rebalance',
+    ],
+    job: [],
+  },
+};

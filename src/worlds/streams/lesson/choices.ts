@@ -1,0 +1,132 @@
+import type { Choice } from '../../../curriculum/choice.ts';
+import { losses, refusedCommits, repeats, showLag, showRebalances } from './evidence.ts';
+
+export const loseAndRepeatNothing: Choice = {
+  problem: 'commit-first',
+  question: 'A consumer crashes in the middle of a batch. Which change leaves no loss and no duplicate?',
+  say: 'Commit after, and store each id once',
+  result: 'Neither',
+  rightAt: 2,
+  wrong: [
+    {
+      say: 'Commit after processing the batch',
+      set: { idempotent: false },
+      failsWhen: { figure: 'duplicates', min: 3 },
+      result: '{metric.duplicates as duplicate}',
+      concept: 'At-least-once delivery',
+      because:
+        'Nothing is lost now. But processing and committing are separate steps, so the next owner repeats the uncommitted batch.',
+      rightWhen: 'It is the standard first half of the fix.',
+      evidence: repeats,
+    },
+    {
+      say: 'Commit first, and notice crashes sooner',
+      set: { idempotent: false, commit: 'before', sessionTimeoutMs: 3_000 },
+      failsWhen: { figure: 'completions', min: 28, promise: 'noJobLost', is: 'broken' },
+      result: '{metric.lost as record} lost',
+      concept: 'At-most-once delivery',
+      because:
+        'The next owner starts sooner, but at the same committed offset. That is already past the unprocessed records.',
+      rightWhen: 'It is right when a loss matters less than a duplicate, as for metrics.',
+      evidence: losses,
+    },
+  ],
+};
+
+const lagGrows = { figure: 'lag', min: 12 } as const;
+const lag = 'Lag of {metric.lag}';
+const stillHot = { ...showLag('One partition still falls behind.'), before: 'hot-key' };
+
+export const spreadAHotKey: Choice = {
+  problem: 'hot-key',
+  question: 'Most records are Ada’s, and her partition falls behind. Which change keeps the lag low?',
+  say: 'Use the photo’s id as the key',
+  result: lag,
+  rightAt: 1,
+  wrong: [
+    {
+      say: 'Double the partitions and the consumers',
+      set: { key: 'customer', consumers: 6, partitions: 6 },
+      failsWhen: lagGrows,
+      result: lag,
+      because:
+        'One key is always in one partition, and one partition has one owner. The new consumers get none of Ada’s records.',
+      rightWhen: 'It is right when several busy keys merely share a partition.',
+      evidence: stillHot,
+    },
+    {
+      say: 'Fetch twice as many records in each poll',
+      set: { key: 'customer', maxPollRecords: 8 },
+      failsWhen: lagGrows,
+      result: lag,
+      because: 'The owner still processes one record at a time. Larger batches only save a few polls and commits.',
+      rightWhen: 'It is right when the round trips take longer than the work.',
+      evidence: stillHot,
+    },
+  ],
+};
+
+const refused = '{metric.refusedCommits as commit} refused';
+
+export const endARebalanceLoop: Choice = {
+  problem: 'rebalance-loop',
+  question: 'The consumers repeat the same batch for ever. Which change gets the backlog done?',
+  say: 'Poll for half as many records',
+  result: refused,
+  rightAt: 0,
+  wrong: [
+    {
+      say: 'Raise the session timeout',
+      set: { maxPollRecords: 4, sessionTimeoutMs: 30_000 },
+      failsWhen: { figure: 'refusedCommits', min: 6 },
+      result: refused,
+      because:
+        'Heartbeats come from a thread of their own, and never stopped. The limit that a batch breaks is the time between two polls.',
+      rightWhen: 'It is right when short pauses or restarts cause rebalances.',
+      evidence: refusedCommits,
+    },
+    {
+      say: 'Poll for twice as many records',
+      set: { maxPollRecords: 8 },
+      failsWhen: { figure: 'refusedCommits', min: 6 },
+      result: refused,
+      because: 'A larger batch takes even longer, so it misses the limit by more. Its work is done, and then repeated.',
+      evidence: refusedCommits,
+    },
+  ],
+};
+
+const rebalances = '{metric.rebalances as rebalance}';
+const sixRebalances = { figure: 'rebalances', min: 6 } as const;
+const stillRebalancing = showRebalances('The restarts still cause rebalances.');
+
+export const deployWithoutRebalances: Choice = {
+  problem: 'rolling-deploy',
+  question: 'Each consumer restarts for two seconds. Which change avoids the rebalances altogether?',
+  say: 'Give each consumer a fixed id',
+  result: rebalances,
+  rightAt: 1,
+  wrong: [
+    {
+      say: 'Raise the session timeout',
+      set: { staticMembers: false, sessionTimeoutMs: 30_000 },
+      failsWhen: sixRebalances,
+      result: rebalances,
+      because:
+        'A consumer that stops cleanly leaves the group at once, and returns as a stranger. Nobody waits for a timeout.',
+      rightWhen: 'It is right together with fixed ids, if a restart takes long.',
+      evidence: stillRebalancing,
+    },
+    {
+      say: 'Move only the partitions that must move',
+      set: { staticMembers: false, assignor: 'cooperativeSticky' },
+      failsWhen: sixRebalances,
+      result: rebalances,
+      concept: 'Cooperative rebalancing',
+      because:
+        'The group still rebalances at each stop and each return. But the partitions that don’t move keep working meanwhile.',
+      rightWhen: 'It is a real fix for the pauses, and also helps when you scale.',
+      evidence: stillRebalancing,
+    },
+  ],
+};

@@ -1,0 +1,62 @@
+import type { Evidence } from '../../../scene/result/evidence.ts';
+
+const FAULTS = ['crash', 'down', 'pause'];
+
+const showConsumers = (point: string, title: string, kinds: readonly string[], lastMs?: number): Evidence => ({
+  form: 'lanes',
+  rows: 'process',
+  kinds,
+  point,
+  title,
+  ...(lastMs !== undefined && { lastMs }),
+});
+
+const RESULTS = [...FAULTS, 'firstResult', 'repeat', 'lastCommit', 'refusedCommit', 'rebalance'];
+const BATCHES = ['work', 'pollLimit', 'commit', 'refusedCommit'];
+
+export const showLag = (title: string): Evidence => ({
+  form: 'chart',
+  quantity: 'Lag of each partition, in records',
+  stepMs: 1_000,
+  kinds: ['lag'],
+  point: 'totalLag',
+  title,
+});
+
+export const showRebalances = (title: string): Evidence =>
+  showConsumers('rebalanceCount', title, [...FAULTS, 'rebalance']);
+
+export const repeats = showConsumers('repeat', 'No record was processed twice.', RESULTS);
+export const losses = showConsumers('lostRecord', 'No record was lost.', [
+  ...FAULTS,
+  'earlyCommit',
+  'rebalance',
+  'skip',
+]);
+export const refusedCommits = showConsumers('refusedCommit', 'No commit was refused.', BATCHES, 12_500);
+const ignoredRepeats = showConsumers('ignored', 'The album had no repeat to ignore.', RESULTS);
+
+/** By preset. The other verdicts keep the picture. */
+export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
+  'crash-before-commit': repeats,
+  'commit-first': losses,
+  'commit-after': repeats,
+  'idempotent-consumer': ignoredRepeats,
+  'one-transaction': ignoredRepeats,
+  'dotnet-auto-commit': {
+    form: 'ledger',
+    oneJob: true,
+    kinds: ['fetch', 'earlyCommit', 'crash'],
+    point: 'skip',
+    title: 'No record was lost.',
+  },
+  'hot-key': showLag('One partition falls behind, and the others keep up.'),
+  'finer-key': { ...showLag('Every partition keeps up.'), before: 'hot-key' },
+  'retry-topic': { form: 'ledger', kinds: ['order'], point: 'overtaken', title: 'No record has overtaken another.' },
+  'rebalance-loop': refusedCommits,
+  'smaller-batches': showConsumers('totalLag', 'Each batch ends in time, and is committed.', BATCHES, 12_500),
+  zombie: repeats,
+  'storage-checks-offsets': ignoredRepeats,
+  'rolling-deploy': showRebalances('Each stop and each return starts a rebalance.'),
+  'static-members': { ...showRebalances('The same restarts, without a rebalance.'), before: 'rolling-deploy' },
+};

@@ -1,0 +1,52 @@
+import type { WorldFacts } from '../../scene/result/fact.ts';
+import { formatAddress } from '../../simulation/kernel/addresses.ts';
+import type { Address, TraceEntry } from '../../simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
+import { getCallFacts } from './facts/calls.ts';
+import { getJobLaneFacts } from './facts/jobLanes.ts';
+import { readJobs } from './facts/jobs.ts';
+import { getProcessLaneFacts } from './facts/processLanes.ts';
+import type { Entry, Kind } from './types.ts';
+
+const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
+  'itemCreated',
+  'submissionFailed',
+  'itemEnqueued',
+  'itemDelivered',
+  'itemDeleted',
+  'itemReleased',
+  'itemExpired',
+  'itemDeadLettered',
+  'letterExpired',
+  'visibilityExpired',
+  'workStarted',
+  'workFinished',
+  'workFailed',
+  'workInterrupted',
+  'effectApplied',
+  'duplicateRecognised',
+  'callArrived',
+  'parameterChanged',
+]);
+
+const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'queue', [RESULT_STORE]: 'album' };
+
+export const facts: WorldFacts = {
+  isRelevant: ({ kind }: TraceEntry) => RELEVANT_KINDS.has(kind),
+  getFacts(entries, untilMicros) {
+    const trace = entries as readonly Entry[];
+    const jobs = readJobs(trace);
+    return [
+      ...getJobLaneFacts(trace, jobs, untilMicros),
+      ...getProcessLaneFacts(jobs, untilMicros),
+      ...getCallFacts(trace, jobs, untilMicros),
+    ];
+  },
+  getProcessName: (address) => NAMES[address] ?? formatAddress(address),
+  processKinds: ['producer', 'broker', 'worker', 'photo-store', 'result-store'],
+  spanMs: 12_000,
+  defaultKinds: {
+    process: ['work', 'failedWork'],
+    job: ['attempt', 'backoff', 'repeat', 'deadLetter', 'outcome', 'savedJob', 'deadJob', 'lostJob'],
+  },
+};

@@ -1,0 +1,100 @@
+import type { Choice } from '../../../curriculum/choice.ts';
+import { lostJobs, secondResult, showCalls } from './evidence.ts';
+
+const lostInOutage = { after: 'recover', figure: 'lost', min: 1 } as const;
+const jobsLost = '{metric.lost as job} lost';
+
+export const outlastAnOutage: Choice = {
+  problem: 'retry-at-once',
+  question: 'The photo store is down for six seconds. Which change loses no job?',
+  say: 'Wait longer after each failure',
+  result: jobsLost,
+  rightAt: 1,
+  wrong: [
+    {
+      say: 'Give each job twice as many attempts',
+      set: { retryStrategy: 'immediate', maxAttempts: 10 },
+      failsWhen: lostInOutage,
+      result: jobsLost,
+      because:
+        'Without a delay, even {maxAttempts} attempts are over before the outage is. And each of them adds to the load of a store in trouble.',
+      rightWhen: 'It is right when failures are rare, and independent of each other.',
+      evidence: lostJobs,
+    },
+    {
+      say: 'Run twice as many workers',
+      set: { retryStrategy: 'immediate', workers: 8 },
+      failsWhen: lostInOutage,
+      result: jobsLost,
+      because: 'Every worker calls the same store. Each job still uses up its attempts long before the outage ends.',
+      rightWhen: 'It is right when healthy jobs wait for a free worker.',
+      evidence: lostJobs,
+    },
+  ],
+};
+
+const stillWaiting = { figure: 'timeInSystemP99Ms', min: 18_000 } as const;
+
+export const breakUpAHerd: Choice = {
+  problem: 'herd',
+  question: 'The jobs return in waves, and most are refused. Which change gets them done sooner?',
+  say: 'Make each wait random',
+  result: 'No more waves',
+  rightAt: 2,
+  wrong: [
+    {
+      say: 'Make every wait twice as long',
+      set: { jitter: 'none', backoffBaseMs: 1_000, backoffCapMs: 8_000 },
+      failsWhen: stillWaiting,
+      result: 'Slower waves',
+      because:
+        'The jobs still wait equally long, so they still return together. The store only stays idle for longer between the waves.',
+      rightWhen: 'It is right when the attempts run out before an outage ends.',
+      evidence: { ...showCalls('The waves are the same, only further apart.'), before: 'herd' },
+    },
+    {
+      say: 'Add four more workers',
+      set: { jitter: 'none', workers: 16 },
+      failsWhen: stillWaiting,
+      result: 'The same waves',
+      because:
+        'No job waited for a worker. The limit is the store, which serves {dependencyConcurrency} calls of each wave and refuses the rest.',
+      rightWhen: 'It is right when the workers are the bottleneck.',
+      evidence: { ...showCalls('Nothing has changed.'), before: 'herd' },
+    },
+  ],
+};
+
+const duplicate = { figure: 'duplicates', min: 1 } as const;
+const duplicates = '{metric.duplicates as duplicate}';
+
+export const storeEachResultOnce: Choice = {
+  problem: 'visibility-too-short',
+  question: 'A slow job is delivered to two workers. Which change keeps its second result out?',
+  say: 'Store each result under its job’s key',
+  result: duplicates,
+  rightAt: 0,
+  wrong: [
+    {
+      say: 'Let the queue drop duplicate messages',
+      set: { idempotent: false, deduplicationMs: 300_000 },
+      failsWhen: duplicate,
+      result: duplicates,
+      concept: 'Deduplication in the queue',
+      because:
+        'SQS FIFO and Service Bus drop a second *submission*. This job was submitted once, and *delivered* twice.',
+      rightWhen: 'It is right when a producer retries its send.',
+      evidence: secondResult,
+    },
+    {
+      say: 'Use a FIFO queue',
+      set: { idempotent: false, fifoGroups: 1 },
+      failsWhen: duplicate,
+      result: duplicates,
+      because:
+        'A FIFO queue holds back the *next* job. When the visibility timeout ends, it delivers this one again, like any other queue.',
+      rightWhen: 'It is right when jobs must run in order.',
+      evidence: secondResult,
+    },
+  ],
+};

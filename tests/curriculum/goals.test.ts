@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { getGoalRule, isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
+import { isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
 import { getGoalScenario } from '../../src/features/lessons/stepRun.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
@@ -90,7 +90,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
 
   it('is met by its preset, which stops at that moment', () => {
     const shown = playToVerdict(world, preset);
-    const met = playToVerdict(world, shown.scenario, getGoalRule(world, goal));
+    const met = playToVerdict(world, shown.scenario, { when: goal.when });
     expect(met.isRevealed).toBe(true);
     expect(met.atMicros).toBeLessThanOrEqual(shown.atMicros);
     // In wall time, so that "Show me" doesn't play on past its point.

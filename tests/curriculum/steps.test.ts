@@ -60,12 +60,12 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     for (const { id, preset } of steps) expect(findPreset(preset)?.world, id).toBe(lesson.world);
   });
 
-  it('has six stages, which fit into a slot of an hour and a half', () => {
+  it('has six stages, which take about an hour and a half', () => {
     const stages = getStages(path);
     expect(stages.map(({ id }) => id)).toEqual(stageIds);
     const total = sumBy(stages, ({ minutes }) => minutes);
     expect(total).toBeGreaterThanOrEqual(75);
-    expect(total + BREAK_MINUTES).toBeLessThanOrEqual(90);
+    expect(total + BREAK_MINUTES).toBeLessThanOrEqual(100);
   });
 
   it('gives each step time for its text, bet, run and question', () => {

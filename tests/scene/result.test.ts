@@ -91,7 +91,9 @@ for (const worldId of Object.keys(factLoaders)) {
         wins++;
         if (source.evidence?.point) for (const drawing of drawings) expectPoint(still, drawing);
       });
-      fc.assert(check, { numRuns: 8 });
+      // Steps by hand seldom win by chance, but steps in turn do.
+      const inTurn = Array.from({ length: 10 }, (_, index) => ({ button: index % 2, share: 0.02 * (index + 1) }));
+      fc.assert(check, { numRuns: 8, examples: [[inTurn]] });
       expect(wins).toBeGreaterThan(0);
     });
   });

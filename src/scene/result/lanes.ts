@@ -32,7 +32,7 @@ const GAP = 10;
 /** Enough for most totals, so that the axis keeps its length when they change. */
 const MIN_TOTALS_WIDTH = 50;
 /** Of the width, names and totals may each take this share. */
-const MAX_COLUMN_SHARE = 0.25;
+const MAX_COLUMN_SHARE = 0.35;
 const MAX_FACTS_READ_OUT = 12;
 
 type Panel = {

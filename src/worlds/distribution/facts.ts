@@ -9,6 +9,7 @@ import type { AnyEntry, Kind } from './types.ts';
 const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'itemCreated',
   'jobRetried',
+  'messageDropped',
   'retryPlanned',
   'clientAnswered',
   'clientGaveUp',

@@ -10,7 +10,6 @@ import type { Entry, Kind } from './types.ts';
 
 const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'itemCreated',
-  'submissionFailed',
   'itemEnqueued',
   'itemDelivered',
   'itemDeleted',

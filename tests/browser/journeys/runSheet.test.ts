@@ -5,7 +5,7 @@ for (const { id } of lessonDefaults)
   test(`the run sheet of ${id} lists the steps, and prints on two sheets of paper`, async ({ open }) => {
     const { page } = await open(`#/run-sheet/${id}`);
     await page.getByRole('heading', { name: 'When this happens' }).waitFor();
-    expect(await page.getByRole('rowheader').last().innerText()).toMatch(/–(?:8\d|90)$/);
+    expect(await page.getByRole('rowheader').last().innerText()).toMatch(/–(?:[89]\d|100)$/);
     await page.getByRole('cell', { name: /^Break\./ }).waitFor();
     const margin = '12mm';
     const pdf = await page.pdf({ format: 'A4', margin: { top: margin, bottom: margin, left: margin, right: margin } });

@@ -51,6 +51,7 @@ function getLongestWait(trace: readonly AnyEntry[], untilMicros: Micros): Fact[]
     if (kind === 'itemCreated' || kind === 'jobRetried')
       waits.set(getCopyId(data), { job: data.itemId, fromMicros: atMicros });
     else if (kind === 'jobRefused' || kind === 'connectionFailed') waits.delete(getCopyId(data));
+    else if (kind === 'messageDropped' && 'job' in data.message) waits.delete(getCopyId(data.message.job));
     else if (kind === 'workStarted') {
       const wait = waits.get(getCopyId(data));
       if (wait !== undefined) wait.toMicros ??= atMicros;

@@ -14,7 +14,7 @@ export const workshop: WorkshopContent = {
   verdicts,
   challenge,
   names: { beside: 'C#', pairs: names },
-  shortPath: ['game', 'slow-worker', 'broken-worker', 'circuit-breaker', 'overload', 'recap'],
+  shortPath: ['game', 'broken-worker', 'circuit-breaker', 'overload', 'recap'],
   contingencies: [
     {
       when: '“The game is unfair, I was too slow.”',

@@ -14,7 +14,7 @@ export const workshop: WorkshopContent = {
   verdicts,
   challenge,
   names: { beside: 'elsewhere', pairs: names },
-  shortPath: ['one-in-charge', 'cut-off', 'lease', 'pause', 'fencing', 'recap'],
+  shortPath: ['cut-off', 'lease', 'pause', 'fencing'],
   contingencies: [
     {
       when: '“Just ask the lock service before each write.”',

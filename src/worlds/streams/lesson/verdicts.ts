@@ -139,7 +139,7 @@ const texts: Verdicts = {
   'smaller-batches': {
     result: 'Lag down to {metric.lag}',
     tone: 'good',
-    concept: 'Max poll interval',
+    concept: 'Batch size',
     say: 'Every commit was accepted, and spare capacity worked off the backlog. Keep **batch size × slowest record** well below the max poll interval.',
     settings: { stack: 'kafka-java', names: ['maxPollRecords'] },
     code: { vendor: '.NET', say: '`Consume` has no batch. Raise `MaxPollIntervalMs` instead' },

@@ -21,7 +21,6 @@ export type Job = {
   /** A worker that has deleted it before its work, and so has the only copy. */
   holder?: Address | undefined;
   isEnqueued: boolean;
-  isSubmissionFailed: boolean;
 };
 
 export const countEffects = ({ attempts }: Job): number =>
@@ -31,7 +30,7 @@ export const isDeadLetter = ({ messages }: Job): boolean => [...messages.values(
 
 /** It has no result, and neither the queue nor a worker still has it. */
 export const isLost = (job: Job): boolean =>
-  (job.isEnqueued || job.isSubmissionFailed) &&
+  job.isEnqueued &&
   job.messages.size === 0 &&
   job.holder === undefined &&
   job.attempts.every(({ outcome, result }) => outcome !== undefined && result === undefined);
@@ -58,13 +57,9 @@ export function readJobs(trace: readonly Entry[]): Job[] {
       events: [],
       messages: new Map(),
       isEnqueued: false,
-      isSubmissionFailed: false,
     };
     jobs.set(id, job);
     switch (entry.kind) {
-      case 'submissionFailed':
-        job.isSubmissionFailed = true;
-        break;
       case 'workStarted':
         job.attempts.push({ worker: entry.address, fromMicros: entry.atMicros });
         hold(entry.address, job);

@@ -12,7 +12,7 @@ export const workshop: WorkshopContent = {
   stages: { context, observe, discuss, implement, test, reflect },
   verdicts,
   challenge,
-  shortPath: ['naive', 'delete-after', 'retry-at-once', 'exponential', 'visibility-too-short', 'idempotent', 'recap'],
+  shortPath: ['naive', 'exponential', 'visibility-too-short', 'idempotent', 'recap'],
   contingencies: [
     {
       when: '“We use SQS or Kafka, it does all that.”',

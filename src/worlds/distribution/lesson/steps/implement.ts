@@ -15,7 +15,7 @@ export const implement: readonly Step[] = [
 - **A slow worker:** no long wait, no rejection.
 - **Videos among the photos:** no long wait, no rejection.
 - **More jobs than capacity:** most jobs that can be done finish in time.`,
-    minutes: 16,
+    minutes: 15,
     sections: ['rule'],
     notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
 

@@ -11,7 +11,7 @@ const stressTest: Step = {
   ...CALM,
   exercise: 'choose-worker',
   say: 'The exercise had one slow worker and one broken one. Now each case runs a hundred times, with random arrivals. If a run fails, watch the queues just before it does. Would you ship the policy below?',
-  minutes: 6,
+  minutes: 5,
   sections: ['attack'],
   notes:
     'Let two pairs compare. Ask: *would you ship 60 of 100, and what would you need to know first?* With the sliders, the best settings are work stealing and least outstanding requests, with a limit of 9 or 10.',
@@ -84,7 +84,7 @@ const retries: readonly Step[] = [
     answer:
       'Cut the load until the queues are empty: set a limit, or block new jobs. At this moment, ten seconds without jobs are enough, and later you need more. Adding one worker doesn’t help.',
     misconception: 'When the cause is gone, the system recovers.',
-    minutes: 4,
+    minutes: 3,
     sections: ['slow-spell'],
     removedFields: {
       'end-retry-storm':

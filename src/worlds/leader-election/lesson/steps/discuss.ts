@@ -7,7 +7,7 @@ export const discuss: readonly Step[] = [
     id: 'lease-margin',
     title: 'Kubernetes’ two numbers',
     preset: 'kill-the-coordinator',
-    minutes: 4,
+    minutes: 3,
     sections: ['discuss'],
     question: 'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',
     misconception: 'They are wasted time.',

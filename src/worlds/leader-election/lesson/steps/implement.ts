@@ -6,7 +6,7 @@ export const implement: readonly Step[] = [
     id: 'rule',
     title: 'Am I still the leader?',
     preset: 'kill-the-coordinator',
-    minutes: 17,
+    minutes: 16,
     sections: ['rule'],
     exercise: 'may-still-act',
     sliders: `Find settings that survive all five situations.

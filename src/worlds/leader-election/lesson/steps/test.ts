@@ -6,7 +6,7 @@ export const test: readonly Step[] = [
     id: 'stress-test',
     title: 'A hundred runs',
     preset: 'fencing-off-chaos',
-    minutes: 5.5,
+    minutes: 4.5,
     sections: ['attack'],
     exercise: 'may-still-act',
     say: `The exercise ran each situation once. Now the rule below meets each a hundred times, with irregular delays, partitions and a slow clock.

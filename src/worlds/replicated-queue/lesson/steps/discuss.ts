@@ -43,7 +43,7 @@ export const discuss: readonly Step[] = [
     title: 'After a timeout',
     preset: 'lost-reply',
     atMs: 840,
-    minutes: 8,
+    minutes: 7,
     say: 'Client 1 has had no reply, and is about to time out.',
     question: 'In your own system: a call times out. What does the caller do, and who decided that?',
     field: 'after-a-timeout',

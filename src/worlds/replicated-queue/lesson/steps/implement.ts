@@ -22,7 +22,7 @@ export const implement: readonly Step[] = [
     title: 'Who gets your vote?',
     preset: 'two-elections',
     atMs: 30,
-    minutes: 17,
+    minutes: 16,
     exercise: 'grant-vote',
     sliders: `Find one set of settings for five situations:
 

@@ -20,7 +20,7 @@ export const context: readonly Step[] = [
     title: 'Two apps, one counter',
     preset: 'lose-a-like',
     say: 'Two people like a photo at once. Each **app** adds one like in a **transaction**: it reads the counter’s **row** from the database, writes it, and commits. You choose which app runs its next line.',
-    minutes: 5,
+    minutes: 4.5,
     sections: ['by-hand'],
     goal: loseALike,
     notes:

@@ -41,7 +41,7 @@ export const discuss: readonly Step[] = [
     answer:
       'Neither order is safe. If you send first, you may announce a row that is never committed. If you commit first, you may never announce it. A `catch` block can’t help, because a crashed process runs no code.',
     misconception: 'A rollback also takes back the message.',
-    minutes: 4.5,
+    minutes: 4,
     notes:
       'Two minutes in pairs. Put one example of each order on the wall, and ask: *who would notice if only one half happened?* Keep the outbox for the stage Test.',
   },

@@ -35,7 +35,7 @@ export const observe: readonly Step[] = [
     answer:
       'Only if repeating it is harmless. Its app may have crashed before the work, or after it, or may just be slow. Give each claim an expiry time, like a [visibility timeout](visibility-timeouts), and make the work [idempotent](idempotency).',
     misconception: 'A job that isn’t marked as done has had no effect.',
-    minutes: 4,
+    minutes: 3,
     removedFields: { 'stuck-claim': 'A job was marked as taken an hour ago, and isn’t done. Can you safely reset it?' },
     notes: 'One minute in pairs, then hear two answers. Workshops 1 and 3 show what happens when such claims expire.',
     slack: 'Read the answer aloud, without the discussion.',

@@ -15,7 +15,7 @@ export const implement: readonly Step[] = [
 - **A crash:** no loss, no duplicates, no long wait.
 - **A poison message:** no loss, and no other record waits for it.
 - **A rolling deploy:** no rebalance.`,
-    minutes: 14,
+    minutes: 13,
     sections: ['rule'],
     notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Ask: *where does the next owner start?* Quick pairs go on to the assignor.
 

@@ -45,7 +45,7 @@ export const discuss: readonly Step[] = [
     title: 'Worth another try?',
     preset: 'poison',
     atMs: 7_000,
-    minutes: 4,
+    minutes: 3,
     say: 'The file is corrupt. The store answers “busy”. Permission is denied. The customer was deleted. The connection broke. No answer came at all.',
     question: 'Which failures should never be retried?',
     answer:

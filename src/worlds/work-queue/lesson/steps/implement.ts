@@ -50,7 +50,7 @@ export const implement: readonly Step[] = [
     id: 'rule',
     title: 'After a failed attempt',
     preset: 'retry-at-once',
-    minutes: 16.5,
+    minutes: 15,
     exercise: 'after-failure',
     sliders: `Find one set of settings for both situations.
 

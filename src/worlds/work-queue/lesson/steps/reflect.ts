@@ -154,7 +154,7 @@ export const reflect: readonly Step[] = [
     title: 'One thing for this week',
     preset: 'dead-letters',
     atMs: 16_500,
-    minutes: 6,
+    minutes: 5,
     recalls: 'where-is-the-job',
     say: 'Would you still give this answer? Pick one queue at work to look at this week. For SQS with Lambda, [check your configuration](#/check?stack=sqs-lambda).',
     question: 'Which queue is it, and what will you check there?',

@@ -35,7 +35,7 @@ export const test: readonly Step[] = [
     id: 'stress-test',
     title: 'A hundred random runs',
     preset: 'visibility-too-short',
-    minutes: 6,
+    minutes: 5,
     exercise: 'after-failure',
     say: 'One good run proves little. The **retry policy** below meets each situation a hundred times. If a run fails, watch it.\n\nAt work, keep it in *one* place. If the SDK, your code and the queue all retry, attempts multiply.',
     notes: `“Most, but not all” is the dangerous result: on your own machine everything looks fine. Ask: *would you ship 97 of 100?* Random waits are shorter on average, so a pair that added jitter but no attempts probably sees this.

@@ -71,7 +71,7 @@ export function getLessonPath(content: Content): LessonPath {
     const isChoiceNext = next !== undefined && isPlayed(next) && next.choice !== undefined;
     const fix = getFix(step, content);
     const { more = [] } = step;
-    const fixDetour = more.find(({ steps: [first] }) => first?.kind === 'fix');
+    const fixDetour = fix && more.find(({ steps: [first] }) => first?.kind === 'fix');
     return {
       ...where,
       step,

@@ -1,15 +1,12 @@
 import type { SessionState } from '../playback/types.ts';
 import { STAGE_VIEWS, type StageView } from '../simulation/scenarios/stageView.ts';
-import { hasFacts } from '../worlds/loaders.ts';
 
-type Run = Pick<SessionState, 'world' | 'scenario'>;
+type Run = Pick<SessionState, 'scenario'>;
 
-function isOffered(view: StageView, { world, scenario }: Run): boolean {
-  if (view === 'result') return hasFacts(world.id);
-  return view === 'picture' || scenario.compare === undefined;
-}
+const isOffered = (view: StageView, { scenario }: Run): boolean =>
+  view === 'picture' || view === 'result' || scenario.compare === undefined;
 
-/** The views of a run. *Result* needs a world with facts. *Messages* and *States* can't show a comparison. */
+/** The views of a run. *Messages* and *States* can't show a comparison. */
 export const getOfferedViews = (run: Run): readonly StageView[] => STAGE_VIEWS.filter((view) => isOffered(view, run));
 
 /** The chosen view, or the picture if the run doesn't offer it. */

@@ -22,9 +22,5 @@ export const laneLoaders = byWorld(import.meta.glob<LaneDescription>('./*/lanes.
 /** What can go wrong in a world. */
 export const harmRuleLoaders = byWorld(import.meta.glob<HarmRules>('./*/harms.ts', { import: 'harmRules' }));
 
-/** What the Result view draws. Only the worlds that have facts are listed. */
-export const factLoaders: { readonly [world: string]: (() => Promise<WorldFacts>) | undefined } = byWorld(
-  import.meta.glob<WorldFacts>('./*/facts.ts', { import: 'facts' }),
-);
-
-export const hasFacts = (world: string): boolean => Object.hasOwn(factLoaders, world);
+/** What the Result view draws. */
+export const factLoaders = byWorld(import.meta.glob<WorldFacts>('./*/facts.ts', { import: 'facts' }));

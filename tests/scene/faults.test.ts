@@ -104,7 +104,33 @@ describe('a lease', () => {
     run.runUntil(expiresAtMicros);
     expect(getState(draw(LAPTOP).scene, 'lock-service')).toMatch(/expired|nobody/);
     // The paused leader can't know.
-    const { marks } = draw(LAPTOP).scene.nodes.find(({ address }) => address === 'coordinator-1')!;
+    const { nodes } = draw(LAPTOP, false, { introduction: { title: 'Fencing tokens' } }).scene;
+    const { marks } = nodes.find(({ address }) => address === 'coordinator-1')!;
     expect(getTexts(marks)).toContain('fencing token 33');
+  });
+});
+
+describe('a coordinator', () => {
+  const getAllTexts = (preset: string, atMs: number) =>
+    getTexts(
+      runTo(getPreset(preset), atMs)
+        .draw(LAPTOP)
+        .scene.nodes.flatMap(({ marks }) => marks),
+    ).join('|');
+
+  it('shows its fencing token only in a scenario that introduces it', () => {
+    for (const preset of ['naive-heartbeat', 'kill-the-coordinator', 'paused-zombie'])
+      expect(getAllTexts(preset, 4_000), preset).not.toMatch(/token|33/);
+    expect(getAllTexts('paused-zombie-fenced', 4_000)).toContain('fencing token 33');
+  });
+
+  it('holds the card of the job whose write it prepares', () => {
+    // A round starts at 4 s, and writes at 4.7 s.
+    const getLeaderTexts = (atMs: number) => {
+      const { nodes } = runTo({ ...getPreset('paused-zombie'), script: [] }, atMs).draw(LAPTOP).scene;
+      return getTexts(nodes.find(({ address }) => address === 'coordinator-1')!.marks);
+    };
+    expect(getLeaderTexts(4_400)).toContain('3');
+    expect(getLeaderTexts(4_850)).not.toContain('3');
   });
 });

@@ -96,7 +96,13 @@ export const disc: Shape<DiscProps> = {
       tone: isDead ? 'failed' : undefined,
     });
     if (props.logTail !== undefined) drawLogTail(props.logTail, body, painter);
-    if (props.job) painter.card(props.job, { x: centre.x + outer * 0.95, y: centre.y + outer * 0.95 }, { scale: 0.75 });
+    const right = placement.box.x + placement.box.width;
+    if (props.job)
+      painter.card(
+        props.job,
+        { x: isPill ? right - 26 * unit : centre.x + outer + 7 * unit, y: centre.y },
+        { scale: 0.7 },
+      );
     if (placement.size !== 'bare' || placement.label !== undefined) placeLabels(props, placement, painter);
     // The upright and the fallen crown share a key, so the fall is animated. It is drawn last, or React would reinsert
     // the element to reorder it.

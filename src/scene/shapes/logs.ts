@@ -72,7 +72,7 @@ export const logs: Shape<LogsProps> = {
     const { unit } = painter;
     const rows = sides.flat();
     const labels = new Set([TYPICAL_LABEL, ...rows.flatMap(({ entries }) => entries.map(({ label }) => label))]);
-    const cellWidth = Math.max(...[...labels].map((label) => painter.measureText(label, 0))) + 4 * unit;
+    const cellWidth = Math.max(...[...labels].map((label) => painter.measureTightly(label))) + 4 * unit;
     const columnWidth = cellWidth + CELL_GAP * unit;
     const left = box.x + NAME_WIDTH * unit;
     const maxColumns = Math.floor((box.x + box.width - left + CELL_GAP * unit) / columnWidth);

@@ -28,7 +28,7 @@ export function formatLeaderElectionHeadline(
       if (isShort && value('staleWritesRefused') === 0)
         return formatCounted(value('staleWritesAccepted'), 'stale write');
       return isShort
-        ? `${count('staleWritesAccepted')} stale in, ${count('staleWritesRefused')} refused`
+        ? `${count('staleWritesAccepted')} stale, ${count('staleWritesRefused')} refused`
         : `stale writes: ${count('staleWritesAccepted')} accepted · ${count('staleWritesRefused')} refused`;
     case 'watches':
       return `${count('watchesFired')} notified${suffix(failovers)}`;

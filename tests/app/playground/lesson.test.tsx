@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
 import { saveRuleCode } from '../../../src/features/exercises/savedRule.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { usePositionStore } from '../../../src/state/positionStore.ts';
 import { workshop as consensus } from '../../../src/worlds/replicated-queue/lesson/workshop.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { workshop } from '../../../src/worlds/work-queue/lesson/workshop.ts';
@@ -56,7 +57,10 @@ const goal = (title: string) => within(panel().getByRole('heading', { name: titl
 
 /** Waits for the step, with its own run. */
 async function expectStep(id: string): Promise<void> {
-  await heading(titleOf(id));
+  const { step } = path.all.get(id)!;
+  // A goal's heading is the goal, or the question of its preset.
+  if ('goal' in step) await waitFor(() => expect(usePositionStore.getState().shown?.step).toBe(id));
+  else await heading(titleOf(id));
   await waitFor(() => expect(getRun().opened.preset).toBe(path.all.get(id)!.step.preset));
 }
 
@@ -292,8 +296,7 @@ describe('an exercise', () => {
     await expectPrimary('Run checks');
     await heading(titleOf('rule'));
     await chooseInMenu('Skip this step');
-    await expectStep('designed');
-    await pressPrimary('Next');
+    await expectStep('stress-test');
     await expectPrimary('Stress-test');
     await chooseInMenu(new RegExp(`${titleOf('herd')}$`), 'menuitemradio');
     await expectStep('herd');
@@ -303,7 +306,7 @@ describe('an exercise', () => {
     saveRuleCode(afterFailure, afterFailure.solution.code, undefined);
     openStep('rule');
     await pressPrimary('Next');
-    await expectStep('designed');
+    await expectStep('stress-test');
   });
 
   it('can be solved with sliders, whose settings are then tested over many seeds', async () => {
@@ -349,7 +352,7 @@ describe('a step’s table', () => {
 
 describe('the ladder', () => {
   it('shows what each rung loses, and each rung can be opened', async () => {
-    openStep('ladder');
+    openStep('strategies');
     const table = within((await panel().findByRole('rowheader', { name: 'Idempotent' })).closest('table')!);
     await waitFor(() => expect(table.queryByText('…')).toBeNull());
     const cellsOf = (rung: string) =>
@@ -364,7 +367,7 @@ describe('the ladder', () => {
 
   it('has a row for the user’s rule, on the same jobs', async () => {
     act(() => saveRuleCode(afterFailure, afterFailure.solution.code, undefined));
-    openStep('ladder');
+    openStep('strategies');
     const row = (await panel().findByRole('rowheader', { name: 'Your rule' })).parentElement!;
     await waitFor(() => expect(row.children[1]).toHaveTextContent('0'));
     // Job 5 can never succeed.
@@ -375,7 +378,7 @@ describe('the ladder', () => {
 
   it('gives way to a rung’s run on a phone, until the user returns', async () => {
     emulatePhone();
-    openStep('ladder');
+    openStep('strategies');
     const [rung] = await panel().findAllByRole('button', { name: 'Open' });
     await userEvent.click(rung!);
     expect(rung).not.toBeVisible();
@@ -398,18 +401,18 @@ describe('a written answer', () => {
 });
 
 it('a preset’s stop is a caption in a workshop, and pauses again in the library', async () => {
-  const { why } = preset('worker-dies').stops![0]!;
+  const { why } = preset('ack-first').stops![0]!;
   const playToStop = async () => {
     act(() => getRun().play());
     await playOn(() => getRun().stoppedBecause === why);
     await screen.findByText(why);
   };
-  openStep('worker-dies');
-  await expectStep('worker-dies');
+  openStep('ack-first');
+  await expectStep('ack-first');
   await playToStop();
   expect(getRun().playing).toBe(true);
 
-  await follow('s=worker-dies');
+  await follow('s=ack-first');
   await waitFor(() => expect(screen.queryByRole('navigation', { name: 'Steps' })).toBeNull());
   act(() => getRun().restart());
   await playToStop();

@@ -185,11 +185,12 @@ describe('the run', () => {
 
 describe('the verdict', () => {
   it('pauses the run, and gives its result, the concept, the real settings and the fix with its price', async () => {
+    stubStageSize();
     await openAtVerdict('crash-before-commit');
     await heading('Rebalance after a crash');
     expect(getRun().viewMicros).toBeLessThan(getRun().untilMicros);
     expect(getMetric('duplicates')).toBe(4);
-    expect(getPanel()).toHaveTextContent(/4\sduplicates/);
+    await screen.findByRole('heading', { name: '4 records were processed again.' });
     const setting = panel().getByRole('row', { name: /^session\.timeout\.ms/ });
     const [inRun, byDefault] = within(setting).getAllByRole('cell');
     expect(getRun().scenario.parameters.sessionTimeoutMs).toBe(6_000);

@@ -55,14 +55,15 @@ describe('a link to a step that names no scenario', () => {
 
 it('saves the step that the learner goes to, also an earlier one, but nothing for a link', async () => {
   const getPlace = () => renderHook(() => useWorkshopPlaces(workshops)).result.current['01-work-queues'];
-  open(`${WORKSHOP}&step=designed`);
-  await heading('A retry policy');
+  open(`${WORKSHOP}&step=rule`);
+  await heading('After a failed attempt');
   expect(getPlace()).toBeUndefined();
-  await pressPrimary('Next');
+  await userEvent.click(screen.getByRole('button', { name: /^Steps/ }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Skip this step' }));
   await waitFor(() => expect(getPlace()).toMatchObject({ stage: 'test', step: 'stress-test', isFinished: false }));
   await panel().findByText(/You haven’t written a rule/);
   await userEvent.click(screen.getByRole('button', { name: 'Previous step' }));
-  await waitFor(() => expect(getPlace()).toMatchObject({ stage: 'implement', step: 'designed' }));
+  await waitFor(() => expect(getPlace()).toMatchObject({ stage: 'implement', step: 'rule' }));
 });
 
 describe('a run differs from its step’s', () => {
@@ -100,38 +101,38 @@ describe('a run differs from its step’s', () => {
 });
 
 it('hides the text of a played step beside a changed run, and leads back', async () => {
-  open(`${WORKSHOP}&step=visibility-too-short&r=987`);
+  open(`${WORKSHOP}&step=herd&r=987`);
   await panel().findByText(NOTICE);
-  expect(getPanel()).not.toHaveTextContent('nobody crashes');
+  expect(getPanel()).not.toHaveTextContent('the same backoff. The store');
   await press('Back to the step’s run');
-  await panel().findByText(/nobody crashes/);
+  await panel().findByText(/the same backoff\. The store/);
 });
 
 describe('a step that doesn’t play its run', () => {
   it('hides its text beside a linked rule, and leads back to its own run', async () => {
-    open(`${WORKSHOP}&step=designed&${toQuery(withRule(getLoadedPreset('exponential')!))}`);
+    open(`${WORKSHOP}&step=backoff-in-the-worker&${toQuery(withRule(getLoadedPreset('exponential')!))}`);
     await panel().findByText(NOTICE);
-    expect(getPanel()).not.toHaveTextContent('retry policy');
+    expect(getPanel()).not.toHaveTextContent('Polly');
     await pressPrimary('Back to the lesson');
-    await heading('A retry policy');
+    await heading('Waiting in the worker');
     expect(getRun().scenario.code).toBeUndefined();
   });
 
   it('keeps its text after an action on the stage, but not with another seed', async () => {
-    open(`${WORKSHOP}&step=designed`);
-    await heading('A retry policy');
+    open(`${WORKSHOP}&step=backoff-in-the-worker`);
+    await heading('Waiting in the worker');
     const worker = getRun()
       .frame.view.addresses()
       .find((address) => address.startsWith('worker'))!;
     act(() => void getRun().perform({ do: 'crash', target: worker }));
     expect(getRun().edited).toBe(true);
     expect(panel().queryByText(NOTICE)).toBeNull();
-    open(`${WORKSHOP}&step=designed&r=987`);
+    open(`${WORKSHOP}&step=backoff-in-the-worker&r=987`);
     await panel().findByText(NOTICE);
   });
 
   it('keeps its table beside a run that the table has opened, also after a reload', async () => {
-    open(`${WORKSHOP}&step=ladder`);
+    open(`${WORKSHOP}&step=strategies`);
     await userEvent.click((await panel().findAllByRole('button', { pressed: false }))[0]!);
     reload();
     await panel().findByRole('table');

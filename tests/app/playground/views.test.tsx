@@ -73,10 +73,12 @@ describe('the view switch', () => {
     open('s=naive&view=states');
     await chart();
     await userEvent.keyboard('v');
+    expect(await radio('Result')).toBeChecked();
+    await userEvent.keyboard('v');
     expect(await radio('Picture')).toBeChecked();
   });
 
-  it('is a menu of all three views on a phone', async () => {
+  it('is a menu of all views on a phone', async () => {
     vi.stubGlobal('matchMedia', (query: string) => ({
       matches: query.includes('max-width'),
       addEventListener() {},
@@ -156,13 +158,5 @@ describe('the Result view', () => {
   it('is shown in an embed of a comparison', async () => {
     open('ui=stage&s=at-least-once&vs=exactly-once&view=result&e=4');
     expect(await within(await result()).findByRole('heading')).not.toBeEmptyDOMElement();
-  });
-
-  it('gives way to the picture in a world without facts', async () => {
-    open('s=naive&view=result');
-    await picture();
-    expect(await radio('Picture')).toBeChecked();
-    expect(getRadioNames()).toEqual(['Picture', 'Messages', 'States']);
-    expect(await getSharedLink()).not.toHaveDisplayValue(/view=/);
   });
 });

@@ -9,7 +9,7 @@ const LINK = linkToLesson({
   cards: [
     { run: { preset: 'kill-the-leader', seed: 7 }, say: 'Who sends the **invoices**?', notes: 'Ask who was on call.' },
     { say: 'Talk about it with your neighbour.' },
-    '04-consensus/partition-3-2',
+    '04-consensus/split-vote',
   ],
 })!;
 
@@ -43,5 +43,5 @@ test('a custom lesson works in a live session: for the presenter, the notes and 
   await phone.locator('[data-answers] button').first().click();
   await presenter.getByText('1 of 1 have bet').waitFor();
   await expectSameRun(presenter, [phone]);
-  expect(phone.url()).toContain('partition-3-2');
+  expect(phone.url()).toContain('split-vote');
 });

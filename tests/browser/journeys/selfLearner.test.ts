@@ -122,7 +122,7 @@ test.for(Object.entries(CORE_IDEAS))(
         hasRun = true;
         await pressIfStill(page, label);
       } else if (label === 'Run checks') await solveExercise(page);
-      else if (label.startsWith('Step app')) await stepToVerdict(page);
+      else if (label.startsWith('Step ')) await stepToVerdict(page);
       else if (label === 'Play the game') await playGame(page);
       else if (/^(Next|Try the fix|Choose a fix|Try another fix)$/.test(label)) {
         if (hasRun) await panel(page).locator('[data-verdict]').waitFor();
@@ -153,7 +153,7 @@ test.for(Object.entries(CORE_IDEAS))(
 test('the buttons, a reload and the browser’s Back all keep the step and its run together', async ({ open }) => {
   const { page } = await open('#/learn/05-streams?stage=observe', LAPTOP);
   const expectStep = async (step: number, preset: string) => {
-    await page.getByRole('navigation', { name: 'Steps' }).getByText(`${step} of 24`).waitFor();
+    await page.getByRole('navigation', { name: 'Steps' }).getByText(`${step} of 23`).waitFor();
     await expect.poll(() => page.url()).toContain(`s=${preset}`);
   };
   const skip = async () => {
@@ -163,14 +163,16 @@ test('the buttons, a reload and the browser’s Back all keep the step and its r
   await skip();
   await expectStep(4, 'commit-first');
   await skip();
-  await expectStep(5, 'commit-after');
+  await skip();
+  await expectStep(6, 'dotnet-auto-commit');
   await page.reload();
-  await expectStep(5, 'commit-after');
+  await expectStep(6, 'dotnet-auto-commit');
+  // A choice opens on the run of its problem.
   await page.goBack();
-  await expectStep(4, 'commit-first');
+  await expectStep(5, 'commit-first');
   await page.goForward();
   await button(page, 'Previous step').click();
-  await expectStep(4, 'commit-first');
+  await expectStep(5, 'commit-first');
 });
 
 test.for([

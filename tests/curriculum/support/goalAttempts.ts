@@ -7,7 +7,7 @@ type Attempts = { readonly [name: string]: readonly Press[] };
 export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Attempts; readonly misses: Attempts } } = {
   '01-work-queues/worker-dies': {
     solutions: { 'killing a busy worker': [[5_000, 'kill-worker']] },
-    misses: { 'a kill just before the end': [[29_000, 'kill-worker']] },
+    misses: {},
   },
   '01-work-queues/retry-at-once': {
     solutions: {

@@ -124,7 +124,7 @@ const leaderElection = {
     const [newest] = leaders.toSorted((a, b) => truth.memoryOrDisk(b).token - truth.memoryOrDisk(a).token);
     // The time before the first leader doesn't count as a gap.
     const gap = countLeaderChanges(truth) === 0 || leaderless.count < 2 ? [] : [leaderless.lastMs / 1_000];
-    return [Number(newest!.split('-')[1]), truth.memoryOrDisk(newest!).token, ...gap, undefined];
+    return [Number(newest!.split('-')[1]), ...gap, undefined];
   },
 };
 

@@ -12,7 +12,7 @@ const modules = new Map(
   Object.entries(factLoaders).map(([world, loadFacts]) => [
     world,
     lazyModule(async () => {
-      const [facts, verdicts] = await Promise.all([loadFacts!(), verdictLoaders[world]!()]);
+      const [facts, verdicts] = await Promise.all([loadFacts(), verdictLoaders[world]!()]);
       return { facts, verdicts };
     }),
   ]),

@@ -2,7 +2,7 @@ import { greatest } from 'd3-array';
 import type { Fact } from '../../../scene/result/fact.ts';
 import { formatTenths } from '../../../scene/result/factText.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { getCopyId } from '../protocol/job.ts';
+import { getCopyId, toCopyId } from '../protocol/job.ts';
 import type { AnyEntry } from '../types.ts';
 import { getName, LANES } from './names.ts';
 
@@ -46,12 +46,13 @@ function getQueueLengths(trace: readonly AnyEntry[]): Fact[] {
 }
 
 function getLongestWait(trace: readonly AnyEntry[], untilMicros: Micros): Fact[] {
-  const waits = new Map<string | number, Wait>();
+  const waits = new Map<number, Wait>();
   for (const { kind, data, atMicros } of trace) {
     if (kind === 'itemCreated' || kind === 'jobRetried')
       waits.set(getCopyId(data), { job: data.itemId, fromMicros: atMicros });
     else if (kind === 'jobRefused' || kind === 'connectionFailed') waits.delete(getCopyId(data));
-    else if (kind === 'messageDropped' && 'job' in data.message) waits.delete(getCopyId(data.message.job));
+    else if (kind === 'messageDropped' && 'job' in data.message)
+      waits.delete(toCopyId(data.message.job.id, data.message.job.attempt));
     else if (kind === 'workStarted') {
       const wait = waits.get(getCopyId(data));
       if (wait !== undefined) wait.toMicros ??= atMicros;

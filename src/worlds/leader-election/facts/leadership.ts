@@ -31,7 +31,7 @@ function getTerms(trace: readonly Entry[], untilMicros: Micros): Fact[] {
     periods.begin(`${process} token`, atMicros, () => ({
       ...bar,
       kind: 'leaderWithToken',
-      label: `leads with token ${token}`,
+      label: `leads with fencing token ${token}`,
       shortLabel: `token ${token}`,
     }));
   }

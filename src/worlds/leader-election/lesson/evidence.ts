@@ -46,7 +46,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'paused-zombie': staleWrite,
   'check-before-write': staleWrite,
   'paused-zombie-fenced': refusedToken,
-  'fence-forgotten': showTokens('staleToken', 'Storage accepted no old token.'),
+  'fence-forgotten': showTokens('staleToken', 'Storage accepted no stale write.'),
   'fence-remembered': refusedToken,
   'two-leaders': duplicates,
   bully: overlap,

@@ -20,7 +20,7 @@ const CLAIM = ['check', 'claim', 'runsInsert', 'result', 'repeat'];
 const UPLOAD = ['photosInsert', 'outboxInsert', 'commit', 'send', 'missingRow', 'drop', 'unsent', 'result'];
 const RELAY = ['send', 'resend', 'inboxInsert', 'result', 'repeat'];
 
-export const repeatedClaim = showOrder('repeat', 'No job was done twice.', CLAIM);
+const repeatedClaim = showOrder('repeat', 'No job was done twice.', CLAIM);
 export const droppedJob = showOrder('drop', 'The worker found every row.', UPLOAD);
 export const unsentJob = showOrder('unsent', 'Every committed row has its job.', UPLOAD);
 const singleClaim = showOrder('result', 'No job is done yet.', [...CLAIM, 'skip']);

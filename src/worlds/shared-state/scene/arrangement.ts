@@ -51,9 +51,10 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   const { view } = context;
   const apps = getApps(view).map(({ address }) => address);
   const stores = [DATABASE, BROKER, RESULT_STORE].filter((address) => view.process(address));
+  const subject = apps.indexOf(view.parameters.inbox ? WORKER : WEB_APP);
   const needs = {
     programs: apps.length === 0 ? [1] : apps.map((app) => getLines(app, view).length),
-    subject: view.parameters.inbox ? Math.max(0, apps.indexOf(WORKER)) : 0,
+    subject: subject < 0 ? undefined : subject,
     tables: getTableNames(view.parameters).length,
     sideStores: Math.max(0, stores.length - 1),
   };

@@ -8,7 +8,7 @@ export type Needs = Readonly<{
   /** The length of each app's program. */
   programs: readonly number[];
   /** The index of the app that the scenario is about. On a phone, its program is the last to be cut. */
-  subject: number;
+  subject: number | undefined;
   tables: number;
   /** The stores besides the database: none, the album, or the queue and the album. */
   sideStores: number;
@@ -88,7 +88,7 @@ function planColumns(area: Box, { programs, sideStores }: Needs): FloorPlan {
 function shareLines({ programs, subject }: Needs, budget: number): number[] {
   const shown = programs.map((): number => (budget >= programs.length ? 1 : 0));
   if (budget < programs.length) return shown;
-  shown[subject] = Math.min(programs[subject]!, 1 + budget - programs.length);
+  if (subject !== undefined) shown[subject] = Math.min(programs[subject]!, 1 + budget - programs.length);
   for (let line = 2; line <= Math.max(...programs); line++)
     for (const [app, length] of programs.entries())
       if (app !== subject && line <= length && sum(shown) < budget) shown[app] = line;

@@ -68,7 +68,7 @@ export function getLossFacts(trace: readonly AnyEntry[], isCommittedByTimer: boo
       },
       {
         process: fetch.address,
-        lane: 'loses',
+        lane: 'lost',
         kind: 'lostRecord',
         label: 'never processed',
         shortLabel: String(job),

@@ -35,7 +35,7 @@ const DOTNET_EARLY_EXIT_MESSAGE =
 export const exerciseCommand: CliCommand = {
   name: 'exercise',
   usage: 'exercise list | exercise ID FILE.ts|FILE.cs [--watch] | exercise ID --exec COMMAND [--runs N] [--base URL]',
-  description: 'tries your own rule, in a file or in a program of any language; 1 where a check does not hold',
+  description: 'tries your own rule, in a file or in a program of any language; 1 where a check fails',
   options: ['--exec', '--watch', '--runs', '--base'],
   async run(context) {
     const { operands, values, flags } = context.args;

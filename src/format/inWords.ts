@@ -13,6 +13,9 @@ export function formatTimes(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 }
 
+/** A factor, to stand before "as long": "twice", "1.5 times". */
+export const formatFactor = (factor: number): string => (factor === 2 ? 'twice' : `${factor} times`);
+
 /** How many times, as a word: "once", "twice", "five times". */
 export function timesInWords(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`;

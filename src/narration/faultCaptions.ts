@@ -1,3 +1,4 @@
+import { formatFactor } from '../format/inWords.ts';
 import { parseAddress } from '../simulation/kernel/addresses.ts';
 import type { Address, WorldTypes } from '../simulation/kernel/types.ts';
 import { capitalize } from '../utils/text.ts';
@@ -225,7 +226,7 @@ const environmentRules: readonly CaptionRule[] = [
       text:
         factor === 1
           ? `${run.subject(address)} works at normal speed.`
-          : `${run.subject(address)} now needs ${factor === 2 ? 'twice' : `${factor} times`} as long.`,
+          : `${run.subject(address)} now needs ${formatFactor(factor)} as long.`,
       holds: () => run.view.process(address)?.slowFactor === factor && !haveStatus([address], 'crashed', run),
       past: `The speed of ${run.name(address)} changed.`,
     }),

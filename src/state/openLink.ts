@@ -5,6 +5,7 @@ import {
   type OpenedLink,
   openPlainLink,
   refuseMissingScenario,
+  refuseUnknownScenario,
   type SplitLink,
   splitLink,
 } from '../simulation/scenarios/linkFormat.ts';
@@ -13,7 +14,7 @@ import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { getWorldIdFromInput } from '../worlds/inputWorld.ts';
-import { resolveWorldId } from '../worlds/resolveWorldId.ts';
+import { ALL_PRESET_IDS, resolveWorldId } from '../worlds/resolveWorldId.ts';
 import { getLoadedWorld } from './catalogues.ts';
 import { EDITOR_PANEL_ID, getPanelIds } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
@@ -57,5 +58,5 @@ function getWorldIdFromLink({ keys }: SplitLink, content: JsonObject | undefined
   const preset = keys.get('s');
   if (preset === undefined) return refuseMissingScenario();
   const world = resolveWorldId({ preset });
-  return world.ok ? world : refuse('s', `the link's s: ${world.problem.sentence}`);
+  return world.ok ? world : refuseUnknownScenario(preset, ALL_PRESET_IDS);
 }

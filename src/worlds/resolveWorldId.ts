@@ -3,6 +3,8 @@ import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
 import { getWorldIdOfPreset, worldIndex } from './worldIndex.ts';
 
+export const ALL_PRESET_IDS: readonly string[] = worldIndex.flatMap(({ presets }) => presets);
+
 /**
  * Resolves the world id from a scenario's `preset`, or else its `world`, without loading any world. Errors are worded
  * as in a check against the full catalogue.
@@ -12,10 +14,7 @@ export function resolveWorldId(input: { readonly preset?: unknown; readonly worl
   if (preset !== undefined && preset !== null) {
     const found = getWorldIdOfPreset(preset);
     if (found !== undefined) return accept(found);
-    return refusePreset(
-      preset,
-      worldIndex.flatMap(({ presets }) => presets),
-    );
+    return refusePreset(preset, ALL_PRESET_IDS);
   }
   const named = worldIndex.find((entry) => entry.world === world);
   if (named !== undefined) return accept(named.world);

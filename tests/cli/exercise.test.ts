@@ -213,7 +213,7 @@ it('runs a C# file directly, and names the required SDK if it fails to start', a
   expect(program).toBe(readFileSync('docs/csharp/after-failure/Program.cs', 'utf8'));
 
   writeFileSync(file, program.replaceAll('return Decision.RetryNow', 'return Decision.GiveUp'));
-  expect((await exercise(line)).stdout).toContain('was given up after 1 attempt');
+  expect((await exercise(line)).stdout).toMatch(/gave up on job \d+ after 1 attempt/);
   writeFileSync(file, '');
   expect(await exercise(line)).toEqual({
     status: 2,

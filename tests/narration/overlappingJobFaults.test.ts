@@ -34,7 +34,7 @@ describe('a work queue', () => {
       target: 'worker-1',
       forMs: 4_000,
     });
-    expect(text).toMatch(/was paused at 3 s.* 2 times as long/);
+    expect(text).toMatch(/was paused at 3 s.* twice as long/);
   });
 
   test('says that refusals by a full store use up the deliveries', () => {

@@ -54,10 +54,10 @@ export const faultVerifiers: Vocabulary['readings'] = [
       ),
   ),
   templateVerifier(
-    String.raw`(?:{who}|and) (?:has )?needed (?<factor>[\d.]+) times as long for everything {at}(?: until \{(?<end>\d+)\})?`,
+    String.raw`(?:{who}|and) (?:has )?needed (?:twice|(?<factor>[\d.]+) times) as long for everything {at}(?: until \{(?<end>\d+)\})?`,
     (context, { who, factor, at, end }) => {
       const [start] = findMatchingEntries('slowed', context, { who, at }).filter(
-        ({ data }) => data.factor === Number(factor),
+        ({ data }) => data.factor === Number(factor ?? 2),
       );
       const next = context.entries.find(
         ({ kind, address, id }) => kind === 'slowed' && address === start?.address && id > start.id,

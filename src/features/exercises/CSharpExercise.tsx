@@ -44,7 +44,7 @@ export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps)
       <CopyButton text={command}>Copy the command</CopyButton>
       <p className={styles.task}>
         {code === program ? 'It writes this program into ' : 'First save this program as '}
-        <code>{file}</code>. Each time you save that file, you see which checks hold, and get a link to the first run
+        <code>{file}</code>. Each time you save that file, you see which checks pass, and get a link to the first run
         that fails.
       </p>
       <div className={styles.program}>

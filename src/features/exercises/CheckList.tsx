@@ -45,9 +45,9 @@ export function CheckList({
       </ul>
       <p role="status" className={styles.count}>
         {passedCount === rows.length ? (
-          `${rows.length === 2 ? 'Both' : `All ${rows.length}`} hold.`
+          `${rows.length === 2 ? 'Both' : `All ${rows.length}`} pass.`
         ) : (
-          <VisuallyHidden>{`${passedCount} of ${rows.length} hold.`}</VisuallyHidden>
+          <VisuallyHidden>{`${passedCount} of ${rows.length} pass.`}</VisuallyHidden>
         )}
       </p>
     </div>

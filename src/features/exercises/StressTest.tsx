@@ -130,7 +130,7 @@ export function StressTest({
             {state.isFinished &&
               (state.codeError
                 ? `${state.codeError.line === undefined ? '' : `Line ${state.codeError.line}: `}${state.codeError.sentence}`
-                : `${totalPassed} of ${runs} runs hold. ${describeCoverage(exercise)}`)}
+                : `${totalPassed} of ${runs} runs pass. ${describeCoverage(exercise)}`)}
           </p>
         </>
       )}

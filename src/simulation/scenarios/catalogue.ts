@@ -37,11 +37,10 @@ export function refuseWorld(id: unknown, ids: readonly string[]) {
 export function findPreset(catalogue: Catalogue, id: unknown): Checked<Scenario> {
   const preset = catalogue.presets.find((candidate) => candidate.preset === id);
   if (preset !== undefined) return accept(preset);
-  return refusePreset(
-    id,
-    catalogue.presets.map((candidate) => candidate.preset ?? ''),
-  );
+  return refusePreset(id, getPresetIds(catalogue));
 }
+
+export const getPresetIds = ({ presets }: Catalogue): string[] => presets.map(({ preset }) => preset ?? '');
 
 /** The error for an unknown preset. `ids` are the valid ones. */
 export function refusePreset(id: unknown, ids: readonly string[]) {

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../format/format.ts';
 import { isAddress } from './addresses.ts';
-import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
+import { type Catalogue, findPreset, findWorld, getPresetIds } from './catalogue.ts';
 import { withSeed } from './compare.ts';
 import { ENGINE_VERSION, isCorrected } from './engine.ts';
 import { isTracker, normaliseLink } from './normaliseLink.ts';
@@ -88,7 +88,7 @@ export const isPlain = ({ keys }: SplitLink): boolean =>
 export function openPlainLink(link: SplitLink, catalogue: Catalogue): Checked<OpenedLink> {
   const { keys, engine } = link;
   const preset = findPreset(catalogue, keys.get('s'));
-  if (!preset.ok) return refuse('s', `the link's s: ${preset.problem.sentence}`);
+  if (!preset.ok) return refuseUnknownScenario(keys.get('s'), getPresetIds(catalogue));
   const world = findWorld(catalogue, preset.value.world);
   if (!world.ok) return world;
   const seed = readSeed(keys);
@@ -198,6 +198,10 @@ export function readSeed(keys: ReadonlyMap<string, string>): Checked<number | un
 }
 
 /** The error for a link that names no scenario. */
+/** The error for a link whose `s` is none of `ids`. */
+export const refuseUnknownScenario = (id: string | undefined, ids: readonly string[]) =>
+  refuse('s', `this link names a scenario that doesn’t exist: ${describeValue(id)}${didYouMean(id, ids)}`);
+
 export const refuseMissingScenario = () => refuse('s', `the link does not name a scenario: expected ${EXAMPLE}`);
 
 /** A time in milliseconds, with at most three decimals. */

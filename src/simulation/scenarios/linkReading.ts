@@ -1,5 +1,5 @@
 import { readActions, readParameters } from './actions.ts';
-import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
+import { type Catalogue, findPreset, findWorld, getPresetIds } from './catalogue.ts';
 import { mergeScripts, withParameter, withSeed } from './compare.ts';
 import type { JsonObject } from './json.ts';
 import {
@@ -10,6 +10,7 @@ import {
   readSeed,
   readView,
   refuseMissingScenario,
+  refuseUnknownScenario,
   type SplitLink,
 } from './linkFormat.ts';
 import { diffFromPreset } from './scenario.ts';
@@ -51,7 +52,7 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
   const s = keys.get('s');
   if (s === undefined) return refuseMissingScenario();
   const preset = findPreset(catalogue, s);
-  if (!preset.ok) return refuse('s', `the link's s: ${preset.problem.sentence}`);
+  if (!preset.ok) return refuseUnknownScenario(s, getPresetIds(catalogue));
   const world = findWorld(catalogue, preset.value.world);
   if (!world.ok) return world;
   const seed = readSeed(keys);

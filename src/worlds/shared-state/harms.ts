@@ -16,10 +16,10 @@ export const harmRules: HarmRules<SharedState, SharedStateMetricId> = {
       invariantIds: ['noLikeLost'],
       summarize: (count) => `${countedWere(count, 'like')} lost`,
     }),
-    countedHarm('forgotten', 4, 'forgotten job', {
+    countedHarm('forgotten', 4, ['job never done', 'jobs never done'], {
       unit: 'jobs',
       invariantIds: ['noJobLost'],
-      summarize: (count) => `${countedWere(count, 'job')} forgotten`,
+      summarize: (count) => `${countedWere(count, 'job')} never done`,
     }),
     duplicates('duplicates'),
     countedHarm('missingRows', 3, ['job without a row', 'jobs without a row'], { invariantIds: ['jobFindsRow'] }),

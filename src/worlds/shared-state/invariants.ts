@@ -23,13 +23,13 @@ const noLikeLost: Checker<LikeTracker, SharedState> = {
 const noJobLost: Checker<JobTracker, SharedState> = {
   ...jobTracker,
   id: 'noJobLost',
-  title: 'No saved job is forgotten',
+  title: 'No saved job is left undone',
   sentence: 'A job with a committed row is done, free to claim, in the outbox, in the queue, or with a running app.',
   verdict({ losses }) {
     if (losses.first === undefined) return { kind: 'kept' };
     const { atMicros, entryId, itemId, because } = losses.first;
     const others = losses.size === 1 ? '' : ` (the first of ${losses.size} so far)`;
-    return { kind: 'broken', atMicros, entryId, because: `Job ${itemId} is forgotten: ${because}${others}.` };
+    return { kind: 'broken', atMicros, entryId, because: `Job ${itemId} will never be done: ${because}${others}.` };
   },
 };
 

@@ -1,3 +1,4 @@
+import { formatFactor } from '../../format/inWords.ts';
 import { findArrival } from '../../narration/impediments.ts';
 import { findPendingSignal, findSignal } from '../../narration/plannedStops.ts';
 import { cite, type ExplanationSentence, type RunHistory } from '../../narration/runHistory.ts';
@@ -74,7 +75,11 @@ export function explainSlowdown(
     end === undefined
       ? ['has needed', `since {${start.atMicros}}`]
       : ['needed', `from {${start.atMicros}} until {${end.atMicros}}`];
-  return cite(`${run.capitalisedName(address)} ${verb} ${factor} times as long for everything ${period}.`, start, end);
+  return cite(
+    `${run.capitalisedName(address)} ${verb} ${formatFactor(factor)} as long for everything ${period}.`,
+    start,
+    end,
+  );
 }
 
 /** Why a message was dropped, from the reason that the kernel recorded. */

@@ -23,7 +23,7 @@ export function formatWorkQueueHeadline(
     case 'effects': {
       const effects = value('completions') + value('duplicates');
       const times = effects + value('recognised');
-      return isShort ? `${times} results · ${effects} used` : `${times} results · ${effects} took effect`;
+      return `${formatCounted(times, 'result')} · ${effects} ${isShort ? 'used' : 'took effect'}`;
     }
     case 'deliveries':
       return isShort

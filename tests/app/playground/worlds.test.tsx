@@ -99,8 +99,8 @@ describe('a world', () => {
   });
 
   it.each([
-    ['s=evenin', 'The link\'s s: there is no scenario "evenin" in the library. Did you mean evening?'],
-    ['s=naiv', 'The link\'s s: there is no scenario "naiv" in the library. Did you mean naive?'],
+    ['s=evenin', 'This link names a scenario that doesn’t exist: "evenin". Did you mean evening?'],
+    ['s=naiv', 'This link names a scenario that doesn’t exist: "naiv". Did you mean naive?'],
   ])('reports that %s names no scenario', async (query, sentence) => {
     render(playground(query));
     await screen.findByText(sentence);

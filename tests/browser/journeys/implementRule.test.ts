@@ -28,7 +28,7 @@ test('editing a rule passes the first check, shows the thundering herd, then pas
   await write(
     '  if (failed.attempt >= 8) return giveUp();\n  return retryAfter(Math.min(8000, 500 * 2 ** failed.attempt) * failed.random);',
   );
-  await page.getByText('All 3 hold.').waitFor();
+  await page.getByText('All 3 pass.').waitFor();
 
   const link = await getShareLink(page);
   const { page: other } = await open(link, LAPTOP);
@@ -45,7 +45,7 @@ test('on a phone, one of four rules is chosen and checked, and its parameters ca
   await page.getByRole('button', { name: /^C.*retryNow/s }).tap();
   await button(page, 'Run checks').tap();
   await page
-    .getByText(/was given up after 5 attempts/)
+    .getByText(/gave up on job \d+ after 5 attempts/)
     .first()
     .waitFor();
   await page.getByRole('button', { name: /^B.*failed\.random/s }).tap();
@@ -54,7 +54,7 @@ test('on a phone, one of four rules is chosen and checked, and its parameters ca
   const less = page.getByRole('button', { name: 'Less', exact: true });
   for (let attempts = 8; attempts > 3; attempts--) await less.tap();
   await page
-    .getByText(/was given up after 3 attempts/)
+    .getByText(/gave up on job \d+ after 3 attempts/)
     .first()
     .waitFor();
 });
@@ -67,11 +67,11 @@ test('a stress test finds a run that breaks a passing rule, which can be watched
   await page.keyboard.insertText(
     'export function afterFailure(failed) {\n  if (failed.attempt >= 5) return giveUp();\n  return retryAfter(4000 * failed.random);\n}',
   );
-  await page.getByText('All 3 hold.').waitFor();
+  await page.getByText('All 3 pass.').waitFor();
   await button(page, 'Stress-test with').click();
   await button(page, 'See it happen').click();
   await page
-    .getByText(/was given up after 5 attempts/)
+    .getByText(/gave up on job \d+ after 5 attempts/)
     .first()
     .waitFor();
   await button(page, 'Stop').click();

@@ -81,7 +81,7 @@ test('on a laptop a user breaks the dual write, then the outbox, and switches th
     await expect.poll(() => panel(page).getByRole('listitem').allInnerTexts()).toEqual(violated);
   }
   await action(page, 'Kill the web app').click();
-  await expectVerdict(['No saved job is forgotten']);
+  await expectVerdict(['No saved job is left undone']);
 
   await button(page, 'What if').click();
   await page.getByRole('combobox', { name: 'Sending the job' }).selectOption({ label: 'Outbox' });

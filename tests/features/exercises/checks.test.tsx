@@ -6,5 +6,5 @@ import { onResult } from '../../../src/worlds/work-queue/exercises/onResult/inde
 it('counts no check as passed before its test case has run', () => {
   const grading = { testCases: new Map(), isFinished: false };
   render(<CheckList exercise={onResult} grading={grading} onOpen={() => {}} />);
-  expect(screen.getByRole('status')).toHaveTextContent(`0 of ${onResult.checks.length} hold.`);
+  expect(screen.getByRole('status')).toHaveTextContent(`0 of ${onResult.checks.length} pass.`);
 });

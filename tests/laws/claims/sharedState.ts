@@ -257,12 +257,17 @@ const jobVerifiers = [
   verifier('no committed row for job #', (truth, job) =>
     getStatements(truth).some((fact) => is(fact, 'select', job, false)),
   ),
-  verifier(String.raw`Jobs? (\d[\d, and]*) (?:(is|are)|was|were) forgotten`, (truth, jobs, isPresent) =>
-    parseNumbers(jobs).every(
-      (job) => truth.jobs('jobLost').has(job) && !(isPresent && truth.jobs('effectApplied').has(job)),
-    ),
+  verifier(
+    String.raw`Jobs? (\d[\d, and]*) (?:(will never be done)|(?:was|were) left undone)`,
+    (truth, jobs, isPresent) =>
+      parseNumbers(jobs).every(
+        (job) => truth.jobs('jobLost').has(job) && !(isPresent && truth.jobs('effectApplied').has(job)),
+      ),
   ),
-  verifier('# jobs (?:are|were) forgotten', (truth, count) => truth.jobs('jobLost').size >= Number(count)),
+  verifier(
+    '# jobs (?:will never be done|were left undone)',
+    (truth, count) => truth.jobs('jobLost').size >= Number(count),
+  ),
   verifier('Job # is done', hasJobEntry('effectApplied')),
   verifier(String.raw`Job # is done a \w+ time: @ each did it`, (truth, job, who) =>
     parseProcesses(who).every((by) => truth.has('effectApplied', { itemId: Number(job), by })),

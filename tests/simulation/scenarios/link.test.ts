@@ -189,7 +189,7 @@ describe('an invalid link gives a one-sentence error', () => {
     ['#/play?s=evening&', 'the link has an & with nothing behind it: it was cut off. Copy it again'],
     ['#/play?s=evening&r', "the link's r has no value: the link may have been cut off. Copy it again"],
     ['#/play?s=evening&r=', "the link's r has no value: the link may have been cut off. Copy it again"],
-    ['#/play?s=evenin', 'the link\'s s: there is no scenario "evenin" in the library. Did you mean evening?'],
+    ['#/play?s=evenin', 'this link names a scenario that doesn’t exist: "evenin". Did you mean evening?'],
     ['#/play?s=evening&seed=7', 'the link has the unknown key "seed"'],
     ['#/play?s=evening&them=dark', 'the link has the unknown key "them"'],
     ['#/play?s=evening&s=evening', 'the link names s twice: expected it once'],

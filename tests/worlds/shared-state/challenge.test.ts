@@ -21,7 +21,7 @@ it.each([
   [{ counting: 'readThenWrite' }, 'No like is lost.'],
   [{ counting: 'version' }, 'No app has to retry.'],
   [{ claiming: 'readThenWrite' }, 'No job counts twice.'],
-  [{ claiming: 'conditional' }, 'No job is forgotten.'],
+  [{ claiming: 'conditional' }, 'No job is left undone.'],
   [{ claiming: 'forUpdate' }, 'All 6 jobs are done within 15 s.'],
   [{ scheduling: 'checkFirst' }, 'No job counts twice.'],
 ])('with %o, fails “%s”', (worse, sentence) => {

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { formatFactor } from '../../../format/inWords.ts';
 import type { Micros, ProcessView, RunningTimer } from '../../../simulation/kernel/types.ts';
 import { describeStates, getMachineProcess } from '../../../simulation/machines/machineProcess.ts';
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
@@ -161,7 +162,7 @@ function describeAnomalies({ heldCount, pausedUntilMicros, slowFactor, clock }: 
       ? [`${formatCounted(heldCount, 'message or timer waits', 'messages and timers wait')} for it.`]
       : []),
     ...(pausedUntilMicros !== undefined ? [`It continues at ${formatTime(pausedUntilMicros)}.`] : []),
-    ...(slowFactor !== 1 ? [`Its work takes ${slowFactor} times as long.`] : []),
+    ...(slowFactor !== 1 ? [`Its work takes ${formatFactor(slowFactor)} as long.`] : []),
     ...(errorMicros !== 0
       ? [`Its clock was set ${formatDuration(Math.abs(errorMicros))} ${errorMicros > 0 ? 'ahead' : 'back'}.`]
       : []),

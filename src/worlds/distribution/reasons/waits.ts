@@ -1,3 +1,4 @@
+import { formatFactor } from '../../../format/inWords.ts';
 import { findProcessObstacle } from '../../../narration/obstacles.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
@@ -128,7 +129,7 @@ export function explainJobsAhead(
     const [verb, period] = end
       ? ['needed', `from {${start.atMicros}} until {${end.atMicros}}`]
       : ['has needed', `since {${start.atMicros}}`];
-    return cite(`${backlog}, and ${verb} ${factor} times as long for everything ${period}.`, start, ...starts);
+    return cite(`${backlog}, and ${verb} ${formatFactor(factor)} as long for everything ${period}.`, start, ...starts);
   }
   const video = starts.find((start) => isVideo(start, run));
   if (video === undefined) return cite(`${backlog}.`, ...starts);

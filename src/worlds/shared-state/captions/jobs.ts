@@ -91,7 +91,9 @@ export const jobRules = [
         untilJobHas(run, data.itemId, 'jobQueued', 'workStarted', 'effectApplied'),
       );
       const template =
-        batch.length > 1 ? `${jobs} [are|were] forgotten.` : `${jobs} [is|was] forgotten[: ${because}|].`;
+        batch.length > 1
+          ? `${jobs} [will never be done|were left undone].`
+          : `${jobs} [will never be done: ${because}|was left undone].`;
       return { ...withTenses(template, () => checks.every((holds) => holds())), about: aboutJob(itemId) };
     },
   }),

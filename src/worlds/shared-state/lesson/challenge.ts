@@ -35,7 +35,7 @@ export const challenge: Challenge = {
       untilMs,
       changes: { itemCount: JOB_COUNT },
       script: [{ atMs: 2_500, do: 'crash', target: 'app-1' }],
-      checks: [noDuplicate, holds('noJobLost', 'No job is forgotten.'), allDone],
+      checks: [noDuplicate, holds('noJobLost', 'No job is left undone.'), allDone],
     },
     { preset: 'cron-times-three', title: 'Cron on three apps', untilMs, checks: [noDuplicate] },
   ],

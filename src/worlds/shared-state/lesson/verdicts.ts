@@ -113,7 +113,7 @@ const texts: Verdicts = {
     result: DONE_ONCE,
     tone: 'good',
     concept: 'Unique constraint',
-    say: 'The insert is the check: only one app adds the row, and only that app works. If it crashes before it finishes, that slot’s job is forgotten.',
+    say: 'The insert is the check: only one app adds the row, and only that app works. If it crashes before it finishes, that slot’s job is never done.',
     code: postgres('`UNIQUE (slot)`, and `INSERT … ON CONFLICT DO NOTHING`'),
   },
   'job-before-commit': {

@@ -47,7 +47,7 @@ export const versionCheck = sharedStateScenario('version-check', {
   question: 'You step two updates that check the version they read. Can you lose a like?',
   answers: [
     {
-      text: 'No, in no order.',
+      text: 'No, never.',
       right: true,
       because: 'An update with an old version matches no row. The app sees the row count of 0, and reads again.',
     },

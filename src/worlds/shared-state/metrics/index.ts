@@ -32,7 +32,7 @@ export const sharedStateMetric: Metric<SharedStateTotals, SharedState> = {
   series: ({ buckets }) => getSeries(buckets),
   jobPlaces: getJobLocations,
   bands: ({ jobs }) =>
-    jobs.losses.toArray().map((loss) => ({ ...toLossBand(loss), words: `job ${loss.itemId} is forgotten` })),
+    jobs.losses.toArray().map((loss) => ({ ...toLossBand(loss), words: `job ${loss.itemId} will never be done` })),
 };
 
 function getValues(totals: SharedStateTotals, nowMicros: Micros) {
@@ -49,7 +49,7 @@ function getValues(totals: SharedStateTotals, nowMicros: Micros) {
     count('arrivals', 'Saved jobs', jobs.saved),
     // A run has either jobs or likes.
     count('completions', 'Done', counts.jobsDone + likes.confirmed),
-    count('forgotten', 'Forgotten', jobs.forgotten.size),
+    count('forgotten', 'Never done', jobs.forgotten.size),
     count('lostUpdates', 'Lost likes', getLostLikes(likes)),
     count('likesCommitted', 'Likes committed', likes.confirmed),
     count('likesCounted', 'Likes counted', likes.counted),
@@ -76,7 +76,7 @@ function getJobLocations(view: View, { jobs }: SharedStateTotals): readonly JobL
   const locations = [
     { title: 'Waiting', rank: 2, jobs: waiting },
     { title: 'In progress', rank: 3, jobs: held },
-    { ...lostJobs(forgotten.length, forgotten), title: 'Forgotten' },
+    { ...lostJobs(forgotten.length, forgotten), title: 'Never done' },
   ];
   return [...assignJobLocations(locations, hasResult(view)), doneJobs(view)];
 }
@@ -88,7 +88,7 @@ const CHARTS: readonly Chart<Bucket>[] = [
     lines: [
       { id: 'completions', label: 'Done', tone: 'working', at: ({ completions }) => completions },
       { id: 'duplicates', label: 'Duplicates', tone: 'duplicate', at: ({ duplicates }) => duplicates },
-      { id: 'lost', label: 'Lost or forgotten', tone: 'failed', at: ({ lost }) => lost },
+      { id: 'lost', label: 'Lost or never done', tone: 'failed', at: ({ lost }) => lost },
     ],
   },
   {

@@ -66,7 +66,7 @@ export function explainForgotten(loss: Entry<'jobLost'>, run: History): Explanat
   const cause = run.get(loss.causeId);
   return {
     kind: 'trouble',
-    question: `Why was job ${loss.data.itemId} forgotten?`,
+    question: `Why was job ${loss.data.itemId} never done?`,
     sentences: cause?.kind === 'diskWiped' ? [run.explainFault(cause), ONLY_ON_DISK] : describe(loss, run),
   };
 }

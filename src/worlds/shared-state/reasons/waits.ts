@@ -127,7 +127,7 @@ export function explainUnfinished(itemId: number, run: History): Explanation | u
           run.first('crashed', ({ id, address }) => id > start.id && address === start.address)?.id,
         );
   if (place === undefined) {
-    const unsaved = cite(`Job ${itemId} has no committed row, so it doesn’t count as forgotten.`, start);
+    const unsaved = cite(`Job ${itemId} has no committed row, so it doesn’t count as lost.`, start);
     return {
       kind: 'neutral',
       question: `What became of job ${itemId}?`,

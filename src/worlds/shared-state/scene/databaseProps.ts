@@ -38,8 +38,8 @@ function getSummary(context: Context): Label {
   const { forgotten } = getTotals(context).jobs;
   if (forgotten.size === 0)
     return { texts: context.view.parameters.task === 'count' ? ['table counters'] : [], tone: 'soft' };
-  const subject = forgotten.size === 1 ? `job ${[...forgotten.keys()][0]} is` : `${forgotten.size} jobs are`;
-  return { texts: [`${subject} forgotten`, `${forgotten.size} forgotten`], tone: 'failed' };
+  const subject = forgotten.size === 1 ? `job ${[...forgotten.keys()][0]}` : `${forgotten.size} jobs`;
+  return { texts: [`${subject}: never done`, `${forgotten.size} never done`], tone: 'failed' };
 }
 
 const getJobId = ({ slot, id }: Row): number => Number(slot ?? id);
@@ -89,7 +89,7 @@ function getRowAppearance(table: TableName, row: Row, context: Context): RowAppe
     return { job, texts: [full, ...texts], hue, isUncommitted: lock.isWrite, rank: RANKS.locked };
   }
   if (getTotals(context).jobs.forgotten.has(job.id))
-    return { job, texts: [`${value}, but forgotten`, 'forgotten'], tone: 'failed', rank: RANKS.troubled };
+    return { job, texts: [`${value}, but never done`, 'never done'], tone: 'failed', rank: RANKS.troubled };
   if (findJobRow(database.committed, table, job.id)?.id !== row.id)
     return { job, texts: [`slot ${job.id} again`, 'again'], tone: 'duplicate', rank: RANKS.finished };
   if (table === 'runs') return { job, texts: [`slot ${job.id}`], rank: RANKS.finished };
@@ -139,7 +139,7 @@ function getJobDetail(context: Context): RowDetail | undefined {
     name: `${table === 'runs' ? 'slot' : 'row'} ${itemId}`,
     job: { id: itemId },
     value: { texts: [row === undefined ? 'no row' : String(row.status ?? `slot ${itemId}`)] },
-    notes: isForgotten ? [{ texts: ['forgotten'], tone: 'failed' }] : lock ? [describeLock(lock)] : [],
+    notes: isForgotten ? [{ texts: ['never done'], tone: 'failed' }] : lock ? [describeLock(lock)] : [],
     hue: lock && getAppHue(lock.holder),
     accesses: getAccessAppearances(history, context),
   };

@@ -1,6 +1,7 @@
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import { formatMs, HEADROOM } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
+import { formatFactor } from '../../../format/inWords.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { timeLink } from '../../../narration/wording.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
@@ -187,7 +188,7 @@ export const slowConsumer: StreamsFailure = {
     const { command } = fault;
     const effect =
       command.do === 'slow'
-        ? `made its records take ${command.factor} times as long`
+        ? `made its records take ${formatFactor(command.factor)} as long`
         : `added ${formatMs(command.byMs)} to each message`;
     return {
       fault,

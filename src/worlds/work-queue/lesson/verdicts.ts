@@ -95,7 +95,7 @@ const texts: Verdicts = {
     result: '{metric.completions} done, {metric.lost} lost',
     tone: 'good',
     concept: 'Exponential backoff',
-    say: 'With [backoff](exponential-backoff), the same {maxAttempts} attempts outlast the outage. A failed job waits below the queue, {backoffFactor} times as long as before, up to a cap of {backoffCapMs}.',
+    say: 'With [backoff](exponential-backoff), the same {maxAttempts} attempts outlast the outage. A failed job waits for its retry, each time twice as long as before, up to a cap of {backoffCapMs}.',
     code: { vendor: 'Polly', say: '`BackoffType = DelayBackoffType.Exponential` (default: `Constant`)' },
   },
   herd: {

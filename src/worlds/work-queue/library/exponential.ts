@@ -5,7 +5,7 @@ import { outageDurationMs, outageParameters, outageScript } from './retryAtOnce.
 
 export const exponential = workQueueScenario('exponential', {
   title: 'Retry with backoff',
-  watch: 'Watch the failed jobs below the queue.',
+  watch: 'Watch the jobs that wait for their retry.',
   parameters: { ...outageParameters, retryStrategy: 'exponential' },
   script: outageScript,
   headline: 'calls',

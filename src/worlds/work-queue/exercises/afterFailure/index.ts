@@ -41,7 +41,7 @@ function findFirstGiveUp(run: RecordedRun<WorkQueue>): CheckFailure | undefined 
 }
 
 const describeGiveUp = (last: Failure): string =>
-  `Job ${getEntryJobId(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${formatEntryTime(last)}.`;
+  `The worker gave up on job ${getEntryJobId(last)} after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${formatEntryTime(last)}.`;
 
 function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const broken = run.scenario.parameters.poisonItems;

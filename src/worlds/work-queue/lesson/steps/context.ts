@@ -54,7 +54,7 @@ export const context: readonly Step[] = [
     minutes: 3.5,
     say: 'Customers upload {itemCount} photos. Each worker deletes a job from the queue, and then works on it. About {failureProbability} of the attempts fail: a dropped connection here, a late answer there.\n\nWatch job 1, `wedding-1.jpg`.',
     notes:
-      'Everyone bets. Press “Show the bets”, then play, and explain afterwards. Press job 1 on the floor and read its events aloud: submitted, delivered, deleted, failed, and then nothing. Ask: *who would have told you at work?* Nearly always a customer complains first. Come back to this in Reflect.',
+      'Everyone bets. Press “Show the bets”, then play, and explain afterwards. Press the lost job 1 and read its events aloud: submitted, delivered, deleted, failed, and then nothing. Ask: *who would have told you at work?* Nearly always a customer complains first. Come back to this in Reflect.',
     sections: ['naive'],
     more: [
       {
@@ -67,7 +67,7 @@ export const context: readonly Step[] = [
             preset: 'naive',
             atMs: 14_000,
             minutes: 1,
-            say: 'The queue is empty and the workers are idle, but `wedding-1.jpg` lies torn on the floor. Press it to read its events. Each sentence takes you to that moment.',
+            say: 'The queue is empty and the workers are idle, but `wedding-1.jpg` is lost: it is the torn photo. Press it to read its events. Each sentence takes you to that moment.',
             sections: ['naive'],
           },
         ],

@@ -70,7 +70,7 @@ export const observe: readonly Step[] = [
     title: 'Twelve jobs fail',
     preset: 'herd',
     minutes: 2.5,
-    say: 'Now {itemCount} jobs fail at the same moment, and all use the same backoff. The store is back at {script.recover.atMs}, and serves {dependencyConcurrency} calls at a time.\n\nWatch the countdowns below the queue.',
+    say: 'Now {itemCount} jobs fail at the same moment, and all use the same backoff. The store is back at {script.recover.atMs}, and serves {dependencyConcurrency} calls at a time.\n\nWatch the countdowns of the jobs that wait for their retry.',
     sections: ['herd'],
   },
   {

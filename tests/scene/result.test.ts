@@ -166,6 +166,37 @@ describe('the forms', () => {
     expect(drawing.lines).toEqual(expect.arrayContaining(['Left: worker 9 again', 'and 13 more events']));
   });
 
+  describe('a chart', () => {
+    const chart: Evidence = { ...common, form: 'chart', quantity: 'Calls', stepMs: 1_000 };
+    const getBarHeights = ({ marks }: ResultDrawing) =>
+      marks
+        .filter(({ tag, attributes }) => tag === 'rect' && attributes.rx === 0)
+        .map((bar) => Number(bar.attributes.height));
+    const getCalls = (...atMs: number[]) => atMs.map((ms) => getWork(1, { fromMicros: ms * 1_000 }));
+
+    it('counts facts in steps, and draws two runs to one scale', () => {
+      const runs = [getCalls(100, 200, 300, 400, 2_500), getCalls(100, 900)].map((calls, index) => ({
+        label: ['Before', 'Now'][index],
+        facts: calls,
+        untilMicros: 3_000_000,
+      }));
+      const drawing = draw({ evidence: chart, runs });
+      const heights = getBarHeights(drawing);
+      expect(heights.map((height) => Math.round(height / heights[1]!))).toEqual([4, 1, 2]);
+      expect(drawing.lines).toEqual(
+        expect.arrayContaining(['Calls per second', 'works: 5 from 100 ms to 2.5 s, at most 4 in one step']),
+      );
+    });
+
+    it('draws facts with a value as a line, and names it', () => {
+      const levels = [2, 7, 3].map((value, index) => getWork(index + 1, { label: 'partition 0', value }));
+      const drawing = draw({ evidence: chart, runs: [{ facts: levels, untilMicros: 3_000_000 }] });
+      expect(getBarHeights(drawing)).toEqual([]);
+      expect(getWords(drawing)).toContain('partition 0');
+      expect(drawing.lines).toContain('partition 0: at most 7, and 3 at the end');
+    });
+  });
+
   it('state the title only at the verdict, unless a highlighted fact has a sentence', () => {
     const runs = [{ facts: facts.slice(0, 3), untilMicros: 400_000 }];
     expect(draw({ runs, isDecided: false }).headline).toBe('What has happened to each job');

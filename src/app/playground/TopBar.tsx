@@ -39,10 +39,14 @@ export type TopBarProps = {
 
 const useIsStepVariant = (): boolean => usePanelStore(({ isStepVariant = false }) => isStepVariant);
 
+/** A step that is all text hides the run, and so also the run's figures and views. */
+const useIsRunHidden = (): boolean => usePanelStore(({ layout }) => layout === 'page');
+
 /** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. Its height is fixed. */
 export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, ...menu }: TopBarProps) {
   const live = useLiveSession();
   const isStepVariant = useIsStepVariant();
+  const isRunHidden = useIsRunHidden();
   return (
     <header className={styles.bar}>
       {siteMenu}
@@ -50,7 +54,7 @@ export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view,
         <ScenarioName {...menu} />
         {!menu.isPhone && !isStepVariant && <ScenarioByline />}
       </div>
-      <Headline isShort={menu.isPhone} />
+      {isRunHidden ? <p className={styles.headline} /> : <Headline isShort={menu.isPhone} />}
       <div className={styles.tools}>
         {live && <live.Badge />}
         {menu.isPhone ? (
@@ -60,7 +64,7 @@ export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view,
           </>
         ) : (
           <>
-            <ViewSwitch {...view} />
+            {!isRunHidden && <ViewSwitch {...view} />}
             <Button icon={<ShareIcon />} aria-keyshortcuts="S" title="Share (S)" onClick={onShare}>
               Share
             </Button>
@@ -103,7 +107,8 @@ const LESSON_VIEWS = ['picture', 'result'] as const;
 
 /** One press leads from a verdict's evidence to the picture and back. A crowded bar has room only for the menu. */
 function LessonViewSwitch({ view, isCompact }: { readonly view: StageViewState; readonly isCompact: boolean }) {
-  if (!view.offered.includes('result')) return null;
+  const isRunHidden = useIsRunHidden();
+  if (isRunHidden || !view.offered.includes('result')) return null;
   const isListed = LESSON_VIEWS.some((listed) => listed === view.current);
   return isCompact || !isListed ? <ViewMenu {...view} /> : <ViewSwitch {...view} offered={LESSON_VIEWS} />;
 }

@@ -3,13 +3,14 @@ import { ChartAxes } from '../../../features/panels/parts/ChartAxes.tsx';
 import { useElementSize } from '../../../features/panels/parts/useElementSize.ts';
 import { SessionContext, useSession } from '../../../features/panels/useSession.ts';
 import type { Session } from '../../../playback/session.ts';
+import type { SessionState } from '../../../playback/types.ts';
 import { layoutChart } from '../../../scene/charts/charts.ts';
 import type { ChartSeries, MetricValue } from '../../../simulation/metrics/metric.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import styles from './ComparisonChart.module.css';
 
 /** In multiples of the font size. */
-const HEIGHT = 4.25;
+const HEIGHT = 6;
 const MARGIN = { left: 3.25, right: 1.5, top: 0.5, bottom: 1.25 };
 
 /** Plots the headline metric of both sides over time in one chart. It is one line of a world's chart, so the title names that line. */
@@ -43,10 +44,15 @@ function getHeadlineMetricIds(world: World, headline: string): readonly string[]
   return accessedIds;
 }
 
+/** The time axis doubles whenever the playhead reaches its end, so that the lines fill it, and it rarely moves. */
+function getAxisEnd({ viewMicros, untilMicros }: SessionState): number {
+  return [untilMicros / 4, untilMicros / 2].find((endMicros) => endMicros >= viewMicros) ?? untilMicros;
+}
+
 function Chart({ first }: { readonly first: ChartSeries | undefined }) {
   const second = useHeadlineSeries();
   const sides = useSession((state) => state.scenario.compare);
-  const untilMicros = useSession((state) => state.untilMicros);
+  const untilMicros = useSession(getAxisEnd);
   const viewMicros = useSession((state) => state.viewMicros);
   const [box, { width, fontSize: text }] = useElementSize();
   const innerWidth = Math.max(40, width - (MARGIN.left + MARGIN.right) * text);

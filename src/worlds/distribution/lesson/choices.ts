@@ -12,7 +12,7 @@ export const avoidABrokenWorker: Choice = {
   rightAt: 2,
   wrong: [
     {
-      say: 'Ask each worker whether it is up',
+      say: 'Ask each worker if it is up',
       set: { healthCheckMs: 2_000 },
       failsWhen: manyFailures,
       result: failed,
@@ -22,7 +22,7 @@ export const avoidABrokenWorker: Choice = {
       evidence: showFailures('The checks pass, and the failures go on.'),
     },
     {
-      say: 'Take the less busy of two random workers',
+      say: 'Take the less busy of two workers',
       set: { dispatchPolicy: 'twoChoices' },
       failsWhen: manyFailures,
       result: failed,
@@ -44,7 +44,7 @@ export const endARetryStorm: Choice = {
   rightAt: 1,
   wrong: [
     {
-      say: 'Wait a growing, random time before a retry',
+      say: 'Wait longer before each retry',
       set: { backoffBaseMs: 500, jitter: 'full' },
       failsWhen: stillDown,
       result: 'Still down',

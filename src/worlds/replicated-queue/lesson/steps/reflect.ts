@@ -26,6 +26,7 @@ Round trips: Europe–America ${formatRoundTrip('america europe')}, America–As
     title: 'Your own state',
     preset: 'three-continents',
     atMs: 8_000,
+    hidesRun: true,
     minutes: 5,
     question: 'Which state at work should use consensus and doesn’t, or uses it and doesn’t need it?',
     field: 'state-and-consensus',

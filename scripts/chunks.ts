@@ -51,9 +51,15 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'raft-panels': ['features/panels/raftPanels.ts'],
   views: ['features/panels/secondaryViews.ts'],
   // A library link loads these during its first run.
-  'harms-shared': ['commonHarms', 'faultExplanations', 'jobExplanations', 'jobImpediments', 'unfinishedJobs'].map(
-    (name) => `worlds/shared/${name}.ts`,
-  ),
+  'verdict-helpers': [
+    ...['commonHarms', 'faultExplanations', 'jobExplanations', 'jobImpediments', 'unfinishedJobs'].map(
+      (name) => `worlds/shared/${name}.ts`,
+    ),
+    'curriculum/verdict.ts',
+    'failures/formulas.ts',
+    'scene/result/factText.ts',
+    'scene/result/periods.ts',
+  ],
   verdict: ['app/playground/panel/WrittenVerdict.tsx'],
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [

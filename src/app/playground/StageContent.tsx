@@ -17,7 +17,7 @@ import type { Mode } from './useMode.ts';
 const ACTIONS_HEIGHT_PX = 52;
 const CAPTION_HEIGHT_PX = 48;
 /** Kept free throughout a run in which people vote, so that the picture neither moves nor is covered. */
-const VOTE_CARD_HEIGHT_PX = 92;
+const VOTE_CARD_HEIGHT_PX = 94;
 const NO_INSETS = { top: 0, bottom: 0 };
 
 export type StageViewState = {

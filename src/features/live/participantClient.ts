@@ -339,10 +339,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     },
   );
   submitter.resend();
-  // Navigating to another page stops following.
-  window.addEventListener('hashchange', () => {
-    if (isFollowing() && fragment !== undefined && location.hash !== new URL(fragment, location.href).hash)
-      stopFollowing();
+  // Navigating to another page stops following. The event is late: the URL may have been rewritten since.
+  window.addEventListener('hashchange', ({ newURL }) => {
+    if (!isFollowing() || fragment === undefined) return;
+    const { hash } = new URL(fragment, location.href);
+    if (location.hash !== hash && !newURL.endsWith(hash)) stopFollowing();
   });
 
   function createRemoteControl(session: Session): RemoteControl {

@@ -127,7 +127,9 @@ function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): string | und
   const fits = (text: string | undefined): text is string => text !== undefined && measure(text, style) <= right - left;
   const write = (text: string, down = 0, isStrong = true) =>
     sheet.write(text, { x: (left + right) / 2, y: lane.y + down }, { ...style, isStrong });
-  const name = [label, shortLabel].find(fits);
+  // A label such as "records" names a whole row of bars, and only their numbers tell them apart.
+  const needsNumber = shortLabel !== undefined && /^\d+$/.test(shortLabel) && !label.includes(shortLabel);
+  const name = (needsNumber ? [shortLabel] : [label, shortLabel]).find(fits);
   if (name === undefined) {
     if (fits(result)) write(result);
     return undefined;

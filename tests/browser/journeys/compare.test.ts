@@ -28,8 +28,10 @@ test('on a phone a user bets, and compares two policies on the same jobs', async
   await page.getByText(/^The answer: /).waitFor({ state: 'attached' });
   await expect.poll(() => page.evaluate(() => history.state?.viewMs)).toBeGreaterThan(10_000);
   await page.getByText(/^The same \d+ jobs/).waitFor();
-  await second!.getByText('wait 0.4 s').waitFor();
   await panel(page).locator('[data-verdict]').waitFor();
+  await page.getByRole('region', { name: 'Result' }).getByText('longest wait: 400 ms').first().waitFor();
+  await page.keyboard.press('v');
+  await second!.getByText('wait 0.4 s').waitFor();
   for (const picture of [first!, second!]) expect(await areDisjoint(panel(page), picture)).toBe(true);
   expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
 });

@@ -75,11 +75,9 @@ test('in a lesson, each step opens its own run, without the changes made to the 
   await waitForPlayground(page);
   const title = () => page.getByRole('heading', { level: 1 }).innerText();
   const first = await title();
-  await goToStep(page, /Observe: /);
-  await expect.poll(title).not.toBe(first);
   await node(page, 'server-1', 'leads').click();
   await menuItem(page, /^Crash/).click();
-  await expect.poll(title).toContain('(changed)');
+  await expect.poll(title).toBe(`${first} (changed)`);
   await goToStep(page, /Discuss: /);
   await button(page, 'Steps: Discuss').waitFor();
   await expect.poll(title).not.toContain('(changed)');

@@ -170,6 +170,8 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await second.getByText('Pair 3 crashed the leader.').waitFor();
   // The run pauses at its verdict.
   await presenter.locator('[data-verdict]').waitFor();
+  // Slowly, so that the run doesn't end before the second participant has acted.
+  await presenter.keyboard.press(',');
   await play(presenter);
   await second.locator('[data-verdict]').waitFor({ state: 'detached' });
   await expect.poll(() => getRunFingerprint(second)).toBeUndefined();

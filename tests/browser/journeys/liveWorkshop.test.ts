@@ -60,17 +60,17 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   for (const phone of phones) await phone.getByText(/Your bet was (right|wrong)/).waitFor();
   await expectSameRun(wall, phones);
 
-  await click('Next');
+  await openStep('your-consumer');
   await phones[0].getByRole('textbox').fill('A lost payment.');
   await expectInView(primaryButton(phones[0]).filter({ hasText: 'Send' }));
   await primaryButton(phones[0]).tap();
   await notes.getByRole('button', { name: 'Show', exact: true }).click();
   await wall.getByText('A lost payment.').waitFor();
   await click('Show an answer');
-  for (const phone of phones) await phone.getByText('A lost metric hardly matters').waitFor();
+  for (const phone of phones) await phone.getByText('A one-second timeout on every record').waitFor();
 
   await wall.reload();
-  await panel(wall).getByRole('heading', { name: 'Duplicate or loss?' }).waitFor();
+  await panel(wall).getByRole('heading', { name: 'Your own consumer' }).waitFor();
   const download = wall.waitForEvent('download');
   await button(notes, 'Keep this workshop').click();
   const kept = readFileSync(await (await download).path(), 'utf8');
@@ -88,6 +88,7 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await primaryButton(second).getByText('Skip to the result').tap();
   await second.getByText('Not yet', { exact: true }).waitFor();
   await action(first, 'Lose a reply').tap();
+  await primaryButton(first).getByText('Skip to the result').tap();
   await expectOnWall('1 of 2 has done it');
   await wall.reload();
   await expectOnWall('1 of 2 has done it');
@@ -132,13 +133,13 @@ test('each phone plays the game itself, and follows again at the next step', asy
   await click('Play the game');
   await button(wall, 'Start').waitFor();
   await wall.keyboard.press('PageDown');
-  for (const phone of phones) await expectInView(primaryButton(phone).filter({ hasText: 'Send' }));
+  for (const phone of phones) await panel(phone).getByRole('heading', { name: 'Your advantage' }).waitFor();
 });
 
 test('a bet placed on one’s own does not count for the room', async ({ room }) => {
   const { wall, phones, openStep, click } = await openRoom(room);
   const [phone, other] = phones;
-  await openStep('crash');
+  await openStep('dotnet');
   await click('Place your bet');
   await answers(phone).first().waitFor();
   await button(phone, 'On my own').tap();
@@ -181,16 +182,15 @@ test('a phone that watches its own rule follows again at the next step, unlike o
 });
 
 test('the phones follow a run that the wall steps by hand', async ({ room }) => {
-  const { wall, phones, openStep, click } = await openRoom(room);
-  await openStep('lose-a-like', '06-shared-state');
-  await click('Place your bet');
+  const { wall, phones, openStep } = await openRoom(room);
+  await openStep('version-check', '06-shared-state');
   for (const phone of phones) await answers(phone).nth(1).tap();
   await wall.getByText('2 of 2 have bet').waitFor();
   await wall.keyboard.press('PageDown');
   await stepToVerdict(wall);
   for (const phone of phones)
     await panel(phone)
-      .getByRole('heading', { name: /Lost update/ })
+      .getByRole('heading', { name: /Optimistic concurrency/ })
       .waitFor();
   await expectSameRun(wall, phones);
 });

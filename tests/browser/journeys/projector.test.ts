@@ -39,8 +39,7 @@ test('the notes follow and control the projected page, across reloads of either'
   await other.goto(page.url().replace(/#.*/, '#/learn/04-consensus?theme=projector'));
   await waitForWallStep(other, 'Context · 1');
 
-  await button(notes, 'Place your bet').click();
-  await button(notes, 'Run it').click();
+  await button(notes, 'Show a solution').click();
   await primaryButton(page).getByText('Skip to the result').waitFor();
   await button(notes, 'Pause').click();
   await primaryButton(page).getByText('Resume').waitFor();
@@ -53,14 +52,14 @@ test('the notes follow and control the projected page, across reloads of either'
   await waitForWallStep(page, 'Context · 3');
   await notes.getByText(/^The wall shows/).waitFor();
   await nextStep(notes).click();
-  await waitForWallStep(page, 'Context · 4');
+  await waitForWallStep(page, 'Observe · 4');
   await waitForWallStep(other, 'Context · 1');
 
   // While a drawer covers the lesson, the remote first uncovers it.
   await button(page, 'Events').click();
   await button(notes, 'Back to the lesson').click();
-  await waitForWallStep(page, 'Context · 4');
-  await next(page).click();
+  await waitForWallStep(page, 'Observe · 4');
+  await nextStep(notes).click();
   await waitForNotesStep(notes, 'Observe · 5');
 });
 
@@ -68,7 +67,7 @@ test('on another device, the notes work without a remote control and say so', as
   const { page } = await open('#/notes?lesson=03-leader-election&stage=observe', PHONE);
   await page.getByText('have no remote').waitFor();
   await next(page).click();
-  await waitForNotesStep(page, 'Observe · 6');
+  await waitForNotesStep(page, 'Observe · 5');
   expect(await button(page, 'Play').count()).toBe(0);
 });
 

@@ -196,7 +196,9 @@ liveTest('a step switches presenter and participants to States, and leaving it s
   const presenter = await room.openPresenter(PROJECTOR);
   await presenter.getByRole('dialog').waitFor();
   await presenter.keyboard.press('Escape');
-  await presenter.evaluate(() => location.assign('#/learn/03-leader-election?step=fencing&theme=projector'));
+  await presenter.evaluate(() =>
+    location.assign('#/learn/03-leader-election?step=fencing&s=paused-zombie-fenced&theme=projector'),
+  );
   await button(presenter, 'Steps: Observe').waitFor();
   const phone = await room.openParticipant();
   const expectBothToShow = async (shown: (page: Page) => Locator) => {
@@ -211,9 +213,9 @@ liveTest('a step switches presenter and participants to States, and leaving it s
   await scrubTo(presenter, 20_000);
   await lookInside();
   await button(presenter, 'Previous step').click();
-  await expectBothToShow(getStageRegion);
+  await expectBothToShow((page) => page.getByRole('region', { name: 'Result' }));
   await lookInside();
-  await goToStep(presenter, /Discuss: /);
+  await goToStep(presenter, /Context: /);
   await expectBothToShow(getStageRegion);
-  expect(presenter.url()).toContain('stage=discuss');
+  expect(presenter.url()).not.toContain('stage=observe');
 });

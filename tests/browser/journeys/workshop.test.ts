@@ -64,7 +64,7 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
   await presenter.getByText(ANSWER).waitFor();
   expect(await second.getByText(ANSWER).count()).toBe(0);
 
-  await skipTo(notes, /^Implement · 16 /);
+  await skipTo(notes, /^Implement · 14 /);
   await second.locator('ol button[aria-pressed]').first().click();
   await primaryButton(second).getByText('Run checks').click();
   await notes
@@ -82,7 +82,7 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
   await press(notes, 'Back to the lesson');
   await presenter.getByRole('button', { name: 'Stress-test with' }).waitFor();
 
-  await skipTo(notes, /^Reflect · 26 /);
+  await skipTo(notes, /^Reflect · 22 /);
   const participantDownload = first.waitForEvent('download');
   await first.getByRole('button', { name: 'Save it' }).click();
   const own = readFileSync(await (await participantDownload).path(), 'utf8');

@@ -152,7 +152,7 @@ export function RunPanel(props: RunPanelProps) {
         };
         return (
           <>
-            {betting === 'required' && !(isPhone && reading) && <p className={styles.eyebrow}>{title}</p>}
+            {betting === 'required' && !isPhone && <p className={styles.eyebrow}>{title}</p>}
             <Bet scenario={opened} bet={bet} onBet={placeBet} />
             {betting === 'optional' && !isFollowing && !isProjected && (
               <div className={styles.links}>

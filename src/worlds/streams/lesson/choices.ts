@@ -3,7 +3,7 @@ import { losses, refusedCommits, repeats, showLag, showRebalances } from './evid
 
 export const loseAndRepeatNothing: Choice = {
   problem: 'commit-first',
-  question: 'A consumer crashes in the middle of a batch. Which change leaves no loss and no duplicate?',
+  question: 'A consumer crashes mid-batch. Which change leaves no loss and no duplicate?',
   say: 'Commit after, and store each id once',
   result: 'Neither',
   rightAt: 2,

@@ -15,7 +15,7 @@ export const retryTopic = streamsScenario('retry-topic', {
         'The partition goes on while record 8 waits, so Ben’s record 14 reaches the album first. You have to choose between order and progress.',
     },
     { text: 'No: record 8 reaches the album twice.' },
-    { text: 'Yes: each record arrives once, and in order.' },
+    { text: 'Yes: each arrives once, and in order.' },
   ],
   expects: [exactly('failures', 1, 40_000), exactly('retries', 1, 40_000), ...breaksOnly('customerOrderKept')],
 });

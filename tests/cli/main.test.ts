@@ -366,7 +366,7 @@ describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
     [['run', writeTempFile('proto.json', '{"__proto__": {}}')], 'the key "__proto__" is not allowed'],
     [['run', writeTempFile('empty.json', '')], 'empty.json, line 1, column 1: it is empty: expected JSON'],
     [['run', '#/play?s=evening&r=x'], 'the link\'s r (seed) is "x": expected a whole number from 0 to 4294967295'],
-    [['run', '%23/play%3Fs=nosuch'], 'there is no scenario "nosuch" in the library'],
+    [['run', '%23/play%3Fs=nosuch'], 'this link names a scenario that doesn’t exist: "nosuch"'],
     [['run', 'evening', '--sed', '1'], 'run has no option "--sed". Did you mean --seed?'],
     [
       ['tell', 'evening', '--hash'],

@@ -68,9 +68,9 @@ test('the text after a run is the verdict’s, without links, and the next words
 });
 
 test.each([
-  { position: { card: 1, isRead: true }, place: '2 of 4' },
-  { position: { card: 2, isAfterRun: true, isFinished: true }, place: '3 of 4' },
-  { position: { card: 39 }, place: '3 of 4' },
+  { position: { card: 1, isRead: true }, place: '2 of 3' },
+  { position: { card: 2, isAfterRun: true, isFinished: true }, place: '3 of 3' },
+  { position: { card: 39 }, place: '3 of 3' },
 ])('a position of version 1.2.0 opens: $position', async ({ position, place }) => {
   open(position);
   expect(await panel().findByRole('navigation', { name: 'Steps' })).toHaveTextContent(place);

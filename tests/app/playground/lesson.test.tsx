@@ -401,18 +401,18 @@ describe('a written answer', () => {
 });
 
 it('a preset’s stop is a caption in a workshop, and pauses again in the library', async () => {
-  const { why } = preset('ack-first').stops![0]!;
+  const { why } = preset('worker-dies').stops![0]!;
   const playToStop = async () => {
     act(() => getRun().play());
     await playOn(() => getRun().stoppedBecause === why);
     await screen.findByText(why);
   };
-  openStep('ack-first');
-  await expectStep('ack-first');
+  open('lesson=01-work-queues&step=worker-dies&s=worker-dies');
+  await expectStep('worker-dies');
   await playToStop();
   expect(getRun().playing).toBe(true);
 
-  await follow('s=ack-first');
+  await follow('s=worker-dies');
   await waitFor(() => expect(screen.queryByRole('navigation', { name: 'Steps' })).toBeNull());
   act(() => getRun().restart());
   await playToStop();

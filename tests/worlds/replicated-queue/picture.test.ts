@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { narrate } from '../../../src/analysis/narrate.ts';
+import { findMentions } from '../../../src/scene/mentions.ts';
 import type { Mark } from '../../../src/scene/scene.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
@@ -38,7 +39,9 @@ describe('captions', () => {
       // An entry is drawn until it is truncated, so the moment before the caption counts too.
       const drawn = [atMs - 0.001, atMs].flatMap((ms) => {
         run.runUntil(Math.max(run.view.nowMicros, Math.round(ms * 1_000)));
-        const { nodes, staticObjects } = draw(LAPTOP).scene;
+        // The grid scrolls to an entry that the sentence on screen names.
+        const mentions = findMentions(text, getWorld(scenario.world)!);
+        const { nodes, staticObjects } = draw(LAPTOP, false, { mentions }).scene;
         const entries = staticObjects.flatMap(({ marks }) => marks.map(({ key }) => key));
         return [...nodes.map(({ name }) => name.toLowerCase()), ...entries];
       });

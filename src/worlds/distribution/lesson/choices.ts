@@ -39,12 +39,12 @@ const stillDown = { figure: 'gaveUp', min: 20 } as const;
 export const endARetryStorm: Choice = {
   problem: 'slow-spell',
   question: 'Retries keep the workers overloaded. Which change lets the service recover?',
-  say: 'Allow one retry for every ten answers',
+  say: 'Allow one retry per ten answers',
   result: 'Recovers',
   rightAt: 1,
   wrong: [
     {
-      say: 'Wait longer before each retry',
+      say: 'Wait longer before each new retry',
       set: { backoffBaseMs: 500, jitter: 'full' },
       failsWhen: stillDown,
       result: 'Still down',

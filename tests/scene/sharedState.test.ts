@@ -110,7 +110,7 @@ describe('the picture of shared state', () => {
 it.each([
   ['outbox', 'web-app', /BEGIN.*INSERT INTO photos \(id\).*INSERT INTO outbox \(id\).*COMMIT/],
   ['inbox', 'worker', /BEGIN.*INSERT INTO inbox.*make the thumbnail.*COMMIT/],
-  ['cron-times-three', 'app-3', /SELECT.*INSERT INTO runs \(slot\)/],
+  ['cron-times-three', 'app-3', /SELECT.*INSERT INTO runs \(slot\).*make the collage/],
 ])('in a lesson on a phone, %s keeps the pattern of %s in view throughout', (preset, app, pattern) => {
   const phone = { ...createViewport(390, 340), isPhone: true, isUpright: true };
   for (const atMs of [5_000, 10_500, 11_500, 12_800])

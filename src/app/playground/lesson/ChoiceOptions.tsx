@@ -25,6 +25,8 @@ type ChoiceOptionsProps = {
 /** A choice's three fixes, with the results of those that have run. */
 export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote, onPress }: ChoiceOptionsProps) {
   const totalVotes = sum(votes?.slice(0, options.length) ?? []);
+  // Until then, a phone needs the room for the options that are left.
+  const isSolved = revealed.length === options.length;
   return (
     <div className={textStyles.answers} data-answers="">
       {options.map((option, index) => {
@@ -47,7 +49,7 @@ export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote,
             </span>
             <span className={styles.say}>
               {say}
-              {isRevealed && wrong?.concept && <span className={styles.concept}>{` ${wrong.concept}`}</span>}
+              {isSolved && wrong?.concept && <span className={styles.concept}>{` ${wrong.concept}`}</span>}
             </span>
             <span className={styles.facts}>
               {isRevealed && (

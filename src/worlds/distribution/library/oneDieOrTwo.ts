@@ -9,7 +9,7 @@ export const oneDieOrTwo = distributionScenario('one-die-or-two', {
   actions: ['jobs', 'add-worker', 'slow-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { figure: 'arrivals', min: 28 },
-  question: 'What changes if each job gets the less busy of two random workers, not one random worker?',
+  question: 'What changes if each job gets the less busy of two random workers?',
   answers: [
     { text: 'Nothing much: both are luck.' },
     {

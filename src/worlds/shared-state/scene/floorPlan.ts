@@ -101,7 +101,8 @@ function getAppHeights(available: number, wantedByStores: number, needs: Needs):
   const spare = (available - wantedByStores - sum(programs.map(getHeight))) / programs.length;
   if (spare >= 0) return programs.map((lines) => Math.min(getHeight(lines) + spare, 30 + 22 * lines));
   // An app gets whole lines, and the stores the rest.
-  const budget = Math.floor((available - PHONE.minStores - programs.length * PHONE.heading) / PHONE.line);
+  const minStores = needs.sideStores === 1 ? getMinDatabaseHeight(needs) : PHONE.minStores;
+  const budget = Math.floor((available - minStores - programs.length * PHONE.heading) / PHONE.line);
   return shareLines(needs, budget).map(getHeight);
 }
 

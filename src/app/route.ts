@@ -9,6 +9,7 @@ export type Route =
   | { readonly page: 'own-lesson'; readonly name?: string | undefined; readonly query: URLSearchParams }
   | { readonly page: 'run-sheet'; readonly lesson?: string; readonly query: URLSearchParams }
   | { readonly page: 'concepts'; readonly concept?: string; readonly query: URLSearchParams }
+  | { readonly page: 'failures'; readonly world?: string; readonly id?: string; readonly query: URLSearchParams }
   | { readonly page: 'unknown'; readonly path: string; readonly query: URLSearchParams };
 
 /**
@@ -19,6 +20,8 @@ export function parseRoute(fragment: string): Route {
   const { path, query } = splitFragment(fragment);
   const [first = '', second, ...more] = path.split('/').filter((part) => part !== '');
   const unknown: Route = { page: 'unknown', path: `/${path.replace(/^\/+/, '')}`, query };
+  if (first === 'failures' && more.length <= 1)
+    return { page: first, world: second && decode(second), id: more[0] && decode(more[0]), query };
   if (more.length > 0) return unknown;
   if (first === 'learn' && second !== undefined) return { page: 'lesson', lesson: decode(second), query };
   if (first === 'lesson') return { page: 'own-lesson', name: second && decode(second), query };
@@ -92,6 +95,8 @@ export const to = {
   csharp: '#/csharp',
   concepts: '#/concepts',
   concept: (id: string) => `#/concepts/${encodeURIComponent(id)}`,
+  /** All failures, those of a world, or one. */
+  failures: (...worldAndId: readonly string[]) => ['#/failures', ...worldAndId].join('/'),
   limits: '#/limits',
   reading: '#/reading',
   runSheet: (lesson: string) => `#/run-sheet/${encodeURIComponent(lesson)}`,
@@ -111,6 +116,7 @@ export function getPageTitle(route: Route): string {
     cloud: 'In the cloud',
     csharp: 'For C# developers',
     concepts: 'Concepts and patterns',
+    failures: 'Failures',
     limits: 'What this does not model',
     notes: 'Facilitator notes',
     'own-lesson': 'Lesson',

@@ -1,9 +1,22 @@
 import { getExampleScenario } from '../failures/exampleScenario.ts';
-import { type Diagnosis, type Fix, formatDiagnosis, formatFailureName, type VendorKey } from '../narration/fix.ts';
+import {
+  type Diagnosis,
+  describeKey,
+  type Fix,
+  formatDiagnosis,
+  formatFailureName,
+  type VendorKey,
+} from '../narration/fix.ts';
 import { plainText } from '../narration/wording.ts';
+import { getRecipeId, getRecipeTitle, getStackRecipe } from '../recipes/index.ts';
+import { formatRecipe } from '../recipes/markdown.ts';
+import { isTechStack, TECH_STACKS, type TechStack } from '../recipes/techStack.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { linkTo } from '../simulation/scenarios/linkPacking.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { failureTextsByWorld } from '../worlds/failureTexts.ts';
+import type { CommandContext } from './context.ts';
 import { type Sink, write } from './output.ts';
 
 /* How `why` and `saved` print a diagnosis, as text and as JSON. */
@@ -15,7 +28,28 @@ export function getDiagnosisLines(diagnosis: Diagnosis): readonly string[] {
   return failure === undefined ? [text] : [`${formatFailureName(diagnosis)} (${failure.id})`, text];
 }
 
-const formatKey = ({ key, limit }: VendorKey): string => (limit === undefined ? key : `${key} (${limit})`);
+/** What the output needs besides the diagnosis. `stack` is that of `--recipes`. */
+export type OutputOptions = { readonly catalogue: Catalogue; readonly stack: TechStack | undefined };
+
+export function parseOutputOptions({ args, catalogue }: CommandContext): Checked<OutputOptions> {
+  const stack = args.values.get('--recipes');
+  if (stack === undefined || isTechStack(stack)) return accept({ catalogue, stack });
+  return refuse('--recipes', `--recipes is ${describeValue(stack)}: expected ${formatAlternatives([...TECH_STACKS])}`);
+}
+
+const formatKey = (key: VendorKey): string => (describeKey(key) ? `${key.key} (${describeKey(key)})` : key.key);
+
+/** The recipes of some fixes, each once. They aren't indented, so that their code can be copied as it is. */
+export function getRecipeLines(fixes: readonly Fix[], stack: TechStack | undefined): readonly string[] {
+  const references = [...new Set(fixes.flatMap(({ recipe }) => recipe ?? []))];
+  if (references.length === 0) return [];
+  if (stack === undefined) return ['', `--recipes ${TECH_STACKS.join('|')} prints the code.`];
+  return references.flatMap((reference) =>
+    [`Recipe: ${getRecipeTitle(reference)} (${getRecipeId(reference)})`, ...formatRecipe(reference, stack)].flatMap(
+      (paragraph) => ['', ...paragraph.split('\n')],
+    ),
+  );
+}
 
 /** A fix with its settings, then one line each for its effect, its price, the vendors' keys and its deadline. */
 export function getFixLines({ title, description, effect, price, vendorKeys, deadline }: Fix): readonly string[] {
@@ -32,7 +66,8 @@ export function getFixLines({ title, description, effect, price, vendorKeys, dea
   ].flat();
 }
 
-export function toDiagnosisJson(diagnosis: Diagnosis, catalogue: Catalogue) {
+export function toDiagnosisJson(diagnosis: Diagnosis, options: OutputOptions) {
+  const { catalogue } = options;
   const { world, failure, isOnlyPresent, harm, cause, advice, fixes } = diagnosis;
   const text = failure && failureTextsByWorld[world]!.failures[failure.id]!;
   return {
@@ -44,11 +79,11 @@ export function toDiagnosisJson(diagnosis: Diagnosis, catalogue: Catalogue) {
     cause: plainText(cause),
     advice: advice ?? null,
     example: (text && linkTo(getExampleScenario(world, text, catalogue), {}, catalogue)) ?? null,
-    fixes: fixes.map((fix) => toFixJson(fix, catalogue)),
+    fixes: fixes.map((fix) => toFixJson(fix, options)),
   };
 }
 
-export const toFixJson = (fix: Fix, catalogue: Catalogue) => ({
+export const toFixJson = (fix: Fix, { catalogue, stack }: OutputOptions) => ({
   id: fix.id ?? null,
   name: fix.title,
   set: fix.changes,
@@ -56,9 +91,23 @@ export const toFixJson = (fix: Fix, catalogue: Catalogue) => ({
   effect: fix.effect,
   price: fix.price ?? null,
   vendorKeys: fix.vendorKeys,
+  ...(stack && { recipe: fix.recipe ? toRecipeJson(fix.recipe, stack) : null }),
   link: linkTo(fix.scenario, {}, catalogue) ?? null,
   ...(fix.deadline && { deadline: fix.deadline.text }),
 });
+
+function toRecipeJson(reference: string, stack: TechStack) {
+  const { title, main, note = null } = getStackRecipe(reference, stack);
+  const blocks = main.map(({ label, language, code, note = null, trap = null, check }) => ({
+    label,
+    language,
+    code,
+    note,
+    trap,
+    checked: check.text,
+  }));
+  return { id: getRecipeId(reference), title, blocks, note };
+}
 
 /** Prints one object. If both sides of a comparison are answered, the second is its field `second`. */
 export const writeSidesJson = (sink: Sink, [first, second]: readonly object[]): Promise<void> =>

@@ -32,6 +32,7 @@ const OPTIONS: { readonly [name: string]: OptionKind } = {
   '--at': 'value',
   '--about': 'value',
   '--side': 'value',
+  '--recipes': 'value',
   '--all': 'flag',
   '--fail-on-broken': 'flag',
   '--verdicts': 'flag',

@@ -3,7 +3,6 @@ import { type RunSummary, summarizeRun } from '../analysis/fixes/summary.ts';
 import { formatCounted, formatDuration } from '../format/format.ts';
 import type { Diagnosis, FixReport } from '../narration/fix.ts';
 import type { RecordedViolation } from '../narration/runHistory.ts';
-import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import {
   type CliCommand,
@@ -12,7 +11,16 @@ import {
   RECORDED_RULE_MESSAGE,
   SCENARIO_OPTIONS,
 } from './context.ts';
-import { getDiagnosisLines, getFixLines, toDiagnosisJson, toFixJson, writeSidesJson } from './diagnosisOutput.ts';
+import {
+  getDiagnosisLines,
+  getFixLines,
+  getRecipeLines,
+  type OutputOptions,
+  parseOutputOptions,
+  toDiagnosisJson,
+  toFixJson,
+  writeSidesJson,
+} from './diagnosisOutput.ts';
 import { formatItem, indent, write } from './output.ts';
 import { formatSide, selectSides } from './sides.ts';
 
@@ -21,11 +29,14 @@ type SideAnswer = FixReport & { readonly violations: readonly RecordedViolation[
 /** Prints a run's worst harm, the failure behind it, and its fixes. */
 export const savedCommand: CliCommand = {
   name: 'saved',
-  usage: 'saved SCENARIO [--guarantee ID] [--all] [--json] [--side first|second] [--seed N] [--set name=value …]',
+  usage:
+    'saved SCENARIO [--guarantee ID] [--all] [--recipes azure|aws|java] [--json] [--side first|second] [--seed N] [--set name=value …]',
   description:
     'the failure behind the run’s worst harm, and its standard fixes with their effect and price; status 1 if no guarantee is violated',
-  options: [...SCENARIO_OPTIONS, '--guarantee', '--all', '--json', '--side'],
+  options: [...SCENARIO_OPTIONS, '--guarantee', '--all', '--recipes', '--json', '--side'],
   async run(context) {
+    const output = parseOutputOptions(context);
+    if (!output.ok) return output;
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { world } = loaded.value;
@@ -35,14 +46,14 @@ export const savedCommand: CliCommand = {
     if (!sides.ok) return sides;
     if (loaded.value.scenario.rule !== undefined) return refuse('SCENARIO', RECORDED_RULE_MESSAGE);
     const invariantId = invariantOption.value;
-    const { args, stdout, stderr, catalogue } = context;
+    const { args, stdout, stderr } = context;
     const showsAll = args.flags.has('--all');
     const answers = sides.value.map(({ scenario }) => findAnswer(summarizeRun(scenario, world), invariantId, showsAll));
     const status = answers[0]!.violations.length > 0 ? 0 : 1;
     if (args.flags.has('--json')) {
       await writeSidesJson(
         stdout,
-        answers.map((answer) => toJson(answer, showsAll, catalogue)),
+        answers.map((answer) => toJson(answer, showsAll, output.value)),
       );
       return accept(status);
     }
@@ -51,7 +62,14 @@ export const savedCommand: CliCommand = {
       const side = sides.value[index]!;
       const notes = answer.violations.length === 0 ? [noViolation] : [];
       if (side.label === undefined) for (const note of notes) stderr.write(`${note}\n`);
-      const lines = [...(side.label === undefined ? [] : notes), ...getAnswerLines(answer, showsAll)];
+      const lines = [
+        ...(side.label === undefined ? [] : notes),
+        ...getAnswerLines(answer, showsAll),
+        ...getRecipeLines(
+          answer.failures.flatMap((diagnosis) => getListedFixes(diagnosis, showsAll)),
+          output.value.stack,
+        ),
+      ];
       await write(stdout, formatSide(side, index, lines));
     }
     return accept(status);
@@ -84,10 +102,13 @@ function getAnswerLines({ violations, failures, actions }: SideAnswer, showsAll:
 const withHeading = (heading: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [heading, ...indent(lines)];
 
+const getListedFixes = ({ fixes, foldedFixes }: Diagnosis, showsAll: boolean) =>
+  showsAll ? [...fixes, ...foldedFixes] : fixes;
+
 function getFailureLines(diagnosis: Diagnosis, showsAll: boolean): readonly string[] {
-  const { fixes, foldedFixes, rejectedFixes } = diagnosis;
+  const { foldedFixes, rejectedFixes } = diagnosis;
   const [heading, ...rest] = getDiagnosisLines(diagnosis);
-  const listed = showsAll ? [...fixes, ...foldedFixes] : fixes;
+  const listed = getListedFixes(diagnosis, showsAll);
   const rejected = rejectedFixes.flatMap(({ title, description, reason }) =>
     formatItem('-', [`${title}. ${description}`, reason]),
   );
@@ -103,13 +124,13 @@ function getFailureLines(diagnosis: Diagnosis, showsAll: boolean): readonly stri
   ];
 }
 
-const toJson = ({ failures, actions }: SideAnswer, showsAll: boolean, catalogue: Catalogue) => ({
+const toJson = ({ failures, actions }: SideAnswer, showsAll: boolean, options: OutputOptions) => ({
   failures: failures.map((diagnosis) => ({
-    ...toDiagnosisJson(diagnosis, catalogue),
+    ...toDiagnosisJson(diagnosis, options),
     ...(showsAll && {
-      foldedFixes: diagnosis.foldedFixes.map((fix) => toFixJson(fix, catalogue)),
+      foldedFixes: diagnosis.foldedFixes.map((fix) => toFixJson(fix, options)),
       rejectedFixes: diagnosis.rejectedFixes.map(({ title, reason }) => ({ name: title, reason })),
     }),
   })),
-  ...((showsAll || actions.length > 0) && { actions: actions.map((fix) => toFixJson(fix, catalogue)) }),
+  ...((showsAll || actions.length > 0) && { actions: actions.map((fix) => toFixJson(fix, options)) }),
 });

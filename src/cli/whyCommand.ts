@@ -4,11 +4,19 @@ import type { Answer, Subject } from '../narration/why.ts';
 import { plainText } from '../narration/wording.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
-import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
-import { getDiagnosisLines, getFixLines, toDiagnosisJson, toFixJson, writeSidesJson } from './diagnosisOutput.ts';
+import {
+  getDiagnosisLines,
+  getFixLines,
+  getRecipeLines,
+  type OutputOptions,
+  parseOutputOptions,
+  toDiagnosisJson,
+  toFixJson,
+  writeSidesJson,
+} from './diagnosisOutput.ts';
 import { parseDurationOption } from './options.ts';
 import { formatItem, indent, write } from './output.ts';
 import { formatSide, selectSides } from './sides.ts';
@@ -17,11 +25,13 @@ import { formatSide, selectSides } from './sides.ts';
 export const whyCommand: CliCommand = {
   name: 'why',
   usage:
-    'why SCENARIO [--at MS] [--about ADDRESS|JOB|GUARANTEE] [--json] [--side first|second] [--seed N] [--set name=value …]',
+    'why SCENARIO [--at MS] [--about ADDRESS|JOB|GUARANTEE] [--recipes azure|aws|java] [--json] [--side first|second] [--seed N] [--set name=value …]',
   description:
     'the steps that led to the run’s worst harm, the failure behind it and its first fix; --about asks about server-2, job 3 (as 3) or noJobLost instead',
-  options: [...SCENARIO_OPTIONS, '--at', '--about', '--json', '--side'],
+  options: [...SCENARIO_OPTIONS, '--at', '--about', '--recipes', '--json', '--side'],
   async run(context) {
+    const output = parseOutputOptions(context);
+    if (!output.ok) return output;
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { scenario, world } = loaded.value;
@@ -40,13 +50,16 @@ export const whyCommand: CliCommand = {
     if (context.args.flags.has('--json')) {
       await writeSidesJson(
         context.stdout,
-        answers.map((answer) => toJson(answer, context.catalogue)),
+        answers.map((answer) => toJson(answer, output.value)),
       );
       return accept(0);
     }
     const noAnswer = aboutOption === undefined ? noHarm : `There is nothing to explain about ${aboutOption}.`;
     for (const [index, answer] of answers.entries())
-      await write(context.stdout, formatSide(sides.value[index]!, index, answer ? getAnswerLines(answer) : [noAnswer]));
+      await write(
+        context.stdout,
+        formatSide(sides.value[index]!, index, answer ? getAnswerLines(answer, output.value) : [noAnswer]),
+      );
     return accept(0);
   },
 };
@@ -73,7 +86,10 @@ function findAnswer(
   return undefined;
 }
 
-const getAnswerLines = ({ question, steps, failures = [], action }: Answer): readonly string[] => [
+const getAnswerLines = (
+  { question, steps, failures = [], action }: Answer,
+  { stack }: OutputOptions,
+): readonly string[] => [
   question,
   ...indent([
     ...steps.map(({ text }, index) => `${index + 1}. ${plainText(text)}`),
@@ -83,14 +99,18 @@ const getAnswerLines = ({ question, steps, failures = [], action }: Answer): rea
     ]),
     ...(action === undefined ? [] : formatItem('Now:', getFixLines(action))),
   ]),
+  ...getRecipeLines(
+    failures.flatMap(({ fixes }) => fixes.slice(0, 1)),
+    stack,
+  ),
 ];
 
 /** One side of a comparison may have no answer. */
-const toJson = (answer: Answer | undefined, catalogue: Catalogue) => ({
+const toJson = (answer: Answer | undefined, options: OutputOptions) => ({
   question: answer?.question ?? null,
   steps: (answer?.steps ?? []).map(({ text }) => plainText(text)),
-  failures: (answer?.failures ?? []).map((diagnosis) => toDiagnosisJson(diagnosis, catalogue)),
-  ...(answer?.action && { action: toFixJson(answer.action, catalogue) }),
+  failures: (answer?.failures ?? []).map((diagnosis) => toDiagnosisJson(diagnosis, options)),
+  ...(answer?.action && { action: toFixJson(answer.action, options) }),
 });
 
 function describeNothingFound(aboutOption: string, atMs: number, { processes, checkers }: World): string {

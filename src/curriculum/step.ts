@@ -1,3 +1,4 @@
+import type { RecipeRef } from '../recipes/index.ts';
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { StageView } from '../simulation/scenarios/stageView.ts';
 import type { Choice } from './choice.ts';
@@ -52,6 +53,8 @@ type StillStep = StepBase & {
   readonly atMs?: number;
   /** No run shows what the text is about, so the text takes the stage's room. */
   readonly hidesRun?: true;
+  /** Folded below the step's content. */
+  readonly recipe?: RecipeRef;
 };
 
 export type ReadStep = StillStep & {
@@ -59,8 +62,8 @@ export type ReadStep = StillStep & {
   readonly say: string;
   /** Text without a heading. Coming from a step with the same run, that run stays as it is. */
   readonly isContinuation?: true;
-  /** A figure or table below the text. `hundred` tests the settings chosen with the sliders. */
-  readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'hundred';
+  /** A figure or table below the text. `hundred` tests the settings chosen with the sliders, and `takeaways` ends a workshop. */
+  readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'hundred' | 'takeaways';
 };
 
 /** A question for the learner to think about, or for the room to discuss. */

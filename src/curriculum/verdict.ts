@@ -1,3 +1,4 @@
+import type { RecipeRef } from '../recipes/index.ts';
 import type { Evidence } from '../scene/result/evidence.ts';
 import type { StackId } from '../vendors/stacks.ts';
 
@@ -26,9 +27,13 @@ export type RunVerdict = {
   readonly say: string;
   /** The parameters that decided the run. They are shown by their keys and defaults in the table of vendor keys. */
   readonly settings?: { readonly stack: StackId; readonly names: readonly string[] };
-  /** What a real system needs where it has no key: a call, a statement or a header. */
+  /** A fact about a real system. How to fix it belongs in a recipe. */
   readonly code?: { readonly vendor: string; readonly say: string };
   readonly fix?: Fix;
+  /** The fix that this run shows, if no other verdict leads to it. The workshop's last page lists it. */
+  readonly ownFix?: Pick<Fix, 'say' | 'price'>;
+  /** The code of the fix that this run shows, or needs. */
+  readonly recipe?: RecipeRef;
   /** What the Result view draws. Without it, the verdict keeps the picture. */
   readonly evidence?: Evidence;
 };

@@ -25,7 +25,7 @@ export function getSettingsTable(
     const values = sides.map((side) => formatVendorValue(row, getFinalValue(side, name)));
     return { key: row.keys[0], values, default: formatVendorDefault(row) };
   });
-  return { vendor: STACKS[stack].vendor, rows };
+  return { vendor: STACKS[stack].client ?? STACKS[stack].vendor, rows };
 }
 
 /** A script may change a setting during the run. */

@@ -1,3 +1,4 @@
+import type { RecipeRef } from '../recipes/index.ts';
 import type { ParamOverrides, WorldTypes } from '../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 
@@ -19,15 +20,18 @@ export type FailureText<W extends WorldTypes = WorldTypes> = {
   readonly errorTexts?: readonly { readonly text: string; readonly source: string }[];
   /** The settings for which it is the best-known failure. A search for their vendors' keys finds it. */
   readonly settings?: readonly (keyof W['params'] & string)[];
+  /** The ids of all fixes that its detector may offer, for the reference page. */
+  readonly fixes?: readonly string[];
   /** The id of the library scenario that teaches it, or else a case of its own. */
   readonly example: string | FailureCase<W>;
 };
 
-type FixText = {
+export type FixText = {
   /** In the imperative: "Raise the visibility timeout". */
   readonly name: string;
   /** What it costs, and how it goes wrong, in whole sentences. */
   readonly price: string;
+  readonly recipe?: RecipeRef;
 };
 
 /** The texts of one world's catalogue, by id. They are plain data, so that a page can load them without the simulator. */

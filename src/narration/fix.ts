@@ -1,3 +1,4 @@
+import type { RecipeRef } from '../recipes/index.ts';
 import type { Command, Micros, Parameters } from '../simulation/kernel/types.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 
@@ -7,7 +8,12 @@ export type VendorKey = {
   readonly key: string;
   /** Set if the vendor refuses the fix's value: "at most 5 min". */
   readonly limit?: string;
+  /** Why the key alone may not do it. */
+  readonly caveat?: string;
 };
+
+/** What to know about a key, to stand in brackets after it. Empty if there is nothing. */
+export const describeKey = ({ limit, caveat }: VendorKey): string => [limit, caveat].filter(Boolean).join('; ');
 
 /** A change that comes after its deadline, but still removes a part of the harm. */
 export type LateChange = {
@@ -51,6 +57,7 @@ export type Fix = {
   readonly effect: string;
   /** What it costs in a real system, in sentences. */
   readonly price?: string;
+  readonly recipe?: RecipeRef | undefined;
   readonly vendorKeys: readonly VendorKey[];
   /** The commands that make the change during a run. */
   readonly commands: readonly Command[];

@@ -35,6 +35,8 @@ export type VendorRow = {
   readonly range?: { readonly min?: number; readonly max?: number };
   /** It is the default for what is created later, so it can't fix a running system. */
   readonly isOnlyForNew?: true;
+  /** Why setting the key may not be enough, or not possible. A fix names it beside the key. */
+  readonly caveat?: string;
   /** Another key for the same setting. This row counts only while that key has its default. */
   readonly overriddenBy?: string;
   readonly source: string;

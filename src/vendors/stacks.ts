@@ -2,6 +2,8 @@
 export type Stack = {
   /** Shown beside its keys. */
   readonly vendor: string;
+  /** Heads a verdict's settings, if other clients of the vendor lack some of its keys. */
+  readonly client?: string;
   /** The worlds that model it. */
   readonly worlds: readonly string[];
   /** Its keys may also be written after one of these. */
@@ -9,7 +11,7 @@ export type Stack = {
 };
 
 const stacks = {
-  'kafka-java': { vendor: 'Kafka', worlds: ['streams'] },
+  'kafka-java': { vendor: 'Kafka', client: 'Kafka’s Java client', worlds: ['streams'] },
   'kafka-spring': {
     vendor: 'Kafka',
     worlds: ['streams'],

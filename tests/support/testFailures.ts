@@ -72,6 +72,11 @@ export function testFailures(worldId: string, options: Options): void {
       expect(entries.map(({ id }) => id).toSorted()).toEqual(Object.keys(texts.failures).toSorted());
     });
 
+    test('lists each fix under a failure, and no other', () => {
+      const listed = new Set(Object.values(texts.failures).flatMap(({ fixes = [] }) => fixes));
+      expect([...listed].toSorted()).toEqual(Object.keys(texts.fixes).toSorted());
+    });
+
     test('explains only harms that the world has', () => {
       const harmIds = getHarms(world, loadCase(labels[0]!.id)).flatMap(({ id, invariantIds = [] }) => [
         id,

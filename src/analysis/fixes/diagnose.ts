@@ -170,7 +170,7 @@ const getFailureName = (id: string, { world }: RunSummary): string => failureTex
 function toFix(fix: TriedFix, baseline: Baseline): Fix {
   const { id, match, changes, trial, proxy } = fix;
   const { run, harm } = baseline;
-  const { name, price } = failureTextsByWorld[run.world.id]!.fixes[id]!;
+  const { name, price, recipe } = failureTextsByWorld[run.world.id]!.fixes[id]!;
   const isPartial = trial.outcome === 'helps' && showsHarm(trial.run, harm);
   const left = isPartial ? detect({ run: trial.run, harm }, toEvidence(trial.run))[0]?.failure : undefined;
   const remainder = left && left !== match.failure ? ` What is left: ${getFailureName(left.id, run)}.` : '';
@@ -179,6 +179,7 @@ function toFix(fix: TriedFix, baseline: Baseline): Fix {
     id,
     title: name,
     price,
+    recipe,
     outcome: trial.outcome === 'notChecked' ? 'notChecked' : isComplete(fix) ? 'ends' : 'helps',
     effect: [proxy, baseline].flatMap((target) => (target ? describeTrial(target, trial) : [])).join(' ') + remainder,
     scenario: trial.scenario,

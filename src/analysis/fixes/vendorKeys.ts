@@ -14,7 +14,7 @@ export function getFixVendorKeys(changes: Parameters, worldId: string): readonly
       const { vendor } = row.stacks.map((id) => STACKS[id]).find(({ worlds }) => worlds.includes(worldId))!;
       if (key === undefined || byVendor.has(vendor) || !canSet(row, value)) continue;
       const limit = findExceededLimit(row, value);
-      byVendor.set(vendor, { vendor, key, ...(limit && { limit }) });
+      byVendor.set(vendor, { vendor, key, ...(limit && { limit }), ...(row.caveat && { caveat: row.caveat }) });
     }
     return [...byVendor.values()];
   });

@@ -1,33 +1,26 @@
 import { Fragment } from 'react';
 import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '../../curriculum/reference/csharp.ts';
-import { LinkButton, PlayIcon } from '../../ui/index.ts';
+import { LinkButton, lazyComponent, PlayIcon } from '../../ui/index.ts';
 import styles from './CSharpPage.module.css';
 import { csharpCode } from './csharpCode.prepared.ts';
 import page from './page.module.css';
 import { SeriesSteps } from './SeriesSteps.tsx';
 
-/**
- * Page for participants of the C# workshop series: replaying their own tests, their interfaces next to ours, and rules
- * in C#.
- */
+const DotnetRecipes = lazyComponent('the recipes', () => import('./DotnetRecipes.tsx'));
+
+/** The recipes for .NET, rules in C#, and what participants of the C# workshop series need. */
 export default function CSharpPage() {
   return (
     <article className={page.page}>
       <header>
         <h1 className={page.title}>For C# developers</h1>
-        <p className={page.lead}>
-          You do the{' '}
-          <a href={CSHARP_SERIES_URL} rel="noreferrer">
-            C# workshop series
-          </a>{' '}
-          on work distribution? Watch your own tests here, and see which jobs your distributor loses.
-        </p>
+        <p className={page.lead}>Every fix of the workshops as code for .NET, each with its trap.</p>
       </header>
-      <section aria-labelledby="own-tests">
-        <h2 id="own-tests" className={page.heading}>
-          See your own test run
+      <section aria-labelledby="recipes">
+        <h2 id="recipes" className={page.heading}>
+          Recipes
         </h2>
-        <SeriesSteps />
+        <DotnetRecipes />
       </section>
       <section aria-labelledby="own-rule">
         <h2 id="own-rule" className={page.heading}>
@@ -40,8 +33,21 @@ export default function CSharpPage() {
         <pre className={styles.code}>{formatExerciseCommand('after-failure')}</pre>
         <p className={styles.prose}>
           The command writes the file, and tries it each time you save it. You see in how many of 100 runs your rule
-          holds, and get a link to watch the first run that fails.
+          passes, and get a link to watch the first run that fails.
         </p>
+      </section>
+      <section aria-labelledby="own-tests">
+        <h2 id="own-tests" className={page.heading}>
+          See your own test run
+        </h2>
+        <p className={page.paragraph}>
+          This and the rest of the page are for those who do the{' '}
+          <a href={CSHARP_SERIES_URL} rel="noreferrer">
+            C# workshop series
+          </a>{' '}
+          on work distribution. Watch your own tests here, and see which jobs your distributor loses.
+        </p>
+        <SeriesSteps />
       </section>
       <section aria-labelledby="interfaces">
         <h2 id="interfaces" className={page.heading}>

@@ -9,6 +9,7 @@ export const CHECK_PAGE_LINK: DescribedLink = {
 };
 
 const PAGES: readonly DescribedLink[] = [
+  { href: to.failures(), title: 'Failures', about: 'Symptoms, error texts, fixes, and the code for your stack.' },
   {
     href: to.concepts,
     title: 'Concepts and patterns',
@@ -20,7 +21,7 @@ const PAGES: readonly DescribedLink[] = [
     about: 'Which services at AWS, Azure and Google do the same, and where they differ.',
   },
   CHECK_PAGE_LINK,
-  { href: to.csharp, title: 'For C# developers', about: 'From the simulation to your own C# code.' },
+  { href: to.csharp, title: 'For C# developers', about: 'Every fix as .NET code, and exercises in C#.' },
   {
     href: to.limits,
     title: 'What this does not model',

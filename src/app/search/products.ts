@@ -33,7 +33,7 @@ export const PRODUCTS: readonly Product[] = [
     worlds: ['work-queue'],
     nearest: ['worker-dies', 'ack-first', 'requeue', 'broker-dies'],
     missing:
-      'RabbitMQ has no scenario of its own. It delivers a job again when the connection to the worker closes, not after a visibility timeout.',
+      'RabbitMQ has no scenario of its own. It delivers a job again when the connection to the worker closes, or after consumer_timeout. From 4.3, only quorum queues have that timeout.',
   },
   {
     names: ['Celery', 'Sidekiq', 'BullMQ', 'Hangfire', 'Resque', 'Delayed Job', 'MassTransit'],

@@ -55,7 +55,8 @@ export const databaseFixes: readonly ComparisonRow<DatabaseService>[] = [
     preset: 'unique-key',
     theirs: {
       'RDS for PostgreSQL': 'A unique key and ON CONFLICT DO NOTHING. The second insert has a row count of 0.',
-      'Azure SQL Database': 'A primary key or a unique constraint. The second insert fails with error 2627.',
+      'Azure SQL Database':
+        'A primary key or a unique constraint. The second insert fails with error 2627, or with 2601 for a unique index, which EF Core creates.',
       'Google Spanner': 'The mutation insert. The second one fails with ALREADY_EXISTS.',
       'Amazon DynamoDB':
         'PutItem with attribute_not_exists on the partition key. Without it, the second put replaces the first.',

@@ -1,10 +1,11 @@
-import { useState } from 'react';
-import { copyText } from '../../ui/clipboard.ts';
-import { Button } from '../../ui/index.ts';
+import { CopyButton, useCopy } from '../../ui/CopyButton.tsx';
+import { Checkbox } from '../../ui/index.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
+import { useStepTask } from '../lessons/stepTask.ts';
 import CodeEditor from './CodeEditor.tsx';
 import styles from './CodeExercise.module.css';
 import { packageUrl } from './packageUrl.prepared.ts';
+import { saveCSharpResult, useSavedRule } from './savedRule.ts';
 
 const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
   query: '?raw',
@@ -34,6 +35,14 @@ export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps)
   const file = `${exercise.id}.cs`;
   const call = packageUrl === '' ? 'npm run exercise --' : `npx -y ${packageUrl} exercise`;
   const command = `${call} ${exercise.id} ${file} --watch`;
+  // Only the learner knows whether the checks on their computer pass.
+  const { hasPassed = false, csharp } = useSavedRule(exercise);
+  const { status, copy } = useCopy();
+  useStepTask({
+    label: status ?? 'Copy the command',
+    isDone: hasPassed || csharp === 'passed',
+    onPress: () => copy(command),
+  });
   return (
     <>
       <p className={styles.task}>
@@ -41,7 +50,9 @@ export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps)
         and .NET 10 or 11{packageUrl === '' && ', in a copy of this repository'}.
       </p>
       <pre className={styles.command}>{command}</pre>
-      <CopyButton text={command}>Copy the command</CopyButton>
+      <CopyButton size="small" className={styles.copy} text={command}>
+        Copy the command
+      </CopyButton>
       <p className={styles.task}>
         {code === program ? 'It writes this program into ' : 'First save this program as '}
         <code>{file}</code>. Each time you save that file, you see which checks pass, and get a link to the first run
@@ -50,19 +61,15 @@ export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps)
       <div className={styles.program}>
         <CodeEditor label="The rule in C#" value={code} language="csharp" />
       </div>
-      <CopyButton text={code}>Copy the program</CopyButton>
+      <CopyButton size="small" className={styles.copy} text={code}>
+        Copy the program
+      </CopyButton>
+      <Checkbox
+        label="My C# rule passes all checks"
+        checked={csharp === 'passed'}
+        onChange={(isPassed) => saveCSharpResult(exercise, isPassed)}
+      />
     </>
-  );
-}
-
-function CopyButton({ text, children }: { readonly text: string; readonly children: string }) {
-  const [status, setStatus] = useState<string>();
-  const copy = async () =>
-    setStatus((await copyText(text)) ? 'Copied' : 'Your browser blocked it: select and copy it yourself');
-  return (
-    <Button size="small" className={styles.copy} onClick={() => void copy()}>
-      {status ?? children}
-    </Button>
   );
 }
 

@@ -1,19 +1,11 @@
-import {
-  type ComponentProps,
-  type ReactNode,
-  type RefObject,
-  useCallback,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type ReactNode, type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { GradedTestCase } from '../../grader/gradeVersion.ts';
 import type { CheckFailure } from '../../narration/entries.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { allowCode, isCodeAllowed } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, Segmented } from '../../ui/index.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { type Exercise, type GeneratedRule, type Hint, withStopAtFailure } from '../../worlds/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { OtherRunNotice } from '../lessons/parts/OtherRunNotice.tsx';
@@ -24,7 +16,6 @@ import { applyGradedRule, findOpenTestCase } from './applyGradedRule.ts';
 import { CheckList } from './CheckList.tsx';
 import styles from './CodeExercise.module.css';
 import { Hints } from './Hints.tsx';
-import { renderInlineCode } from './inlineCode.tsx';
 import { CSharp, Editor } from './lazyEditor.ts';
 import { StressTest } from './StressTest.tsx';
 import {
@@ -78,19 +69,13 @@ export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) 
           </Button>
         )}
       </div>
-      {tab === 'csharp' && <CSharpVersion exercise={exercise} lines={starter.csharp} />}
+      {tab === 'csharp' && <CSharp exercise={exercise} lines={starter.csharp} />}
       {tab === 'sliders' && <Sliders exercise={exercise}>{sliders}</Sliders>}
       {tab === 'typescript' && (
         <RuleEditor exercise={exercise} starter={starter} hints={hints} gradingRef={gradingRef} />
       )}
     </section>
   );
-}
-
-/** The checks of the C# version run on the learner's computer, so the lesson doesn't wait for them. */
-function CSharpVersion(props: ComponentProps<typeof CSharp>) {
-  useStepTask({ label: RUN_CHECKS_LABEL, isDisabled: true, isDone: true, onPress: () => {} });
-  return <CSharp {...props} />;
 }
 
 /**

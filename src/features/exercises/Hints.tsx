@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../ui/index.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import type { Exercise, Hint } from '../../worlds/exercise.ts';
 import styles from './CodeExercise.module.css';
-import { renderInlineCode } from './inlineCode.tsx';
 import { Editor } from './lazyEditor.ts';
 
 /** After this long, the solution is offered even if hints remain. */

@@ -13,6 +13,8 @@ type SavedRule = {
   readonly version?: string;
   /** The id of the multiple-choice version that has passed. */
   readonly passedVersion?: string;
+  /** What the learner says of their rule in C#, which runs on their own computer. */
+  readonly csharp?: 'passed' | 'open';
   /** The way in which the learner solves the exercise, such as the sliders. */
   readonly tab?: string;
 };
@@ -73,6 +75,10 @@ export function useSavedTab<Tab extends string>(
     write(exercise, { ...readSavedRule(exercise), tab });
   };
   return [tabs.find((tab) => tab === chosen) ?? tabs[0]!, choose];
+}
+
+export function saveCSharpResult(exercise: Exercise, isPassed: boolean): void {
+  write(exercise, { ...readSavedRule(exercise), csharp: isPassed ? 'passed' : 'open' });
 }
 
 export function markExercisePassed(exercise: Exercise): void {

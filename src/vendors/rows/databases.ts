@@ -15,6 +15,7 @@ export const databaseRows: readonly VendorRow[] = [
       'read uncommitted': 'readCommitted',
       'repeatable read': 'repeatableRead',
     },
+    caveat: 'Npgsql’s BeginTransaction() overrides it, so pass the level there',
     source: POSTGRESQL,
   },
   {

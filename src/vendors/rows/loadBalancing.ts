@@ -29,6 +29,7 @@ export const loadBalancingRows: readonly VendorRow[] = [
     keys: ['consecutive_5xx'],
     unit: 'count',
     default: 5,
+    caveat: 'also raise max_ejection_percent',
     source: OUTLIER_DETECTION,
   },
   // Envoy multiplies it by the number of ejections. Ours stays the same.

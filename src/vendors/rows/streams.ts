@@ -101,6 +101,7 @@ const kafkaRows: readonly VendorRow[] = [
     keys: ['max.poll.records'],
     unit: 'count',
     default: 500,
+    caveat: 'only in the Java client',
     source: CONSUMER_CONFIG,
   },
   // Without automatic commits, the application's code decides. We assume that it commits after the work.
@@ -111,6 +112,8 @@ const kafkaRows: readonly VendorRow[] = [
     unit: 'word',
     default: 'auto',
     values: { true: 'auto', false: 'after' },
+    caveat:
+      'in Java, with a commit call; in .NET, leave it on, set EnableAutoOffsetStore = false, and call StoreOffset',
     source: CONSUMER_CONFIG,
   },
   {

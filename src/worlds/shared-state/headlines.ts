@@ -13,7 +13,7 @@ export function formatSharedStateHeadline(
     return `${isShort ? `${value('completions')} added` : formatCounted(value('completions'), 'new like')} · ${value('lostUpdates')} lost`;
   const done = `${value('completions')} of ${value('arrivals')} done`;
   const parts = [
-    { name: 'forgotten', text: `${value('forgotten')} never done` },
+    { name: 'forgotten', text: `${value('forgotten')} left undone` },
     { name: 'duplicates', text: formatCounted(value('duplicates'), 'duplicate') },
     { name: 'blocked', text: `${value('blocked')} blocked` },
   ] as const;

@@ -300,3 +300,20 @@ test('a copy below another one has its own cache, and each removes only its own 
     await page.getByText(OFFLINE_NOTICE).waitFor();
   }
 });
+
+test('a workshop’s last page works offline, and prints only itself, with its code wrapped', async ({ page, host }) => {
+  await page.goto(host.url);
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+  host.isDown = true;
+  await page.goto(`${host.url}#/learn/06-shared-state?step=recap`);
+  await page.reload();
+  await button(page, '.NET on Azure').click();
+  await page.emulateMedia({ media: 'print' });
+  await page.setViewportSize({ width: 500, height: 800 });
+  const blocks = page.locator('pre:visible');
+  await blocks.getByText('OutboxEntry').waitFor();
+  expect(await blocks.evaluateAll((all) => all.filter((block) => block.scrollWidth > block.clientWidth).length)).toBe(
+    0,
+  );
+  expect(await page.locator('button:visible').count()).toBe(0);
+});

@@ -69,5 +69,5 @@ export function getTaskTexts(step: Step): string[] {
   ];
 }
 
-export const getVerdictTexts = ({ result, concept, say, code, fix }: RunVerdict): string[] =>
-  present([result, concept, say, code?.say, fix?.say, fix?.price]);
+export const getVerdictTexts = ({ result, concept, say, code, fix, ownFix }: RunVerdict): string[] =>
+  present([result, concept, say, code?.say, fix?.say, fix?.price, ownFix?.say, ownFix?.price]);

@@ -144,7 +144,8 @@ function Option(props: PartProps & { readonly open: number }) {
   const option = options[open]!;
   const { wrong, rule } = option;
   const scenario = useSession((state) => state.scenario);
-  const { isFollowing } = useFollowing();
+  const { isFollowing, getPollAnswer } = useFollowing();
+  const ownVote = getPollAnswer?.(props.poll);
   const presenter = usePresenter();
   const { isReturn, isAtVerdict } = useStepState() ?? {};
   const run = useRunPhase('bet', rule);
@@ -154,6 +155,10 @@ function Option(props: PartProps & { readonly open: number }) {
 
   const isNew = phase === 'verdict' && !props.tried.includes(open);
   const tried = isNew ? [...props.tried, open] : props.tried;
+  // A vote is final once an option runs, and then counts as the participant's own attempt.
+  useEffect(() => {
+    if (ownVote !== undefined) saveChoice(step.preset, ownVote, choice.rightAt);
+  }, [ownVote, step, choice]);
   const recordOption = useEffectEvent(() => {
     if (isFollowing) return;
     updateStepState(step.id, { tried });

@@ -84,7 +84,15 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   function getContent(): ReactNode {
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
     if (!isPlayed(step))
-      return <StillStep key={step.id} {...shared} step={step} content={content.origins?.get(step.id) ?? content} />;
+      return (
+        <StillStep
+          key={step.id}
+          {...shared}
+          step={step}
+          content={content.origins?.get(step.id) ?? content}
+          lessonTitle={lesson.title}
+        />
+      );
     if (scenario && step.kind === 'run' && step.goal)
       return <GoalStep key={step.id} {...shared} {...{ step, scenario }} goal={step.goal} />;
     if (scenario && step.choice)

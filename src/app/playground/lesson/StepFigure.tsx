@@ -17,6 +17,8 @@ export function StepFigure({ part, content: { names, challenge } }: StepFigurePr
       return names && <TermComparison {...names} />;
     case 'hundred':
       return challenge && <SeedSweep challenge={challenge} />;
+    case 'takeaways':
+      return null;
     case 'ladder':
     case 'policies':
       return <div data-wide="">{part === 'ladder' ? <LadderTable /> : <PolicyTable />}</div>;

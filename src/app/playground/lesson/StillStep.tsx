@@ -1,11 +1,9 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import type { AskStep, CodeStep, ReadStep, TestStep } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { Exercise, StressTest } from '../../../features/exercises/lazyExercises.ts';
 import { LessonHostContext, useLessonHost } from '../../../features/lessons/lessonContext.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
-import { EarlierNotes } from '../../../features/lessons/parts/EarlierNotes.tsx';
 import { Guess, RecalledGuess } from '../../../features/lessons/parts/Guess.tsx';
 import {
   RUN_CHECKS_LABEL,
@@ -18,7 +16,8 @@ import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
-import { Button, useIsPhone } from '../../../ui/index.ts';
+import { Button, lazyComponent, useIsPhone } from '../../../ui/index.ts';
+import { PanelRecipe } from '../panel/PanelRecipe.tsx';
 import styles from '../panel/text.module.css';
 import { useRunKey } from '../panel/useRunKey.ts';
 import { useIsProjected } from '../useIsProjected.ts';
@@ -27,7 +26,12 @@ import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
 import { BACK_TO_LESSON } from './useStepMoves.tsx';
 
-type StillStepProps = StepProps<ReadStep | AskStep | CodeStep | TestStep> & { readonly content: WorkshopContent };
+const TakeawaysPage = lazyComponent('the fixes', () => import('../../../features/lessons/takeaways/TakeawaysPage.tsx'));
+
+type StillStepProps = StepProps<ReadStep | AskStep | CodeStep | TestStep> & {
+  readonly content: WorkshopContent;
+  readonly lessonTitle: string;
+};
 
 /** The task of an exercise whose code is still loading. */
 const getPendingTask = (label: string): StepTask => ({ label, isDisabled: true, isDone: false, onPress: () => {} });
@@ -49,7 +53,7 @@ export function StillStep(props: StillStepProps) {
 const needsScreen = (step: StillStepProps['step']): boolean =>
   step.kind === 'code' || step.kind === 'test' || (step.kind === 'read' && step.part !== undefined);
 
-function StillStepContent({ step, placed, scenario, moves, onPhase, content }: StillStepProps) {
+function StillStepContent({ step, placed, scenario, moves, onPhase, content, lessonTitle }: StillStepProps) {
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
@@ -147,7 +151,9 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content }: S
                 {text(step.sliders)}
               </Exercise>
             )}
-            {step === getLessonPath(content).main.at(-1)?.step && !isProjected && <EarlierNotes content={content} />}
+            {step.kind === 'read' && step.part === 'takeaways' && scenario && (
+              <TakeawaysPage {...{ step, content }} title={lessonTitle} isPrivate={!isProjected} />
+            )}
             {step.kind === 'test' && <StressTest exercise={step.exercise} />}
           </div>
           {offeredTask && !isTaskPrimary && !offeredTask.isDone && (
@@ -155,6 +161,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content }: S
               {offeredTask.label}
             </Button>
           )}
+          {step.recipe && <PanelRecipe reference={step.recipe} isFolded={isExercise} />}
           <div className={styles.links}>
             {(answer === undefined || showsAnswer) && <DetourLinks placed={placed} moves={moves} />}
           </div>

@@ -10,7 +10,9 @@ import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { isStep } from '../../../simulation/scenarios/stageActions.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
+import { usePositionStore } from '../../../state/positionStore.ts';
 import { PanelLink } from './PanelLink.tsx';
+import { PanelRecipe } from './PanelRecipe.tsx';
 import { RealOutage } from './RealOutage.tsx';
 import styles from './text.module.css';
 import { VerdictTime } from './VerdictTime.tsx';
@@ -41,7 +43,10 @@ type WrittenVerdictProps = {
 export function WrittenVerdict(props: WrittenVerdictProps) {
   const { verdict, verdicts, scenario, moment, badge, betResult, after, children, links, hidesFix, onTryFix } = props;
   const { world, frame, opened } = useSessionStore().getState();
-  const { tone, result, concept, say, settings, code, fix, evidence } = verdict;
+  const { tone, result, concept, say, settings, code, fix, recipe, evidence } = verdict;
+  // In a lesson, the code comes with the fix's own verdict, so that it gives no answer away.
+  const isInLesson = usePositionStore(({ shown }) => Boolean(shown?.lesson));
+  const showsRecipe = !hidesFix && !(isInLesson && fix);
   // The evidence has a sentence of its own.
   const showsEvidence = useSession((state) => getShownView(state) === 'result') && evidence !== undefined;
   const values = { run: scenario, metrics: moment?.metrics ?? frame.metrics, secondMetrics: moment?.secondMetrics };
@@ -92,6 +97,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
           {onTryFix && <PanelLink onPress={onTryFix}>Try the fix</PanelLink>}
         </p>
       )}
+      {recipe && showsRecipe && <PanelRecipe reference={recipe} />}
     </>
   );
 }
@@ -132,7 +138,7 @@ function Settings({
     return rows.map((row) => (
       <p key={row.key}>
         <span className={styles.vendor}>{`In ${vendor}`}</span> <InlineCode>{`${row.key ?? ''}:`}</InlineCode>
-        {` ${getValues(row)} (default: ${row.default})`}
+        {` ${getValues(row)} in this simulation (default: ${row.default})`}
       </p>
     ));
   return (
@@ -140,7 +146,7 @@ function Settings({
       <thead>
         <tr>
           <th scope="col">{`In ${vendor}`}</th>
-          <th scope="col">{scenario.compare ? 'These runs' : 'This run'}</th>
+          <th scope="col">In this simulation</th>
           <th scope="col">Default</th>
         </tr>
       </thead>

@@ -1,6 +1,7 @@
 import { type ReactNode, useId } from 'react';
-import type { Fix, VendorKey } from '../../../narration/fix.ts';
+import { describeKey, type Fix, type VendorKey } from '../../../narration/fix.ts';
 import { Button, cx } from '../../../ui/index.ts';
+import { LazyRecipe } from '../../recipes/LazyRecipe.tsx';
 import styles from './FixCard.module.css';
 
 export type FixCardProps = {
@@ -13,7 +14,7 @@ export type FixCardProps = {
 
 /** One fix: its settings, its effect in the replay, its price, and what real systems call it. */
 export function FixCard({ fix, buttonLabel = 'Try it', onPress, children }: FixCardProps) {
-  const { title, description, outcome, effect, price, vendorKeys } = fix;
+  const { title, description, outcome, effect, price, recipe, vendorKeys } = fix;
   const titleId = useId();
   return (
     <div className={cx(styles.card, styles[outcome])}>
@@ -31,6 +32,7 @@ export function FixCard({ fix, buttonLabel = 'Try it', onPress, children }: FixC
         </p>
       )}
       {vendorKeys.length > 0 && <VendorKeys keys={vendorKeys} />}
+      {recipe && <LazyRecipe reference={recipe} opens="onPress" />}
     </div>
   );
 }
@@ -45,11 +47,11 @@ function VendorKeys({ keys }: { readonly keys: readonly VendorKey[] }) {
           {`${vendor}: `}
           {keys
             .filter((other) => other.vendor === vendor)
-            .map(({ key, limit }, index) => (
-              <span key={key}>
+            .map((vendorKey, index) => (
+              <span key={vendorKey.key}>
                 {index > 0 && ', '}
-                <code translate="no">{key}</code>
-                {limit && <span className={styles.limit}>{` (${limit})`}</span>}
+                <code translate="no">{vendorKey.key}</code>
+                {describeKey(vendorKey) && <span className={styles.limit}>{` (${describeKey(vendorKey)})`}</span>}
               </span>
             ))}{' '}
         </span>

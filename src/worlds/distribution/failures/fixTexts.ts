@@ -8,29 +8,35 @@ export const fixTexts = {
     name: 'Keep serving until the load balancer knows',
     price:
       'Each stop takes that much longer. The hook counts against the grace period, and a real routing delay varies, so measure it.',
+    recipe: 'graceful-shutdown',
   },
   'longer-grace-period': {
     name: 'Raise the grace period',
     price:
       'Deploys and scale-ins can take longer. The server’s own shutdown timeout must be raised too, and a crash still ends the request.',
+    recipe: 'graceful-shutdown',
   },
   'drain-one-job': {
     name: 'Give each worker one job at a time, and time to finish it',
     price:
       'Each job costs a round trip to the shared queue. Where the platform doesn’t allow that grace period, long jobs need checkpoints.',
+    recipe: 'graceful-shutdown',
   },
   'circuit-breaker': {
     name: 'Add a circuit breaker for each worker',
     price:
       'The other workers take its load, and each test job still fails. A fault that all workers share ejects all of them, so limit how many may be out.',
+    recipe: 'circuit-breaker',
   },
   'longer-break': {
     name: 'Keep the breaker open for longer',
     price: 'A worker that has recovered stays unused for longer.',
+    recipe: 'circuit-breaker',
   },
   'shorter-break': {
     name: 'Test an ejected worker sooner',
     price: 'While a worker is still broken, more test jobs fail.',
+    recipe: 'circuit-breaker',
   },
   'lower-healthy-threshold': {
     name: 'Take a worker back after fewer checks',
@@ -49,25 +55,34 @@ export const fixTexts = {
     name: 'Make the health checks more tolerant',
     price:
       'A crashed worker is noticed later. If you can, answer the checks outside the work queue, so that they don’t wait behind a job.',
+    recipe: 'health-check',
   },
   'retry-budget': {
     name: 'Limit retries with a budget',
     price: 'In an outage, most clients get no second try. Every layer that retries needs a budget.',
+    recipe: 'retry-budget',
   },
   'shed-load': {
     name: 'Reject what can’t be done in time',
     price: 'Some clients get an error at once, and must not retry it immediately. It adds no capacity.',
+    recipe: 'load-shedding',
   },
   'health-checks': {
     name: 'Take a silent worker out quickly',
     price:
       'Jobs that are sent before the last failed check still get no answer. Checks that wait behind jobs, or test a shared database, can take out healthy workers.',
+    recipe: 'health-check',
   },
-  'health-checks-and-retries': { name: 'Combine health checks with timeouts and retries', price: RETRY_PRICE },
-  'client-retries': { name: 'Let clients time out and retry', price: RETRY_PRICE },
+  'health-checks-and-retries': {
+    name: 'Combine health checks with timeouts and retries',
+    price: RETRY_PRICE,
+    recipe: 'health-check',
+  },
+  'client-retries': { name: 'Let clients time out and retry', price: RETRY_PRICE, recipe: 'backoff' },
   'least-outstanding': {
     name: 'Send each job to the worker with the fewest outstanding requests',
     price: 'A worker that fails fast looks idle and attracts jobs, so add a circuit breaker.',
+    recipe: 'least-requests',
   },
   'two-choices': {
     name: 'Pick the less busy of two random workers',
@@ -81,6 +96,7 @@ export const fixTexts = {
   'higher-limit': {
     name: 'Raise the concurrency limit',
     price: 'In a real overload, the admitted jobs wait longer. Check that what the workers call can take the load.',
+    recipe: 'load-shedding',
   },
   'more-workers': {
     name: 'Add workers',

@@ -21,6 +21,7 @@ export const failureTexts = {
         },
       ],
       settings: ['preStopMs'],
+      fixes: ['prestop-wait'],
       example: 'errors-at-deploy',
     },
     'killed-mid-request': {
@@ -33,6 +34,7 @@ export const failureTexts = {
         'ECS or Fargate stops the task before its open connections have drained',
       ],
       settings: ['gracePeriodMs'],
+      fixes: ['longer-grace-period', 'drain-one-job'],
       example: 'scale-in',
     },
     'failing-backend': {
@@ -57,6 +59,7 @@ export const failureTexts = {
         { text: 'is OPEN and does not permit further calls', source: 'Resilience4j, CallNotPermittedException' },
       ],
       settings: ['breakerFailures', 'breakerOpenMs'],
+      fixes: ['circuit-breaker', 'longer-break'],
       example: 'broken-worker',
     },
     'client-timeout-too-short': {
@@ -87,6 +90,7 @@ export const failureTexts = {
           source: 'https://github.com/microsoft/CromwellOnAzure/issues/452',
         },
       ],
+      fixes: ['longer-client-timeout', 'longer-timeout-and-workers'],
       example: 'client-timeout',
     },
     'probe-cascade': {
@@ -114,6 +118,7 @@ export const failureTexts = {
         { text: 'No available destinations after load balancing for cluster', source: 'YARP, LoadBalancingMiddleware' },
       ],
       settings: ['healthTimeoutMs', 'unhealthyAfter'],
+      fixes: ['tolerant-checks'],
       example: 'busy-or-dead',
     },
     'slow-readmission': {
@@ -123,6 +128,7 @@ export const failureTexts = {
         'A restarted target takes very long to become healthy again',
         'The circuit stays open long after the backend has recovered',
       ],
+      fixes: ['shorter-break', 'lower-healthy-threshold'],
       example: {
         untilMs: 180_000,
         parameters: {
@@ -150,6 +156,7 @@ export const failureTexts = {
         'The API never recovers by itself after a slowdown, and falls over again after each restart',
         'Client retries make the outage worse, even with exponential backoff',
       ],
+      fixes: ['retry-budget', 'shed-load'],
       example: 'slow-spell',
     },
     'dead-backend': {
@@ -162,6 +169,7 @@ export const failureTexts = {
         'It takes too long for nginx, HAProxy or the ALB to notice that a backend is unreachable',
       ],
       settings: ['healthCheckMs'],
+      fixes: ['health-checks', 'health-checks-and-retries', 'shared-queue', 'client-retries'],
       example: 'dead-worker',
     },
     'no-workers': {
@@ -205,6 +213,7 @@ export const failureTexts = {
         'Requests pile up on one degraded node with a noisy neighbour, under round robin',
       ],
       settings: ['dispatchPolicy'],
+      fixes: ['least-outstanding', 'two-choices', 'shared-queue', 'more-workers', 'warm-capacity'],
       example: 'one-slow-worker',
     },
     'limit-too-low': {
@@ -221,6 +230,7 @@ export const failureTexts = {
           source: 'https://github.com/resilience4j/resilience4j/issues/791',
         },
       ],
+      fixes: ['higher-limit'],
       example: { untilMs: 20_000, parameters: { openJobsLimit: 2 } },
     },
     'no-spare-capacity': {
@@ -230,6 +240,7 @@ export const failureTexts = {
         'When one server is out for maintenance, the others can’t keep up',
         'We run a single replica, and requests stall whenever it restarts',
       ],
+      fixes: ['more-workers', 'warm-capacity'],
       example: {
         untilMs: 40_000,
         parameters: { workers: 2, arrivalRatePerSecond: 1.6, dispatchPolicy: 'leastBusy' },
@@ -266,6 +277,7 @@ export const failureTexts = {
           source: 'https://github.com/kubernetes/kubernetes/issues/79773',
         },
       ],
+      fixes: ['higher-maximum', 'warm-capacity', 'more-workers'],
       example: {
         untilMs: 60_000,
         parameters: {
@@ -286,6 +298,7 @@ export const failureTexts = {
         'The HPA or KEDA stays far below its maximum while users wait',
         'Each pod has a long queue, and Knative or Cloud Run adds no instance',
       ],
+      fixes: ['lower-target'],
       example: {
         untilMs: 60_000,
         parameters: {
@@ -305,6 +318,7 @@ export const failureTexts = {
         'The HPA scales down, and right afterwards has to scale up again',
         'Latency has a sawtooth pattern, because instances are removed and started all the time',
       ],
+      fixes: ['longer-scale-in-delay'],
       example: {
         untilMs: 120_000,
         parameters: {
@@ -326,6 +340,7 @@ export const failureTexts = {
         'Cold starts make the service slow every morning, or when a campaign begins',
         'The HPA overshoots, and orders far more replicas than we need',
       ],
+      fixes: ['warm-capacity', 'more-workers'],
       example: 'short-rush',
     },
     overload: {
@@ -345,6 +360,7 @@ export const failureTexts = {
         { text: 'RateLimiterRejectedException', source: 'Polly 8, RateLimiterRejectedException' },
         { text: 'it was rejected by the rate limiter', source: 'Polly 8, RateLimiterRejectedException' },
       ],
+      fixes: ['more-workers', 'shed-load', 'warm-capacity'],
       example: 'more-than-they-can-do',
     },
     'uneven-load': {
@@ -355,6 +371,7 @@ export const failureTexts = {
         'The load is uneven with round robin: the CPU differs a lot between pods',
         'A few large uploads or reports make small requests slow',
       ],
+      fixes: ['shared-queue', 'least-outstanding'],
       example: 'every-fourth-a-video',
     },
     burst: {
@@ -377,6 +394,7 @@ export const failureTexts = {
         'A little more traffic made the response time much worse',
         'Requests sometimes wait, but nothing is broken and no server is slow',
       ],
+      fixes: ['warm-capacity', 'more-workers', 'longer-client-timeout'],
       example: {
         untilMs: 60_000,
         parameters: { dispatchPolicy: 'leastBusy', arrivals: 'poisson', arrivalRatePerSecond: 3.6 },

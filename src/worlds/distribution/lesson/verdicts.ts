@@ -8,7 +8,7 @@ const texts: Verdicts = {
     tone: 'neutral',
     concept: 'Load balancing policy',
     say: 'You were the **load balancer**, and your way of picking workers was its **policy**. A real one decides for every request, without knowing how long it will take.',
-    code: { vendor: 'YARP', say: 'To write your own, implement `ILoadBalancingPolicy`' },
+    recipe: 'least-requests',
   },
   'one-slow-worker': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -16,6 +16,11 @@ const texts: Verdicts = {
     concept: 'Least outstanding requests',
     say: 'Round robin kept feeding the slow worker, so a job waited {metric.longestWaitMs} while other workers were idle. Counting unfinished jobs sent it about half as many.',
     settings: { stack: 'alb', names: ['dispatchPolicy'] },
+    ownFix: {
+      say: 'Send each job to the worker with the fewest outstanding requests.',
+      price: 'a worker that fails fast looks idle, and attracts jobs.',
+    },
+    recipe: 'least-requests',
   },
   'one-die-or-two': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -23,6 +28,7 @@ const texts: Verdicts = {
     concept: 'Power of two choices',
     say: 'With one random pick, a job waited {metric.longestWaitMs}. With two, both picks have to be bad. That is nearly as good as comparing all workers, and much cheaper.',
     settings: { stack: 'yarp', names: ['dispatchPolicy'] },
+    recipe: 'least-requests',
   },
   'every-fourth-a-video': {
     result: '{metric.second.steals as job} stolen',
@@ -30,6 +36,10 @@ const texts: Verdicts = {
     concept: 'Work stealing',
     say: 'Round robin gave every video to one worker. With [work stealing](work-stealing), idle workers took jobs from its queue. They decide later, when it is clear who is busy.',
     code: { vendor: '.NET', say: 'Idle threads of the `ThreadPool` steal tasks from other threads’ queues' },
+    ownFix: {
+      say: 'Let idle workers steal waiting jobs.',
+      price: 'workers must be able to reach each other’s queues.',
+    },
   },
   'broken-worker': {
     result: '{metric.failures} vs {metric.second.failures} failed',
@@ -42,6 +52,7 @@ const texts: Verdicts = {
       say: 'Give each worker a circuit breaker.',
       price: 'the other workers get more jobs, so waits grow.',
     },
+    recipe: 'circuit-breaker',
   },
   breaker: {
     result: '{metric.failures} vs {metric.second.failures} failed',
@@ -49,6 +60,11 @@ const texts: Verdicts = {
     concept: 'Circuit breaker',
     say: 'A [circuit breaker](circuit-breakers) counts failures, then **opens** and lets nothing pass. Later it goes **half-open**, and tests with one job. Envoy calls this **outlier detection**.',
     settings: { stack: 'envoy', names: ['breakerFailures', 'breakerOpenMs'] },
+    code: {
+      vendor: 'Envoy',
+      say: 'It ejects at most 10% of the hosts by default, so none of four. Raise `max_ejection_percent`.',
+    },
+    recipe: 'circuit-breaker',
   },
   'dead-worker': {
     result: '{metric.lost} vs {metric.second.lost} lost',
@@ -56,6 +72,11 @@ const texts: Verdicts = {
     concept: 'Health checks',
     say: 'Detection takes about interval × threshold, and jobs sent until then are lost. With the defaults of a Kubernetes **readiness probe**, that is up to half a minute.',
     settings: { stack: 'kubernetes-service', names: ['healthCheckMs', 'unhealthyAfter'] },
+    ownFix: {
+      say: 'Take a silent worker out with health checks.',
+      price: 'a strict check also takes out workers that are only busy.',
+    },
+    recipe: 'health-check',
   },
   'busy-or-dead': {
     result: '{metric.takenOut as worker} taken out',
@@ -63,20 +84,26 @@ const texts: Verdicts = {
     concept: 'Cascading failure',
     say: 'A busy worker answered late and was taken out. The others got its jobs, and answered late too. A higher threshold tolerates that, but detects a real crash later.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
+    recipe: 'health-check',
   },
   'more-than-they-can-do': {
     result: 'More jobs in time',
     tone: 'good',
     concept: 'Load shedding',
     say: 'Without a limit, the workers stay busy with jobs whose clients have left. With one, some jobs get an immediate “not now”, and more of the others finish in time.',
-    code: { vendor: 'ASP.NET Core', say: '`AddConcurrencyLimiter` rejects beyond `PermitLimit` + `QueueLimit`' },
+    ownFix: { say: 'Reject what you can’t finish in time.', price: 'some clients get an error, and must try later.' },
+    recipe: 'load-shedding',
   },
   'full-house': {
     result: '{metric.refused} vs {metric.second.refused} rejected',
     tone: 'neutral',
     concept: 'Backpressure',
     say: '[Backpressure](backpressure) rejects nothing, but only moves the queue to the sender. Use it if the sender can slow down, as a batch job can. If it can’t, shed load.',
-    code: { vendor: '.NET', say: '`Channel.CreateBounded` makes `WriteAsync` wait while the channel is full' },
+    ownFix: {
+      say: 'Make the sender wait while you are full.',
+      price: 'the queue moves to the sender, which must be able to slow down.',
+    },
+    recipe: 'load-shedding/backpressure',
   },
   'one-queue-or-four': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -84,6 +111,7 @@ const texts: Verdicts = {
     concept: 'Head-of-line blocking',
     say: 'The shortest queue can hide the longest job: a photo waited {metric.longestWaitMs} behind a video. In a shared queue, the next free worker takes the oldest job.',
     code: { vendor: 'HAProxy', say: 'A low `maxconn` on each server keeps the queue in the load balancer' },
+    ownFix: { say: 'Keep the waiting jobs in one shared queue.', price: 'every job passes through that one queue.' },
   },
   'client-timeout': {
     result: '{metric.inTime} vs {metric.second.inTime} in time',
@@ -103,13 +131,14 @@ const texts: Verdicts = {
       say: 'Delay the retries, or ration them.',
       price: 'a client may give up although one more try would have worked.',
     },
+    recipe: 'retry-budget',
   },
   'storm-cures': {
     result: '{metric.inTime} vs {metric.second.inTime} in time',
     tone: 'good',
     concept: 'Retry budget',
     say: 'A [retry budget](retry-budgets) allows few retries while few jobs succeed, so the load falls and the queues drain. Backoff only postpones them. Keep it, and add the budget.',
-    code: { vendor: 'Envoy', say: '`retry_budget.budget_percent` caps retries at a share of the active requests' },
+    recipe: 'retry-budget',
   },
   'short-rush': {
     result: 'A job waited {metric.longestWaitMs}',
@@ -124,6 +153,11 @@ const texts: Verdicts = {
     concept: 'Connection draining',
     say: 'Jobs still went to workers that had stopped accepting them: HTTP 502. With the hook, a worker serves until the load balancer knows, and then [drains](connection-draining).',
     settings: { stack: 'kubernetes-service', names: ['preStopMs'] },
+    ownFix: {
+      say: 'Keep serving until the load balancer knows of the stop.',
+      price: 'each stop takes longer, so a deploy does too.',
+    },
+    recipe: 'graceful-shutdown',
   },
   'scale-in': {
     result: '{metric.failures} vs {metric.second.failures} failed',
@@ -131,13 +165,14 @@ const texts: Verdicts = {
     concept: 'Graceful shutdown',
     say: 'The autoscaler didn’t ask which worker was busy. A [graceful shutdown](graceful-shutdown) needs a grace period that is longer than the remaining work, or the worker is killed.',
     settings: { stack: 'kubernetes', names: ['gracePeriodMs'] },
+    recipe: 'graceful-shutdown',
   },
   'aws-2015': {
     result: '{metric.calls as call} for {metric.arrivals as job}',
     tone: 'bad',
     concept: 'Retry storm',
     say: 'The network is back, but retries keep the service overloaded: a metastable failure. AWS had to pause the requests before it could add capacity.',
-    code: { vendor: 'Envoy', say: '`max_requests` sheds load, and `retry_budget` caps the retries' },
+    recipe: 'retry-budget',
   },
   'gmail-2009': {
     result: '{metric.takenOut as ejection}, no crash',
@@ -145,6 +180,7 @@ const texts: Verdicts = {
     concept: 'Cascading failure',
     say: 'There was enough capacity, but each busy worker that was taken out overloaded the rest. When many are overloaded at once, slow service is better than none.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
+    recipe: 'health-check',
   },
 };
 

@@ -14,6 +14,7 @@ export const failureTexts = {
         'Redis Sentinel or Pacemaker fails over on a false alarm',
       ],
       settings: ['failureTimeoutMs'],
+      fixes: ['longer-failure-timeout', 'lease', 'more-heartbeats'],
       example: 'timeout-too-short',
     },
     'answer-timeout-too-short': {
@@ -23,6 +24,7 @@ export const failureTexts = {
         'our bully election works in one data centre, but picks two coordinators across regions',
         'after the master crashes, a node with a lower id briefly becomes master too',
       ],
+      fixes: ['longer-answer-timeout', 'lease'],
       example: {
         untilMs: 15_000,
         parameters: { strategy: 'bully', answerTimeoutMs: 100, linkMs: 400 },
@@ -38,6 +40,7 @@ export const failureTexts = {
         'both servers hold the virtual IP and accept writes',
         'the cluster split into two halves, and each elected its own leader',
       ],
+      fixes: ['lease'],
       example: 'naive-heartbeat',
     },
     'lock-state-lost': {
@@ -87,6 +90,7 @@ export const failureTexts = {
         },
       ],
       settings: ['retryPeriodMs'],
+      fixes: ['renew-in-time'],
       example: { untilMs: 20_000, parameters: { retryPeriodMs: 6_000, expiryJudgedBy: 'service' } },
     },
     'leader-ignores-deadline': {
@@ -97,6 +101,7 @@ export const failureTexts = {
         'a pod that can’t reach the API server goes on as leader while another one is elected',
         'the background task isn’t cancelled when leadership is lost, so two instances run it',
       ],
+      fixes: ['step-down', 'fencing-token'],
       example: 'two-leaders',
     },
     'clock-drift': {
@@ -107,6 +112,7 @@ export const failureTexts = {
         'the lock expires too early since NTP stopped working',
         'we suspect clock skew, because the hosts disagree about the time and both hold the lock',
       ],
+      fixes: ['fencing-token', 'longer-lease'],
       example: 'drift',
     },
     'broken-fencing': {
@@ -116,6 +122,7 @@ export const failureTexts = {
         'after a restart, the database accepts an outdated epoch or generation number again',
         'the old and the new lock holder have the same token',
       ],
+      fixes: ['durable-rising-token'],
       example: 'fence-forgotten',
     },
     'zombie-leader': {
@@ -128,6 +135,7 @@ export const failureTexts = {
         'we check that we own the lock before each write, and still get stale writes',
         'the former primary overwrote the new one’s changes after a stop-the-world garbage collection',
       ],
+      fixes: ['fencing-token', 'compare-revision', 'idempotent'],
       example: 'paused-zombie',
     },
     'lease-not-released': {
@@ -146,6 +154,7 @@ export const failureTexts = {
         { text: 'There is already a lease present', source: 'Azure/Azurite: src/blob/errors/StorageErrorFactory.ts' },
       ],
       settings: ['releasesOnStop'],
+      fixes: ['release-on-stop'],
       example: {
         untilMs: 30_000,
         speed: 2,
@@ -173,6 +182,7 @@ export const failureTexts = {
         },
       ],
       settings: ['leaseDurationMs', 'renewDeadlineMs'],
+      fixes: ['longer-lease'],
       example: {
         untilMs: 40_000,
         speed: 2,
@@ -188,6 +198,7 @@ export const failureTexts = {
         'nothing takes over when the master dies',
         'we need high availability for a singleton service, with an active and a passive instance',
       ],
+      fixes: ['elected-standby'],
       example: 'no-standby',
     },
     'herd-effect': {
@@ -197,6 +208,7 @@ export const failureTexts = {
         'all waiting clients wake up at once, and only one gets the lock',
         'thousands of watches fire when one ephemeral node is deleted',
       ],
+      fixes: ['watch-predecessor'],
       example: 'herd-of-watchers',
     },
     'wiped-disk': {
@@ -224,6 +236,7 @@ export const failureTexts = {
         'a scheduled job ran twice around a failover, although there was only one leader at a time',
         'we use leader election and still see occasional duplicates',
       ],
+      fixes: ['idempotent'],
       example: {
         untilMs: 20_000,
         parameters: {},
@@ -310,6 +323,7 @@ export const failureTexts = {
         },
       ],
       settings: ['sessionTimeoutMs', 'lockDelayMs'],
+      fixes: ['shorter-timers'],
       example: 'defaults-kubernetes',
     },
     'workers-down': {
@@ -346,6 +360,7 @@ export const failureTexts = {
         'we added scheduler replicas, and the throughput stayed the same',
         'assigned tasks pile up on the worker nodes while the standbys are idle',
       ],
+      fixes: ['more-workers'],
       example: { untilMs: 30_000, speed: 2, parameters: { workers: 1, processingMs: 2_000 } },
     },
   },

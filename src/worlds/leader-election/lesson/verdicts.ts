@@ -18,7 +18,6 @@ const leaseWait = { stack: 'client-go', names: ['leaseDurationMs', 'retryPeriodM
 const failureTimeout = { stack: 'redis-sentinel', names: ['failureTimeoutMs'] } as const;
 const lockDelay = { stack: 'consul', names: ['lockDelayMs'] } as const;
 
-const fencedUpdate = { vendor: 'SQL', say: '`UPDATE … SET token = @t WHERE id = @id AND token <= @t`' };
 const noFencing = {
   vendor: 'Kubernetes',
   say: 'client-go’s `leaderelection` has no fencing. Its documentation says so.',
@@ -35,6 +34,7 @@ const failover: RunVerdict = {
   concept: 'Failover time',
   say: 'A crashed leader can’t tell anyone. The standbys only see that the renewals have stopped, so they wait out the whole lease. Jobs are late, but none is lost.',
   settings: leaseWait,
+  recipe: 'lease',
 };
 
 const texts: Verdicts = {
@@ -45,22 +45,19 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'Single point of failure',
     say: 'The workers are healthy, but nobody assigns jobs. A leader makes decisions simple, and everything depends on it.',
-    code: { vendor: 'Kubernetes', say: '`replicas: 1` has no standby. Run more, with `--leader-elect`.' },
     fix: {
       preset: 'kill-the-coordinator-scripted',
       say: 'Add standbys, and elect the leader.',
       price: 'idle replicas, and a lock service to run.',
     },
+    recipe: 'lease',
   },
   'different-views': {
     result: '{metric.jobsAssignedTwice as job} assigned twice',
     tone: 'bad',
     concept: 'Stale view',
     say: 'A list shows only what its owner has heard so far. While a message is on its way, the lists differ. Keeping them equal is a question of [consistency](consistency).',
-    code: {
-      vendor: 'Kubernetes',
-      say: 'Each controller replica has its own cache, so run them with `--leader-elect`.',
-    },
+    recipe: 'lease',
   },
   'naive-heartbeat': {
     result: '{metric.jobsAssignedTwice as job} assigned twice',
@@ -69,6 +66,7 @@ const texts: Verdicts = {
     say: 'A standby took silence for a crash. The old leader noticed nothing. In a [split brain](split-brain) both sides act reasonably, and both assign the same jobs.',
     code: { vendor: 'keepalived', say: 'A VRRP backup takes over after about three missed advertisements.' },
     fix: leaseFix,
+    recipe: 'lease',
   },
   'cut-off-with-lease': {
     result: 'Never two leaders',
@@ -76,6 +74,7 @@ const texts: Verdicts = {
     concept: 'Lease',
     say: 'A lock service grants a [lease](leases) for {leaseDurationMs}. The leader couldn’t renew it, so it stepped down before a standby took over. That needs steady clocks, and no long pause.',
     settings: leaseMargin,
+    recipe: 'lease',
   },
   'timeout-too-short': {
     result: '{metric.failovers} needless failovers',
@@ -83,6 +82,7 @@ const texts: Verdicts = {
     concept: 'Leader flapping',
     say: 'Nobody crashed. To a [failure detector](failure-detection), a late heartbeat looks like a missing one, so each delay replaced a healthy leader.',
     settings: failureTimeout,
+    recipe: 'lease',
   },
   'timeout-too-long': {
     result: LEADERLESS,
@@ -90,6 +90,7 @@ const texts: Verdicts = {
     concept: 'The timeout trade-off',
     say: 'A short timeout replaces healthy leaders. A long one keeps jobs waiting after a crash. There is no right number. There is a choice between two mistakes.',
     settings: failureTimeout,
+    recipe: 'lease',
   },
   'one-way-cut': {
     result: LEADERLESS,
@@ -97,6 +98,7 @@ const texts: Verdicts = {
     concept: 'Renew deadline',
     say: 'The leader still reaches storage, but can’t renew, so it steps down. The next one starts only when the whole lease has expired. The gap is there on purpose.',
     settings: leaseMargin,
+    recipe: 'lease',
   },
   'one-way-cut-back': {
     result: 'No leader for {metric.leaderlessNowMs}',
@@ -130,6 +132,7 @@ const texts: Verdicts = {
       say: 'Lengthen the lease, but not the deadline.',
       price: 'a slower failover after every crash.',
     },
+    recipe: 'lease',
   },
   'drift-long-lease': {
     result: 'Never two leaders',
@@ -137,6 +140,7 @@ const texts: Verdicts = {
     concept: 'Clock drift tolerance',
     say: 'Clock speeds may differ by the ratio of lease to renew deadline. A larger drift, a pause or a write that is still on its way can defeat any margin.',
     settings: leaseMargin,
+    recipe: 'lease',
   },
   'paused-zombie': {
     result: STALE_ACCEPTED,
@@ -150,6 +154,7 @@ const texts: Verdicts = {
       say: 'Check the lease before each write.',
       price: 'a round trip for each write. But is it enough?',
     },
+    recipe: 'fencing',
   },
   'check-before-write': {
     result: STALE_ACCEPTED,
@@ -158,13 +163,14 @@ const texts: Verdicts = {
     say: 'The check passed, and then came the pause. One fits between any check and its write, so only the receiver can close this [race](race-conditions).',
     code: { vendor: 'C#', say: '`if (await IsLeaderAsync()) await SaveAsync();` has this race.' },
     fix: fencingFix,
+    recipe: 'fencing',
   },
   'paused-zombie-fenced': {
     result: STALE_REFUSED,
     tone: 'good',
     concept: 'Fencing token',
     say: 'Each lease comes with a higher number, the [fencing token](fencing-tokens), and each write carries it. Storage refuses any below the highest. That needs no clock, so no pause is too long.',
-    code: fencedUpdate,
+    recipe: 'fencing',
   },
   'fence-forgotten': {
     result: STALE_ACCEPTED,
@@ -177,25 +183,26 @@ const texts: Verdicts = {
       say: 'Keep the highest fencing token on disk.',
       price: 'the token must be saved in the same transaction as the data.',
     },
+    recipe: 'fencing',
   },
   'fence-remembered': {
     result: STALE_REFUSED,
     tone: 'good',
     concept: 'Durable fencing token',
     say: 'Storage reads the highest fencing token from its disk before it accepts a write, so a restart opens no gap.',
-    code: fencedUpdate,
+    recipe: 'fencing',
   },
   'two-leaders': {
     result: '{metric.jobsAssignedTwice as job} assigned twice',
     tone: 'bad',
     concept: 'Split brain',
     say: 'The lease expired, but its holder carried on, and storage checks nothing. The harm begins with the first duplicate write, not with the second crown.',
-    code: { vendor: 'Kubernetes', say: 'Stop all work in `OnStoppedLeading`. Controllers usually exit there.' },
     fix: {
       preset: 'cut-off-with-lease',
       say: 'Step down at the renew deadline.',
       price: 'no work gets done while the lock service is unreachable.',
     },
+    recipe: 'lease',
   },
   bully: {
     result: TWO_LEADERS,
@@ -235,7 +242,7 @@ const texts: Verdicts = {
     result: LEADERLESS,
     tone: 'good',
     concept: 'Lock release',
-    say: 'The delay applies only to a session that has expired. By releasing the lock, the old leader says that it has finished writing.',
+    say: 'The delay follows the end of a session that holds the lock, even an explicit destroy. By first releasing the lock, the old leader says that it has finished writing.',
     settings: lockDelay,
   },
   'hand-over': {
@@ -244,6 +251,8 @@ const texts: Verdicts = {
     concept: 'Lease release',
     say: 'After the release, a standby took over at its next try. After the crash, nobody led for {metric.leaderlessLastMs}. A deploy without a release costs as much as a crash.',
     settings: { stack: 'client-go', names: ['releasesOnStop'] },
+    ownFix: { say: 'Release the lease when you stop.', price: 'the work must really have ended before the release.' },
+    recipe: 'release',
   },
   'defaults-kubernetes': {
     result: LEADERLESS,
@@ -251,6 +260,7 @@ const texts: Verdicts = {
     concept: 'Kubernetes Lease',
     say: 'A standby waits until it has seen no renewal for a whole lease, by its own clock. It looks only every few seconds, which adds to the wait.',
     settings: leaseWait,
+    recipe: 'lease',
   },
   'defaults-consul': {
     result: LEADERLESS,
@@ -280,6 +290,7 @@ const texts: Verdicts = {
     say: 'It takes a fault at just the wrong moment. With most seeds no stale write gets in, which is why this bug survives testing and waits for production.',
     code: noFencing,
     fix: { ...fencingFix, preset: 'fencing-on-chaos' },
+    recipe: 'fencing',
   },
   'fencing-on-chaos': {
     result: STALE_REFUSED,
@@ -290,6 +301,7 @@ const texts: Verdicts = {
       vendor: 'Azure Blob Storage',
       say: 'Write with `BlobRequestConditions.LeaseId`. It guards only the leased blob.',
     },
+    recipe: 'fencing',
   },
   'github-2018': {
     result: TWO_LEADERS,
@@ -304,8 +316,8 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'Check-then-write race',
     say: 'The check was right when it was made, and outdated when the write arrived. At AWS, a delayed process replaced a newer DNS plan with an old one in this way.',
-    code: { vendor: 'DynamoDB', say: 'Check inside the write: `ConditionExpression: "version < :new"`.' },
     fix: fencingFix,
+    recipe: 'fencing',
   },
 };
 

@@ -16,24 +16,29 @@ export const fixTexts = {
   'read-index': {
     name: 'Confirm each read with a quorum (ReadIndex)',
     price: 'Each read costs a round trip from the leader to a majority, and fails without a quorum.',
+    recipe: 'etcd',
   },
   'longer-visibility': {
     name: 'Raise the visibility timeout',
     price: 'The jobs of a crashed worker wait longer.',
+    recipe: 'renew-lock',
   },
   'more-attempts': {
     name: 'Allow more deliveries',
     price: 'A poison message wastes more attempts before it is set aside.',
+    recipe: 'dead-letter',
   },
   'idempotency-key': {
     name: 'Retry with an idempotency key',
     price:
       'The cluster must store each key in the same log entry as its effect, and keep it as long as a client may retry. Without a quorum, clients wait instead of failing.',
+    recipe: 'idempotency-key',
   },
   deduplicate: {
     name: 'Give each job a key that the queue accepts only once',
     price:
       'The queue must remember the keys. They protect only submissions, so other requests can still be applied twice.',
+    recipe: 'idempotency-key',
   },
   'learner-first': {
     name: 'Add new servers as learners',
@@ -47,6 +52,7 @@ export const fixTexts = {
     name: 'Move the log to a fast disk, and raise the election timeout until then',
     price:
       'Each server needs a disk that nothing else keeps busy. The longer timeout only bridges the move: it delays every real failover, so lower it again afterwards.',
+    recipe: 'etcd',
   },
   'dedicated-disk': {
     name: 'Move the log to a fast disk',
@@ -56,10 +62,12 @@ export const fixTexts = {
     name: 'Raise the election timeout',
     price:
       'A real crash is noticed later. Writes still wait for a slow disk or network, so repair that if you can. Set the same value on every server.',
+    recipe: 'etcd',
   },
   'faster-heartbeats': {
     name: 'Send ten heartbeats per election timeout',
     price: 'The leader sends more messages.',
+    recipe: 'etcd',
   },
   'heartbeats-wait-for-disk': {
     name: 'Make heartbeats wait for the disk',
@@ -69,11 +77,13 @@ export const fixTexts = {
   'random-timeouts': {
     name: 'Spread the election timeouts at random',
     price: 'Some elections start later.',
+    recipe: 'etcd',
   },
   'pre-vote': {
     name: 'Turn on pre-vote',
     price:
       'Each election takes one more round trip. It needs CheckQuorum, or a leader that has lost its majority can block elections.',
+    recipe: 'etcd',
   },
   'no-op-entry': {
     name: 'Start each term with a no-op entry',
@@ -90,5 +100,6 @@ export const fixTexts = {
   'shorter-timers': {
     name: 'Shorten the election timeout',
     price: 'A slow disk, a pause or a network delay deposes a healthy leader sooner.',
+    recipe: 'etcd',
   },
 } as const satisfies FailureTexts['fixes'];

@@ -22,6 +22,7 @@ export const failureTexts = {
         'two nodes are leader in the same term',
         'acknowledged data was lost after a power failure, since we turned off fsync',
       ],
+      fixes: ['restore-rule'],
       example: 'figure-8',
     },
     'wiped-disk': {
@@ -62,6 +63,7 @@ export const failureTexts = {
         'users don’t see their own update until they refresh',
       ],
       settings: ['readMode'],
+      fixes: ['read-index'],
       example: 'stale-read',
     },
     'visibility-too-short': {
@@ -71,6 +73,7 @@ export const failureTexts = {
         'the cluster is healthy, but rejects the results of long jobs',
         'slow jobs in a replicated queue become dead letters without any error',
       ],
+      fixes: ['longer-visibility'],
       example: {
         untilMs: 3_000,
         speed: SLOW_MOTION,
@@ -85,6 +88,7 @@ export const failureTexts = {
         'the cluster is healthy, but a few jobs fail for good',
         'a flaky dependency fills the replicated queue’s dead letters',
       ],
+      fixes: ['more-attempts'],
       example: {
         untilMs: 3_000,
         speed: SLOW_MOTION,
@@ -100,6 +104,7 @@ export const failureTexts = {
         'a counter is incremented twice when the response gets lost',
         'duplicate entries appear after a leader failover',
       ],
+      fixes: ['idempotency-key', 'deduplicate'],
       example: 'lost-reply',
     },
     'unreachable-joiner': {
@@ -112,6 +117,7 @@ export const failureTexts = {
       errorTexts: [
         { text: 'etcdserver: re-configuration failed due to not enough started members', source: ETCD_ERRORS },
       ],
+      fixes: ['learner-first'],
       example: {
         untilMs: 2_000,
         speed: SLOW_MOTION,
@@ -129,6 +135,7 @@ export const failureTexts = {
         'a firewall rule blocks traffic to the leader in one direction, and nobody takes over',
         'a CockroachDB range is unavailable during a partial or asymmetric network partition',
       ],
+      fixes: ['check-quorum'],
       example: {
         untilMs: 3_000,
         speed: SLOW_MOTION,
@@ -159,6 +166,7 @@ export const failureTexts = {
         { text: 'slow fdatasync', source: ETCD_SLOW_DISK },
         { text: 'apply request took too long', source: ETCD_SLOW_DISK },
       ],
+      fixes: ['faster-disk', 'longer-election-timeout', 'dedicated-disk'],
       example: 'slow-disk',
     },
     'gray-failure': {
@@ -168,6 +176,7 @@ export const failureTexts = {
         'Consul or Vault freezes when one server’s volume is stuck, and doesn’t fail over',
         'the leader still sends heartbeats, but the commit index has stopped',
       ],
+      fixes: ['heartbeats-wait-for-disk'],
       example: 'disk-hangs',
     },
     'election-storm': {
@@ -180,6 +189,7 @@ export const failureTexts = {
       ],
       errorTexts: [{ text: 'should be at least as 5 times as --heartbeat-interval', source: ETCD_SOURCE }],
       settings: ['electionTimeoutMinMs', 'heartbeatIntervalMs'],
+      fixes: ['longer-election-timeout', 'faster-heartbeats'],
       example: 'too-tight',
     },
     'split-vote': {
@@ -190,6 +200,7 @@ export const failureTexts = {
         'each server votes for itself, so the vote ends in a tie again and again',
       ],
       errorTexts: [{ text: 'Election timeout reached, restarting election', source: CONSUL_NO_LEADER }],
+      fixes: ['random-timeouts'],
       example: 'split-vote',
     },
     'disruptive-server': {
@@ -207,6 +218,7 @@ export const failureTexts = {
         },
       ],
       settings: ['preVote'],
+      fixes: ['pre-vote'],
       example: 'disruptive',
     },
     'packet-loss-elections': {
@@ -217,6 +229,7 @@ export const failureTexts = {
         'Consul or Nomad servers hold elections whenever the network drops packets',
       ],
       errorTexts: [{ text: 'Heartbeat timeout reached, starting election', source: CONSUL_NO_LEADER }],
+      fixes: ['longer-election-timeout', 'pre-vote'],
       example: {
         untilMs: 4_000,
         speed: 0.2,
@@ -249,6 +262,7 @@ export const failureTexts = {
         'linearizable reads time out on an idle cluster with a new leader',
         'ReadIndex never returns in our own Raft implementation',
       ],
+      fixes: ['no-op-entry'],
       example: {
         untilMs: 2_500,
         speed: SLOW_MOTION,
@@ -263,6 +277,7 @@ export const failureTexts = {
         'commit latency grows with the number of concurrent writers',
         'followers fall behind the leader’s log under load',
       ],
+      fixes: ['larger-window'],
       example: {
         untilMs: 2_000,
         speed: SLOW_MOTION,
@@ -284,6 +299,7 @@ export const failureTexts = {
         'the cluster has a stable leader, and still every put exceeds its deadline',
         'clients keep resending writes that the cluster has already committed',
       ],
+      fixes: ['longer-client-timeout'],
       example: {
         untilMs: 1_600,
         speed: SLOW_MOTION,
@@ -320,6 +336,7 @@ export const failureTexts = {
         'requests get lost during a failover, because the client never tries again',
       ],
       errorTexts: [{ text: 'leadership lost while committing log', source: CONSUL_NO_LEADER }],
+      fixes: ['idempotency-key'],
       example: 'at-most-once',
     },
     'no-quorum': {
@@ -354,6 +371,7 @@ export const failureTexts = {
         { text: 'etcdserver: leader changed', source: ETCD_ERRORS },
         { text: 'etcdserver: request timed out, possibly due to previous leader failure', source: ETCD_ERRORS },
       ],
+      fixes: ['shorter-timers'],
       example: 'kill-the-leader-scripted',
     },
     'client-cut-off': {
@@ -378,6 +396,7 @@ export const failureTexts = {
         'write latency rose since we moved the cluster to cheaper storage',
         'the 99th percentile of puts follows the disk’s fsync time',
       ],
+      fixes: ['dedicated-disk'],
       example: {
         untilMs: 4_000,
         speed: 0.2,
@@ -441,6 +460,7 @@ export const failureTexts = {
         'the workers of the Raft cluster pick up jobs only in bursts',
         'a job is committed at once, but starts much later',
       ],
+      fixes: ['shorter-polling'],
       example: {
         untilMs: 10_000,
         speed: 0.5,
@@ -455,6 +475,7 @@ export const failureTexts = {
         'the workers of the Raft cluster are always busy, and can’t keep up',
         'each job pays for two commits, and the workers fall behind',
       ],
+      fixes: ['more-workers'],
       example: {
         untilMs: 3_000,
         speed: 0.15,

@@ -8,6 +8,7 @@ const failover: RunVerdict = {
   say: 'The heartbeats stopped, so a follower timed out, raised the **term** and won the [election](leader-election) with a majority. Servers refuse messages from older terms.',
   settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
   code: { vendor: 'Consul', say: '`raft_multiplier` scales the timeouts (default `5`)' },
+  recipe: 'etcd',
 };
 
 const idempotencyKey = {
@@ -45,6 +46,7 @@ const elections: Verdicts = {
     concept: 'Split vote',
     say: 'The followers time out together and vote for themselves, so no candidate gets a majority. Raft breaks such ties with [jitter](jitter): random timeouts.',
     code: { vendor: 'etcd', say: 'Waits a random time between `--election-timeout` and twice that' },
+    recipe: 'etcd',
   },
   'two-elections': {
     result: 'Server {metric.leader} wins instead',
@@ -58,7 +60,11 @@ const elections: Verdicts = {
     tone: 'bad',
     concept: 'Election storm',
     say: 'The timeout was shorter than a round trip, so each election interrupted the one before. Raft stayed safe, but not available. Longer timeouts detect a crash later.',
-    code: { vendor: 'etcd', say: '`--election-timeout` (default `1000` ms): at least ten round trips' },
+    ownFix: {
+      say: 'Make the election timeout at least ten round trips.',
+      price: 'a longer timeout notices a crash later.',
+    },
+    recipe: 'etcd',
   },
   disruptive: {
     result: 'Healthy leader steps down',
@@ -71,6 +77,7 @@ const elections: Verdicts = {
       say: 'Turn on pre-vote.',
       price: 'one more round trip in every election.',
     },
+    recipe: 'etcd',
   },
   'disruptive-with-pre-vote': {
     result: 'Still term {metric.term}',
@@ -101,7 +108,7 @@ const replication: Verdicts = {
     tone: 'bad',
     concept: 'Majority rule',
     say: 'If each side continued alone, you would have [split brain](split-brain). So a commit needs more than half: here, both servers. That tolerates no failure at all.',
-    code: { vendor: 'etcd', say: 'List three or five members in `--initial-cluster`' },
+    recipe: 'etcd',
   },
   'kill-two-kill-three': {
     result: '{metric.serversUp} of {servers} up: no commits',
@@ -109,6 +116,7 @@ const replication: Verdicts = {
     concept: 'Quorum',
     say: 'Three of five are a [quorum](quorums), so the third crash stops all commits. Any two quorums share a server, so no committed entry is forgotten.',
     code: { vendor: 'etcd', say: 'Alert when `etcd_server_has_leader` is `0`' },
+    recipe: 'etcd',
   },
   'partition-3-2': {
     result: 'Two leaders, two terms',
@@ -119,6 +127,7 @@ const replication: Verdicts = {
       vendor: 'etcd’s Raft library',
       say: '`CheckQuorum` (off here) makes an isolated leader step down by itself',
     },
+    recipe: 'etcd',
   },
   'minority-writes': {
     result: 'Client 1 never gets an OK',
@@ -126,6 +135,7 @@ const replication: Verdicts = {
     concept: 'Appended is not committed',
     say: 'The write never reached a quorum, so S1 and S5 truncated it to match the new leader. That is safe, because a client gets its OK only after the commit.',
     code: { vendor: 'etcd', say: '`etcd_server_proposals_pending` counts writes that await their commit' },
+    recipe: 'etcd',
   },
   'figure-7': {
     result: '{metric.discardedEntries} entries truncated',
@@ -225,6 +235,7 @@ const replication: Verdicts = {
     concept: 'Quorum latency',
     say: 'Nothing is broken. A commit takes a round trip from the leader to its nearest quorum. On top of that, the client waits for its own round trip to the leader.',
     settings: { stack: 'etcd', names: ['heartbeatIntervalMs', 'electionTimeoutMinMs'] },
+    recipe: 'etcd',
   },
   'chaos-raft': {
     result: 'No committed entry lost',
@@ -247,6 +258,7 @@ const retries: Verdicts = {
       say: 'Retry after a timeout.',
       price: 'the client also resends requests that did arrive.',
     },
+    recipe: 'idempotency-key',
   },
   'at-least-once': {
     result: '{metric.jobsDoneTwice as duplicate}',
@@ -255,6 +267,7 @@ const retries: Verdicts = {
     say: 'A request had arrived, and only its reply was lost. The retry queued that job again. Raft replicated both copies faithfully.',
     code: dotNetRetries,
     fix: { preset: 'exactly-once', ...idempotencyKey },
+    recipe: 'idempotency-key',
   },
   'exactly-once': {
     result: '{metric.jobsDone} done, {metric.jobsDoneTwice as duplicate}',
@@ -262,6 +275,7 @@ const retries: Verdicts = {
     concept: 'Deduplicated retries',
     say: 'The queue recognises the key and repeats its reply. That is all that [exactly-once](exactly-once) means: at-least-once delivery, plus deduplication.',
     code: dynamoDbToken,
+    recipe: 'idempotency-key',
   },
   'lost-reply': {
     result: '{metric.jobsDoneTwice as duplicate}',
@@ -270,6 +284,7 @@ const retries: Verdicts = {
     say: '[Consensus](consensus) keeps every command that it gets. It can’t know that two requests were meant as one.',
     code: dotNetRetries,
     fix: { preset: 'lost-reply-with-sessions', ...idempotencyKey },
+    recipe: 'idempotency-key',
   },
   'lost-reply-with-sessions': {
     result: '{metric.jobsDoneTwice as duplicate}',
@@ -277,6 +292,7 @@ const retries: Verdicts = {
     concept: 'Client sessions',
     say: 'The key is the client’s [session](client-sessions) plus a sequence number. Keys and replies are replicated state, so the next leader recognises a retry too.',
     code: dynamoDbToken,
+    recipe: 'idempotency-key',
   },
 };
 
@@ -288,6 +304,7 @@ const reads: Verdicts = {
     say: 'The old leader doesn’t know that it was replaced. A [linearizable](linearizability) read sees every write confirmed before it began.',
     code: { vendor: 'Consul', say: 'The `default` mode allows this briefly, around a leader change' },
     fix: readIndexFix,
+    recipe: 'etcd',
   },
   'stale-read-index': {
     result: 'No stale read',
@@ -295,6 +312,7 @@ const reads: Verdicts = {
     concept: 'ReadIndex',
     say: 'The leader notes its commit index, and answers once a quorum confirms that it still leads. Without a quorum, the read waits.',
     code: { vendor: 'etcd', say: '`--consistency=l` (linearizable), the default. In Consul, `?consistent`' },
+    recipe: 'etcd',
   },
   'stale-read-lease': {
     result: '{metric.operationsFailed as read} refused',
@@ -324,6 +342,7 @@ const reads: Verdicts = {
     concept: 'CAP: choosing availability',
     say: 'You don’t choose partitions. The real [CAP](cap) choice is whether the minority side refuses, or answers with old data. You can choose for each read.',
     code: { vendor: 'etcd', say: '`--consistency=s` (serializable). In Consul, `?stale`' },
+    recipe: 'etcd',
   },
   'cap-wait': {
     result: 'No answer for {metric.smallSideUnavailableMs}',

@@ -18,6 +18,7 @@ export const failureTexts = {
         'We oversell items when orders come in simultaneously: a read-modify-write race condition',
       ],
       settings: ['isolation'],
+      fixes: ['atomic-update', 'version-check', 'repeatable-read'],
       example: 'lose-a-like-scripted',
     },
     'double-claim': {
@@ -35,6 +36,7 @@ export const failureTexts = {
           source: 'https://github.com/dotnetcore/CAP/issues/1543',
         },
       ],
+      fixes: ['skip-locked', 'conditional-claim'],
       example: 'two-claim-one',
     },
     'cron-on-every-replica': {
@@ -62,6 +64,7 @@ export const failureTexts = {
           source: 'https://github.com/yiisoft/yii2-app-advanced/issues/88',
         },
       ],
+      fixes: ['unique-key'],
       example: 'cron-times-three',
     },
     'enqueue-before-commit': {
@@ -79,6 +82,7 @@ export const failureTexts = {
         { text: 'ActiveRecord::RecordNotFound', source: 'https://github.com/sidekiq/sidekiq/issues/322' },
         { text: 'ActiveJob::DeserializationError', source: 'https://github.com/sidekiq/sidekiq/issues/3681' },
       ],
+      fixes: ['send-after-commit', 'outbox'],
       example: 'job-before-commit',
     },
     'send-not-rolled-back': {
@@ -88,6 +92,7 @@ export const failureTexts = {
         'An event goes out a second time whenever the database transaction is retried',
         'There is one row in the database, but two jobs for it in the queue',
       ],
+      fixes: ['outbox', 'send-after-commit'],
       example: {
         untilMs: 25_000,
         parameters: { task: 'upload', publishing: 'beforeCommit', itemCount: 1 },
@@ -107,6 +112,7 @@ export const failureTexts = {
         'Downstream services occasionally miss a change that we committed',
         'An upload stays pending forever, and the queue has no message for it',
       ],
+      fixes: ['outbox'],
       example: 'dual-write',
     },
     'orphaned-claim': {
@@ -117,6 +123,7 @@ export const failureTexts = {
         'We have to reset the status column by hand whenever a pod is killed',
         'A task in the jobs table is still assigned to a worker that no longer exists',
       ],
+      fixes: ['skip-locked'],
       example: {
         untilMs: 20_000,
         parameters: { claiming: 'conditional' },
@@ -137,6 +144,7 @@ export const failureTexts = {
           source: 'https://github.com/brettwooldridge/HikariCP/issues/1918',
         },
       ],
+      fixes: ['longer-idle-timeout', 'conditional-claim', 'idempotent'],
       example: { untilMs: 30_000, parameters: { claiming: 'skipLocked', processingMs: 6_000, itemCount: 2 } },
     },
     'idle-in-transaction': {
@@ -158,6 +166,7 @@ export const failureTexts = {
         },
       ],
       settings: ['idleTimeoutMs'],
+      fixes: ['idle-timeout'],
       example: {
         untilMs: 40_000,
         speed: 2,
@@ -173,6 +182,7 @@ export const failureTexts = {
         'SELECT FOR UPDATE is slow, and all pollers wait for the same row',
         'Postgres shows heavy lock contention on the jobs table, but little CPU',
       ],
+      fixes: ['skip-locked'],
       example: 'lock-convoy',
     },
     'write-conflicts': {
@@ -208,6 +218,7 @@ export const failureTexts = {
         { text: 'ConditionalCheckFailedException', source: DYNAMO_DB_REPORT },
         { text: 'The conditional request failed', source: DYNAMO_DB_REPORT },
       ],
+      fixes: ['atomic-update'],
       example: { untilMs: 15_000, speed: 0.5, parameters: { task: 'count', isolation: 'repeatableRead', apps: 3 } },
     },
     'wiped-disk': {
@@ -235,6 +246,7 @@ export const failureTexts = {
         'A job from the table runs again after a crash, although its email was already sent',
         'The transaction rolled back, but the payment or API call had happened, and was repeated',
       ],
+      fixes: ['idempotent', 'inbox'],
       example: 'relay-crashes',
     },
     'missed-slot': {
@@ -270,6 +282,7 @@ export const failureTexts = {
         'All requests wait for the lock on the same counter or balance',
         'Write throughput on a single record stays flat, however many instances we add',
       ],
+      fixes: ['atomic-update'],
       example: { untilMs: 40_000, parameters: { task: 'count', counting: 'version', apps: 3 } },
     },
     'interrupted-request': {
@@ -292,6 +305,7 @@ export const failureTexts = {
         'The outbox table keeps growing, and no events are sent',
         'The jobs table is still behind after the database came back',
       ],
+      fixes: ['more-apps'],
       example: {
         untilMs: 40_000,
         speed: 2,
@@ -306,6 +320,7 @@ export const failureTexts = {
         'Our database queue falls further behind, although nothing fails or waits for a lock',
         'All pollers are busy, and the oldest new row keeps getting older',
       ],
+      fixes: ['more-apps'],
       example: {
         untilMs: 60_000,
         speed: 2,
@@ -331,49 +346,59 @@ export const failureTexts = {
       name: 'Let the database compute the new value',
       price:
         'It works only if one SQL statement can express the change. Writers still take turns on the row, and a retry after a lost reply counts twice.',
+      recipe: 'atomic-update',
     },
     'version-check': {
       name: 'Write only if the version is unchanged',
       price:
         'A conflict is no error, so the app must check the row count, read again and retry. On a busy row, one writer can lose every time.',
+      recipe: 'version-check',
     },
     'repeatable-read': {
       name: 'Use repeatable read, and retry',
       price:
         'The loser gets error 40001, and must repeat its whole transaction. That is PostgreSQL’s behaviour: other databases mean something else by this level.',
+      recipe: 'snapshot',
     },
     'skip-locked': {
       name: 'Lock each job with SKIP LOCKED',
       price:
         'The transaction spans the job: it occupies a connection, and a long one holds back vacuum. For long jobs, commit a claim that expires instead. A crash repeats the job, so it must be idempotent.',
+      recipe: 'claim/expiring',
     },
     'conditional-claim': {
       name: 'Claim each job with a conditional write',
       price:
         'If the app crashes, its job stays taken forever. In a real system, give each claim a deadline after which another app may take over, and make the job idempotent.',
+      recipe: 'claim',
     },
     'unique-key': {
       name: 'Make the time slot a unique key',
       price:
         'If the winner crashes, no app runs that slot. The key must be the scheduled time, and not each app’s own clock.',
+      recipe: 'schedule-slot',
     },
     'send-after-commit': {
       name: 'Send the job after the commit',
       price: 'A crash between the commit and the send loses the job. Only an outbox closes that gap.',
+      recipe: 'outbox',
     },
     outbox: {
       name: 'Commit the job in an outbox',
       price: 'You have to run and monitor a relay. It can send a job twice, so the job must be idempotent.',
+      recipe: 'outbox',
     },
     inbox: {
       name: 'Record each job’s id in an inbox',
       price:
         'It protects only writes in the same transaction: a crash can still repeat an email or a payment. Keep each id for as long as its job can come again.',
+      recipe: 'inbox',
     },
     idempotent: {
       name: 'Make the job idempotent',
       price:
         'The key and the effect must be committed together, or a crash between them still repeats or loses the effect. The work itself is still done twice.',
+      recipe: 'inbox',
     },
     'longer-idle-timeout': {
       name: 'Raise the idle transaction timeout',

@@ -97,7 +97,7 @@ export const repeatableRead = sharedStateScenario('repeatable-read', {
   title: 'A stricter isolation level',
   watch: 'Watch the update of app 2.',
   parameters: { ...TWO_LIKES, isolation: 'repeatableRead' },
-  question: 'In repeatable read, two transactions read 10 and write 11. What does the second get?',
+  question: 'In PostgreSQL’s repeatable read, two apps read 10 and write 11. What does the second get?',
   answers: [
     { text: 'Success, and a like is lost.' },
     {

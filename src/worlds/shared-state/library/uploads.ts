@@ -16,7 +16,7 @@ export const jobBeforeCommit = sharedStateScenario('job-before-commit', {
   watch: 'Watch the worker look for the row.',
   parameters: { task: 'upload', publishing: 'beforeCommit' },
   shownWhen: { figure: 'forgotten', min: 1 },
-  question: 'A web app inserts a row, sends a job, then commits slowly. What does the worker find?',
+  question: 'An app inserts into PostgreSQL, sends a job, and commits late. What does the worker find?',
   answers: [
     { text: 'The row: it was inserted first.' },
     { text: 'The row, after waiting for the commit.' },

@@ -14,11 +14,13 @@ export const fixTexts = {
     name: 'Send failed records to a dead-letter topic',
     price:
       'Somebody has to look after the dead letters, and later records of the same key go on without them. An outage turns healthy records into dead letters too.',
+    recipe: 'retry-topic',
   },
   'retry-topic': {
     name: 'Retry in a retry topic',
     price:
       'Later records overtake the failed one, so its key loses its order. A record that keeps failing becomes a dead letter.',
+    recipe: 'retry-topic',
   },
   'retry-in-place': {
     name: 'Retry in place',
@@ -28,19 +30,23 @@ export const fixTexts = {
     name: 'Commit after processing, and make the write idempotent',
     price:
       'A crash now repeats records. Each needs a stable id, which must be saved in the same transaction as its effect.',
+    recipe: 'commit-after',
   },
   idempotent: {
     name: 'Make the write idempotent',
     price:
       'Each record needs a stable id, which must be saved in the same transaction as its effect. The work is still repeated.',
+    recipe: 'inbox',
   },
   'offset-with-result': {
     name: 'Save the offset with the result',
     price: 'Results and offsets must be in one database. Effects outside it, such as emails, can still repeat.',
+    recipe: 'offsets-in-storage',
   },
   'smaller-batch': {
     name: 'Fetch smaller batches',
     price: 'The consumers poll and commit more often, which costs throughput.',
+    recipe: 'max-poll',
   },
   'larger-batch': {
     name: 'Fetch larger batches',
@@ -50,6 +56,7 @@ export const fixTexts = {
     name: 'Raise the max poll interval',
     price:
       'A consumer that hangs keeps its partitions for longer. It is also the rebalance timeout, so one busy member can hold up the group for that long.',
+    recipe: 'max-poll',
   },
   'longer-session': {
     name: 'Raise the session timeout',
@@ -72,6 +79,7 @@ export const fixTexts = {
     name: 'Use static members',
     price:
       'Each consumer needs an id of its own that survives a restart. Its partitions wait while it is away, for up to the session timeout.',
+    recipe: 'static-membership',
   },
   'dynamic-members': {
     name: 'Turn static members off',
@@ -81,25 +89,30 @@ export const fixTexts = {
     name: 'Use the cooperative assignor',
     price:
       'A move takes two rebalances, and commits can fail during them. With Kafka’s Java client, a batch must fit into the session timeout. All members must support the assignor before the group switches.',
+    recipe: 'static-membership',
   },
   'key-by-entity': {
     name: 'Use the customer as the key',
     price:
       'A busy customer makes a hot partition. During the switch, old and new records of a customer are in different partitions.',
+    recipe: 'partitions',
   },
   'finer-key': {
     name: 'Use a finer key',
     price: 'A customer’s records no longer stay in order.',
+    recipe: 'partitions',
   },
   'finer-key-and-consumers': {
     name: 'Use a finer key, and add consumers',
     price:
       'A customer’s records no longer stay in order. More consumers cost more, and added partitions can never be removed.',
+    recipe: 'partitions',
   },
   'more-partitions': {
     name: 'Add partitions',
     price:
       'Partitions can never be removed. Keys move to other partitions, so a key’s new records can overtake its old ones.',
+    recipe: 'partitions/commands',
   },
   'more-consumers': {
     name: 'Add consumers',

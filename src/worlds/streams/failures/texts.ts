@@ -27,6 +27,7 @@ const failures = {
       { text: 'Offsets out of range with no configured reset policy', source: OUT_OF_RANGE_REPORT },
     ],
     settings: ['retentionMs', 'offsetReset'],
+    fixes: ['longer-retention', 'reset-earliest'],
     example: 'overtaken',
   },
   'failed-record-skipped': {
@@ -36,6 +37,7 @@ const failures = {
       'we catch and log errors in the consumer, and some events are silently dropped',
       'the offset is committed although the handler failed, so the record is not retried',
     ],
+    fixes: ['dead-letter-topic', 'retry-in-place'],
     example: { untilMs: 20_000, parameters: { poisonItems: [8], onFailure: 'skip' } },
   },
   'commit-before-processing': {
@@ -48,6 +50,7 @@ const failures = {
       'the checkpoint moved past records that never reached the database',
     ],
     settings: ['commit'],
+    fixes: ['commit-after', 'offset-with-result'],
     example: 'commit-first',
   },
   'log-lost': {
@@ -99,6 +102,7 @@ const failures = {
           'https://github.com/apache/kafka/blob/06603ced2bc57c0b2cd62c93ae0a1c925c782c81/tools/src/main/java/org/apache/kafka/tools/consumer/group/ConsumerGroupCommand.java',
       },
     ],
+    fixes: ['idempotent', 'offset-with-result'],
     example: 'replay',
   },
   'max-poll-exceeded': {
@@ -125,6 +129,7 @@ const failures = {
       { text: 'consumer is not part of an active group', source: JAVA_COMMIT_ERRORS },
     ],
     settings: ['maxPollIntervalMs', 'maxPollRecords'],
+    fixes: ['smaller-batch', 'longer-poll-interval'],
     example: 'rebalance-loop',
   },
   'batch-outlasts-session': {
@@ -138,6 +143,7 @@ const failures = {
       { text: 'RebalanceInProgressException', source: JAVA_COMMIT_ERRORS },
       { text: 'consumer is undergoing a rebalance for auto partition assignment', source: JAVA_COMMIT_ERRORS },
     ],
+    fixes: ['smaller-batch', 'longer-session', 'idempotent'],
     example: {
       untilMs: 45_000,
       speed: 2,
@@ -171,6 +177,7 @@ const failures = {
       },
       { text: 'Error deserializing key/value for partition', source: DESERIALIZATION_REPORT },
     ],
+    fixes: ['dead-letter-topic', 'retry-topic'],
     example: 'poison-record',
   },
   'transient-dead-lettered': {
@@ -180,6 +187,7 @@ const failures = {
       'records from the DLT work fine when we replay them',
       'one hiccup of the database sends events to the dead letter topic without a retry',
     ],
+    fixes: ['retry-topic', 'retry-in-place'],
     example: { untilMs: 20_000, parameters: { poisonItems: [8], poisonFailures: 1, onFailure: 'deadLetter' } },
   },
   'key-breaks-order': {
@@ -190,6 +198,7 @@ const failures = {
       'message ordering broke when we went from one partition to several',
       'events are in the wrong sequence since we produce with a random key, or without one',
     ],
+    fixes: ['key-by-entity'],
     example: 'finer-key',
   },
   'retry-breaks-order': {
@@ -199,6 +208,7 @@ const failures = {
       'events are out of order since we added RetryableTopic or non-blocking retries',
       'a failed event comes back later, and overwrites newer data',
     ],
+    fixes: ['retry-in-place'],
     example: 'retry-topic',
   },
   'zombie-consumer': {
@@ -217,6 +227,7 @@ const failures = {
       { text: 'Local: Erroneous state', source: LIBRDKAFKA_ERRORS },
       { text: 'Local: Group partition assignment lost', source: LIBRDKAFKA_ERRORS },
     ],
+    fixes: ['offset-with-result', 'idempotent'],
     example: 'zombie',
   },
   'write-retried': {
@@ -226,6 +237,7 @@ const failures = {
       'the consumer’s write to the database timed out, but both it and the retry went through',
       'the sink gets duplicates when it is slow, without any rebalance',
     ],
+    fixes: ['idempotent', 'offset-with-result'],
     example: {
       untilMs: 15_000,
       parameters: {},
@@ -244,6 +256,7 @@ const failures = {
       { text: 'Heartbeat session expired', source: 'https://github.com/dpkp/kafka-python/issues/1418' },
     ],
     settings: ['sessionTimeoutMs', 'heartbeatMs'],
+    fixes: ['longer-session', 'shorter-heartbeat'],
     example: {
       untilMs: 20_000,
       parameters: { sessionTimeoutMs: 1_500, heartbeatMs: 3_000, arrivalRatePerSecond: 0.5 },
@@ -256,6 +269,7 @@ const failures = {
       'the lag graph is a sawtooth that drops at every commit or checkpoint',
       'lag alerts fire, or KEDA scales out, while the consumers are idle',
     ],
+    fixes: ['commit-more-often'],
     example: { untilMs: 40_000, speed: 2, parameters: { commit: 'auto', autoCommitMs: 25_000 } },
   },
   'hot-partition': {
@@ -267,6 +281,7 @@ const failures = {
       'the partitions are skewed: a hot key gets most of the traffic',
       'one Kinesis shard is hot, and its iterator age keeps rising',
     ],
+    fixes: ['finer-key', 'finer-key-and-consumers'],
     example: 'hot-key',
   },
   'batch-too-small': {
@@ -276,6 +291,7 @@ const failures = {
       'the consumer is slow and falls behind, although the handler is fast and the CPU is idle',
       'the lag grows since we fetch one record in each poll',
     ],
+    fixes: ['larger-batch'],
     example: {
       untilMs: 40_000,
       speed: 2,
@@ -291,6 +307,7 @@ const failures = {
       'one pod restarted, and the whole consumer group froze',
     ],
     errorTexts: [{ text: 'Broker: Group rebalance in progress', source: LIBRDKAFKA_ERRORS }],
+    fixes: ['static-members', 'cooperative-assignor', 'smaller-batch'],
     example: {
       untilMs: 50_000,
       speed: 2,
@@ -311,6 +328,7 @@ const failures = {
     ],
     errorTexts: [{ text: 'Preparing to rebalance group', source: GROUP_LOG_REPORT }],
     settings: ['staticMembers'],
+    fixes: ['static-members', 'cooperative-assignor'],
     example: 'rolling-deploy',
   },
   'blocked-handler': {
@@ -320,6 +338,7 @@ const failures = {
       'a downstream outage makes the lag grow, and then the group starts to rebalance',
       'the listener blocks on a call that never answers, and stops polling',
     ],
+    fixes: ['idempotent', 'offset-with-result'],
     example: {
       untilMs: 30_000,
       parameters: {},
@@ -339,6 +358,7 @@ const failures = {
       'Event Hubs or Kinesis delivers events again that we had already handled',
     ],
     settings: ['autoCommitMs'],
+    fixes: ['idempotent', 'offset-with-result'],
     example: 'crash-before-commit',
   },
   'dead-lettered-poison': {
@@ -377,6 +397,7 @@ const failures = {
       'scaling out doesn’t help, because we have more consumers than partitions or shards',
     ],
     settings: ['partitions'],
+    fixes: ['more-partitions'],
     example: 'six-consumers',
   },
   'consumer-lag': {
@@ -387,6 +408,7 @@ const failures = {
       'events are processed hours late at peak traffic',
       'the Kinesis iterator age or MillisBehindLatest rises steadily',
     ],
+    fixes: ['more-consumers'],
     example: {
       untilMs: 40_000,
       speed: 2,
@@ -400,6 +422,7 @@ const failures = {
       'a consumer shut down cleanly, but still shows as a member of the group',
       'with static membership, there is no rebalance when a pod is removed',
     ],
+    fixes: ['dynamic-members', 'shorter-session'],
     example: {
       untilMs: 30_000,
       parameters: { consumers: 3, staticMembers: true, sessionTimeoutMs: 10_000 },
@@ -417,6 +440,7 @@ const failures = {
       { text: 'has failed, removing it from the group', source: GROUP_LOG_REPORT },
       { text: 'on heartbeat expiration', source: GROUP_LOG_REPORT },
     ],
+    fixes: ['shorter-session'],
     example: 'idempotent-consumer',
   },
   'broker-unreachable': {
@@ -473,6 +497,7 @@ const failures = {
       'partitions move late since we raised the heartbeat interval',
       'after a clean shutdown, the other consumers take a while to notice and take over',
     ],
+    fixes: ['shorter-heartbeat'],
     example: {
       untilMs: 30_000,
       parameters: { consumers: 3, heartbeatMs: 15_000, sessionTimeoutMs: 45_000, maxPollIntervalMs: 60_000 },
@@ -495,6 +520,7 @@ const failures = {
       },
     ],
     settings: ['assignor'],
+    fixes: ['cooperative-assignor'],
     example: 'one-more-joins',
   },
   'partitions-moved': {

@@ -5,46 +5,59 @@ export const fixTexts = {
     name: 'Raise the visibility timeout',
     price:
       'The jobs of a crashed worker wait that much longer. A job that outlasts the new timeout is still done twice.',
+    recipe: 'renew-lock',
   },
   heartbeat: {
     name: 'Renew the visibility timeout with a heartbeat',
     price:
       'A worker that hangs can keep its job for ever, so give jobs a timeout too. A renewal can fail, so duplicates become rare, not impossible.',
+    recipe: 'renew-lock',
   },
   'shorter-visibility': {
     name: 'Shorten the visibility timeout, and renew it',
     price:
       'Long jobs now depend on the heartbeat. If a worker stalls for longer than the timeout, its job is done twice.',
+    recipe: 'renew-lock',
   },
-  'smaller-batch': { name: 'Fetch fewer jobs at once', price: 'The workers call the queue more often.' },
+  'smaller-batch': {
+    name: 'Fetch fewer jobs at once',
+    price: 'The workers call the queue more often.',
+    recipe: 'renew-lock',
+  },
   idempotent: {
     name: 'Make the results idempotent',
     price:
       'The work is still repeated. The idempotency key and the effect must commit together, or a crash between them repeats or loses the effect.',
+    recipe: 'inbox',
   },
   'ack-after-work': {
     name: 'Delete a job only after its work',
     price:
       'A job can now run twice, so its idempotency key and its effect must commit together. Somebody has to look after the dead letters.',
+    recipe: 'ack-after-work',
   },
   'partial-batch-response': {
     name: 'Fail only the job that failed',
     price:
       'The handler must catch each error and report that job. If the queue is not set up to read the report, it deletes the failed jobs too.',
+    recipe: 'partial-batch',
   },
   'handle-sigterm': {
     name: 'Handle SIGTERM: stop fetching, and finish',
     price: 'The signal must reach your process, not only a shell that started it. A deploy waits for the jobs in work.',
+    recipe: 'graceful-shutdown',
   },
   'longer-grace-period': {
     name: 'Raise the grace period',
     price:
       'Deploys and scale-ins take longer, and a crash still interrupts the job. Raise your framework’s own shutdown timeout too.',
+    recipe: 'graceful-shutdown',
   },
   'finish-one-job': {
     name: 'Hold one job at a time, and finish it',
     price:
       'The workers call the queue more often, and a deploy waits for one job. To keep the batches, release their unstarted jobs on SIGTERM.',
+    recipe: 'graceful-shutdown',
   },
   'release-on-sigterm': {
     name: 'Release the jobs before the grace period ends',
@@ -60,26 +73,32 @@ export const fixTexts = {
     name: 'Move a job that keeps failing to a dead-letter queue',
     price:
       'Somebody has to look after the dead letters. In an outage healthy jobs end up there too, and need a redrive.',
+    recipe: 'dead-letter',
   },
   backoff: {
     name: 'Retry with exponential backoff and jitter',
     price: 'A job that failed waits longer, even after the outage has ended. A poison message is noticed later.',
+    recipe: 'backoff',
   },
   'shorter-backoff': {
     name: 'Start the backoff at seconds, and cap it',
     price: 'A service that is down gets more calls, and a job uses up its attempts sooner.',
+    recipe: 'backoff',
   },
   'retry-in-queue': {
     name: 'Return a failed job to the queue, with backoff',
     price: 'Each retry waits, and counts as a delivery.',
+    recipe: 'delayed-redelivery',
   },
   jitter: {
     name: 'Add jitter to the backoff',
     price: 'The waits are half as long on average, so the attempts run out sooner.',
+    recipe: 'backoff',
   },
   'more-attempts': {
     name: 'Allow more attempts',
     price: 'A poison message is tried more times too, and is noticed later.',
+    recipe: 'dead-letter',
   },
   'limit-concurrency': {
     name: 'Run no more workers than the dependency serves',
@@ -109,6 +128,7 @@ export const fixTexts = {
   'producer-retries': {
     name: 'Let the producers retry for longer',
     price: 'The producers hold the jobs in memory, and lose them if they crash. An outbox would survive that too.',
+    recipe: 'backoff',
   },
   'longer-submit-timeout': {
     name: 'Raise the submit timeout',

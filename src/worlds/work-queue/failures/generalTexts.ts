@@ -11,6 +11,7 @@ export const generalTexts = {
       'Finished messages came back after the broker restarted',
       'Why do we get duplicates, and how do we process each message exactly once?',
     ],
+    fixes: ['idempotent'],
     example: 'broker-dies',
   },
   'no-workers': {
@@ -36,6 +37,7 @@ export const generalTexts = {
       'Celery tasks stay reserved behind a long one although other workers are free',
       'New consumers get no messages, and RabbitMQ shows many unacked on one channel',
     ],
+    fixes: ['smaller-batch'],
     example: {
       untilMs: 40_000,
       parameters: {
@@ -59,6 +61,7 @@ export const generalTexts = {
       'Lambda does not scale out on our SQS FIFO queue',
       'All messages have the same message group id or session id, and throughput is low',
     ],
+    fixes: ['more-groups'],
     example: { untilMs: 40_000, parameters: { workers: 5, fifoGroups: 1 } },
   },
   'backoff-too-long': {
@@ -68,6 +71,7 @@ export const generalTexts = {
       'The outage was over in seconds, but jobs stay scheduled for retry for hours',
       'Workers are idle while the retry set is full of delayed jobs',
     ],
+    fixes: ['shorter-backoff'],
     example: {
       untilMs: 100_000,
       speed: 3,
@@ -96,6 +100,7 @@ export const generalTexts = {
       'The queue is nearly empty, but messages are picked up late',
       'Background jobs begin only at the next polling interval',
     ],
+    fixes: ['long-polling'],
     example: { untilMs: 45_000, parameters: { workers: 8, longPollMs: 0, pollIntervalMs: 15_000 } },
   },
   burst: {
@@ -118,6 +123,7 @@ export const generalTexts = {
       'The age of the oldest message rises all day, and every worker is busy',
       'Background jobs are hours behind, with no errors',
     ],
+    fixes: ['more-workers', 'raise-quota'],
     example: 'one-is-not-enough',
   },
   'broker-outage': {
@@ -144,6 +150,7 @@ export const generalTexts = {
       'The backlog has grown ever since a node went down',
       'The queue is fine until a single instance fails',
     ],
+    fixes: ['more-workers', 'raise-quota'],
     example: {
       untilMs: 90_000,
       speed: 2,
@@ -159,6 +166,7 @@ export const generalTexts = {
       'Now and then an SQS message is delayed by exactly the visibility timeout',
       'A job stays in the running state after its pod died',
     ],
+    fixes: ['shorter-visibility'],
     example: 'worker-dies',
   },
   'stalled-worker': {
@@ -199,6 +207,7 @@ export const generalTexts = {
       'Queue latency spikes for a moment and then recovers by itself',
       'The backlog comes and goes with uneven traffic',
     ],
+    fixes: ['more-workers', 'raise-quota'],
     example: {
       untilMs: 60_000,
       speed: 2,

@@ -10,6 +10,7 @@ export const specificTexts = {
       'The DLQ was full on Friday and is empty on Monday',
       'We wanted to redrive failed SQS messages, but they are gone',
     ],
+    fixes: ['longer-retention'],
     example: {
       untilMs: 45_000,
       parameters: { maxReceiveCount: 3, poisonItems: [2], itemCount: 6, retentionMs: 30_000 },
@@ -31,6 +32,7 @@ export const specificTexts = {
       },
     ],
     settings: ['retentionMs'],
+    fixes: ['longer-retention', 'raise-quota', 'more-workers'],
     example: 'github-2018-webhooks',
   },
   'whole-batch-retry': {
@@ -42,6 +44,7 @@ export const specificTexts = {
       'Do I need ReportBatchItemFailures and batchItemFailures?',
     ],
     settings: ['batchFailure'],
+    fixes: ['partial-batch-response'],
     example: 'whole-batch',
   },
   'sigterm-ignored': {
@@ -53,6 +56,7 @@ export const specificTexts = {
       'The app does not receive SIGTERM when a shell script or npm is the entrypoint (PID 1, shell form, tini, dumb-init)',
     ],
     errorTexts: [{ text: 'Error R12 (Exit timeout)', source: 'https://github.com/sidekiq/sidekiq/issues/1930' }],
+    fixes: ['handle-sigterm', 'release-on-sigterm'],
     example: 'signal-ignored',
   },
   'killed-mid-job': {
@@ -73,6 +77,7 @@ export const specificTexts = {
       },
     ],
     settings: ['gracePeriodMs'],
+    fixes: ['longer-grace-period', 'release-on-sigterm', 'finish-one-job'],
     example: 'deploy-mid-job',
   },
   'ack-before-work': {
@@ -85,6 +90,7 @@ export const specificTexts = {
       'Messages get lost with RabbitMQ auto ack or Service Bus ReceiveAndDelete',
     ],
     errorTexts: [{ text: 'WorkerLostError', source: 'https://github.com/celery/celery/issues/682' }],
+    fixes: ['ack-after-work'],
     example: 'ack-first',
   },
   'hung-job': {
@@ -95,6 +101,7 @@ export const specificTexts = {
       'A job has been running for hours although it normally takes seconds',
       'The consumer freezes on an HTTP call that never returns, with no error in the log',
     ],
+    fixes: ['job-timeout'],
     example: {
       untilMs: 90_000,
       speed: 2,
@@ -127,6 +134,7 @@ export const specificTexts = {
       { text: 'Hard time limit (…) exceeded', source: 'https://github.com/celery/celery/issues/2195' },
     ],
     settings: ['jobTimeoutMs'],
+    fixes: ['longer-job-timeout'],
     example: {
       untilMs: 40_000,
       parameters: { processingMs: 4_000, jobTimeoutMs: 3_000, maxReceiveCount: 3, arrivalRatePerSecond: 0.25 },
@@ -141,6 +149,7 @@ export const specificTexts = {
       'Duplicates and ack timeouts appear only when there is a backlog',
     ],
     settings: ['fetchCount'],
+    fixes: ['smaller-batch', 'longer-visibility'],
     example: 'several-at-once',
   },
   'visibility-too-short': {
@@ -177,6 +186,7 @@ export const specificTexts = {
       { text: 'Missing lock for job', source: 'https://github.com/taskforcesh/bullmq/issues/489' },
     ],
     settings: ['visibilityTimeoutMs'],
+    fixes: ['longer-visibility', 'heartbeat', 'idempotent'],
     example: 'visibility-too-short',
   },
   'poison-message': {
@@ -189,6 +199,7 @@ export const specificTexts = {
       'A FIFO message group is stuck behind a job that always throws',
     ],
     settings: ['maxReceiveCount'],
+    fixes: ['dead-letter-queue'],
     example: 'poison',
   },
   'retry-storm': {
@@ -199,6 +210,7 @@ export const specificTexts = {
       'Hundreds of good messages went to the DLQ during a brief downstream blip',
       'Failed messages are redelivered immediately, with no delay between attempts',
     ],
+    fixes: ['backoff', 'dead-letter-queue'],
     example: 'retry-at-once',
   },
   'backoff-too-short': {
@@ -208,6 +220,7 @@ export const specificTexts = {
       'Retries were exhausted before the service came back',
       'The dead-letter queue fills up during every maintenance window or database failover',
     ],
+    fixes: ['backoff', 'dead-letter-queue'],
     example: {
       untilMs: 40_000,
       parameters: {
@@ -236,6 +249,7 @@ export const specificTexts = {
       'After an outage, traffic arrives in synchronised waves with silence between them',
       'We use exponential backoff and still see regular spikes of errors',
     ],
+    fixes: ['jitter'],
     example: 'herd',
   },
   throttled: {
@@ -254,6 +268,7 @@ export const specificTexts = {
         source: 'https://github.com/alexcasalboni/aws-lambda-power-tuning/issues/133',
       },
     ],
+    fixes: ['limit-concurrency', 'raise-quota'],
     example: {
       untilMs: 30_000,
       parameters: {
@@ -276,6 +291,7 @@ export const specificTexts = {
       'The message lock expires while Polly is still retrying inside the handler',
       'A second consumer picks up the job during our retry loop',
     ],
+    fixes: ['retry-in-queue', 'heartbeat'],
     example: {
       untilMs: 40_000,
       parameters: {
@@ -294,6 +310,7 @@ export const specificTexts = {
       'Messages in the DLQ succeed on redrive without any change',
       'A flaky API or an intermittent network error makes us drop some jobs',
     ],
+    fixes: ['more-attempts', 'dead-letter-queue'],
     example: {
       untilMs: 40_000,
       parameters: { failureProbability: 0.3, maxReceiveCount: 2, workers: 5, itemCount: 24 },
@@ -309,6 +326,7 @@ export const specificTexts = {
     errorTexts: [
       { text: 'job stalled more than allowable limit', source: 'https://github.com/OptimalBits/bull/issues/1982' },
     ],
+    fixes: ['more-attempts'],
     example: {
       untilMs: 30_000,
       parameters: { processingMs: 4_000, arrivalRatePerSecond: 0.25, maxReceiveCount: 1 },
@@ -322,6 +340,7 @@ export const specificTexts = {
       'The broker rejects new messages at peak times',
       'Producers get errors when the queue hits its length limit or quota',
     ],
+    fixes: ['more-workers', 'larger-queue', 'raise-quota'],
     example: { untilMs: 40_000, parameters: { workers: 1, queueCapacity: 5, submitAttempts: 1 } },
   },
   'submit-timeout-too-short': {
@@ -331,6 +350,7 @@ export const specificTexts = {
       'The producer reports a failure for jobs that were in fact processed',
       'Every publish to a broker in another region ends in a timeout',
     ],
+    fixes: ['longer-submit-timeout'],
     example: { untilMs: 20_000, parameters: { submitTimeoutMs: 400, submitAttempts: 1 } },
   },
   'queue-unreachable': {
@@ -340,6 +360,7 @@ export const specificTexts = {
       'We lost events during a RabbitMQ or Redis restart, because publishing failed',
       'Enqueueing throws a connection error, and the job is never sent',
     ],
+    fixes: ['producer-retries'],
     example: 'broker-dies',
   },
   'duplicate-submission': {
@@ -349,6 +370,7 @@ export const specificTexts = {
       'A send timed out and was retried, and now the order exists twice',
       'We see duplicates although each message was delivered only once',
     ],
+    fixes: ['idempotent', 'deduplicate', 'longer-submit-timeout'],
     example: { untilMs: 20_000, parameters: { submitTimeoutMs: 400, arrivalRatePerSecond: 0.5 } },
   },
   'queue-data-lost': {

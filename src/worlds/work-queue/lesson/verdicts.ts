@@ -27,19 +27,19 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'At-most-once delivery',
     say: 'The worker deletes each job first, so a failed job exists nowhere. No alarm goes off: an empty queue looks healthy.',
-    code: { vendor: 'Service Bus', say: '`ReceiveMode = ServiceBusReceiveMode.ReceiveAndDelete`' },
     fix: {
       preset: 'delete-after',
       say: 'Delete a job only after its work.',
       price: 'a job can be delivered more than once.',
     },
+    recipe: 'ack-after-work',
   },
   'delete-after': {
     result: '{metric.deliveries} deliveries, {metric.lost} lost',
     tone: 'good',
     concept: 'At-least-once delivery',
     say: 'Deleting is the acknowledgement, or *ack*. Until then the queue keeps the job, and delivers it again after a failure: [at least once](at-least-once).',
-    code: { vendor: 'Service Bus', say: '`PeekLock` (the default), then `CompleteMessageAsync` after the work' },
+    recipe: 'ack-after-work',
   },
   'one-is-not-enough': {
     result: '{metric.ready as job} waiting',
@@ -59,6 +59,7 @@ const texts: Verdicts = {
       say: 'Hide a delivered job for a while.',
       price: 'you have to guess how long the work takes.',
     },
+    recipe: 'ack-after-work',
   },
   race: {
     result: 'Done once, this time',
@@ -66,6 +67,7 @@ const texts: Verdicts = {
     concept: 'Visibility timeout',
     say: 'The queue hides a delivered job until its [visibility timeout](visibility-timeouts), the ring, runs out. This small photo was done in time. A large one would be delivered again.',
     settings: visibilityTimeout,
+    recipe: 'ack-after-work',
   },
   'race-large-photo': {
     result: '{metric.duplicates as duplicate}',
@@ -74,14 +76,15 @@ const texts: Verdicts = {
     say: 'The timeout ended during the work, and nobody told the worker. A test with a small photo would have passed.',
     settings: visibilityTimeout,
     fix: idempotency,
+    recipe: 'inbox',
   },
   'retry-at-once': {
     result: '{metric.lost as job} lost',
     tone: 'bad',
     concept: 'Retry storm',
     say: 'Attempts without a pause are used up while the store is still down. And the store, already in trouble, got {metric.calls as call} for {metric.arrivals as job}.',
-    code: { vendor: 'Polly', say: '`MaxRetryAttempts` with `Delay = TimeSpan.Zero`' },
     fix: backoff,
+    recipe: 'backoff',
   },
   requeue: {
     result: '{metric.lost as job} lost',
@@ -90,13 +93,14 @@ const texts: Verdicts = {
     say: 'Every worker calls the same store, so another worker doesn’t help. Only the time spent in the queue saves some jobs.',
     code: { vendor: 'Service Bus', say: '`AbandonMessageAsync` makes a message available again at once' },
     fix: backoff,
+    recipe: 'delayed-redelivery',
   },
   exponential: {
     result: '{metric.completions} done, {metric.lost} lost',
     tone: 'good',
     concept: 'Exponential backoff',
     say: 'With [backoff](exponential-backoff), the same {maxAttempts} attempts outlast the outage. A failed job waits for its retry, each time twice as long as before, up to a cap of {backoffCapMs}.',
-    code: { vendor: 'Polly', say: '`BackoffType = DelayBackoffType.Exponential` (default: `Constant`)' },
+    recipe: 'backoff',
   },
   herd: {
     result: 'p99 latency {metric.timeInSystemP99Ms}',
@@ -109,13 +113,14 @@ const texts: Verdicts = {
       say: 'Make each wait random.',
       price: 'unlucky jobs use up their attempts sooner.',
     },
+    recipe: 'backoff',
   },
   'herd-with-jitter': {
     result: 'p99 latency {metric.timeInSystemP99Ms}',
     tone: 'good',
     concept: 'Jitter',
     say: 'With full [jitter](jitter), each job waits between zero and its backoff delay, so the calls spread out. The average wait halves, so allow more attempts.',
-    code: { vendor: 'Polly', say: '`UseJitter = true` (with a formula of its own)' },
+    recipe: 'backoff',
   },
   poison: {
     result: '{metric.ready as job} blocked',
@@ -128,6 +133,7 @@ const texts: Verdicts = {
       say: 'Set a job aside after {poison-with-limit.maxReceiveCount} deliveries.',
       price: 'a long outage sets healthy jobs aside too.',
     },
+    recipe: 'dead-letter',
   },
   'poison-with-limit': {
     result: '{metric.deadLetters} dead letter',
@@ -135,14 +141,18 @@ const texts: Verdicts = {
     concept: 'Dead-letter queue',
     say: 'The other jobs move again. Job 3 waits in the [dead-letter queue](dead-letter-queues) with its reason: safe, but not done. Someone needs an alarm for it.',
     settings: { stack: 'service-bus', names: ['maxReceiveCount'] },
-    code: { vendor: 'SQS', say: '`maxReceiveCount` in the `RedrivePolicy`' },
+    recipe: 'dead-letter',
   },
   'dead-letters': {
     result: 'All {metric.completions} done',
     tone: 'good',
     concept: 'Redrive',
     say: 'A redrive alone fixes nothing: the jobs fail as before. And a fix alone moves no dead letter. Read the reasons, fix the cause, and then redrive slowly.',
-    code: { vendor: 'SQS', say: '`StartMessageMoveTask` with `MaxNumberOfMessagesPerSecond`' },
+    ownFix: {
+      say: 'Fix the cause, then redrive slowly.',
+      price: 'someone has to read the dead letters, and to deploy first.',
+    },
+    recipe: 'redrive',
   },
   'worker-dies': {
     result: 'Delivered again, {metric.lost} lost',
@@ -150,7 +160,11 @@ const texts: Verdicts = {
     concept: 'Failure detection by timeout',
     say: 'A crashed worker can’t tell anyone. The queue only saw that no delete came within the visibility timeout. This is the simplest [failure detection](failure-detection).',
     settings: { stack: 'service-bus', names: ['visibilityTimeoutMs'] },
-    code: { vendor: 'RabbitMQ', say: 'Requeues when the connection closes, or after `consumer_timeout`' },
+    code: {
+      vendor: 'RabbitMQ',
+      say: 'Requeues when the connection closes, or after `consumer_timeout`. From 4.3, only quorum queues have that timeout.',
+    },
+    recipe: 'ack-after-work',
   },
   'ack-first': {
     result: '{metric.lost as job} lost',
@@ -163,6 +177,7 @@ const texts: Verdicts = {
       say: 'Delete a job only after its work.',
       price: 'a crash between the result and the delete causes a duplicate.',
     },
+    recipe: 'ack-after-work',
   },
   'visibility-too-short': {
     result: '{metric.duplicates as duplicate}',
@@ -171,20 +186,21 @@ const texts: Verdicts = {
     say: 'The queue can’t tell a slow worker from a crashed one. A longer timeout makes duplicates rarer, but delays recovery, and never rules them out.',
     settings: visibilityTimeout,
     fix: idempotency,
+    recipe: 'inbox',
   },
   idempotent: {
     result: '{metric.recognised as duplicate} ignored',
     tone: 'good',
     concept: 'Idempotency',
     say: 'A second worker still does the job, but the album knows its key and ignores the result. [Idempotency](idempotency) doesn’t prevent duplicates. It makes them harmless.',
-    code: { vendor: 'PostgreSQL', say: 'A unique key, and `INSERT … ON CONFLICT (job_id) DO NOTHING`' },
+    recipe: 'inbox',
   },
   'heartbeat-extends': {
     result: '{metric.duplicates as duplicate}',
     tone: 'good',
     concept: 'Heartbeat',
     say: 'Each [heartbeat](heartbeats) restarts the timeout; the times don’t add up. A crash ends them, so the job soon returns. A paused worker can still cause a duplicate.',
-    code: { vendor: 'SQS', say: 'Call `ChangeMessageVisibility` during the work' },
+    recipe: 'renew-lock',
   },
   'several-at-once': {
     result: '{metric.duplicates as duplicate}',
@@ -192,6 +208,7 @@ const texts: Verdicts = {
     concept: 'Timeout during a batch',
     say: 'The timeout of all {fetchCount} jobs starts at the fetch, so the last ones expire while they wait. Fetch fewer, or set a timeout that covers the whole batch.',
     settings: { stack: 'sqs-lambda', names: ['fetchCount', 'visibilityTimeoutMs'] },
+    recipe: 'renew-lock',
   },
   'whole-batch': {
     result: '{metric.deadLetters} dead letters',
@@ -199,6 +216,7 @@ const texts: Verdicts = {
     concept: 'Partial batch failure',
     say: 'Nothing was deleted, so the good jobs returned with the poison message until all reached the delivery limit. Report [each job’s result](partial-batch-failures) by itself.',
     settings: { stack: 'sqs-lambda', names: ['batchFailure', 'maxReceiveCount'] },
+    recipe: 'partial-batch',
   },
   'deploy-mid-job': {
     result: '{metric.wastedWorkMs} of work lost',
@@ -206,6 +224,7 @@ const texts: Verdicts = {
     concept: 'Grace period',
     say: 'The worker tried to finish, and was killed. For the queue that is a crash: the job waits for its timeout and starts again. Allow more time than your longest job.',
     settings: { stack: 'kubernetes', names: ['gracePeriodMs'] },
+    recipe: 'graceful-shutdown',
   },
   'signal-ignored': {
     result: 'Killed during a job',
@@ -213,6 +232,7 @@ const texts: Verdicts = {
     concept: 'Swallowed SIGTERM',
     say: 'The worker never got the signal, so it kept fetching jobs until it was killed. A longer grace period only moves that moment.',
     code: { vendor: 'Docker', say: 'The exec form, `ENTRYPOINT ["./worker"]`, or `exec` in the script' },
+    recipe: 'graceful-shutdown',
   },
   'defaults-sqs': {
     result: 'Job 1 delivered again',
@@ -221,6 +241,7 @@ const texts: Verdicts = {
     say: 'The work outlasts the default of {visibilityTimeoutMs}. And the poison message keeps returning, because there is no dead-letter queue until you set one up.',
     settings: { stack: 'sqs-lambda', names: ['visibilityTimeoutMs', 'maxReceiveCount'] },
     fix: heartbeats,
+    recipe: 'renew-lock',
   },
   'defaults-service-bus': {
     result: 'Job 1 delivered once',
@@ -228,6 +249,7 @@ const texts: Verdicts = {
     concept: 'Message lock',
     say: 'The default lock of {visibilityTimeoutMs} outlasts this job. After {maxReceiveCount} deliveries, the poison message moves to the dead-letter queue without any setup.',
     settings: { stack: 'service-bus', names: ['visibilityTimeoutMs', 'maxReceiveCount'] },
+    recipe: 'renew-lock',
   },
   'defaults-pub-sub': {
     result: 'Job 1 delivered again',
@@ -249,8 +271,8 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'Retry storm',
     say: 'The store was only slow, but retries without a pause flooded it and ran out within seconds. More attempts are no substitute for backoff.',
-    code: { vendor: 'Polly', say: 'A low `MaxRetryAttempts`, and `BackoffType = DelayBackoffType.Exponential`' },
     fix: backoff,
+    recipe: 'backoff',
   },
   'github-2018-webhooks': {
     result: '{metric.lost as job} expired',
@@ -266,6 +288,7 @@ const texts: Verdicts = {
     say: 'The work succeeded, but was never recorded as done, so it ran again. At Twilio, each repeat charged a customer’s credit card.',
     code: { vendor: 'Stripe', say: 'Send the same `Idempotency-Key` header with each retry of a charge' },
     fix: idempotency,
+    recipe: 'idempotency-key',
   },
 };
 

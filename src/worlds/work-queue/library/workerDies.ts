@@ -25,7 +25,7 @@ export const workerDies = workQueueScenario('worker-dies', {
   pair: ['ack-first'],
   panels: ['jobs', 'promises'],
   shownWhen: { after: 'crash', figure: 'retries', min: 1 },
-  question: 'A worker crashes in the middle of a job. Who tells the queue?',
+  question: 'A worker crashes in the middle of a job from SQS. Who tells the queue?',
   answers: [
     { text: 'The worker, with its last message.' },
     { text: 'The network: the connection breaks.' },

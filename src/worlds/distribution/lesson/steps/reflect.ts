@@ -69,8 +69,10 @@ export const reflect: readonly Step[] = [
   {
     kind: 'read',
     id: 'recap',
-    title: 'Recap: check these on Monday',
+    title: 'Check these on Monday',
     ...OVERLOADED,
+    hidesRun: true,
+    part: 'takeaways',
     say: `- **Uneven load:** least outstanding requests, two choices or work stealing.
 - **Fast errors:** a circuit breaker.
 - **Crashes:** health checks, not too strict.

@@ -49,11 +49,13 @@ Soon the leader crashes.`,
   {
     kind: 'read',
     id: 'recap',
-    title: 'Recap',
+    title: 'Check these on Monday',
     preset: 'paused-zombie-fenced',
     atMs: 13_850,
     minutes: 2,
     sections: ['this-week'],
+    hidesRun: true,
+    part: 'takeaways',
     say: `- Heartbeats alone allow **split brain**. Use a **lease**.
 - Its length is a **timeout trade-off**. Leave a margin for **clock drift**.
 - A **zombie leader** slips through the **check-then-write race**. Check **fencing tokens** in storage.

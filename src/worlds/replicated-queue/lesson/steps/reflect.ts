@@ -70,10 +70,12 @@ Round trips: Europe–America ${formatRoundTrip('america europe')}, America–As
   {
     kind: 'read',
     id: 'recap',
-    title: 'What to check on Monday',
+    title: 'Check these on Monday',
     preset: 'kill-the-leader',
     atMs: 600,
     minutes: 1,
+    hidesRun: true,
+    part: 'takeaways',
     say: `- **Quorum:** do commits survive losing a zone?
 - **Terms, split votes:** do you monitor leader changes?
 - **Exactly-once:** do retries carry an idempotency key?

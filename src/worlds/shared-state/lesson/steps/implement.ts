@@ -15,7 +15,9 @@ export const implement: readonly Step[] = [
 - **Likes:** no loss, and no retry.
 - **A backlog and a crash:** every job is done once, and soon.
 - **Cron:** one collage for each slot.`,
-    minutes: 11,
+    recipe: 'version-check',
+    replaces: ['ef-core'],
+    minutes: 13,
     sections: ['rule'],
     notes: `Work in pairs: one types, and the other says which check will turn green.
 
@@ -23,19 +25,9 @@ The starter has no condition. A condition on a version that is never raised alwa
 
 A condition on the old number of likes is right too. Ask quick pairs: *when would you still need a version?* When the new value depends on other columns as well.
 
-With the sliders, choose the atomic update, SKIP LOCKED and the unique key.`,
+With the sliders, choose the atomic update, SKIP LOCKED and the unique key.
+
+Then open the code below the exercise. Without a concurrency token, \`photo.Likes++\` and \`SaveChanges()\` in EF Core are the starter.`,
     slack: 'After 5 minutes of work, read the first hint aloud.',
-  },
-  {
-    kind: 'read',
-    id: 'ef-core',
-    title: 'The same in EF Core',
-    ...BOTH_HAVE_READ,
-    say: 'Mark the version as a [concurrency token](https://learn.microsoft.com/ef/core/saving/concurrency) with `[ConcurrencyCheck]`, and raise it yourself. With `[Timestamp]`, SQL Server does that. If no row matches, `SaveChanges` throws `DbUpdateConcurrencyException`: read again, and retry.',
-    minutes: 2,
-    sections: ['rule'],
-    notes:
-      'Without a concurrency token, `counter.Likes++` and `SaveChanges()` are the starter. The atomic update is `ExecuteUpdate` with `SetProperty(c => c.Likes, c => c.Likes + 1)`. It ignores concurrency tokens, and returns the row count.',
-    slack: 'Skip this if nobody writes C#.',
   },
 ];

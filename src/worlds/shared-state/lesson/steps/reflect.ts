@@ -49,8 +49,10 @@ export const reflect: readonly Step[] = [
   {
     kind: 'read',
     id: 'recap',
-    title: 'Recap: check these on Monday',
+    title: 'Check these on Monday',
     ...BOTH_COUNTED,
+    hidesRun: true,
+    part: 'takeaways',
     say: `- **Lost update:** add atomically, or check a version.
 - **Conditional write:** check the row count.
 - **Lock convoy:** use \`SKIP LOCKED\`.

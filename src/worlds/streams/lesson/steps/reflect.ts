@@ -151,8 +151,10 @@ export const reflect: readonly Step[] = [
   {
     kind: 'read',
     id: 'recap',
-    title: 'Recap: check these on Monday',
+    title: 'Check these on Monday',
     ...HEALTHY,
+    hidesRun: true,
+    part: 'takeaways',
     say: `- **At-least-once:** commit after processing.
 - **Idempotent consumer:** make repeats harmless.
 - **Hot partition:** monitor lag per partition.

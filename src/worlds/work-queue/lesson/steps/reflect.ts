@@ -174,13 +174,13 @@ export const reflect: readonly Step[] = [
   {
     kind: 'read',
     id: 'recap',
-    title: 'Recap',
+    title: 'Check these on Monday',
     preset: 'idempotent',
     atMs: 15_000,
     minutes: 2,
-    say: `On Monday, check for:
-
-- **At-least-once**, not **at-most-once**: delete after the work.
+    hidesRun: true,
+    part: 'takeaways',
+    say: `- **At-least-once**, not **at-most-once**: delete after the work.
 - A **visibility timeout** that outlasts the work.
 - Retries with **backoff** and **jitter**.
 - A monitored **dead-letter queue** for **poison messages**.

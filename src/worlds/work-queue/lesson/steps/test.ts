@@ -22,8 +22,9 @@ const realBackoff: Detour = {
       preset: 'exponential',
       atMs: 9_000,
       minutes: 0.5,
+      recipe: 'delayed-redelivery',
       say: `- **SQS:** call \`ChangeMessageVisibility\` with the delay.
-- **Service Bus:** an abandoned message returns at once. Send a copy with \`ScheduleMessageAsync\`, and count the attempts yourself.
+- **Service Bus:** an abandoned message returns at once. Send a copy with \`ScheduleMessageAsync\`, with a new message id. Then complete the original, and count the attempts yourself.
 - **Pub/Sub:** set \`minimumBackoff\` and \`maximumBackoff\` in the subscription’s \`retryPolicy\`.`,
     },
   ],

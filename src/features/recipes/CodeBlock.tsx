@@ -1,0 +1,54 @@
+import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
+import { getRecipeId, RECIPES } from '../../recipes/index.ts';
+import type { Block } from '../../recipes/recipe.ts';
+import { CopyButton } from '../../ui/CopyButton.tsx';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import styles from './Recipe.module.css';
+import { tokensByRecipe } from './tokens.prepared.ts';
+
+type CodeBlockProps = {
+  readonly reference: string;
+  readonly block: Block;
+  /** Beside the copy button. */
+  readonly tools?: ReactNode;
+};
+
+/** The playground's arrow keys move the playhead. Here they scroll. */
+const keepArrowKeys = (event: KeyboardEvent) => event.key.startsWith('Arrow') && event.stopPropagation();
+
+/** One block of a recipe, with its trap and how it was checked. */
+export function CodeBlock({ reference, block, tools }: CodeBlockProps) {
+  const { label, check, code, note, trap } = block;
+  const id = getRecipeId(reference);
+  const tokens = tokensByRecipe[id]![RECIPES[id]!.blocks.indexOf(block)]!;
+  return (
+    <div className={styles.block}>
+      <div className={styles.head}>
+        <span className={styles.label}>{renderInlineCode(label)}</span>
+        {tools}
+        <CopyButton text={code} size="small">
+          Copy
+        </CopyButton>
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it */}
+      <pre className={styles.code} tabIndex={0} translate="no" onKeyDown={keepArrowKeys}>
+        <code>
+          {tokens.map(([from, to, kind], index) => (
+            <Fragment key={from}>
+              {code.slice(tokens[index - 1]?.[1] ?? 0, from)}
+              <span className={styles[kind]}>{code.slice(from, to)}</span>
+            </Fragment>
+          ))}
+          {code.slice(tokens.at(-1)?.[1] ?? 0)}
+        </code>
+      </pre>
+      {note && <p>{renderInlineCode(note)}</p>}
+      {trap && (
+        <p>
+          <strong className={styles.trap}>The trap:</strong> {renderInlineCode(trap)}
+        </p>
+      )}
+      <p className={styles.muted}>{renderInlineCode(`${check.text}.`)}</p>
+    </div>
+  );
+}

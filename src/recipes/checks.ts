@@ -1,0 +1,23 @@
+/* How a block was checked. Whoever changes its code without checking it again must lower its mark. */
+
+export type BlockCheck = {
+  readonly mark: 'run' | 'validated' | 'names';
+  readonly text: string;
+};
+
+/** The block ran, and its effect was observed. */
+export const run = (against: string): BlockCheck => ({ mark: 'run', text: `Run against ${against}` });
+
+/** The vendor's compiler, server or client accepted it. */
+export const validated = (by: string): BlockCheck => ({
+  mark: 'validated',
+  text: `Accepted by ${by}; its effect was not observed`,
+});
+
+export const names = (source: string): BlockCheck => ({
+  mark: 'names',
+  text: `Names checked against ${source}; not run`,
+});
+
+export const POSTGRESQL = run('PostgreSQL 15');
+export const EF_CORE = run('EF Core 10 with PostgreSQL 15, not SQL Server');

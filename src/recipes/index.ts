@@ -1,0 +1,56 @@
+import type { Block, Recipe, Recipes } from './recipe.ts';
+import type { TechStack } from './techStack.ts';
+import { consensusRecipes } from './topics/consensus.ts';
+import { leaderElectionRecipes } from './topics/leaderElection.ts';
+import { loadBalancingRecipes } from './topics/loadBalancing.ts';
+import { sharedStateRecipes } from './topics/sharedState.ts';
+import { streamRecipes } from './topics/streams.ts';
+import { workQueueRecipes } from './topics/workQueues.ts';
+
+export const RECIPE_TOPICS: readonly { readonly title: string; readonly recipes: Recipes }[] = [
+  { title: 'Work queues', recipes: workQueueRecipes },
+  { title: 'Load balancing', recipes: loadBalancingRecipes },
+  { title: 'Leader election', recipes: leaderElectionRecipes },
+  { title: 'Consensus', recipes: consensusRecipes },
+  { title: 'Streams', recipes: streamRecipes },
+  { title: 'Shared state', recipes: sharedStateRecipes },
+];
+
+const recipes = {
+  ...workQueueRecipes,
+  ...loadBalancingRecipes,
+  ...leaderElectionRecipes,
+  ...consensusRecipes,
+  ...streamRecipes,
+  ...sharedStateRecipes,
+};
+
+export const RECIPES: Recipes = recipes;
+
+type RecipeId = keyof typeof recipes;
+type BlockId<Id extends RecipeId> = Extract<(typeof recipes)[Id]['blocks'][number], { id: string }>['id'];
+
+/** A recipe's id, optionally with the id of the block to show first. Importing only this type loads no recipe. */
+export type RecipeRef = { [Id in RecipeId]: Id | `${Id}/${BlockId<Id>}` }[RecipeId];
+
+/** A recipe as one stack sees it. */
+export type StackRecipe = Pick<Recipe, 'title' | 'related'> & {
+  /** Empty if the stack has no code. Another stack's never stands in. */
+  readonly main: readonly Block[];
+  /** Other ways to do it. */
+  readonly more: readonly Block[];
+  readonly note: string | undefined;
+};
+
+export const getRecipeId = (reference: string): string => reference.split('/')[0]!;
+
+export const getRecipeTitle = (reference: string): string => RECIPES[getRecipeId(reference)]!.title;
+
+export function getStackRecipe(reference: string, stack: TechStack): StackRecipe {
+  const [id, blockId] = reference.split('/');
+  const { title, blocks, hasTwoHalves, notes, related } = RECIPES[id!]!;
+  const own = blocks.filter(({ stacks }) => stacks.includes(stack));
+  const named = own.filter((block) => blockId !== undefined && block.id === blockId);
+  const main = named.length > 0 ? named : own.slice(0, hasTwoHalves ? 2 : 1);
+  return { title, related, main, more: own.filter((block) => !main.includes(block)), note: notes?.[stack] };
+}

@@ -1,0 +1,20 @@
+import { toFencedBlock } from '../utils/markdown.ts';
+import { getStackRecipe } from './index.ts';
+import type { Block } from './recipe.ts';
+import { TECH_STACK_NAMES, type TechStack } from './techStack.ts';
+
+export const describeMissingCode = (stack: TechStack): string => `We have no code for ${TECH_STACK_NAMES[stack]} here.`;
+
+/** A recipe's main blocks with their traps, as Markdown paragraphs. They also read well in a terminal. */
+export function formatRecipe(reference: string, stack: TechStack): readonly string[] {
+  const { main, note } = getStackRecipe(reference, stack);
+  const paragraphs = main.length === 0 ? [describeMissingCode(stack)] : main.flatMap(formatBlock);
+  return note === undefined ? paragraphs : [...paragraphs, note];
+}
+
+const formatBlock = ({ label, check, language, code, note, trap }: Block): readonly string[] => [
+  `${label}. ${check.text}.`,
+  toFencedBlock(code, language),
+  ...(note === undefined ? [] : [note]),
+  ...(trap === undefined ? [] : [`The trap: ${trap}`]),
+];

@@ -1,0 +1,147 @@
+import { EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
+import type { Recipes } from '../recipe.ts';
+import { DOTNET } from '../techStack.ts';
+
+export const leaderElectionRecipes = {
+  lease: {
+    title: 'Elect one leader with a lease',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'On Kubernetes',
+        check: run('a Kubernetes API server, with a stand-in for the client’s HTTP layer'),
+        language: 'csharp',
+        code: `\
+var leaseLock = new LeaseLock(kubernetes, "default", "scheduler", Environment.MachineName);
+using var elector = new LeaderElector(new LeaderElectionConfig(leaseLock)); // 15 s, 10 s, 2 s
+using var leading = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+var work = Task.CompletedTask;
+elector.OnStartedLeading += () => work = Task.Run(async () =>
+    { try { await LeadAsync(leading.Token); } finally { leading.Cancel(); } });
+elector.OnStoppedLeading += leading.Cancel;
+elector.OnError += e => log.LogWarning(e, "Lease call failed");
+try { await elector.RunUntilLeadershipLostAsync(leading.Token); } catch (OperationCanceledException) { }
+try { await work; } catch (OperationCanceledException) { }
+// Now release the lease and exit. The restarted pod is a standby.`,
+        trap: 'The elector only raises events; your work must stop on the token. The pod’s role needs `get`, `create` and `update` on `leases`. Your margin for clock drift is the lease minus the renew deadline minus the retry period, 3 s by default. This client doesn’t check it.',
+      },
+      {
+        stacks: ['java'],
+        label: 'On Kubernetes',
+        check: names('Kubernetes’ Java client'),
+        language: 'java',
+        code: `\
+var config = new LeaderElectionConfig(new LeaseLock("default", "scheduler", podName, apiClient),
+    Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
+try (var elector = new LeaderElector(config)) { // close() releases the lease
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> { scheduler.stop(); elector.close(); }));
+    elector.run(scheduler::start, scheduler::stop);
+}`,
+        trap: '`run` blocks, and returns when the lease is lost. `scheduler::stop` must really stop the work. Exit if `start` fails, or an idle leader keeps renewing.',
+      },
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL, without Kubernetes',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+-- Every instance runs this every 2 s. A row back means that you lead.
+UPDATE leases
+SET token = token + CASE WHEN holder = @me THEN 0 ELSE 1 END,
+    holder = @me, expires = now() + interval '15 seconds'
+WHERE name = 'scheduler' AND (holder = @me OR expires < now())
+RETURNING token;`,
+        trap: 'Insert the row first, with an expiry in the past. Make `@me` new at each process start. Stop working 10 s after you sent the last successful renewal, timed with a monotonic clock.',
+      },
+    ],
+    notes: { azure: 'Without Kubernetes, you can lease a blob, for 15 to 60 s or for ever. It guards only that blob.' },
+    related: ['release', 'fencing'],
+  },
+  release: {
+    title: 'Release the lease when you stop',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'On Kubernetes',
+        check: run('a Kubernetes API server'),
+        language: 'csharp',
+        code: `\
+var record = await leaseLock.GetAsync(); // after the work has stopped
+if (record.HolderIdentity == leaseLock.Identity)
+{
+    record.HolderIdentity = ""; // not null
+    await leaseLock.UpdateAsync(record);
+}`,
+        trap: 'The C# client has no `ReleaseOnCancel`. With a null holder, a C# standby never takes over.',
+      },
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL, without Kubernetes',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+UPDATE leases SET expires = '-infinity' WHERE name = 'scheduler' AND holder = @me;`,
+        trap: 'Stop the work first. A standby takes over as soon as the lease is free.',
+      },
+    ],
+    notes: { java: 'On Kubernetes, the elector’s `close()` releases the lease.' },
+    related: ['lease'],
+  },
+  fencing: {
+    title: 'Make the storage check a fencing token',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+var rows = await db.Assignments
+    .Where(a => a.Id == id && a.Token <= token)
+    .ExecuteUpdateAsync(s => s.SetProperty(a => a.Worker, worker).SetProperty(a => a.Token, token));
+if (rows == 0) throw new InvalidOperationException("A newer leader has written this row. Step down.");`,
+        trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A missing row also gives 0 rows, so create it first or upsert. A row is protected only after the new leader has written to it.',
+      },
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL, also for a row that may not exist yet',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+INSERT INTO assignments (id, worker, token) VALUES (@id, @worker, @token)
+ON CONFLICT (id) DO UPDATE SET worker = excluded.worker, token = excluded.token
+WHERE assignments.token <= excluded.token; -- 0 rows: step down`,
+        note: '`@token` is the number that the lease’s `UPDATE` returns.',
+        trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A row is protected only after the new leader has written to it.',
+      },
+      {
+        stacks: ['aws'],
+        label: 'DynamoDB',
+        check: names('AWS’s API models'),
+        language: 'csharp',
+        code: `\
+await dynamo.PutItemAsync(new PutItemRequest
+{
+    TableName = "assignments",
+    Item = new() { ["id"] = new() { S = id }, ["worker"] = new() { S = worker },
+                   ["fence"] = new() { N = $"{token}" } },
+    ConditionExpression = "attribute_not_exists(fence) OR fence <= :token",
+    ExpressionAttributeValues = new() { [":token"] = new() { N = $"{token}" } },
+}); // ConditionalCheckFailedException: step down`,
+        trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. Without `attribute_not_exists`, the first write is refused.',
+      },
+      {
+        stacks: DOTNET,
+        label: 'The fencing token, from a Kubernetes Lease',
+        check: names('Kubernetes’ C# client'),
+        language: 'csharp',
+        code: `\
+var lease = await leaseLock.GetAsync();
+if (lease.HolderIdentity != leaseLock.Identity) return;
+var token = lease.LeaderTransitions;`,
+        trap: 'Read it once, when you start to lead. Check the holder in the same read, or a paused leader gets its successor’s fencing token. Use a new identity at each start. Deleting the Lease resets the number.',
+      },
+    ],
+    related: ['lease'],
+  },
+} as const satisfies Recipes;

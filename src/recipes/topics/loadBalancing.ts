@@ -1,0 +1,237 @@
+import { names, run, validated } from '../checks.ts';
+import type { Recipes } from '../recipe.ts';
+import { DOTNET, TECH_STACKS } from '../techStack.ts';
+
+export const loadBalancingRecipes = {
+  'least-requests': {
+    title: 'Send each job to the worker with the fewest outstanding requests',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'YARP, under `ReverseProxy`',
+        check: run('YARP 2.3'),
+        language: 'json',
+        code: `\
+"Clusters": {
+  "workers": {
+    "LoadBalancingPolicy": "LeastRequests",
+    "HealthCheck": {
+      "Active": { "Enabled": true, "Path": "/healthz", "Interval": "00:00:05", "Policy": "ConsecutiveFailures" }
+    },
+    "Destinations": { "a": { "Address": "http://worker-a/" }, "b": { "Address": "http://worker-b/" } }
+  }
+}`,
+        trap: 'A worker that fails fast looks idle and attracts the traffic, so add a circuit breaker. YARP’s default is `PowerOfTwoChoices`.',
+      },
+      {
+        stacks: ['aws', 'java'],
+        label: 'ALB, in CloudFormation',
+        check: names('AWS’s API models'),
+        language: 'yaml',
+        code: `\
+Workers:
+  Type: AWS::ElasticLoadBalancingV2::TargetGroup
+  Properties:
+    VpcId: !Ref Vpc
+    Protocol: HTTP
+    Port: 8080
+    HealthCheckPath: /healthz
+    HealthCheckIntervalSeconds: 10
+    UnhealthyThresholdCount: 3
+    TargetGroupAttributes:
+      - { Key: load_balancing.algorithm.type, Value: least_outstanding_requests }`,
+        trap: 'A worker that fails fast looks idle and attracts the traffic, so add a circuit breaker. ALB’s equivalent, anomaly mitigation, needs `weighted_random`. ALB’s default is `round_robin`.',
+      },
+    ],
+    related: ['circuit-breaker'],
+  },
+  'health-check': {
+    title: 'Take a crashed worker out, but not a busy one',
+    hasTwoHalves: true,
+    blocks: [
+      {
+        stacks: TECH_STACKS,
+        label: 'Kubernetes, in the container',
+        check: validated('a Kubernetes API server'),
+        language: 'yaml',
+        code: `\
+readinessProbe:
+  httpGet: { path: /healthz, port: 8080 } # Spring Boot Actuator: /actuator/health/readiness
+  periodSeconds: 5
+  timeoutSeconds: 3
+  failureThreshold: 3`,
+        trap: 'The default timeout is 1 s, which a busy worker misses.',
+        details:
+          'ALB’s interval is 5 to 300 s (default 30), its timeout 2 to 120 s, and its thresholds 2 to 10. YARP’s defaults are 15 s, 10 s and 2 failures.',
+      },
+      {
+        stacks: DOTNET,
+        label: 'ASP.NET Core',
+        check: run('.NET 10'),
+        language: 'csharp',
+        code: `\
+builder.Services.AddHealthChecks();
+var app = builder.Build();
+app.MapHealthChecks("/healthz").DisableRateLimiting();`,
+        trap: 'Don’t check a shared database here: all workers would fail together.',
+      },
+    ],
+  },
+  'circuit-breaker': {
+    title: 'Stop calling a worker that fails',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'YARP, in the load balancer',
+        check: run('YARP 2.3'),
+        language: 'csharp',
+        code: `\
+class FiveErrors(IDestinationHealthUpdater updater) : IPassiveHealthCheckPolicy
+{
+    readonly ConcurrentDictionary<DestinationState, int> failures = new();
+    public string Name => "FiveErrors";
+    public void RequestProxied(HttpContext context, ClusterState cluster, DestinationState worker)
+    {
+        var failed = context.Response.StatusCode >= 500;
+        if (failures.AddOrUpdate(worker, failed ? 1 : 0, (_, n) => failed ? n + 1 : 0) >= 5)
+            updater.SetPassive(cluster, worker, DestinationHealth.Unhealthy, TimeSpan.FromSeconds(30));
+    }
+}`,
+        note: 'Register it with `AddSingleton<IPassiveHealthCheckPolicy, FiveErrors>()`. Add `"Passive": { "Enabled": true, "Policy": "FiveErrors" }` to `HealthCheck`.',
+        trap: 'YARP’s own `TransportFailureRate` counts only transport errors, not a 500.',
+      },
+      {
+        stacks: DOTNET,
+        label: 'Polly, in the caller',
+        check: run('Polly 8.7'),
+        language: 'csharp',
+        code: `\
+// Build one for each destination, and keep it for the life of the process.
+var breaker = new ResiliencePipelineBuilder()
+    .AddCircuitBreaker(new CircuitBreakerStrategyOptions
+    {
+        ShouldHandle = new PredicateBuilder()
+            .Handle<HttpRequestException>(e => (int?)e.StatusCode is null or 408 or 429 or >= 500)
+            .Handle<TaskCanceledException>(e => e.InnerException is TimeoutException),
+        FailureRatio = 0.5,
+        MinimumThroughput = 10,
+        BreakDuration = TimeSpan.FromSeconds(15),
+    })
+    .Build();
+await breaker.ExecuteAsync(async ct => await StoreAsync(ct), stopping);`,
+        trap: 'By default the breaker needs 100 calls within 30 s, so it never opens for a quiet service. A breaker in front of a load balancer cuts off all workers, not one.',
+        details: 'Valid values: `FailureRatio` 0 to 1 (default 0.1); `BreakDuration` 0.5 s to 1 day (default 5 s).',
+      },
+      {
+        stacks: ['java'],
+        label: 'Resilience4j, in the caller',
+        check: run('Resilience4j 2.4'),
+        language: 'java',
+        code: `\
+var breaker = CircuitBreaker.of("worker-a", CircuitBreakerConfig.custom()
+    .slidingWindowSize(20).minimumNumberOfCalls(10).failureRateThreshold(50)
+    .waitDurationInOpenState(Duration.ofSeconds(15))
+    .build());
+var result = breaker.executeCallable(() -> store(photo));`,
+        trap: 'By default it needs 100 calls, and then stays open for 60 s.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Envoy',
+        check: names('Envoy’s API'),
+        language: 'yaml',
+        code: `\
+outlier_detection: # in the cluster
+  consecutive_5xx: 5
+  base_ejection_time: 30s
+  max_ejection_percent: 50`,
+        trap: '`max_ejection_percent` is 10 by default, so with four hosts none is ejected.',
+      },
+    ],
+  },
+  'load-shedding': {
+    title: 'Reject or wait when you are full',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'ASP.NET Core',
+        check: run('.NET 10'),
+        language: 'csharp',
+        code: `\
+builder.Services.AddRateLimiter(o => o.AddConcurrencyLimiter("work", limit =>
+{
+    limit.PermitLimit = 8; // at once, in this process
+    limit.QueueLimit = 16; // waiting; the rest get 503
+}));
+var app = builder.Build();
+app.UseRateLimiter();
+app.MapPost("/jobs", HandleAsync).RequireRateLimiting("work");`,
+        trap: 'The policy does nothing without both `UseRateLimiter` and `RequireRateLimiting`, and nothing warns you.',
+      },
+      {
+        id: 'backpressure',
+        stacks: DOTNET,
+        label: 'Backpressure with a channel',
+        check: run('.NET 10'),
+        language: 'csharp',
+        code: `\
+var jobs = Channel.CreateBounded<string>(100);
+var worker = Task.Run(async () =>
+{
+    await foreach (var next in jobs.Reader.ReadAllAsync())
+        try { await DoWorkAsync(next); } catch (Exception e) { log.LogError(e, "Job failed"); }
+});
+await jobs.Writer.WriteAsync(job, stopping); // waits while 100 jobs are queued`,
+        trap: '`TryWrite` doesn’t wait; it returns false. The channel is in memory, so a crash loses its jobs.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Resilience4j',
+        check: run('Resilience4j 2.4'),
+        language: 'java',
+        code: `\
+var bulkhead = Bulkhead.of("work", BulkheadConfig.custom()
+    .maxConcurrentCalls(8).maxWaitDuration(Duration.ofMillis(100)).build());
+var result = bulkhead.executeCallable(() -> store(photo)); // answer BulkheadFullException with 503`,
+        trap: 'Share one bulkhead between all requests. Defaults: 25 calls, no wait.',
+      },
+    ],
+  },
+  'retry-budget': {
+    title: 'Ration the retries',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Polly',
+        check: run('Polly 8.7'),
+        language: 'csharp',
+        code: `\
+// One bucket for the whole process: 10 retries at once, then 2 a second.
+var budget = new TokenBucketRateLimiter(new()
+    { TokenLimit = 10, TokensPerPeriod = 2, ReplenishmentPeriod = TimeSpan.FromSeconds(1) });
+var retry = new ResiliencePipelineBuilder()
+    .AddRetry(new RetryStrategyOptions
+    {
+        ShouldHandle = a => ValueTask.FromResult(a.Outcome.Exception is HttpRequestException
+            && a.AttemptNumber < 3 && budget.AttemptAcquire().IsAcquired),
+        MaxRetryAttempts = 3, BackoffType = DelayBackoffType.Exponential, UseJitter = true,
+    })
+    .Build();`,
+        trap: '`AddStandardResilienceHandler()` retries three times with no budget. If you add this on top, the retries multiply.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Envoy',
+        check: names('Envoy’s API'),
+        language: 'yaml',
+        code: `\
+circuit_breakers: # in the cluster
+  thresholds:
+    - retry_budget:
+        budget_percent: { value: 20 }
+        min_retry_concurrency: 3`,
+        trap: 'It limits only Envoy’s own retries, not those of your code. The values shown are the defaults.',
+      },
+    ],
+  },
+} as const satisfies Recipes;

@@ -1,0 +1,247 @@
+import { EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
+import type { Recipes } from '../recipe.ts';
+import { DOTNET } from '../techStack.ts';
+
+export const sharedStateRecipes = {
+  'atomic-update': {
+    title: 'Let the database add one',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+await db.Photos
+    .Where(p => p.Id == id)
+    .ExecuteUpdateAsync(s => s.SetProperty(p => p.Likes, p => p.Likes + 1));`,
+        trap: 'It runs at once, not in `SaveChanges`. It doesn’t update loaded entities, and it ignores concurrency tokens.',
+      },
+      {
+        stacks: ['java'],
+        label: 'PostgreSQL',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+UPDATE photos SET likes = likes + 1
+WHERE id = @id
+RETURNING likes;`,
+        trap: 'Don’t read the number and write it back. A retry after a lost reply counts twice.',
+      },
+    ],
+  },
+  'version-check': {
+    title: 'Write only if the version is unchanged',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+// In Photo: [ConcurrencyCheck] public int Version { get; set; }
+for (var attempt = 1; ; attempt++)
+{
+    var photo = await db.Photos.SingleAsync(p => p.Id == id);
+    photo.Likes++;
+    photo.Version++;
+    try { await db.SaveChangesAsync(); break; }
+    catch (DbUpdateConcurrencyException) when (attempt < 10) { db.ChangeTracker.Clear(); }
+}`,
+        trap: 'Without `Clear()`, the query returns the stale entity, and every retry fails. `Clear()` also drops your other unsaved changes. Without `Version++`, nothing is detected. On Azure SQL, `[Timestamp] public byte[] Version` changes by itself.',
+      },
+      {
+        stacks: ['java'],
+        label: 'PostgreSQL',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+-- @version came with the row that you read. 0 rows: read again, and retry.
+UPDATE photos SET likes = @likes, version = version + 1
+WHERE id = @id AND version = @version;`,
+        trap: 'A conflict is not an error. Check the row count.',
+      },
+    ],
+  },
+  snapshot: {
+    title: 'Let the isolation level find the conflict',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+// Needs EnableRetryOnFailure() in the provider's options.
+await db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
+{
+    db.ChangeTracker.Clear();
+    await using var transaction = await db.Database.BeginTransactionAsync(IsolationLevel.Snapshot);
+    (await db.Photos.SingleAsync(p => p.Id == id)).Likes++;
+    await db.SaveChangesAsync();
+    await transaction.CommitAsync();
+});`,
+        trap: 'You must retry the whole transaction. SQL Server’s `RepeatableRead` takes locks instead, and `Snapshot` must first be allowed on the database. Npgsql’s plain `BeginTransaction()` overrides `default_transaction_isolation`. A retry after a lost commit reply can count twice.',
+      },
+    ],
+  },
+  claim: {
+    title: 'Give each job to one worker',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+var rows = await db.Jobs
+    .Where(j => j.Id == id && j.Status == "new")
+    .ExecuteUpdateAsync(s => s.SetProperty(j => j.Status, "taken"));
+if (rows == 1) await DoWorkAsync(id); // 0: another worker has it`,
+        trap: 'Check the row count. If the worker crashes, the job stays taken; a claim that expires prevents that.',
+      },
+      {
+        id: 'expiring',
+        stacks: ['aws', 'java'],
+        label: 'A claim that expires, with PostgreSQL',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+UPDATE jobs SET due = now() + interval '5 minutes', attempts = attempts + 1
+WHERE id = (SELECT id FROM jobs WHERE due <= now() AND attempts < 5
+            ORDER BY due LIMIT 1 FOR UPDATE SKIP LOCKED)
+RETURNING id; -- do the work, then delete the row`,
+        trap: '`SELECT … FOR UPDATE` alone, outside a transaction, releases its lock at once. Index `due`.',
+      },
+      {
+        id: 'expiring',
+        stacks: ['azure'],
+        label: 'A claim that expires, with Azure SQL',
+        check: names('SQL Server’s documentation'),
+        language: 'sql',
+        code: `\
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED; -- a pooled connection can keep another level
+WITH job AS (SELECT TOP (1) * FROM jobs WITH (UPDLOCK, READPAST, ROWLOCK)
+             WHERE due <= SYSUTCDATETIME() AND attempts < 5 ORDER BY due)
+UPDATE job SET due = DATEADD(minute, 5, SYSUTCDATETIME()), attempts = attempts + 1
+OUTPUT inserted.id; -- do the work, then delete the row`,
+        trap: '`READPAST` skips row locks but not page locks, and fails under `SERIALIZABLE`.',
+        details: 'Sources: Microsoft Learn, “Table hints”; MassTransit’s SQL Server transport.',
+      },
+    ],
+  },
+  'schedule-slot': {
+    title: 'Run a scheduled job once',
+    blocks: [
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+CREATE TABLE runs (job text, slot timestamptz, PRIMARY KEY (job, slot));
+-- @slot is the time that the run was scheduled for. Run the job only if 1 row was inserted.
+INSERT INTO runs (job, slot) VALUES ('report', @slot) ON CONFLICT DO NOTHING;`,
+        trap: 'Use the scheduled time in UTC, not the time now. If the winner crashes, that run is skipped, so insert the job into an outbox in the same transaction.',
+      },
+    ],
+    notes: { azure: 'Use the inbox, with the job’s name and its slot as the key.' },
+    related: ['inbox', 'outbox'],
+  },
+  outbox: {
+    title: 'Commit the job with the data, and send it afterwards',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+db.Photos.Add(photo);
+db.Outbox.Add(new OutboxEntry { Id = Guid.CreateVersion7(), Body = JsonSerializer.Serialize(job) });
+await db.SaveChangesAsync(); // both rows, or neither
+
+// The relay: a BackgroundService runs this every second, with a DbContext of its own, and logs any exception.
+foreach (var entry in await db.Outbox.AsNoTracking().OrderBy(e => e.Id).Take(100).ToListAsync())
+{
+    await SendAsync(entry.Id, entry.Body); // consumers deduplicate by this id
+    await db.Outbox.Where(e => e.Id == entry.Id).ExecuteDeleteAsync();
+}`,
+        note: 'On SQL Server, order by an identity column instead: it doesn’t sort these GUIDs by time.',
+        trap: 'The relay can send a job twice, after a crash or when two instances run it, so add an inbox. Just sending after `SaveChanges` fixes the order, but a crash in between loses the job.',
+      },
+      {
+        stacks: DOTNET,
+        label: 'MassTransit 8',
+        check: run('MassTransit 8.5, with its in-memory transport'),
+        language: 'csharp',
+        code: `\
+x.AddEntityFrameworkOutbox<AppDb>(o => // inside AddMassTransit(x => …)
+{
+    o.UsePostgres(); // Azure SQL: o.UseSqlServer()
+    o.UseBusOutbox();
+});
+
+modelBuilder.AddTransactionalOutboxEntities(); // in OnModelCreating; then add a migration
+
+db.Photos.Add(photo);
+await publishEndpoint.Publish(new PhotoUploaded(photo.Id)); // the scoped IPublishEndpoint, not IBus
+await db.SaveChangesAsync();`,
+        note: 'Version 8 is under Apache 2.0. Version 9 is commercial, and maintenance of version 8 is planned to end after 2026 (MassTransit’s “v9 announcement”). Version 8.5 sends usage telemetry unless you call `DisableUsageTelemetry()`.',
+        trap: 'Without `UseBusOutbox()`, or through `IBus`, the message goes straight to the broker. Publish before `SaveChanges`.',
+      },
+      {
+        stacks: ['java'],
+        label: 'PostgreSQL',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+BEGIN;
+INSERT INTO photos (id) VALUES (@photo);
+INSERT INTO outbox (body) VALUES (@job);
+COMMIT;
+-- The relay:
+BEGIN;
+DELETE FROM outbox WHERE id = (SELECT id FROM outbox ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
+RETURNING id, body; -- send it, and commit only when the broker has confirmed
+COMMIT;`,
+        trap: 'Both inserts need the same connection and transaction.',
+      },
+    ],
+    related: ['inbox'],
+  },
+  inbox: {
+    title: 'Make the consumer idempotent',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'EF Core',
+        check: EF_CORE,
+        language: 'csharp',
+        code: `\
+db.Inbox.Add(new InboxEntry { Id = jobId }); // Id is the primary key
+db.Thumbnails.Add(thumbnail);                // the effect, in the same SaveChanges
+try { await db.SaveChangesAsync(); }
+catch (DbUpdateException)
+{
+    db.ChangeTracker.Clear();
+    if (!await db.Inbox.AnyAsync(e => e.Id == jobId)) throw; // some other error
+    // A duplicate: acknowledge it, and do nothing else.
+}`,
+        trap: 'The id must come from the producer, and be the same in each delivery. Don’t treat every failed save as a duplicate. This protects only writes to the same database; for a payment or an email, use an idempotency key.',
+      },
+      {
+        stacks: ['java'],
+        label: 'PostgreSQL',
+        check: POSTGRESQL,
+        language: 'sql',
+        code: `\
+WITH fresh AS (INSERT INTO inbox (job_id) VALUES (@job) ON CONFLICT DO NOTHING RETURNING job_id)
+UPDATE photos SET likes = likes + 1
+WHERE id = @photo AND EXISTS (SELECT 1 FROM fresh);`,
+        trap: '`job_id` must be unique. Keep its rows for longer than a job can be delivered again.',
+      },
+    ],
+    related: ['idempotency-key'],
+  },
+} as const satisfies Recipes;

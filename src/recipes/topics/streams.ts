@@ -1,0 +1,214 @@
+import { names, run, validated } from '../checks.ts';
+import type { Recipes } from '../recipe.ts';
+import { DOTNET, TECH_STACKS } from '../techStack.ts';
+
+export const streamRecipes = {
+  'commit-after': {
+    title: 'Commit after processing',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Confluent.Kafka',
+        check: run('librdkafka’s mock broker'),
+        language: 'csharp',
+        code: `\
+var config = new ConsumerConfig { BootstrapServers = servers, GroupId = group,
+    EnableAutoOffsetStore = false, AutoOffsetReset = AutoOffsetReset.Earliest };
+using var consumer = new ConsumerBuilder<string, string>(config).Build();
+consumer.Subscribe("photos");
+try {
+    while (true) {
+        var record = consumer.Consume(stopping);
+        await ProcessAsync(record.Message);
+        consumer.StoreOffset(record); // the background commit takes it from here
+    }
+} finally { consumer.Close(); }`,
+        trap: 'Leave `EnableAutoCommit` on. Don’t catch an error and go on: the next `StoreOffset` commits past the failed record. `StoreOffset` throws if the partition has just been revoked.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Spring Kafka',
+        check: names('Spring Kafka and Spring Boot'),
+        language: 'properties',
+        code: `\
+spring.kafka.consumer.enable-auto-commit=false
+spring.kafka.consumer.auto-offset-reset=earliest
+spring.kafka.listener.ack-mode=record`,
+        trap: 'Spring commits after the listener returns, by default once for each batch. But after ten failures with no delay, it logs the record and skips it. Add a retry topic.',
+      },
+    ],
+    related: ['inbox', 'retry-topic'],
+  },
+  'max-poll': {
+    title: 'Return to poll in time',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Confluent.Kafka',
+        check: validated('Confluent.Kafka 2.15'),
+        language: 'csharp',
+        code: `\
+config.MaxPollIntervalMs = 600_000; // longer than your slowest record, with its retries
+config.SessionTimeoutMs = 45_000;   // crashes are still noticed after this
+using var consumer = new ConsumerBuilder<string, string>(config).Build();`,
+        trap: '`Consume` returns one record, so there is no batch to shrink. `MaxPollRecords` is only for share consumers. The interval must be at least the session timeout.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Spring Kafka',
+        check: names('Spring Kafka and Spring Boot'),
+        language: 'properties',
+        code: `\
+# 50 records at 2 s each take 100 s, well below the interval.
+spring.kafka.consumer.max-poll-records=50
+spring.kafka.consumer.properties.max.poll.interval.ms=300000`,
+        trap: 'The interval covers the whole batch, which is 500 records by default.',
+      },
+    ],
+  },
+  'static-membership': {
+    title: 'Restart without a rebalance',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Confluent.Kafka',
+        check: validated('Confluent.Kafka 2.15'),
+        language: 'csharp',
+        code: `\
+config.GroupInstanceId = Environment.MachineName; // a StatefulSet's pod keeps its name
+config.SessionTimeoutMs = 60_000;                 // longer than a restart
+config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;`,
+        note: 'With `group.protocol=consumer`, the broker sets the timeout and the assignor.',
+        trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout. You can’t list the cooperative assignor together with the others, so a running group can’t change to it one consumer at a time.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Spring Kafka',
+        check: names('Spring Kafka and Spring Boot'),
+        language: 'properties',
+        code: `\
+spring.kafka.consumer.properties.group.instance.id=\${HOSTNAME}
+spring.kafka.consumer.properties.session.timeout.ms=60000
+spring.kafka.consumer.properties.partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor`,
+        note: 'With `group.protocol=consumer`, the broker sets the timeout and the assignor.',
+        trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout.',
+      },
+    ],
+  },
+  'retry-topic': {
+    title: 'Move a failed record aside',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Confluent.Kafka',
+        check: run('librdkafka’s mock broker'),
+        language: 'csharp',
+        code: `\
+// Run a second consumer for photos-retry, so that its wait doesn't block photos.
+var isRetry = record.Topic == "photos-retry";
+var wait = record.Message.Timestamp.UtcDateTime.AddSeconds(30) - DateTime.UtcNow;
+if (isRetry && wait > TimeSpan.Zero) await Task.Delay(wait, stopping);
+try { await ProcessAsync(record.Message); }
+catch (Exception) when (!stopping.IsCancellationRequested) // an HttpClient timeout is a cancellation too
+{
+    await producer.ProduceAsync(isRetry ? "photos-dlt" : "photos-retry",
+        new() { Key = record.Message.Key, Value = record.Message.Value, Headers = record.Message.Headers });
+}
+consumer.StoreOffset(record);`,
+        trap: 'Await the produce before you store the offset. Don’t reuse `record.Message`: it has the old timestamp. Keep the wait below the max poll interval. Later records of that key overtake the failed one.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Spring Kafka 4',
+        check: names('Spring Kafka'),
+        language: 'java',
+        code: `\
+@RetryableTopic(attempts = "4", backOff = @BackOff(delay = 1000, multiplier = 2))
+@KafkaListener(topics = "photos", groupId = "thumbnails")
+void handle(String photo) { process(photo); }
+
+@DltHandler
+void dead(String photo) { log.error("Gave up on {}", photo); }`,
+        trap: 'It doesn’t work with batch listeners or container transactions, and the order is lost. A record that can’t be deserialized also needs `ErrorHandlingDeserializer`. Before Spring Kafka 4, write `backoff = @Backoff(…)`.',
+      },
+    ],
+  },
+  partitions: {
+    title: 'Choose the key, add partitions, or replay',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'The key, with Confluent.Kafka',
+        check: validated('Confluent.Kafka 2.15'),
+        language: 'csharp',
+        code: `\
+var config = new ProducerConfig { BootstrapServers = servers, EnableIdempotence = true,
+    Partitioner = Partitioner.Murmur2Random }; // as in Java; for new topics only
+using var producer = new ProducerBuilder<string, string>(config).Build();
+await producer.ProduceAsync("photos", new() { Key = photoId, Value = json });`,
+        trap: '.NET and Java hash keys differently by default. Order holds only within one key.',
+      },
+      {
+        id: 'commands',
+        stacks: TECH_STACKS,
+        label: 'Kafka’s commands',
+        check: names('Kafka’s source'),
+        language: 'sh',
+        code: `\
+# More partitions for an existing topic:
+kafka-topics.sh --bootstrap-server "$SERVERS" --alter --topic photos --partitions 6
+# Replay: stop the group's consumers, check this plan, then replace --dry-run with --execute.
+kafka-consumer-groups.sh --bootstrap-server "$SERVERS" --group thumbnails --topic photos \\
+  --reset-offsets --to-earliest --dry-run`,
+        trap: 'Adding partitions moves keys, and you can’t remove any. `num.partitions` is only the broker’s default for new topics.',
+      },
+    ],
+  },
+  'offsets-in-storage': {
+    title: 'Store the offset with the result',
+    hasTwoHalves: true,
+    blocks: [
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL',
+        check: run('PostgreSQL 15, without `grp`'),
+        language: 'sql',
+        code: `\
+-- In the same transaction as the result. 0 rows: a duplicate or a zombie, so roll back.
+INSERT INTO offsets (grp, topic, part, last_offset) VALUES (@group, @topic, @part, @offset)
+ON CONFLICT (grp, topic, part) DO UPDATE SET last_offset = excluded.last_offset
+WHERE offsets.last_offset < excluded.last_offset;`,
+        trap: 'A plain `UPDATE` matches nothing while the partition has no row, and a row that starts at 0 drops offset 0.',
+      },
+      {
+        stacks: ['azure'],
+        label: 'EF Core',
+        check: names('EF Core 10'),
+        language: 'csharp',
+        code: `\
+// The partition's row must exist, and starts at -1.
+await using var transaction = await db.Database.BeginTransactionAsync();
+var rows = await db.Offsets
+    .Where(o => o.Group == group && o.Topic == topic && o.Part == part && o.Last < offset)
+    .ExecuteUpdateAsync(s => s.SetProperty(o => o.Last, offset));
+if (rows == 0) return; // a duplicate or a zombie
+db.Thumbnails.Add(thumbnail);
+await db.SaveChangesAsync();
+await transaction.CommitAsync();`,
+        trap: 'Without the transaction, `ExecuteUpdateAsync` commits alone, and a crash loses the record.',
+      },
+      {
+        stacks: DOTNET,
+        label: 'The consumer, with Confluent.Kafka',
+        check: run('librdkafka’s mock broker, with `Offset.Beginning` for `Offset.Unset`'),
+        language: 'csharp',
+        code: `\
+using var consumer = new ConsumerBuilder<string, string>(config)
+    .SetPartitionsAssignedHandler((_, partitions) => partitions.Select(p =>
+        new TopicPartitionOffset(p, LastOffset(p) is long last ? new Offset(last + 1) : Offset.Unset)))
+    .Build();`,
+        trap: 'Resume at the last offset plus one. Return the offsets from the handler; `Seek` works only on a partition that is already being consumed.',
+      },
+    ],
+  },
+} as const satisfies Recipes;

@@ -1,0 +1,354 @@
+import { names, run, validated } from '../checks.ts';
+import type { Recipes } from '../recipe.ts';
+import { DOTNET, TECH_STACKS } from '../techStack.ts';
+
+export const workQueueRecipes = {
+  'ack-after-work': {
+    title: 'Delete a job only after its work',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'Service Bus',
+        check: names('the Service Bus SDK'),
+        language: 'csharp',
+        code: `\
+var processor = client.CreateProcessor("jobs",
+    new ServiceBusProcessorOptions { AutoCompleteMessages = false });
+processor.ProcessMessageAsync += async args =>
+{
+    await DoWorkAsync(args.Message.Body.ToString());
+    await args.CompleteMessageAsync(args.Message);
+};
+processor.ProcessErrorAsync += args => { log.LogError(args.Exception, "Job failed"); return Task.CompletedTask; };
+await processor.StartProcessingAsync();`,
+        trap: '`ReceiveAndDelete` mode loses the job in a crash. In the default mode, an exception abandons the message, and it returns with no delay.',
+      },
+      {
+        stacks: ['aws'],
+        label: 'SQS',
+        check: names('AWS’s API models'),
+        language: 'csharp',
+        code: `\
+var request = new ReceiveMessageRequest { QueueUrl = url, MaxNumberOfMessages = 1, WaitTimeSeconds = 20 };
+while (!stopping.IsCancellationRequested)
+    foreach (var message in (await sqs.ReceiveMessageAsync(request, stopping)).Messages ?? [])
+        try
+        {
+            await DoWorkAsync(message.Body);
+            await sqs.DeleteMessageAsync(url, message.ReceiptHandle);
+        }
+        catch (Exception e) { log.LogError(e, "Job failed. SQS will deliver it again."); }`,
+        trap: '`Messages` can be null when the queue is empty. The visibility timeout of a whole batch starts at once, so receive only as many as you work on at once (1 to 10).',
+      },
+      {
+        stacks: ['java'],
+        label: 'Spring Cloud AWS',
+        check: names('Spring Cloud AWS'),
+        language: 'java',
+        code: `\
+@SqsListener(value = "jobs", messageVisibilitySeconds = "60")
+void handle(String job) {
+    doWork(job); // Returning deletes the message. Throwing leaves it in the queue.
+}`,
+        trap: 'If you catch the exception, or hand the job to another thread, the method returns and the message is deleted.',
+      },
+    ],
+    related: ['delayed-redelivery', 'inbox'],
+  },
+  'renew-lock': {
+    title: 'Renew the lock during the work, and don’t prefetch',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'Service Bus',
+        check: names('the Service Bus SDK'),
+        language: 'csharp',
+        code: `\
+var options = new ServiceBusProcessorOptions
+{
+    MaxAutoLockRenewalDuration = TimeSpan.FromMinutes(30), // longer than your slowest job
+    PrefetchCount = 0,
+    MaxConcurrentCalls = 4,
+};
+var processor = client.CreateProcessor("jobs", options);`,
+        trap: 'Renewal ends after 5 minutes by default. Prefetched messages are locked, but not renewed while they wait.',
+        details: 'Defaults: prefetch 0, one concurrent call. Source: azure-sdk-for-net, issues 23704 and 28694.',
+      },
+      {
+        stacks: ['aws'],
+        label: 'SQS',
+        check: names('AWS’s API models'),
+        language: 'csharp',
+        code: `\
+var work = Task.Run(() => DoWorkAsync(message.Body));
+while (await Task.WhenAny(work, Task.Delay(TimeSpan.FromSeconds(10))) != work)
+    try { await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, 30); } // 30 s from now
+    catch (Exception e) { log.LogWarning(e, "Renewal failed"); }
+await work; // throws if the work failed
+await sqs.DeleteMessageAsync(url, message.ReceiptHandle);`,
+        trap: 'The new timeout counts from the call, and the total can’t pass 12 hours. A renewal can fail, so the consumer must still be idempotent.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Spring Cloud AWS',
+        check: names('Spring Cloud AWS'),
+        language: 'java',
+        code: `\
+@SqsListener("jobs")
+void handle(Job job, Visibility visibility) {
+    for (var step : job.steps()) {
+        visibility.changeTo(60); // 60 s from now: longer than one step
+        step.run();
+    }
+}`,
+        trap: 'The new timeout counts from the call, and the total can’t pass 12 hours. A renewal can fail, so the consumer must still be idempotent.',
+      },
+    ],
+    related: ['inbox'],
+  },
+  backoff: {
+    title: 'Exponential backoff with jitter',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Polly',
+        check: run('Polly 8.7'),
+        language: 'csharp',
+        code: `\
+var retry = new ResiliencePipelineBuilder()
+    .AddRetry(new RetryStrategyOptions
+    {
+        ShouldHandle = new PredicateBuilder()
+            .Handle<HttpRequestException>(e => (int?)e.StatusCode is null or 408 or 429 or >= 500)
+            .Handle<TaskCanceledException>(e => e.InnerException is TimeoutException),
+        BackoffType = DelayBackoffType.Exponential,
+        UseJitter = true,
+        Delay = TimeSpan.FromSeconds(1),
+        MaxRetryAttempts = 4,
+    })
+    .Build();
+await retry.ExecuteAsync(async ct => await StoreAsync(ct), stopping);`,
+        trap: 'The defaults are a constant 2 s with no jitter. `MaxDelay` applies after the jitter, so clients that reach it all wait equally long. An HTTP 503 is not an exception until you call `EnsureSuccessStatusCode()`.',
+        details: 'Valid values: `MaxRetryAttempts` 1 or more (default 3); `Delay` 0 to 1 day.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Resilience4j',
+        check: run('Resilience4j 2.4'),
+        language: 'java',
+        code: `\
+var retry = Retry.of("storage", RetryConfig.custom()
+    .maxAttempts(5) // includes the first call
+    .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(Duration.ofSeconds(1), 2.0, 0.5))
+    .retryExceptions(IOException.class)
+    .build());
+var result = retry.executeCallable(() -> store(photo));`,
+        trap: 'The default is 3 attempts, 500 ms apart, for every exception.',
+      },
+    ],
+    related: ['delayed-redelivery', 'retry-budget'],
+  },
+  'delayed-redelivery': {
+    title: 'Wait in the queue, not in the worker',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'Service Bus',
+        check: names('the Service Bus SDK'),
+        language: 'csharp',
+        code: `\
+var attempt = args.Message.ApplicationProperties.TryGetValue("attempt", out var last) ? (int)last + 1 : 1;
+if (attempt > 5) { await args.DeadLetterMessageAsync(args.Message, "TooManyAttempts"); return; }
+var copy = new ServiceBusMessage(args.Message)
+{
+    MessageId = Guid.NewGuid().ToString(),
+    ScheduledEnqueueTime = DateTimeOffset.UtcNow.AddSeconds(Random.Shared.Next(1, 10 << attempt)),
+};
+copy.ApplicationProperties["attempt"] = attempt;
+await sender.SendMessageAsync(copy);
+await args.CompleteMessageAsync(args.Message);`,
+        trap: 'With duplicate detection, a copy with the same `MessageId` is dropped silently. The copy is a new message, so `MaxDeliveryCount` no longer limits the attempts. Keep the job’s own id in the body, to recognise duplicates.',
+      },
+      {
+        stacks: ['aws'],
+        label: 'SQS',
+        check: names('AWS’s API models'),
+        language: 'csharp',
+        code: `\
+request.MessageSystemAttributeNames = ["ApproximateReceiveCount"]; // before you receive
+// When the work fails:
+var deliveries = int.Parse(message.Attributes["ApproximateReceiveCount"]);
+var seconds = Random.Shared.Next(1, 10 << Math.Min(deliveries, 6));
+await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
+        trap: 'The attribute is there only if you ask for it. Don’t delete the message. Each delivery counts towards `maxReceiveCount`.',
+      },
+    ],
+    related: ['inbox'],
+  },
+  'dead-letter': {
+    title: 'Limit the deliveries',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'Service Bus, in Bicep',
+        check: validated('the Bicep compiler'),
+        language: 'bicep',
+        code: `\
+resource jobs 'Microsoft.ServiceBus/namespaces/queues@2021-11-01' = {
+  parent: serviceBus
+  name: 'jobs'
+  properties: {
+    maxDeliveryCount: 5
+    lockDuration: 'PT1M'
+    deadLetteringOnMessageExpiration: true
+  }
+}`,
+        trap: 'The dead-letter queue always exists, and nothing ever empties it. Alert on its length.',
+        details: 'Source: Microsoft Learn, “Overview of Service Bus dead-letter queues”.',
+      },
+      {
+        stacks: ['aws', 'java'],
+        label: 'SQS, in CloudFormation',
+        check: names('AWS’s API models'),
+        language: 'yaml',
+        code: `\
+Jobs:
+  Type: AWS::SQS::Queue
+  Properties:
+    VisibilityTimeout: 180
+    RedrivePolicy:
+      deadLetterTargetArn: !GetAtt DeadJobs.Arn
+      maxReceiveCount: 5
+DeadJobs:
+  Type: AWS::SQS::Queue
+  Properties:
+    MessageRetentionPeriod: 1209600 # 14 days`,
+        trap: 'Without a `RedrivePolicy`, a job returns until its retention ends. In a standard queue a dead letter keeps its original age, so give that queue the longer retention. A FIFO queue needs a FIFO dead-letter queue.',
+      },
+    ],
+    related: ['redrive'],
+  },
+  redrive: {
+    title: 'Return dead letters slowly',
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'Service Bus',
+        check: names('the Service Bus SDK'),
+        language: 'csharp',
+        code: `\
+await using var dead = client.CreateReceiver("jobs",
+    new ServiceBusReceiverOptions { SubQueue = SubQueue.DeadLetter });
+for (var i = 0; i < 100 && await dead.ReceiveMessageAsync(TimeSpan.FromSeconds(5)) is { } message; i++)
+{
+    var copy = new ServiceBusMessage(message) { MessageId = Guid.NewGuid().ToString() };
+    copy.ApplicationProperties.Remove("attempt"); // the counter of 4
+    await sender.SendMessageAsync(copy);
+    await dead.CompleteMessageAsync(message);
+    await Task.Delay(200); // at most 5 jobs/s
+}`,
+        note: '`attempt` is the counter of the recipe for waiting in the queue.',
+        trap: 'Send before you complete. Keep the limit on the loop: a job that still fails comes back to this queue.',
+      },
+      {
+        stacks: ['aws', 'java'],
+        label: 'SQS',
+        check: names('AWS’s API models'),
+        language: 'sh',
+        code: `\
+aws sqs start-message-move-task \\
+  --source-arn "$DEAD_LETTER_QUEUE_ARN" \\
+  --max-number-of-messages-per-second 5`,
+        trap: 'Without a rate, SQS chooses one from the size of the backlog. The maximum is 500 jobs/s.',
+      },
+    ],
+  },
+  'partial-batch': {
+    title: 'Report only the failed jobs of a Lambda batch',
+    hasTwoHalves: true,
+    blocks: [
+      {
+        stacks: ['aws'],
+        label: 'The function',
+        check: run('.NET 10, without Lambda'),
+        language: 'csharp',
+        code: `\
+public async Task<SQSBatchResponse> Handle(SQSEvent batch)
+{
+    var response = new SQSBatchResponse();
+    foreach (var message in batch.Records)
+        try { await DoWorkAsync(message.Body); }
+        catch (Exception e)
+        {
+            log.LogError(e, "Job failed");
+            response.BatchItemFailures.Add(new() { ItemIdentifier = message.MessageId });
+        }
+    return response;
+}`,
+      },
+      {
+        stacks: ['aws'],
+        label: 'Its trigger, in CloudFormation',
+        check: names('AWS’s API models'),
+        language: 'yaml',
+        code: `\
+JobsTrigger:
+  Type: AWS::Lambda::EventSourceMapping
+  Properties:
+    EventSourceArn: !GetAtt Jobs.Arn
+    FunctionName: !Ref Worker
+    FunctionResponseTypes: [ReportBatchItemFailures]`,
+        trap: 'You need both halves. Without `FunctionResponseTypes`, Lambda ignores the response and deletes the failed jobs too. With a FIFO queue, stop at the first failure and report the rest as failed. AWS recommends a visibility timeout of six times the function’s timeout.',
+        details: 'Source: Lambda guide, “Handling errors for an SQS event source”.',
+      },
+    ],
+  },
+  'graceful-shutdown': {
+    title: 'Finish the job before you exit',
+    hasTwoHalves: true,
+    blocks: [
+      {
+        stacks: TECH_STACKS,
+        label: 'Kubernetes, in the pod’s `spec`',
+        check: validated('a Kubernetes API server'),
+        language: 'yaml',
+        code: `\
+terminationGracePeriodSeconds: 60 # more than 10 s of preStop + 45 s of shutdown
+containers:
+  - name: app
+    image: app:1
+    lifecycle:
+      preStop:
+        sleep: { seconds: 10 }`,
+        trap: 'The grace period includes the preStop hook. The sleep is for pods behind a Service; a queue worker needs none. On ECS, set `stopTimeout` (default 30 s, at most 120 s on Fargate).',
+      },
+      {
+        stacks: DOTNET,
+        label: 'The worker',
+        check: run('.NET 10, before the `try` was added'),
+        language: 'csharp',
+        code: `\
+builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = TimeSpan.FromSeconds(45));
+
+protected override async Task ExecuteAsync(CancellationToken stopping) // in a BackgroundService
+{
+    while (!stopping.IsCancellationRequested)
+    {
+        var job = await ReceiveAsync(stopping); // stop taking jobs at once,
+        try
+        {
+            await DoWorkAsync(job, CancellationToken.None); // but finish this one
+            await CompleteAsync(job);
+        }
+        catch (Exception e) { log.LogError(e, "Job failed"); } // or the host stops
+    }
+}`,
+        trap: 'The host gives up after 30 s by default, whatever the grace period is. If you pass `stopping` to the work, SIGTERM cancels it at once. With Service Bus, await `processor.StopProcessingAsync()`, which waits for running handlers.',
+        details: 'Source: azure-sdk-for-net, issue 10933.',
+      },
+    ],
+    notes: {
+      java: 'Also raise `spring.lifecycle.timeout-per-shutdown-phase` (default 30 s). An SQS listener has a shutdown timeout of its own (default 20 s).',
+    },
+  },
+} as const satisfies Recipes;

@@ -1,0 +1,34 @@
+import { useEffect, useState } from 'react';
+import { Button, type ButtonStyleProps } from './Button.tsx';
+import { copyText } from './clipboard.ts';
+
+const CONFIRMATION_MS = 2_000;
+
+/** `status` is the outcome of the last attempt to copy. A confirmation fades, and a failure stays. */
+export function useCopy(): { readonly status: string | undefined; readonly copy: (text: string) => void } {
+  const [isCopied, setCopied] = useState<boolean>();
+  useEffect(() => {
+    if (!isCopied) return;
+    const timer = setTimeout(() => setCopied(undefined), CONFIRMATION_MS);
+    return () => clearTimeout(timer);
+  }, [isCopied]);
+  return {
+    status: isCopied === undefined ? undefined : isCopied ? 'Copied' : 'Blocked: select and copy it yourself',
+    copy: (text) => void copyText(text).then(setCopied),
+  };
+}
+
+type CopyButtonProps = Pick<ButtonStyleProps, 'size'> & {
+  readonly text: string;
+  readonly className?: string | undefined;
+  readonly children: string;
+};
+
+export function CopyButton({ text, children, ...style }: CopyButtonProps) {
+  const { status, copy } = useCopy();
+  return (
+    <Button {...style} aria-live="polite" onClick={() => copy(text)}>
+      {status ?? children}
+    </Button>
+  );
+}

@@ -1,0 +1,45 @@
+import { cleanup, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import FailuresPage from '../../src/app/pages/FailuresPage.tsx';
+import { parseRoute } from '../../src/app/route.ts';
+import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
+
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+});
+
+function open(fragment: string): void {
+  const route = parseRoute(fragment);
+  if (route.page !== 'failures') throw new Error(`${fragment} is the page ${route.page}`);
+  render(<FailuresPage world={route.world} id={route.id} />);
+}
+
+test('the list links to every failure of the catalogue', () => {
+  open('#/failures');
+  const links = [...document.querySelectorAll('li > a')].map((link) => link.getAttribute('href'));
+  const all = Object.entries(failureTextsByWorld).flatMap(([world, { failures }]) =>
+    Object.keys(failures).map((id) => `#/failures/${world}/${id}`),
+  );
+  expect(links.toSorted()).toEqual(all.toSorted());
+});
+
+test('a failure has its symptoms, error texts, fixes, code and scenario, also with a full stop after its address', async () => {
+  open('#/failures/shared-state/cron-on-every-replica.');
+  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('Check-then-insert race');
+  expect(screen.getByText(/^The cron job runs once on every pod/)).toBeVisible();
+  expect(screen.getByText('SQLSTATE 23505')).toBeVisible();
+  expect(screen.getByRole('link', { name: 'Watch it happen' }).getAttribute('href')).toContain('s=cron-times-three');
+  const fix = screen.getByRole('heading', { name: 'Make the time slot a unique key' }).parentElement!;
+  await userEvent.click(within(fix).getByRole('button', { name: '.NET on AWS' }));
+  expect(fix).toHaveTextContent('CREATE TABLE runs');
+});
+
+test.each(['streams/nosuch', 'nosuch', 'streams/lost-update', 'constructor/name'])(
+  '%s opens the list, and says why',
+  (path) => {
+    open(`#/failures/${path}`);
+    expect(screen.getByRole('alert')).toHaveTextContent(`There is no failure "${path}" here.`);
+  },
+);

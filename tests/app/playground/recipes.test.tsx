@@ -1,0 +1,73 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { describe, expect, it } from 'vitest';
+import { getPrimary, open, panel, press, pressPrimary, reload, setUpPlayer } from './player.tsx';
+
+setUpPlayer();
+
+const store = (key: string, value: unknown) => localStorage.setItem(`lockstep.${key}`, JSON.stringify(value));
+
+async function skipToVerdict(query: string): Promise<void> {
+  open(query);
+  await userEvent.click(await panel().findByRole('button', { name: /^(Run it without a bet|Show me|Hint)/ }));
+  await pressPrimary('Skip to the result');
+}
+
+it('asks for the stack at the first recipe, remembers it, and lets the user switch', async () => {
+  const user = userEvent.setup();
+  await skipToVerdict('s=outbox');
+  expect(await panel().findByRole('group', { name: /^Which stack/ })).toBeVisible();
+  expect(panel().queryByText('The trap:')).toBeNull();
+  await press('Java on AWS');
+  await press('Copy');
+  expect(await navigator.clipboard.readText()).toMatch(/^BEGIN;\nINSERT INTO photos/);
+
+  await skipToVerdict('s=repeatable-read');
+  await panel().findByText('We have no code for Java on AWS here.');
+  await user.click(panel().getByRole('radio', { name: '.NET on Azure' }));
+  expect(panel().getByText('The trap:').parentElement).toHaveTextContent('You must retry the whole transaction.');
+});
+
+it('the C# tab doesn’t lead on until the learner’s rule passes', async () => {
+  open('lesson=01-work-queues&step=rule');
+  await userEvent.click(await panel().findByRole('radio', { name: 'C#' }));
+  const passes = await panel().findByRole('checkbox', { name: 'My C# rule passes all checks' });
+  expect(getPrimary()).toHaveTextContent('Copy the command');
+  await userEvent.click(passes);
+  expect(getPrimary()).toHaveTextContent('Next');
+});
+
+describe('a workshop’s last page', () => {
+  const NOTE = '```\n# <img src=x> [a](https://example.org)';
+  const getSection = async (name: string) => within(await panel().findByRole('region', { name }));
+
+  it('has the wrong bets and choices and the notes, also those that 1.3.0 stored, and after a reload', async () => {
+    // Version 1.3.0 had a bet on `worker-dies`, and a text field in the step `never-retry`.
+    store('bet.worker-dies', 0);
+    store('bet.naive', 1);
+    store('guess.never-retry', NOTE);
+    store('choice.exponential', [0, 1]);
+    open('lesson=01-work-queues&step=recap');
+    await getSection('The fixes');
+    reload();
+    const mistakes = (await panel().findByRole('region', { name: 'Where you were wrong' })).textContent;
+    expect(mistakes).toContain('You: The worker, with its last message.Answer: Nobody.');
+    expect(mistakes).toContain('You: Give each job twice as many attemptsAnswer: Wait longer after each failure');
+    expect((await getSection('Your notes')).getByRole('blockquote').textContent).toBe(NOTE);
+    expect(screen.queryByRole('img', { name: '' })).toBeNull();
+    expect(getPrimary()).toHaveTextContent('Next: Workshop 2');
+  });
+
+  it('copies as Markdown, with the stack’s code, and the notes in a block that they can’t leave', async () => {
+    userEvent.setup();
+    store('stack', 'aws');
+    store('guess.check-this-week', NOTE);
+    open('lesson=01-work-queues&step=recap');
+    await press('Copy as Markdown');
+    const markdown = await navigator.clipboard.readText();
+    expect(markdown).toContain('### Exponential backoff with jitter');
+    expect(markdown).toMatch(/The price: .*\n\nSQS, in CloudFormation\. Names checked .*\n\n```yaml\nJobs:/);
+    expect(markdown).not.toMatch(/ServiceBus|Where you were wrong|\{\w+\}(?!["`])/);
+    expect(markdown.endsWith(`\n\n\`\`\`\`text\n${NOTE}\n\`\`\`\`\n`)).toBe(true);
+  });
+});

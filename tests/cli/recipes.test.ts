@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { runCli } from '../support/runCli.ts';
+
+test.each(['why', 'saved'])(
+  '%s prints the recipe for a stack, unindented, with its trap and its check',
+  async (command) => {
+    const { stdout } = await runCli([command, 'dual-write', '--recipes', 'azure']);
+    expect(stdout).toContain('\n```csharp\ndb.Photos.Add(photo);\n');
+    expect(stdout).toContain('The trap: The relay can send a job twice');
+    expect(stdout).toContain('Run against EF Core 10 with PostgreSQL 15, not SQL Server');
+    expect((await runCli([command, 'dual-write', '--recipes=java'])).stdout).toContain('\n```sql\nBEGIN;\n');
+    expect((await runCli([command, 'dual-write'])).stdout).not.toContain('```');
+  },
+);
+
+test('a stack without a block gets no code', async () => {
+  const { stdout } = await runCli(['why', 'whole-batch', '--recipes', 'java']);
+  expect(stdout).toContain('We have no code for Java on AWS here.');
+  expect(stdout).not.toContain('```');
+});
+
+test('the fix for a .NET consumer stores its offsets, and keeps auto-commit', async () => {
+  expect((await runCli(['why', 'dotnet-auto-commit'])).stdout).toMatch(/EnableAutoOffsetStore = false.*StoreOffset/);
+  const { stdout } = await runCli(['saved', 'dotnet-auto-commit', '--recipes', 'aws', '--json']);
+  const { recipe } = JSON.parse(stdout).failures[0].fixes[0];
+  expect(recipe).toMatchObject({ id: 'commit-after', blocks: [{ code: expect.stringContaining('StoreOffset') }] });
+});
+
+test('refuses an unknown stack', async () => {
+  expect(await runCli(['why', 'naive', '--recipes', 'go'])).toEqual({
+    status: 2,
+    stdout: '',
+    stderr: '--recipes is "go": expected azure, aws or java\n',
+  });
+});

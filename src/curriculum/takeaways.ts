@@ -5,7 +5,7 @@ import type { Fix } from './verdict.ts';
 import type { WorkshopContent } from './workshop.ts';
 
 /** A fix that a workshop teaches. Its placeholders refer to `preset`. */
-export type TaughtFix = Pick<Fix, 'say' | 'price' | 'preset'>;
+type TaughtFix = Pick<Fix, 'say' | 'price' | 'preset'>;
 
 /** The fixes that share a recipe, or one fix that has none. */
 export type FixGroup = { readonly recipe: RecipeRef | undefined; readonly fixes: readonly TaughtFix[] };

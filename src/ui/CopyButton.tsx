@@ -13,7 +13,8 @@ export function useCopy(): { readonly status: string | undefined; readonly copy:
     return () => clearTimeout(timer);
   }, [isCopied]);
   return {
-    status: isCopied === undefined ? undefined : isCopied ? 'Copied' : 'Blocked: select and copy it yourself',
+    status:
+      isCopied === undefined ? undefined : isCopied ? 'Copied' : 'Your browser blocked it: select and copy it yourself',
     copy: (text) => void copyText(text).then(setCopied),
   };
 }

@@ -24,6 +24,8 @@ test('prints the violation, the failure, and each fix with its effect, price and
     expect.stringMatching(/^ {5}No lost jobs \(was 22\).* retries \(was 0\)/),
     expect.stringMatching(/^ {5}The price: /),
     '     SQS/Lambda: maxReceiveCount · Service Bus: MaxDeliveryCount',
+    '',
+    '--recipes azure|aws|java prints the code.',
   ]);
 });
 

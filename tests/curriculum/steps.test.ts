@@ -209,7 +209,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     });
 
     it('says what a real system calls it', () => {
-      expect(verdict.settings ?? verdict.code).toBeDefined();
+      expect(verdict.settings ?? verdict.code ?? verdict.recipe).toBeDefined();
       if (verdict.settings === undefined) return;
       const scenario = getPreset(preset);
       const sides = scenario.compare

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { glossary } from '../../src/curriculum/glossary.ts';
+import { RECIPES } from '../../src/recipes/index.ts';
 import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
 import { TRANSIENT_REASON } from '../../src/worlds/shared/workItem.ts';
 import { collectProse, type SourceText } from '../support/prose.ts';
@@ -27,11 +28,15 @@ const searchTexts = new Set(
     ]),
 );
 
+const toLetters = (text: string) => text.replace(/[^a-z]/gi, '');
+const recipeCode = new Set(Object.values(RECIPES).flatMap(({ blocks }) => blocks.map(({ code }) => toLetters(code))));
+
 // Comments are for developers, and use the industry's terms. The transient reason is a value in released traces.
 const texts = collectProse('src').filter(
   ({ where, text, isComment }) =>
     !isComment &&
     !searchTexts.has(text) &&
+    !recipeCode.has(toLetters(text)) &&
     text !== TRANSIENT_REASON &&
     !where.startsWith('src/curriculum/glossary.ts'),
 );

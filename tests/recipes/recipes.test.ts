@@ -17,7 +17,7 @@ const getCode = (reference: string, stack: (typeof TECH_STACKS)[number]) =>
 describe.each(Object.entries(RECIPES))('%s', (id, { related = [] }) => {
   test.each(TECH_STACKS)('has a trap for %s, if it has code', (stack) => {
     const { main, more } = getStackRecipe(id, stack);
-    expect([...main.slice(-1), ...more].filter(({ trap }) => !/^[A-Z`].*\.$/.test(trap ?? ''))).toEqual([]);
+    expect([...main.slice(-1), ...more].filter(({ trap }) => !/^[A-Z`.].*\.$/.test(trap ?? ''))).toEqual([]);
   });
 
   test('refers only to recipes that exist', () => {

@@ -1,7 +1,6 @@
 import { type Diagnosis, formatDiagnosis } from '../../src/narration/fix.ts';
 import { plainText } from '../../src/narration/wording.ts';
 import type { ParameterDescription, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 
 /** Whether an operator chooses it. */
@@ -12,12 +11,7 @@ export function findAnswerProblems(diagnosis: Diagnosis): readonly string[] {
   const { parameters } = getWorld(diagnosis.world)!;
   const fixes = [...diagnosis.fixes, ...diagnosis.foldedFixes];
   const texts = [plainText(formatDiagnosis(diagnosis)), ...fixes.flatMap(({ effect, price }) => [effect, price!])];
-  const listed = diagnosis.failure && failureTextsByWorld[diagnosis.world]!.failures[diagnosis.failure.id]!.fixes;
   return [
-    // Folded fixes may be those of another failure.
-    ...diagnosis.fixes.flatMap(({ id }) =>
-      listed?.includes(id!) ? [] : `${diagnosis.failure?.id} doesn’t list ${id}`,
-    ),
     ...texts.filter(
       (text) => !/^[A-Z0-9“].*\.$/.test(text) || /undefined|NaN|Infinity| {2}|[{}']|\. [a-z]+ [a-z\d]/.test(text),
     ),

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { withChanges } from '../../src/analysis/fixes/changes.ts';
 import { toBaseRun } from '../../src/analysis/fixes/findFixes.ts';
 import { findWorstHarm, getHarms, showsHarm } from '../../src/analysis/fixes/summary.ts';
@@ -66,6 +66,19 @@ export function testFailures(worldId: string, options: Options): void {
   const entries = failuresByWorld[worldId]!;
   const texts = failureTextsByWorld[worldId]!;
   const labels = readLabels(worldId);
+
+  // In every test, a detector may offer only the fixes that its entry lists for the reference page.
+  beforeEach(() => {
+    const spies = entries.map((entry) => [entry.id, vi.spyOn(entry, 'detect')] as const);
+    return () => {
+      const unlisted = spies.flatMap(([id, spy]) => {
+        const offered = spy.mock.results.flatMap(({ value }) => value?.fixes ?? []).filter(Boolean);
+        spy.mockRestore();
+        return offered.flatMap((fix) => (texts.failures[id]!.fixes?.includes(fix.id) ? [] : `${id}: ${fix.id}`));
+      });
+      expect(unlisted).toEqual([]);
+    };
+  });
 
   describe('the catalogue', () => {
     test('has one entry for each text', () => {

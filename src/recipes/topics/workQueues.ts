@@ -143,7 +143,7 @@ var retry = Retry.of("storage", RetryConfig.custom()
     .retryExceptions(IOException.class)
     .build());
 var result = retry.executeCallable(() -> store(photo));`,
-        trap: 'The default is 3 attempts, 500 ms apart, for every exception.',
+        trap: 'The default is 3 attempts, 500 ms apart, whatever the exception.',
       },
     ],
     related: ['delayed-redelivery', 'retry-budget'],
@@ -320,7 +320,7 @@ containers:
     lifecycle:
       preStop:
         sleep: { seconds: 10 }`,
-        trap: 'The grace period includes the preStop hook. The sleep is for pods behind a Service; a queue worker needs none. On ECS, set `stopTimeout` (default 30 s, at most 120 s on Fargate).',
+        trap: 'The grace period includes the preStop hook. The hook is for pods behind a Service; a queue worker needs none. On ECS, set `stopTimeout` (default 30 s, at most 120 s on Fargate).',
       },
       {
         stacks: DOTNET,

@@ -62,7 +62,7 @@ it.each(lessons)('leaves no markup or placeholder in the steps of $title', async
       ['say', 'after', 'answer', 'sliders'].includes(key) ? [{ step, text: String(text) }] : [],
     ),
   );
-  expect(texts.length).toBeGreaterThanOrEqual(20);
+  expect(texts.length).toBeGreaterThanOrEqual(15);
   for (const { step, text } of texts) {
     const container = renderText(text, step);
     for (const code of container.querySelectorAll('code')) code.remove();

@@ -59,10 +59,10 @@ const texts: Verdicts = {
     tone: 'good',
     concept: 'Circuit breaker',
     say: 'A [circuit breaker](circuit-breakers) counts failures, then **opens** and lets nothing pass. Later it goes **half-open**, and tests with one job. Envoy calls this **outlier detection**.',
-    settings: { stack: 'envoy', names: ['breakerFailures', 'breakerOpenMs'] },
+    settings: { stack: 'envoy', names: ['breakerFailures'] },
     code: {
       vendor: 'Envoy',
-      say: 'It ejects at most 10% of the hosts by default, so none of four. Raise `max_ejection_percent`.',
+      say: 'Also raise `max_ejection_percent`: its default ejects none of four hosts',
     },
     recipe: 'circuit-breaker',
   },

@@ -56,7 +56,7 @@ const texts: Verdicts = {
     say: 'At this [isolation level](isolation-levels), PostgreSQL refuses to write a row that has changed since the snapshot. Your code must catch error `40001`, and repeat the whole transaction.',
     code: {
       vendor: 'SQL Server',
-      say: 'Repeatable read keeps shared locks, so one of the two becomes a deadlock victim. The level that behaves like this run is `SNAPSHOT`.',
+      say: 'This is `SNAPSHOT`. Its repeatable read takes locks, and ends in a deadlock',
     },
     ownFix: {
       say: 'Let the isolation level find the conflict.',
@@ -133,7 +133,7 @@ const texts: Verdicts = {
     },
     code: {
       vendor: 'SQL Server',
-      say: 'With `READ_COMMITTED_SNAPSHOT` off, the read waits for the commit instead. That is its default; Azure SQL Database has it on.',
+      say: 'The read waits instead, unless `READ_COMMITTED_SNAPSHOT` is on, as in Azure SQL',
     },
     recipe: 'outbox',
   },

@@ -162,7 +162,7 @@ const texts: Verdicts = {
     settings: { stack: 'service-bus', names: ['visibilityTimeoutMs'] },
     code: {
       vendor: 'RabbitMQ',
-      say: 'Requeues when the connection closes, or after `consumer_timeout`. From 4.3, only quorum queues have that timeout.',
+      say: 'Requeues when the connection closes, or after `consumer_timeout` if it applies',
     },
     recipe: 'ack-after-work',
   },

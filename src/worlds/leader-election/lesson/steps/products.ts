@@ -38,7 +38,7 @@ export const tokenSources: Detour = {
       minutes: 1,
       say: `- **etcd:** the leader key’s \`CreateRevision\`.
 - **ZooKeeper:** the \`zxid\` that created the leader’s znode.
-- **Consul:** the key’s \`ModifyIndex\` when the lock was acquired.
+- **Consul:** the key’s \`ModifyIndex\` at acquisition.
 - **Your database:** a counter that each new leader increments.
 
 A random lock ID won’t do, because it has no order.`,

@@ -24,7 +24,7 @@ const realBackoff: Detour = {
       minutes: 0.5,
       recipe: 'delayed-redelivery',
       say: `- **SQS:** call \`ChangeMessageVisibility\` with the delay.
-- **Service Bus:** an abandoned message returns at once. Send a copy with \`ScheduleMessageAsync\`, with a new message id. Then complete the original, and count the attempts yourself.
+- **Service Bus:** schedule a copy with a new message id, complete the original, and count the attempts yourself.
 - **Pub/Sub:** set \`minimumBackoff\` and \`maximumBackoff\` in the subscription’s \`retryPolicy\`.`,
     },
   ],

@@ -90,7 +90,7 @@ export const specificTexts = {
       'Messages get lost with RabbitMQ auto ack or Service Bus ReceiveAndDelete',
     ],
     errorTexts: [{ text: 'WorkerLostError', source: 'https://github.com/celery/celery/issues/682' }],
-    fixes: ['ack-after-work'],
+    fixes: ['ack-after-work', 'longer-grace-period', 'finish-one-job'],
     example: 'ack-first',
   },
   'hung-job': {

@@ -93,8 +93,9 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   sandbox: ['grader/'],
   notes: ['app/pages/facilitatorPages.ts'],
   logs: ['app/FileImport.tsx', 'features/log-import/LogImportDialog.tsx'],
+  replay: ['app/playground/panel/ReplayPanel.tsx'],
   check: ['app/pages/check/'],
-  'config-reader': ['config-reader/'],
+  'config-reader': ['config-reader/readSubjects.ts'],
   // Only a live server's page loads these, so the offline cache and the one-file build leave out `live-*`.
   live: ['features/live/join.tsx'],
   'live-presenter': ['features/live/'],

@@ -17,6 +17,7 @@ const OPTIONS: { readonly [name: string]: OptionKind } = {
   '--set': 'pairs',
   '--vary': 'pairs',
   '--stack': 'value',
+  '--only': 'value',
   '--job-time': 'value',
   '--longest-job-time': 'value',
   '--json': 'flag',

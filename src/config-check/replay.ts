@@ -14,7 +14,7 @@ export const WORLD_PARAMETERS = {
 };
 
 /** A run that provokes one failure, if the settings allow it. */
-export type Drill = Pick<Scenario, 'parameters' | 'script' | 'untilMs'> & {
+export type Replay = Pick<Scenario, 'parameters' | 'script' | 'untilMs'> & {
   readonly world: keyof typeof WORLD_PARAMETERS;
   readonly title: string;
   readonly watch: string;
@@ -29,21 +29,21 @@ export const LINK_MS = 1;
 const MAX_TICKS = 100_000;
 const SPEEDS = [1, 2, 5, 10, 20, 50, 100, 200, 500];
 const MAX_SPEED = 1_000;
-const PLAYING_TIME_MS = 60_000;
+const PLAYING_TIME_MS = 20_000;
 
-/** A drill as a scenario, or a sentence that names the number that is beyond the simulation's ranges. */
-export function createReplay({ tickMs, ...drill }: Drill): Checked<Scenario> {
-  const untilMs = Math.ceil(drill.untilMs);
+/** A replay as a scenario, or a sentence that names the number that is beyond the simulation's ranges. */
+export function toScenario({ tickMs, ...replay }: Replay): Checked<Scenario> {
+  const untilMs = Math.ceil(replay.untilMs);
   const maxMs = Math.min(DAY_MS, MAX_TICKS * tickMs);
   if (untilMs > maxMs)
     return refuse('untilMs', `There is no replay, because it would be longer than ${formatLongDurationMs(maxMs)}.`);
   const parameters: { [name: string]: Parameters[string] } = {};
-  for (const description of WORLD_PARAMETERS[drill.world]) {
-    const value = drill.parameters[description.name] ?? description.default;
+  for (const description of WORLD_PARAMETERS[replay.world]) {
+    const value = replay.parameters[description.name] ?? description.default;
     if (!checkParameter(description, value).ok)
       return refuse(description.name, `There is no replay, because “${description.label}” would be beyond its range.`);
     parameters[description.name] = value;
   }
   const speed = SPEEDS.find((candidate) => untilMs / candidate <= PLAYING_TIME_MS) ?? MAX_SPEED;
-  return accept({ format: 1, seed: 7, ...drill, parameters, untilMs, speed });
+  return accept({ format: 1, seed: 7, ...replay, parameters: { ...parameters, plainJobs: true }, untilMs, speed });
 }

@@ -15,6 +15,10 @@ export const REPLAY_TEXTS = {
     watch: 'Watch the heartbeats of consumer 1 after its first batch.',
   },
   slowRecord: { title: 'One slow record', watch: 'Watch the consumer that gets the record.' },
+  slowRecordInBatch: {
+    title: 'One slow record in a batch of #',
+    watch: 'Each consumer’s first batch begins with your longest record. Watch its commit.',
+  },
   crashAfterCommit: {
     title: 'A crash just after an auto-commit',
     watch: 'Watch the record that the consumer holds when it crashes.',
@@ -27,6 +31,8 @@ export const REPLAY_TEXTS = {
   poison: { title: 'One poison message', watch: 'Watch how many times job 1 is delivered.' },
   poisonInBatch: { title: 'A poison message in a batch', watch: 'Watch the jobs before job #, the poison message.' },
 } as const satisfies Record<string, ReplayText>;
+
+export type ReplayKind = keyof typeof REPLAY_TEXTS;
 
 /** May follow any hint. */
 export const RANGE_ASSIGNOR_NOTE =
@@ -44,9 +50,11 @@ function matches(template: string, text: string): boolean {
   return QUANTITY.test(quantity) && text === before + quantity + after;
 }
 
-/** Whether these are a replay's words. A link can claim any origin, so only the text itself can tell. */
-export const isReplayText = (title: string, watch = ''): boolean =>
-  Object.values(REPLAY_TEXTS).some(
-    (text) =>
-      matches(text.title, title) && (matches(text.watch, watch) || matches(text.watch + RANGE_ASSIGNOR_NOTE, watch)),
-  );
+/** The replay that has these words, if any. A link can claim any origin, so only the text itself can tell. */
+export const findReplayKind = (title: string, watch = ''): ReplayKind | undefined =>
+  (Object.keys(REPLAY_TEXTS) as ReplayKind[]).find((kind) => {
+    const text: ReplayText = REPLAY_TEXTS[kind];
+    return (
+      matches(text.title, title) && [text.watch, text.watch + RANGE_ASSIGNOR_NOTE].some((own) => matches(own, watch))
+    );
+  });

@@ -1,44 +1,55 @@
-import type { CheckedStack, ConfigField } from '../config-reader/types.ts';
+import type { Refusal } from '../config-reader/types.ts';
+import type { RecipeRef } from '../recipes/index.ts';
 import type { Parameters, Scenario } from '../simulation/scenarios/types.ts';
 
-export type CheckInput = {
-  stack: CheckedStack;
-  fields: readonly ConfigField[];
-  jobMs: number;
-  longestJobMs?: number | undefined;
+/** An entry in the catalogue of failures. */
+export type FailureRef = { readonly world: string; readonly id: string; readonly name: string };
+
+/** The time for one job under a time limit. */
+export type Budget = { readonly id: string; readonly ms: number; readonly isTight: boolean };
+
+export type Replayed = {
+  /** Undefined if there is nothing to replay, or if a number is beyond the simulation's ranges, which the text says. */
+  readonly scenario: Scenario | undefined;
+  /** What the replay uses for values that we don't have: "the default visibility timeout". */
+  readonly standIns: string | undefined;
 };
 
-export type ConfigFix = {
+export type ConfigFix = Replayed & {
   /** The key to change, as the user spells it, and its new value in that key's unit. */
-  key: string;
-  value: string;
+  readonly key: string;
+  readonly value: string;
   /** Other keys that must change with it. */
-  also?: readonly { key: string; value: string }[];
+  readonly also?: readonly { readonly key: string; readonly value: string }[];
   /** Names every change, and its price. */
-  text: string;
+  readonly text: string;
   /** All settings after the fix. */
-  settings: Parameters;
-  /** Its clean replay. Undefined if the numbers are beyond the simulation's ranges, which `text` then says. */
-  scenario: Scenario | undefined;
+  readonly settings: Parameters;
 };
 
-export type Finding = {
-  id: string;
-  title: string;
+export type ConfigFinding = Replayed & {
+  readonly id: string;
+  readonly title: string;
   /** "Breaks above 600 ms a record." */
-  threshold: string;
-  explanation: string;
-  /** Replays the failure. Undefined if the numbers are beyond the simulation's ranges, which `explanation` then says. */
-  scenario: Scenario | undefined;
-  fixes: readonly ConfigFix[];
+  readonly threshold: string;
+  readonly explanation: string;
+  readonly failure: FailureRef | undefined;
+  readonly recipe: RecipeRef | undefined;
+  readonly fixes: readonly ConfigFix[];
 };
 
-export type CheckReport = {
-  settings: Parameters;
-  findings: readonly Finding[];
-  /** One sentence for each check that passed. */
-  margins: readonly string[];
-  /** Combinations that the vendor rejects. */
-  warnings: readonly string[];
-  notChecked: readonly string[];
+/** The result for one subject. */
+export type SubjectReport = {
+  /** Without unknown values. */
+  readonly settings: Parameters;
+  readonly findings: readonly ConfigFinding[];
+  /** One text for each rule that passed. */
+  readonly margins: readonly string[];
+  /** The explanations of the findings about validity. */
+  readonly warnings: readonly string[];
+  readonly budgets: readonly Budget[];
+  /** The skipped rules, and the values that have a wrong form. */
+  readonly refusals: readonly Refusal[];
+  /** The ids of the fields that those wait for. */
+  readonly missing: readonly string[];
 };

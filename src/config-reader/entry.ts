@@ -7,44 +7,29 @@ export type Entry = {
   readonly line: number;
   /** The container, service or list item that the key belongs to. */
   readonly owner?: string | undefined;
-  /** The key may really be part of a value, such as a line of a private key. It is not listed. */
-  readonly isUncertain?: boolean;
-  /** It is under a YAML anchor, so its own position says nothing about the client. */
-  readonly isShared?: boolean;
-  readonly hasProfile?: boolean;
+  /** It is a variable, a flag, or a key of a file inside a value, and not a key of the document itself. */
+  readonly isEmbedded?: boolean;
 };
 
-/** The text of a value that is defined elsewhere, such as `!Ref` or `valueFrom`. */
-export const REFERENCE = '$(reference)';
 export const MAX_DEPTH = 50;
 export const MAX_KEY_LENGTH = 1_000;
 
-/** Refuses the whole file. The message never quotes the file, which may hold secrets. */
+/** Refuses a whole file. The message follows the file's name and line, and never quotes the file. */
 export class FileRefusal extends Error {
   readonly reason: Refusal['reason'];
-  readonly lines: readonly number[];
+  readonly line: number | undefined;
 
-  constructor(reason: Refusal['reason'], lines: readonly number[], sentence: string) {
-    super(sentence);
+  constructor(reason: Refusal['reason'], line: number | undefined, predicate: string) {
+    super(predicate);
     this.reason = reason;
-    this.lines = lines;
+    this.line = line;
   }
 }
 
 export const tooComplex = (line: number): FileRefusal =>
-  new FileRefusal(
-    'size',
-    [line],
-    `Line ${line} is nested too deeply or expands too far: paste only the client’s settings.`,
-  );
+  new FileRefusal('size', line, 'is nested too deeply or expands too far: give only the client’s settings.');
 
 export const unquote = (text: string): string => /^(["'])(.*)\1$/s.exec(text)?.[2] ?? text;
-
-/** Marks the entries of a Spring document that applies to one profile only. */
-export function markProfile(document: readonly Entry[]): readonly Entry[] {
-  const hasProfile = document.some(({ key }) => /^spring\.(config\.activate\.on[\w-]+|profiles)$/.test(key));
-  return hasProfile ? document.map((entry) => ({ ...entry, hasProfile })) : document;
-}
 
 const FLAG = /^(?:-D|(?=-))(-{0,2}[a-zA-Z][\w.[\]-]*)(?:=(.*))?$/s;
 
@@ -55,7 +40,7 @@ export function readFlags(words: readonly Pick<Entry, 'text' | 'line'>[]): Entry
     if (key === undefined || key.length > MAX_KEY_LENGTH) return [];
     const next = words[index + 1]?.text ?? '--';
     return [
-      { key, text: unquote(value ?? (FLAG.test(next) || next === '--' ? 'true' : next)), line, isUncertain: true },
+      { key, text: unquote(value ?? (FLAG.test(next) || next === '--' ? 'true' : next)), line, isEmbedded: true },
     ];
   });
 }

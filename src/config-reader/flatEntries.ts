@@ -1,13 +1,4 @@
-import {
-  type Entry,
-  MAX_DEPTH,
-  MAX_KEY_LENGTH,
-  markProfile,
-  readFlags,
-  splitWords,
-  tooComplex,
-  unquote,
-} from './entry.ts';
+import { type Entry, MAX_DEPTH, MAX_KEY_LENGTH, readFlags, splitWords, tooComplex, unquote } from './entry.ts';
 
 export const COMMENT_OR_BLANK = /^\s*(#|!|;|\/\/|$)/;
 const ASSIGNMENT =
@@ -20,8 +11,8 @@ function findCloser(value: string): string | undefined {
   return /^<<-?([A-Z]{1,10})$/.exec(value)?.[1];
 }
 
-/** Reads properties, environment files, command lines and Terraform attributes. */
-export function readFlatEntries(lines: readonly string[], hasTrailingComments: boolean): readonly Entry[] {
+/** Reads properties, environment files, command lines and Terraform attributes. `#---` starts a new document. */
+export function readFlatDocuments(lines: readonly string[], hasTrailingComments: boolean): readonly Entry[][] {
   const documents: Entry[][] = [[]];
   const blocks: string[] = [];
   const lastLines = new Map<string, number>();
@@ -72,10 +63,9 @@ export function readFlatEntries(lines: readonly string[], hasTrailingComments: b
           ? value.replace(/^("[^"]*"|'[^']*'|[^"'#]*)\s#.*/, '$1')
           : value;
       const text = unquote(uncommented.trim().replace(/[,;]$/, ''));
-      // Base64 ends with `=`, and a URL has a colon.
-      entries.push({ key, text, line, isUncertain: !isAssignment || /^(=?$|\/\/)/.test(text) || separator === ':' });
+      entries.push({ key, text, line });
     }
     if (blocks.length > MAX_DEPTH) throw tooComplex(line);
   }
-  return documents.flatMap(markProfile);
+  return documents;
 }

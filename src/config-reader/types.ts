@@ -1,44 +1,95 @@
 import type { SettingValue, VendorRow } from '../vendors/row.ts';
+import type { StackId } from '../vendors/stacks.ts';
 
-export const CHECKED_STACKS = [
-  'kafka-java',
-  'kafka-spring',
-  'librdkafka',
-  'sqs-lambda',
-  'kubernetes',
-  'client-go',
-] as const;
-export type CheckedStack = (typeof CHECKED_STACKS)[number];
+/** The name of pasted text and of standard input. */
+export const UNNAMED = '-';
 
-/** Where a value came from. `fallback` is the 5 of `${X:5}`. `key` is spelt as the user wrote it. */
-export type Origin = { kind: 'line' | 'fallback'; line: number; key: string } | { kind: 'default' } | { kind: 'user' };
+export type ConfigFile = { readonly name: string; readonly text: string };
 
-/** One key that the form shows, with a value of our setting. */
-export type ConfigField = { row: VendorRow; value: SettingValue; origin: Origin };
+export type Place = { readonly file: string; readonly line: number };
+
+/** One key of a stack. */
+export type Field = {
+  /** Unique in its stack. It is the row's setting, except where two keys make up one setting. */
+  readonly id: string;
+  /** Its usual spelling first. */
+  readonly rows: readonly [VendorRow, ...VendorRow[]];
+};
+
+/** What the readers need to know of a stack. */
+export type StackKeys = {
+  readonly id: StackId;
+  readonly fields: readonly Field[];
+  /** A key that a file doesn't have, in the style of those that it has. */
+  spell(row: VendorRow, usedKeys: readonly string[]): string;
+  /** Why a loose key that is absent may still be set. It follows "assumed: ". */
+  readonly elsewhere: string;
+  /**
+   * For a loose key, a name for the client that it configures, or undefined if it configures something else, such as a
+   * producer. `prefix` has the lower-case words before the key's own.
+   */
+  getClient(prefix: readonly string[], key: string, row: VendorRow): string | undefined;
+};
+
+/** `key` is spelt as the user writes it. `why` is a clause. */
+type Origin = { readonly key: string } & (
+  | ({ readonly kind: 'line' | 'fallback' } & Place)
+  | { readonly kind: 'default' | 'user' }
+  | { readonly kind: 'assumed'; readonly why: string }
+  | ({ readonly kind: 'unknown'; readonly why: string; readonly isMalformed?: true } & Partial<Place>)
+);
+
+/** A field as one subject has it. Only an unknown one has no value. */
+export type FieldValue = {
+  readonly id: string;
+  readonly row: VendorRow;
+  readonly value: SettingValue | undefined;
+  readonly origin: Origin;
+};
+
+/** What a reader saw besides the fields. */
+export type Facts = {
+  readonly hasManualAcks?: boolean;
+  /** The C# calls `StoreOffset`, and never `Commit`. */
+  readonly onlyStoresOffsets?: boolean;
+  readonly isFifo?: boolean;
+  readonly isDeadLetterQueue?: boolean;
+};
+
+/** A key that looks like a field's, but that the client never sees as that. */
+export type IgnoredKey = Place & { readonly fieldId: string; readonly key: string; readonly rightKey: string };
+
+/** A consumer, a queue with its function, a workload or a lease. Each is judged alone. */
+export type Subject = Place & {
+  readonly stack: StackId;
+  readonly name: string;
+  readonly values: readonly FieldValue[];
+  /** A reader that knows the file's structure found it, and not a search for loose keys. */
+  readonly isRecognised?: true;
+  readonly facts?: Facts;
+  readonly ignoredKeys?: readonly IgnoredKey[];
+  readonly notes?: readonly string[];
+  /** Set if it can't be judged at all. */
+  readonly refusal?: Refusal | undefined;
+};
 
 export type Refusal = {
-  reason:
+  readonly reason:
     | 'unresolved'
-    | 'lookalike'
-    | 'conflict'
-    | 'profile'
     | 'value'
+    | 'notModelled'
+    | 'code'
     | 'resources'
     | 'template'
     | 'syntax'
-    | 'notModelled'
     | 'nothing'
     | 'size';
-  lines: readonly number[];
-  /** The affected settings: all of them if the whole file is refused. */
-  settings: readonly string[];
-  sentence: string;
+  readonly lines: readonly number[];
+  /** The affected settings. */
+  readonly settings: readonly string[];
+  /** It never quotes a value, because files hold secrets. */
+  readonly sentence: string;
 };
 
-export type ConfigReading = {
-  /** Without the fields of refused settings. */
-  fields: readonly ConfigField[];
-  refusals: readonly Refusal[];
-  ignoredKeys: readonly string[];
-  notes: readonly string[];
-};
+/** "application.yml:7", or "line 7" in text without a name. */
+export const formatPlace = ({ file, line }: Place): string => (file === UNNAMED ? `line ${line}` : `${file}:${line}`);

@@ -14,7 +14,7 @@ type SelectOption<Value extends string> = {
 };
 
 export type SelectProps<Value extends string> = {
-  readonly label: string;
+  readonly label: ReactNode;
   /** Shown under the label. */
   readonly subtitle?: ReactNode;
   readonly value: Value;

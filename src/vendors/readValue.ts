@@ -24,12 +24,13 @@ export function readVendorValue(
   text: string,
   label: string,
 ): Checked<SettingValue> {
-  const value = convert(row, text.trim());
+  const value = convertVendorValue(row, text.trim());
   if (value !== undefined && checkParameter(parameter, value).ok) return accept(value);
   return refuse(label, `${label} is ${describeValue(text)}: expected ${describeExpected(row, parameter, text.trim())}`);
 }
 
-function convert({ unit, values = {} }: VendorRow, text: string): SettingValue | undefined {
+/** Like `readVendorValue`, without the simulation’s ranges. */
+export function convertVendorValue({ unit, values = {} }: VendorRow, text: string): SettingValue | undefined {
   const translate = (word: string) =>
     Object.entries(values).find(([theirs]) => theirs.toLowerCase() === word.toLowerCase())?.[1];
   switch (unit) {

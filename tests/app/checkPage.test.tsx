@@ -1,11 +1,14 @@
 import { File } from 'node:buffer';
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import CheckPage from '../../src/app/pages/check/CheckPage.tsx';
 import { useFormStore } from '../../src/app/pages/check/formStore.ts';
-import { CHECKED_STACKS } from '../../src/config-reader/types.ts';
+import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
 import { openLink } from '../../src/state/openLink.ts';
 
+const CHECKED_STACKS = STACK_CHECKS.map(({ id }) => id);
 const FILE = 'Paste your configuration (optional)';
 
 beforeEach(() => useFormStore.setState(useFormStore.getInitialState()));
@@ -58,13 +61,13 @@ it('leaves a refused field empty until the user fills it, and shows no other val
   await openPage('kafka-java');
   fill('Usual job time', '1s');
   fill(FILE, `session.timeout.ms=20000\nmax.poll.records=\${BATCH}\nssl.key.password=hunter2\n`);
-  expect(await screen.findByRole('alert')).toHaveTextContent(/line 2/i);
+  await screen.findByDisplayValue('20000');
+  expect(screen.getByRole('region', { name: 'Skipped' })).toHaveTextContent(/line 2/i);
   expect(screen.getByLabelText('session.timeout.ms')).toHaveAccessibleDescription(/From line 1/);
   expect(screen.getByLabelText('max.poll.records')).toHaveValue('');
   expect(screen.getByLabelText('max.poll.records')).toHaveAccessibleDescription(/Enter your value/);
-  expect(screen.queryByRole('region', { name: 'Not checked' })).toBeNull();
+  expect(screen.getByText('No problem found, but not everything could be checked.')).toBeVisible();
   const settings = screen.getByRole('region', { name: 'What are your settings?' });
-  expect(within(settings).getByText(/ssl\.key\.password/)).toBeInTheDocument();
   expect(settings.innerHTML).not.toContain('hunter2');
   fill('max.poll.records', '500');
   expect(screen.getByText('1 problem found.')).toBeVisible();
@@ -79,4 +82,47 @@ it('reads a chosen UTF-16 file, and keeps the form when the page is left', async
   cleanup();
   await openPage('kafka-java');
   expect(screen.getByLabelText('max.poll.records')).toHaveValue('77');
+});
+
+const getCase = (path: string) =>
+  new File([readFileSync(join(process.cwd(), 'tests/config-reader/cases', path))], basename(path));
+const choose = (...files: File[]) => fireEvent.change(document.querySelector('[type=file]')!, { target: { files } });
+
+it('takes the stack from the files, and offers each subject with its number of findings', async () => {
+  render(<CheckPage query={new URLSearchParams()} />);
+  choose(getCase('several-workloads-a.yaml'), getCase('batch-listener-a.yml'));
+  await screen.findByRole('radio', { name: /^web/ });
+  fill('Usual job time', '45s');
+  expect(screen.getAllByRole('radio').map((radio) => radio.parentElement!.textContent)).toEqual(
+    expect.arrayContaining(
+      [/^web: 1 finding/, /^worker: 0 findings/, /^search: 1 finding/].map((text) => expect.stringMatching(text)),
+    ),
+  );
+  fireEvent.click(screen.getByRole('radio', { name: /^worker/ }));
+  expect(screen.getByLabelText('Stack')).toHaveValue('kubernetes');
+  expect(screen.getByLabelText('terminationGracePeriodSeconds')).toHaveValue('120');
+});
+
+it('prefers Spring’s reading to that of the Java client in the link, and names the failure', async () => {
+  await openPage('kafka-java');
+  fill('Usual job time', '1s');
+  choose(getCase('batch-listener-a.yml'));
+  await screen.findByLabelText('spring.kafka.consumer.max-poll-records');
+  expect(screen.getByLabelText('Stack')).toHaveValue('kafka-spring');
+  expect(screen.getByRole('link', { name: 'Max poll interval exceeded' })).toHaveAttribute(
+    'href',
+    '#/failures/streams/max-poll-exceeded',
+  );
+  expect(screen.getByText('The code for your stack')).toBeVisible();
+});
+
+it('refuses a folder or an eleventh file, and keeps what was pasted', async () => {
+  await openPage('kafka-java');
+  fill(FILE, 'max.poll.records=77');
+  const folder = { webkitGetAsEntry: () => ({ isDirectory: true, name: 'src' }) };
+  fireEvent.drop(screen.getByLabelText(FILE), { dataTransfer: { files: [new File([], 'src')], items: [folder] } });
+  expect(screen.getByRole('alert')).toHaveTextContent('src is a folder: choose files in it, such as application.yml');
+  choose(...Array.from({ length: 11 }, (_, index) => new File(['a=b'], `${index}.properties`)));
+  expect(screen.getByRole('alert')).toHaveTextContent('choose at most 10');
+  expect(await screen.findByDisplayValue('77')).toBeVisible();
 });

@@ -7,7 +7,12 @@ import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const SAMPLES = join(import.meta.dirname, '../config-reader/samples');
-type Expected = { stack: string; settings?: object; refusal?: { reason: string; lines: number[] } };
+type Expected = {
+  stack: string;
+  settings?: object;
+  findings?: string[];
+  refusal?: { reason: string; lines: number[] };
+};
 const EXPECTED: Record<string, Expected> = JSON.parse(readFileSync(join(SAMPLES, 'expected.json'), 'utf8'));
 
 async function check(args: readonly string[], input: string | Buffer = '') {
@@ -24,12 +29,13 @@ async function check(args: readonly string[], input: string | Buffer = '') {
 const checkText = (input: string | Buffer, stack: string, options: string) =>
   check(['-', '--stack', stack, ...options.split(' ')], input);
 
-const SPRING = 'spring:\n  kafka:\n    consumer:\n      group-id: hunter2\n  datasource:\n    password: hunter2\n';
+const SPRING = 'spring:\n  kafka:\n    consumer:\n      group-id: orders\n  datasource:\n    password: hunter2\n';
 
 test.each(Object.entries(EXPECTED))('gives the settings or the refusal of %s', async (name, expected) => {
   const { status, out } = await check([join(SAMPLES, name), '--stack', expected.stack, '--job-time', '10ms', '--json']);
   const { settings, findings, refusals } = JSON.parse(out);
-  expect({ status, findings }).toEqual({ status: expected.refusal ? 2 : 0, findings: [] });
+  expect(status).toBe(expected.findings ? 1 : expected.refusal ? 2 : 0);
+  expect(findings.map(({ id }: { id: string }) => id)).toEqual(expected.findings ?? []);
   if (expected.refusal) expect(refusals).toMatchObject([expected.refusal]);
   else expect(settings).toEqual(expected.settings);
 });
@@ -51,7 +57,7 @@ test('links to the user’s numbers, and passes once a fix is applied', async ()
   for (const { key, value } of finding.fixes) {
     const { status, out } = await checkText(`${key}=${value}\n`, 'kafka-spring', '--job-time 1s');
     expect(status).toBe(0);
-    expect(out).toMatch(/No findings\.\n\nMargins\n.*\n\nNot checked\n/);
+    expect(out).toMatch(/Margin: .*\n\nNot checked\n(.*\n)*Findings: 0\. Skipped: 0\.\n$/);
   }
 });
 
@@ -65,9 +71,9 @@ describe('a refused value', () => {
 
   test('exits with 2, and names its line but not its text', async () => {
     const { status, out, err } = await checkText(UNRESOLVED, 'kafka-java', '--job-time 1s --set heartbeatMs=1s');
-    expect({ status, out }).toEqual({ status: 2, out: '' });
-    expect(err).toMatch(/line 2.*\n.*--set maxPollRecords=/);
-    expect(err).not.toContain('hunter2');
+    expect(status).toBe(2);
+    expect(err).toMatch(/line 2.*\n.*--set max\.poll\.records=COUNT/);
+    expect(out + err).not.toContain('hunter2');
   });
 
   test.each(['max.poll.records=50', 'maxPollRecords=50'])('can be supplied as --set %s', async (pair) => {
@@ -89,8 +95,12 @@ describe('a refused value', () => {
 });
 
 test.each([
-  ['- --job-time 1s', '--stack is missing: expected kafka-java,'],
-  ['- --stack kafka-java', '--job-time is missing'],
+  ['- --job-time 1s', 'name their client with --stack'],
+  ['- --stack celery', '--stack is "celery": expected kafka-java,'],
+  ['- --stack kafka-java --longest-job-time 1s', '--job-time is missing'],
+  ['- --stack kafka-java --only b', '--only is "b": expected a'],
+  ['- --stack kafka-java --set max.poll.records=5 maxPollRecords=6', 'max.poll.records twice'],
+  [SAMPLES, 'is a folder: expected files, such as application.yml'],
   ['- --stack kafka-java --job-time soon', '--job-time is "soon"'],
   ['- --stack kafka-java --job-time 2s --longest-job-time 1s', '--longest-job-time is "1s"'],
   ['--stack kafka-java --job-time 1s', 'FILE is missing'],
@@ -107,4 +117,67 @@ test('refuses a file over 1 MB', async () => {
   const { status, err } = await checkText('#'.repeat(1_100_000), 'kafka-java', '--job-time 1s');
   expect(status).toBe(2);
   expect(err).toContain('larger than 1 MB');
+});
+
+const CASES = join(import.meta.dirname, '../config-reader/cases');
+type Case = { files?: string[]; args: string[]; exit: number; json: object; hides?: string[] };
+const cases = Object.entries<Case>(JSON.parse(readFileSync(join(CASES, 'expected.json'), 'utf8')));
+
+/** Lists match in any order, `origins` has only some entries, `null` means absent, and `~` marks a part of a string. */
+function matches(actual: unknown, expected: unknown, name = ''): boolean {
+  if (expected === null) return actual === undefined;
+  if (typeof expected === 'string' && expected.startsWith('~')) return String(actual).includes(expected.slice(1));
+  if (Array.isArray(expected))
+    return (
+      Array.isArray(actual) &&
+      (name === 'origins' || actual.length === expected.length) &&
+      expected.every((wanted) => actual.some((item) => matches(item, wanted)))
+    );
+  if (typeof expected !== 'object') return actual === expected;
+  return Object.entries(expected!).every(([key, value]) => matches((actual as never)?.[key], value, key));
+}
+
+test.each(cases)('the case %s', async (name, { files, args, exit, json, hides = [] }) => {
+  const paths = files?.map((file) => join(CASES, name, file)) ?? [join(CASES, name)];
+  const [asJson, asText] = [await check([...paths, ...args, '--json']), await check([...paths, ...args])];
+  expect([asJson.status, asText.status]).toEqual([exit, exit]);
+  const output = JSON.parse(asJson.out);
+  expect(output).toSatisfy((actual) => matches(actual, json));
+  expect(Object.keys(output)).toEqual([
+    'settings',
+    'findings',
+    'margins',
+    'warnings',
+    'notChecked',
+    'notes',
+    'refusals',
+    'subjects',
+  ]);
+  for (const secret of hides) expect(JSON.stringify([asJson, asText])).not.toContain(secret);
+});
+
+test('--only selects a subject, and --set supplies what the files lack', async () => {
+  const workloads = [join(CASES, 'several-workloads-a.yaml'), '--job-time', '45s'];
+  expect((await check([...workloads, '--only', 'worker'])).status).toBe(0);
+  const external = [join(CASES, 'external-queue/serverless.yml'), '--job-time', '100ms'];
+  expect(await check(external)).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('--set maxReceiveCount=COUNT'),
+  });
+  expect((await check([...external, '--set', 'maxReceiveCount=5', 'timeout=30'])).status).toBe(0);
+});
+
+test('with --stack and --set, a file without a subject gives one whose other values are assumed', async () => {
+  const { status, out } = await checkText('port=80', 'kafka-java', '--job-time 1s --set max.poll.records=9');
+  expect(status).toBe(0);
+  expect(out).toContain('max.poll.interval.ms: 5 min (assumed');
+});
+
+test('a file that can’t be read keeps the status from 0, beside a subject that passes', async () => {
+  const { status, out, err } = await check([join(CASES, 'precedence-a.yml'), join(CASES, 'source-code-a.ts')]);
+  expect({ status, out, err }).toEqual({
+    status: 2,
+    out: expect.stringMatching(/^parcels /),
+    err: expect.stringContaining('source-code-a.ts'),
+  });
 });

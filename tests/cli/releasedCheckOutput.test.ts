@@ -13,6 +13,7 @@ type Linked = { readonly link: string | null };
 type Output = {
   readonly settings: object;
   readonly findings: readonly (Linked & { readonly id: string; readonly fixes: readonly Linked[] })[];
+  readonly warnings?: readonly string[];
   readonly refusals: readonly { readonly reason: string; readonly lines: readonly number[] }[];
 };
 type Released = { readonly line: string; readonly input: string; readonly status: number; readonly output: Output };
@@ -30,13 +31,20 @@ function listFields(value: unknown, path = ''): readonly string[] {
   return Object.entries(value).flatMap(([name, child]) => listFields(child, `${path}.${name}`));
 }
 
+/** The status now, where the released one was wrong. The changelog lists these kinds. */
+function getCorrectedStatus({ status, output }: Released): number {
+  // What the vendor rejects is a finding, and so is a key that the client ignores.
+  return output.warnings?.length || output.refusals.some(({ reason }) => reason === 'lookalike') ? 1 : status;
+}
+
 const getFindingIds = ({ findings }: Output) => findings.map(({ id }) => id);
 
 describe.each(readReleases<readonly Released[]>('released/check-output'))('%s', (_, cases) => {
   test.each(cases.map((released) => [released.line, released] as const))('%s keeps its result', async (_, released) => {
     const { status, output } = await check(released);
-    const { settings, refusals } = released.output;
-    expect(status).toBe(released.status);
+    const { settings } = released.output;
+    const refusals = released.output.refusals.filter(({ reason }) => reason !== 'lookalike');
+    expect(status).toBe(getCorrectedStatus(released));
     expect(findMissingNames(Object.keys(output), Object.keys(released.output))).toEqual([]);
     expect(findMissingNames(getFindingIds(output), getFindingIds(released.output))).toEqual([]);
     expect(output).toMatchObject({ settings, refusals: refusals.map(({ reason, lines }) => ({ reason, lines })) });

@@ -1,21 +1,30 @@
-import type { Settings } from '../../src/config-check/check.ts';
-import type { CheckInput } from '../../src/config-check/types.ts';
-import { getDefaultFields } from '../../src/config-reader/fields.ts';
-import type { CheckedStack } from '../../src/config-reader/types.ts';
+import { checkSubject } from '../../src/config-check/checkSubject.ts';
+import type { JobTimes, Settings } from '../../src/config-check/rule.ts';
+import { getStackCheck } from '../../src/config-check/stacks.ts';
+import type { Subject } from '../../src/config-reader/types.ts';
+import { getAbsentValues } from '../../src/config-reader/values.ts';
+import type { StackId } from '../../src/vendors/stacks.ts';
 import { writeVendorValue } from '../../src/vendors/writeValue.ts';
+
+export type CheckInput = { readonly subject: Subject; readonly jobs: JobTimes };
 
 /** A stack's defaults, with these settings changed. */
 export function createInput(
-  stack: CheckedStack,
+  stack: StackId,
   settings: Partial<Settings>,
   jobMs: number,
-  longestJobMs?: number,
+  longestJobMs = jobMs,
 ): CheckInput {
-  const fields = getDefaultFields(stack).map((field) => {
+  const values = getAbsentValues(getStackCheck(stack)).map((field) => {
     const value = settings[field.row.setting];
     const isTaken =
       value !== undefined && (typeof value !== 'string' || writeVendorValue(field.row, value) !== undefined);
-    return isTaken ? { ...field, value, origin: { kind: 'user' as const } } : field;
+    return isTaken ? { ...field, value, origin: { kind: 'user' as const, key: field.origin.key } } : field;
   });
-  return { stack, fields, jobMs, longestJobMs };
+  return {
+    subject: { stack, name: stack, file: '-', line: 1, values },
+    jobs: { usualMs: jobMs, longestMs: longestJobMs },
+  };
 }
+
+export const checkConfig = ({ subject, jobs }: CheckInput) => checkSubject(subject, jobs);

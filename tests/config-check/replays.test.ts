@@ -1,15 +1,20 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../src/analysis/run.ts';
-import type { Settings } from '../../src/config-check/check.ts';
-import { checkConfig, SUITES, toConfig } from '../../src/config-check/checkConfig.ts';
-import { createReplay } from '../../src/config-check/replay.ts';
-import type { CheckedStack } from '../../src/config-reader/types.ts';
+import { judgeRules } from '../../src/config-check/judgeRules.ts';
+import { toScenario } from '../../src/config-check/replay.ts';
+import { findReplayKind } from '../../src/config-check/replayTexts.ts';
+import { REPLAY_VERDICTS } from '../../src/config-check/replayVerdicts.ts';
+import type { Settings } from '../../src/config-check/rule.ts';
+import { getSetup } from '../../src/config-check/setup.ts';
+import { getStackCheck } from '../../src/config-check/stacks.ts';
 import { linkClass, readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import type { StackId } from '../../src/vendors/stacks.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { sample } from '../support/depth.ts';
-import { createInput } from './configs.ts';
+import { type CheckInput, checkConfig, createInput } from './configs.ts';
 
 /** Opens the scenario through its link, and runs it. */
 function play(scenario: Scenario | undefined) {
@@ -19,14 +24,21 @@ function play(scenario: Scenario | undefined) {
   if (!opened.ok) throw new Error(opened.problem.sentence);
   expect(opened.value.scenario).toEqual(scenario);
   expect(linkClass(link.length)).not.toBe('file');
-  let missedPolls = 0;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
-  const { measures } = runScenario(opened.value.scenario, world, {
-    onEntry: (entry) => {
-      if (entry.kind === 'pollIntervalExceeded') missedPolls++;
-    },
-  });
-  return { ...(measures as Record<string, number>), missedPolls } as Record<string, number>;
+  const measures = runScenario(opened.value.scenario, world).measures as Record<string, number>;
+  const verdict = REPLAY_VERDICTS[findReplayKind(scenario.title, scenario.watch)!]((id) => measures[id] ?? 0);
+  return { ...measures, failedVerdicts: Number(verdict.hasFailed) } as Record<string, number>;
+}
+
+/** The replay that a problem would have with these settings. `failing` is a configuration that has the problem. */
+function createReplay(id: string, input: CheckInput, failing: CheckInput) {
+  const stack = getStackCheck(input.subject.stack);
+  const problem = judgeRules(stack, failing.subject, failing.jobs)
+    .flatMap(({ outcome }) => (outcome && 'problem' in outcome ? outcome.problem : []))
+    .find((found) => found.id === id)!;
+  const setup = getSetup({ ...input, stack, problem }, input.subject.values);
+  const replay = toScenario(problem.createReplay!(setup, setup));
+  return replay.ok ? replay.value : undefined;
 }
 
 type Measures = ReturnType<typeof play>;
@@ -34,7 +46,7 @@ type Measures = ReturnType<typeof play>;
 const isStreamClean = (run: Measures) =>
   run.missedPolls === 0 && run.duplicates === 0 && run.lost === 0 && run.completions === run.arrivals;
 
-/** For each drill, what shows its failure, and what shows that all went well. */
+/** For each replay, what shows its failure, and what shows that all went well. */
 const MEASURES: Record<string, { failed(run: Measures): boolean; clean(run: Measures): boolean }> = {
   'rebalance-loop': { failed: (run) => run.missedPolls! > 0, clean: isStreamClean },
   'slow-record': { failed: (run) => run.missedPolls! > 0, clean: isStreamClean },
@@ -62,9 +74,11 @@ const MEASURES: Record<string, { failed(run: Measures): boolean; clean(run: Meas
   },
 };
 
+const isClean = (id: string) => (run: Measures) => MEASURES[id]!.clean(run) && run.failedVerdicts === 0;
+
 type Case = {
   id: string;
-  stack: CheckedStack;
+  stack: StackId;
   settings: Settings;
   jobMs: number;
   longestJobMs?: number;
@@ -85,7 +99,7 @@ const around = (thresholdMs: number, create: (ms: number) => Omit<Case, 'fails'>
   }));
 
 const SHORT = { maxPollIntervalMs: 20_000, sessionTimeoutMs: 10_000 };
-const KAFKA: readonly (readonly [CheckedStack, Settings & { maxPollRecords: number }])[] = [
+const KAFKA: readonly (readonly [StackId, Settings & { maxPollRecords: number }])[] = [
   ['kafka-java', { maxPollRecords: 20 }],
   ['kafka-java', { maxPollRecords: 3, commit: 'after', assignor: 'roundRobin' }],
   ['kafka-spring', { maxPollRecords: 10 }],
@@ -108,13 +122,21 @@ const GRID: readonly Case[] = [
     const settings = { ...SHORT, ...own };
     return [
       ...around(20_000 / own.maxPollRecords, (jobMs) => ({ id: 'rebalance-loop', stack, settings, jobMs })),
-      ...around(20_000, (longestJobMs) => ({ id: 'slow-record', stack, settings, jobMs: 100, longestJobMs })),
+      ...around(20_000 - (own.maxPollRecords - 1) * 100, (longestJobMs) => {
+        return { id: 'slow-record', stack, settings, jobMs: 100, longestJobMs };
+      }),
     ];
   }),
   ...KAFKA.filter(([stack]) => stack !== 'librdkafka').flatMap(([stack, own]) =>
     around(10_000 / own.maxPollRecords, (jobMs) => {
       const settings = { ...SHORT, ...own, assignor: 'cooperativeSticky' };
       return { id: 'cooperative-session', stack, settings, jobMs };
+    }),
+  ),
+  ...[2, 20].flatMap((maxPollRecords) =>
+    around(10_000 - (maxPollRecords - 1) * 100, (longestJobMs) => {
+      const settings = { ...SHORT, maxPollIntervalMs: 60_000, maxPollRecords, assignor: 'cooperativeSticky' };
+      return { id: 'cooperative-session', stack: 'kafka-java', settings, jobMs: 100, longestJobMs };
     }),
   ),
   ...[1, 400, 30_000].flatMap((jobMs) =>
@@ -128,13 +150,13 @@ const GRID: readonly Case[] = [
   ...[
     { fetchCount: 10, jobTimeoutMs: 3_000, visibilityTimeoutMs: 30_000, maxReceiveCount: 0 },
     { fetchCount: 1, jobTimeoutMs: 30_000, visibilityTimeoutMs: 30_000, maxReceiveCount: 1 },
-    { fetchCount: 100, jobTimeoutMs: 60_000, visibilityTimeoutMs: 20_000, maxReceiveCount: 3 },
+    { fetchCount: 100, jobTimeoutMs: 20_000, visibilityTimeoutMs: 60_000, maxReceiveCount: 3 },
   ].flatMap((settings) => {
-    const limitMs = Math.min(settings.jobTimeoutMs, settings.visibilityTimeoutMs);
+    const limitMs = settings.jobTimeoutMs;
     const common = { id: 'batch-timeout', stack: 'sqs-lambda', settings } as const;
     return [
       ...around(limitMs / settings.fetchCount, (jobMs) => ({ ...common, jobMs })),
-      ...around(limitMs, (longestJobMs) => ({ ...common, jobMs: 10, longestJobMs })),
+      ...around(limitMs - (settings.fetchCount - 1) * 10, (longestJobMs) => ({ ...common, jobMs: 10, longestJobMs })),
     ];
   }),
   ...[10, 400, 20_000].flatMap((jobMs): Case[] => [
@@ -149,6 +171,9 @@ const GRID: readonly Case[] = [
       }),
     ),
   ]),
+  ...around(20_000, (jobMs) => {
+    return { id: 'grace-period', stack: 'kubernetes', settings: { gracePeriodMs: 60_000, preStopMs: 40_000 }, jobMs };
+  }),
   ...[1_000, 30_000, 600_000].flatMap((gracePeriodMs) =>
     around(gracePeriodMs, (longestJobMs) => {
       return { id: 'grace-period', stack: 'kubernetes', settings: { gracePeriodMs }, jobMs: 100, longestJobMs };
@@ -184,24 +209,51 @@ describe('on both sides of each threshold', () => {
 
   test.each(failing)('the replay fails, and each fix’s replay is clean: %s', (_, { id, stack, settings, ...times }) => {
     const report = checkConfig(createInput(stack, settings, times.jobMs, times.longestJobMs));
-    const finding = report.findings.find((one) => one.id === id)!;
-    expect(play(finding.scenario)).toSatisfy(MEASURES[id]!.failed);
+    const finding = report.findings.find((finding) => finding.id === id)!;
+    expect(play(finding.scenario)).toSatisfy((run: Measures) => MEASURES[id]!.failed(run) && run.failedVerdicts === 1);
     expect(finding.fixes).not.toEqual([]);
     for (const fix of finding.fixes) {
-      expect(play(fix.scenario), fix.text).toSatisfy(MEASURES[id]!.clean);
+      expect(play(fix.scenario), fix.text).toSatisfy(isClean(id));
+      expect(fix.scenario!.parameters.itemCount).toBe(finding.scenario!.parameters.itemCount);
       const fixed = checkConfig(createInput(stack, fix.settings as Settings, times.jobMs, times.longestJobMs));
-      expect(fixed.findings.map((one) => one.id)).not.toContain(id);
+      expect(fixed.findings.map((finding) => finding.id)).not.toContain(id);
     }
   });
 
-  test.each(passing)('there is no finding, and the drill is clean: %s', (_, { id, stack, settings, ...times }) => {
+  test.each(passing)('there is no finding, and the replay is clean: %s', (_, { id, stack, settings, ...times }) => {
     const input = createInput(stack, settings, times.jobMs, times.longestJobMs);
     const report = checkConfig(input);
-    expect(report.findings.map((one) => one.id)).not.toContain(id);
-    const check = SUITES[stack].checks.find((one) => one.id === id)!;
-    const replay = createReplay(check.drill(toConfig(input, report.settings as Settings)));
-    expect(play(replay.ok ? replay.value : undefined)).toSatisfy(MEASURES[id]!.clean);
+    expect(report.findings.map((finding) => finding.id)).not.toContain(id);
+    const failing = GRID.find((other) => other.fails && other.id === id && other.stack === stack)!;
+    const failingInput = createInput(stack, failing.settings, failing.jobMs, failing.longestJobMs);
+    expect(play(createReplay(id, input, failingInput))).toSatisfy(isClean(id));
   });
+});
+
+test('a consumer without a finding, and with nothing tight, replays cleanly', () => {
+  const cooperative = { assignor: 'cooperativeSticky' };
+  const failing = {
+    'rebalance-loop': createInput('kafka-java', {}, 1_000),
+    'slow-record': createInput('kafka-java', {}, 10, 400_000),
+    'cooperative-session': createInput('kafka-java', cooperative, 100),
+  };
+  const settings = fc.record({
+    maxPollRecords: fc.integer({ min: 1, max: 40 }),
+    maxPollIntervalMs: fc.integer({ min: 5_000, max: 60_000 }),
+    sessionTimeoutMs: fc.integer({ min: 6_000, max: 45_000 }),
+    assignor: fc.constantFrom('range', 'roundRobin', 'cooperativeSticky'),
+    commit: fc.constantFrom('auto', 'after'),
+    staticMembers: fc.boolean(),
+  });
+  const times = fc.tuple(fc.integer({ min: 5, max: 1_500 }), fc.oneof(fc.constant(0), fc.nat(10_000)));
+  const property = fc.property(settings, times, (values, [jobMs, extraMs]) => {
+    const input = createInput('kafka-java', values, jobMs, jobMs + extraMs);
+    const { findings, budgets } = checkConfig(input);
+    fc.pre(findings.length === 0 && !budgets.some(({ isTight }) => isTight));
+    for (const [id, example] of Object.entries(failing))
+      expect(play(createReplay(id, input, example)), id).toSatisfy(isClean(id));
+  });
+  fc.assert(property, { seed: 1, numRuns: 25 });
 });
 
 test('Spring’s defaults loop at 1 s a record, and a smaller max-poll-records fixes that', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CHECKED_STACKS } from '../../src/config-reader/types.ts';
+import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
 import { stageIds } from '../../src/curriculum/lesson.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
 import { BREAK_MINUTES } from '../../src/curriculum/schedule.ts';
@@ -168,7 +168,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
       .flatMap((node) => (typeof node === 'object' && node.is === 'link' ? node.to : []));
     const isKnown = (to: string) =>
       /^https:\/\/|^#\/(?:cloud|concepts|csharp|limits|reading)$/.test(to) ||
-      CHECKED_STACKS.some((stack) => to === `#/check?stack=${stack}`) ||
+      STACK_CHECKS.some(({ id }) => to === `#/check?stack=${id}`) ||
       presetIds.some((id) => to === `#/play?s=${id}`) ||
       concepts.some(({ id }) => id === to);
     expect(targets.filter((to) => !isKnown(to))).toEqual([]);

@@ -138,7 +138,7 @@ const photos: readonly SentenceVerifier[] = [
     ),
   ),
   fact('The album recognised it {at}, and did not store it again', 'duplicateRecognised'),
-  fact('The album stored it {at}, from {who}', 'effectApplied'),
+  fact('Its result was stored {at}, from {who}', 'effectApplied'),
   fact('The album ignored its result {at}, because it had saved a later offset of that log', 'resultIgnored'),
   fact('{photo}, which it had processed, was stored again {at}', 'effectApplied', ({ data }) => data.times > 1),
   claim('It had processed {photos} beyond the committed offsets', ({ photos }, context) => {
@@ -193,7 +193,7 @@ const photos: readonly SentenceVerifier[] = [
       view.parameters.partitions === Number(n) && getPartition(key!, Number(n)) === Number(m),
   ),
   fact(
-    '(?<customer>[A-Z][a-z]+) uploaded record {n} first, but the album stored {photo} before it, {at}',
+    '(?<customer>[A-Z][a-z]+) uploaded record {n} first, but {photo} was stored before it, {at}',
     'effectApplied',
     ({ id, data }, { customer, n }, context) => {
       const uploads = getEntries('recordAppended', context)

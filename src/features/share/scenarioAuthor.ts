@@ -1,4 +1,4 @@
-import { isReplayText } from '../../config-check/replayTexts.ts';
+import { findReplayKind } from '../../config-check/replayTexts.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
 import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
@@ -30,7 +30,8 @@ export function getScenarioAuthor(scenario: Scenario): string | undefined {
   const isUnchanged = (actual: unknown, original: unknown) =>
     actual === undefined || sortedJson(actual as Json) === sortedJson((original ?? null) as Json);
   const isBuiltInText =
-    (isReplayText(title, watch) || (hasGeneratedTitle(scenario, builtIn) && isUnchanged(watch, builtIn?.watch))) &&
+    (findReplayKind(title, watch) !== undefined ||
+      (hasGeneratedTitle(scenario, builtIn) && isUnchanged(watch, builtIn?.watch))) &&
     isUnchanged(question, builtIn?.question) &&
     isUnchanged(answers, builtIn?.answers) &&
     // In a rule's run, the app generates the stops to show where a check failed.

@@ -1,4 +1,4 @@
-import type { Address, ProcessView, WorldTypes } from '../../simulation/kernel/types.ts';
+import type { Address, ProcessView, WorldTypes, WorldView } from '../../simulation/kernel/types.ts';
 import type { MessageAppearance, Tone } from '../scene.ts';
 import type { SceneDescription } from '../sceneDescription.ts';
 
@@ -15,7 +15,7 @@ export type LaneStatus = {
 /** How a world describes its lanes. */
 export type LaneDescription<W extends WorldTypes = WorldTypes> = {
   /** A lane's abbreviated name: "S1". */
-  shortName(address: Address): string;
+  shortName(address: Address, view?: WorldView): string;
   /**
    * The status of a running process, if it deserves a band. Called again after each significant trace entry of the
    * process.

@@ -5,8 +5,8 @@ import type { LeaderElection } from './types.ts';
 
 /** Labels and legend for the lanes view (the space-time diagram of all messages). */
 export const lanes: LaneDescription<LeaderElection> = {
-  shortName: (address) =>
-    address === 'broker' ? 'job board' : (abbreviateAddress('coordinator', address) ?? shortName(address)),
+  shortName: (address, view) =>
+    address === 'broker' ? 'job board' : (abbreviateAddress('coordinator', address) ?? shortName(address, view)),
   getStatus({ kind, data }) {
     if (kind === 'worker') return getWorkingStatus(data?.task?.jobId);
     if (kind !== 'coordinator' || data === undefined) return undefined;

@@ -12,6 +12,7 @@ import {
 } from '../../simulation/scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 import { arrivalParameters } from '../shared/arrivalParameters.ts';
+import { plainJobsParameter } from '../shared/plainJobs.ts';
 
 const MAX_LEASE_MS = 600_000;
 
@@ -226,7 +227,7 @@ const definitions = [
       'Before it prepares a write, a leader asks the lock service whether it still leads.',
     ),
   }),
-  ...group('Arrivals', { arrivalRatePerSecond, arrivals, itemCount, producers }),
+  ...group('Arrivals', { arrivalRatePerSecond, arrivals, itemCount, producers, ...plainJobsParameter }),
   ...group('Work', {
     assignIntervalMs: ms(
       'Assignment interval',

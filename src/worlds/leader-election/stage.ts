@@ -10,7 +10,9 @@ import { parseAddress } from '../../simulation/kernel/addresses.ts';
 import { toTrueTime } from '../../simulation/kernel/clock.ts';
 import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, ProcessOf, ProcessView } from '../../simulation/kernel/types.ts';
+import { capitalize } from '../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
+import { getStoreName, hasPlainJobs } from '../shared/plainJobs.ts';
 import {
   describeProcessStatus,
   describeReachability,
@@ -107,6 +109,8 @@ export const stage: SceneDescription<LeaderElection> = {
     });
   },
 
+  hasPlainJobs,
+
   getMessageAppearance(message, _from, view, isIntroduced): MessageAppearance {
     const hue = 'token' in message ? getTermHue(message.token) : undefined;
     switch (message.kind) {
@@ -156,7 +160,7 @@ export const stage: SceneDescription<LeaderElection> = {
     // A coordinator that is down may have been shut down cleanly, so don't call it crashed.
     const isDown = process.kind === 'coordinator' && process.status === 'crashed';
     return {
-      name: NAMES[address] ?? getDisplayName(address),
+      name: address === RESULT_STORE ? capitalize(getStoreName(view)) : (NAMES[address] ?? getDisplayName(address)),
       state: isDown ? state : describeProcessStatus(process, state),
       ...more,
     };
@@ -169,7 +173,7 @@ function showsTokens({ view, isIntroduced }: Pick<SceneContext<LeaderElection>, 
   return getDataOrDisk(getProcess(view, STORAGE))?.ledger.some(({ accepted }) => !accepted) ?? false;
 }
 
-const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'Jobs to assign', [RESULT_STORE]: 'Album' };
+const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'Jobs to assign' };
 
 const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
 
@@ -183,7 +187,12 @@ function getAlbumProps(view: View): ShelfProps {
   const jobs = [...(getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.values() ?? [])]
     .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
     .toSorted((a, b) => a.id - b.id);
-  return { title: 'album', label: String(jobs.length), jobs: jobs.slice(0, MAX_SHOWN_JOBS), count: jobs.length };
+  return {
+    title: getStoreName(view),
+    label: String(jobs.length),
+    jobs: jobs.slice(0, MAX_SHOWN_JOBS),
+    count: jobs.length,
+  };
 }
 
 const ROLE_LABELS = {

@@ -1,22 +1,25 @@
 import { getItemHue } from '../../scene/parts/hue.ts';
 import type { LaneStatus } from '../../scene/spaceTime/laneWorld.ts';
 import { formatAddress, parseAddress } from '../../simulation/kernel/addresses.ts';
-import type { Address } from '../../simulation/kernel/types.ts';
+import type { Address, WorldView } from '../../simulation/kernel/types.ts';
+import { getSourceName, getStoreName } from './plainJobs.ts';
 
 /** Display names by process kind, matching the labels in the scene. */
 const SHORT_NAMES: { readonly [kind: string]: string } = {
-  producer: 'uploads',
   clients: 'uploads',
   dispatcher: 'balancer',
   broker: 'queue',
   'dead-letter-queue': 'dead letters',
-  'result-store': 'album',
   results: 'album',
 };
 
 /** "worker 2", "queue". */
-export const shortName = (address: Address): string =>
-  SHORT_NAMES[parseAddress(address).kind] ?? formatAddress(address).replace('-', ' ');
+export function shortName(address: Address, view: Pick<WorldView, 'parameters'> = { parameters: {} }): string {
+  const { kind } = parseAddress(address);
+  if (kind === 'producer') return getSourceName(view);
+  if (kind === 'result-store') return getStoreName(view);
+  return SHORT_NAMES[kind] ?? formatAddress(address).replace('-', ' ');
+}
 
 /** "S1" for server 1. Undefined if the address is not of this kind. */
 export const abbreviateAddress = (kind: string, address: Address): string | undefined => {

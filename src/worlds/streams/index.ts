@@ -21,8 +21,8 @@ import type { Streams } from './types.ts';
 const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandOf<Streams>, 'do'>)[] = [
   {
     do: 'submit',
-    label: 'Upload a photo',
-    sentence: 'A customer uploads one more photo.',
+    label: 'Send a record',
+    sentence: 'A customer sends one more record.',
     fields: [],
     on: ['producer'],
   },

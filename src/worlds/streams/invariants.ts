@@ -18,7 +18,7 @@ const noJobLost: Checker<PhotoTracker, Streams> = {
   ...photoTracker,
   id: 'noJobLost',
   title: 'No record is lost',
-  sentence: 'A record that was committed or deleted is in the album, in a running consumer’s batch, or forwarded.',
+  sentence: 'A record that was committed or deleted is stored, in a running consumer’s batch, or forwarded.',
   verdict({ losses }) {
     if (losses.first === undefined) return { kind: 'kept' };
     const { atMicros, entryId, itemId, because } = losses.first;
@@ -41,7 +41,7 @@ type OrderState = {
 const customerOrderKept: Checker<OrderState, Streams, 'recordAppended' | 'effectApplied'> = {
   id: 'customerOrderKept',
   title: 'Each customer’s records stay in order',
-  sentence: 'No record reaches the album before an earlier one of the same customer.',
+  sentence: 'No record is stored before an earlier one of the same customer.',
   entryKinds: ['recordAppended', 'effectApplied'],
   start: { open: emptyMap(), latest: {} },
   step(state, { kind, data, id: entryId, atMicros }) {
@@ -55,7 +55,7 @@ const customerOrderKept: Checker<OrderState, Streams, 'recordAppended' | 'effect
     const latest = state.latest[customer];
     if (latest === undefined || latest.entryId < upload.entryId)
       return { open: state.open.delete(itemId), latest: { ...state.latest, [customer]: upload } };
-    const because = `${customer}’s record ${latest.itemId} reached the album before record ${itemId}.`;
+    const because = `${customer}’s record ${latest.itemId} was stored before record ${itemId}.`;
     return { ...state, first: { atMicros, entryId, because } };
   },
   verdict: ({ first }) => toVerdict(first),
@@ -102,7 +102,7 @@ const formatWait = (ms: number): string => (ms < 60_000 ? formatSecondsInWords(m
 
 const describeWaitLimit = (maxWaitMs: number) => ({
   title: `No record waits more than ${formatExactDuration(maxWaitMs)}`,
-  sentence: `Within ${formatWait(maxWaitMs)} of reaching the log, a record is in the album or a dead letter, unless it is lost.`,
+  sentence: `Within ${formatWait(maxWaitMs)} of reaching the log, a record is stored or a dead letter, unless it is lost.`,
 });
 
 function findLongWait(tracker: PhotoTracker, nowMicros: Micros, { parameters }: View): Violation | undefined {

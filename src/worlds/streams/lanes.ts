@@ -6,7 +6,7 @@ import type { Streams } from './types.ts';
 
 /** The lanes of the Messages view. */
 export const lanes: LaneDescription<Streams> = {
-  shortName: (address) => (address === BROKER ? 'broker' : shortName(address)),
+  shortName: (address, view) => (address === BROKER ? 'broker' : shortName(address, view)),
   getStatus({ kind, state, data }) {
     if (data === undefined) return undefined;
     if (kind === 'coordinator')

@@ -110,7 +110,7 @@ function describePhotoEntry({ kind, address, data }: AnyEntry): Sentence | undef
       return say('trouble', `${name(data.by)} copies ${photo} to ${FORWARD_TARGETS[data.to]}`);
     case 'effectApplied':
       return data.times === 1
-        ? say('milestone', `${photo} is in the album, processed by ${name(data.by)}`)
+        ? say('milestone', `${photo} is stored, processed by ${name(data.by)}`)
         : say('trouble', `${photo} is processed for the ${formatOrdinal(data.times)} time, now by ${name(data.by)}`);
     case 'duplicateRecognised':
       return say('milestone', `the album already has ${photo}, and ignores the result from ${name(data.by)}`);

@@ -3,6 +3,7 @@ import type { MessageAppearance } from '../../scene/scene.ts';
 import type { SceneDescription } from '../../scene/sceneDescription.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
+import { hasPlainJobs } from '../shared/plainJobs.ts';
 import { getAddressesOfKind, getStoredReplyFace } from '../shared/sceneHelpers.ts';
 import { formatStreamsMessage } from './messageSummaries.ts';
 import { COORDINATOR } from './protocol/constants.ts';
@@ -20,6 +21,8 @@ export const stage: SceneDescription<Streams> = {
   lostMessageVisibleMicros: 400_000,
   arrange,
   describeNode,
+  hasPlainJobs,
+
   getMessageAppearance,
   read: formatStreamsMessage,
 

@@ -1,46 +1,24 @@
-import {
-  expect,
-  findAccessibilityViolations,
-  getHorizontalOverflow,
-  getPositionMicros,
-  LAPTOP,
-  PHONE,
-  test,
-  waitForPlayground,
-} from '../../support/journey.ts';
+import { button, expect, PHONE, test } from '../../support/journey.ts';
 
-const APPLICATION_YML = `spring:
-  datasource:
-    password: hunter2
-  kafka:
-    bootstrap-servers: localhost:9092
-    consumer:
-      group-id: thumbnails
-`;
+const SERVERLESS = 'provider: {name: aws}\nfunctions:\n  render:\n    events:\n      - sqs: arn:aws:sqs:invoices\n';
 
-test('a user pastes Spring’s defaults, plays the rebalance loop, and returns to apply the fix', async ({ open }) => {
-  const { page } = await open('#/', LAPTOP);
-  await page.getByRole('link', { name: /check your configuration/i }).click();
-  await page.getByRole('link', { name: 'Kafka: Spring Boot' }).click();
-  await page.getByLabel('Paste your configuration').fill(APPLICATION_YML);
-  await page.getByLabel('Usual job time').fill('1 s');
-  await page.getByText(/ignored key/).waitFor();
-  const finding = page.getByRole('region', { name: /rebalance loop/i });
-  expect(await finding.innerText()).toContain('600 ms');
-  expect(await findAccessibilityViolations(page)).toEqual([]);
-
-  await finding.getByRole('link', { name: /^Play the failure/ }).click();
-  await waitForPlayground(page);
-  const opened = await getPositionMicros(page);
-  await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(opened);
-  const kept = await page.evaluate(() => JSON.stringify([location.href, history.state, localStorage, sessionStorage]));
-  expect(kept).not.toContain('hunter2');
-
-  await page.goBack();
-  expect(await page.getByLabel('Paste your configuration').inputValue()).toBe(APPLICATION_YML);
-  const [, batchSize] = /max-poll-records to (\d+)/.exec(await finding.innerText())!;
-  await page.setViewportSize(PHONE.viewport);
-  expect(await getHorizontalOverflow(page)).toBe(0);
-  await page.getByRole('textbox', { name: /max-poll-records/ }).fill(batchSize!);
-  await page.getByText('These checks found no problem.').waitFor();
+test('a finding’s replay ends in a verdict with its evidence, and leads back to the finding', async ({ open }) => {
+  const { page } = await open('#/check', PHONE);
+  await page.getByLabel('Paste your configuration').fill(SERVERLESS);
+  await page.getByLabel('Usual job time').fill('1s');
+  const finding = page.getByRole('region', { name: 'An invocation outlasts its timeout' });
+  for (const [link, verdict, evidence] of [
+    ['Play the failure', 'The invocation times out', 'The timeout stops each invocation.'],
+    ['Play the fix', 'The invocation ends in time', 'The batch was finished after 1 delivery.'],
+  ] as const) {
+    await finding.getByRole('link', { name: link }).first().tap();
+    const skip = button(page, 'Skip to the result');
+    await skip.waitFor();
+    expect(await page.locator('body').textContent()).not.toMatch(/photo|album|Next: Workshop/i);
+    await skip.tap();
+    await page.getByRole('heading', { name: verdict }).waitFor();
+    await page.getByText(evidence).first().waitFor();
+    await button(page, 'Back to the finding').tap();
+    await expect.poll(() => finding.evaluate((card) => card === document.activeElement)).toBe(true);
+  }
 });

@@ -1,8 +1,8 @@
-import { useMemo } from 'react';
-import { getDefaultFields } from '../../../config-reader/fields.ts';
-import type { readConfig } from '../../../config-reader/readConfig.ts';
-import { CHECKED_STACKS, type CheckedStack, type ConfigReading } from '../../../config-reader/types.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { DragEvent, ReactNode } from 'react';
+import { checkSubject } from '../../../config-check/checkSubject.ts';
+import type { JobTimes } from '../../../config-check/rule.ts';
+import { findStackCheck, getStackCheck, STACK_CHECKS } from '../../../config-check/stacks.ts';
+import { formatPlace, type Subject } from '../../../config-reader/types.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { ErrorMessage, formatCounted, Lazy, Panel, Select } from '../../../ui/index.ts';
 import { STACKS } from '../../../vendors/stacks.ts';
@@ -10,169 +10,159 @@ import { to } from '../../route.ts';
 import { LinkList } from '../LinkList.tsx';
 import page from '../page.module.css';
 import styles from './CheckPage.module.css';
-import { FileField, readerModule } from './FileField.tsx';
-import { describeOrigin, type FormField, getFormFields, type JobTime, readJobTime } from './formFields.ts';
-import { editField, useFormStore } from './formStore.ts';
+import { FileField } from './FileField.tsx';
+import { getFormFields, withFormFields } from './formFields.ts';
+import { useFormStore } from './formStore.ts';
+import { readJobTime } from './jobTime.ts';
+import { openDroppedFiles } from './openFiles.ts';
 import { Results } from './Results.tsx';
+import { Settings } from './Settings.tsx';
 import { TextField } from './TextField.tsx';
+import { getSubjectKey, useSubjects } from './useSubjects.ts';
 
-const STACK_TEXTS: { readonly [Stack in CheckedStack]: { readonly title: string; readonly about: string } } = {
-  'kafka-java': { title: 'Kafka: Java client', about: 'A consumer’s properties.' },
-  'kafka-spring': { title: 'Kafka: Spring Boot', about: 'application.yml or application.properties.' },
-  librdkafka: { title: 'Kafka: librdkafka, Confluent .NET', about: 'A consumer’s properties, or appsettings.json.' },
-  'sqs-lambda': { title: 'SQS with Lambda', about: 'Timeouts, batches and the redrive policy.' },
-  kubernetes: { title: 'Kubernetes grace period', about: 'The manifest of a worker’s pod.' },
-  'client-go': { title: 'client-go leader election', about: 'The lease, the renew deadline and the retry period.' },
-};
+function allowDrop(event: DragEvent): void {
+  if (event.dataTransfer.types.includes('Files')) event.preventDefault();
+}
+
+function takeDrop(event: DragEvent): void {
+  if (event.dataTransfer.files.length === 0) return;
+  event.preventDefault();
+  openDroppedFiles(event.dataTransfer);
+}
+
+function chooseStack(id: string): void {
+  useFormStore.setState({ selection: 'stack' });
+  location.replace(to.check(id));
+}
 
 /** Checks a real system's settings. The URL holds only the stack. */
 export default function CheckPage({ query }: { readonly query: URLSearchParams }) {
-  const stack = CHECKED_STACKS.find((id) => id === query.get('stack'));
+  const { subjects, selected, refusals, notes, isLoading } = useSubjects(findStackCheck(query.get('stack')));
+  const { jobTime, longestJobTime, edits } = useFormStore();
+  const usual = readJobTime(jobTime);
+  const longest = readJobTime(longestJobTime, usual.ms);
+  const jobs = usual.ms === undefined ? undefined : { usualMs: usual.ms, longestMs: longest.ms ?? usual.ms };
+  const hasJobs = selected !== undefined && !getStackCheck(selected.stack).ignoresJobs;
+  const formFields = selected ? getFormFields(selected, edits[getSubjectKey(selected)]) : [];
+  const hasError = formFields.some(({ error }) => error) || (hasJobs && Boolean(usual.error ?? longest.error));
   return (
-    <article className={styles.page}>
+    <article className={styles.page} onDragOver={allowDrop} onDrop={takeDrop}>
       <header>
         <h1 className={page.title}>Check your configuration</h1>
         <p className={page.lead}>Find out where your settings fail, watch it happen, and get the fix.</p>
       </header>
-      {stack ? (
-        <Form stack={stack} />
-      ) : (
-        <section>
-          <h2 className={page.heading}>Choose your stack</h2>
-          {query.has('stack') && <p className={page.paragraph}>This link names a stack that can’t be checked.</p>}
-          <LinkList links={CHECKED_STACKS.map((id) => ({ href: to.check(id), ...STACK_TEXTS[id] }))} />
-        </section>
-      )}
+      <div className={styles.columns}>
+        <Panel question="What do you run?">
+          <div className={styles.stack}>
+            {selected && (
+              <Select
+                label="Stack"
+                value={selected.stack}
+                options={STACK_CHECKS.map(({ id, title }) => ({ value: id, label: title }))}
+                onChange={chooseStack}
+              />
+            )}
+            <FileField />
+            {refusals.length > 0 && (
+              <ErrorMessage title={subjects.length > 0 ? 'Not everything was read.' : 'Nothing was read.'}>
+                {refusals.map(({ sentence }) => (
+                  <p key={sentence}>{sentence}</p>
+                ))}
+              </ErrorMessage>
+            )}
+            {notes.map((note) => (
+              <p key={note}>{note}</p>
+            ))}
+            {subjects.length > 1 && <SubjectChoice subjects={subjects} selected={selected} jobs={jobs} />}
+          </div>
+        </Panel>
+        {selected === undefined ? (
+          <section>
+            <h2 className={page.heading}>Or choose your stack</h2>
+            {query.has('stack') && <p className={page.paragraph}>This link names a stack that can’t be checked.</p>}
+            <LinkList links={STACK_CHECKS.map(({ id, title, about }) => ({ href: to.check(id), title, about }))} />
+          </section>
+        ) : (
+          <WithWorld stack={selected.stack}>
+            <Panel question="What can go wrong?" className={styles.results}>
+              <div className={styles.stack}>
+                {hasJobs && (
+                  <div className={styles.pair}>
+                    <TextField
+                      label="Usual job time"
+                      value={jobTime}
+                      placeholder="e.g. 400ms"
+                      hint="For one job or record"
+                      error={usual.error}
+                      onChange={(text) => useFormStore.setState({ jobTime: text })}
+                    />
+                    <TextField
+                      label="Longest job time"
+                      value={longestJobTime}
+                      placeholder="e.g. 2m"
+                      hint="If empty, the usual time"
+                      error={longest.error}
+                      onChange={(text) => useFormStore.setState({ longestJobTime: text })}
+                    />
+                  </div>
+                )}
+                <Results
+                  subject={withFormFields(selected, formFields)}
+                  jobs={jobs}
+                  obstacle={isLoading ? 'Reading …' : hasError ? 'Fix the marked fields to see the result.' : undefined}
+                />
+              </div>
+            </Panel>
+            <Settings subject={selected} formFields={formFields} />
+          </WithWorld>
+        )}
+      </div>
     </article>
   );
 }
 
-function Form({ stack }: { readonly stack: CheckedStack }) {
-  const { fileText, jobTime, longestJobTime } = useFormStore();
-  // Leader election doesn't depend on the jobs, so any time will do.
-  const hasJobs = stack !== 'client-go';
-  const usual = hasJobs ? readJobTime(jobTime) : { ms: 1 };
-  const longest = hasJobs ? readJobTime(longestJobTime, usual.ms) : {};
-  const worldModule = getWorldModule(STACKS[stack].worlds[0]!);
+/** The links to the replays need the stack's world. */
+function WithWorld({ stack, children }: { readonly stack: Subject['stack']; readonly children: ReactNode }) {
+  const module = getWorldModule(STACKS[stack].worlds[0]!);
   return (
-    <div className={styles.columns}>
-      <Panel question="What do you run?">
-        <div className={styles.stack}>
-          <Select
-            label="Stack"
-            value={stack}
-            options={CHECKED_STACKS.map((value) => ({ value, label: STACK_TEXTS[value].title }))}
-            onChange={(next) => location.replace(to.check(next))}
-          />
-          {hasJobs && (
-            <div className={styles.pair}>
-              <TextField
-                label="Usual job time"
-                value={jobTime}
-                placeholder="e.g. 400ms"
-                hint="For one job or record"
-                error={usual.error}
-                onChange={(text) => useFormStore.setState({ jobTime: text })}
-              />
-              <TextField
-                label="Longest job time"
-                value={longestJobTime}
-                placeholder="e.g. 2m"
-                hint="If empty, the usual time"
-                error={longest.error}
-                onChange={(text) => useFormStore.setState({ longestJobTime: text })}
-              />
-            </div>
-          )}
-          <FileField />
-        </div>
-      </Panel>
-      <Lazy name={worldModule.name} module={worldModule}>
-        {({ catalogue }) => {
-          const props = { stack, world: catalogue.worlds[0]!, usual, longest, fileText };
-          if (fileText.trim() === '') return <SettingsAndResults {...props} read={readDefaults} />;
-          return (
-            <Lazy name="the configuration reader" module={readerModule}>
-              {(reader) => <SettingsAndResults {...props} read={reader.readConfig} />}
-            </Lazy>
-          );
-        }}
-      </Lazy>
-    </div>
+    <Lazy name={module.name} module={module}>
+      {() => children}
+    </Lazy>
   );
 }
 
-function readDefaults(_fileText: string, stack: CheckedStack): ConfigReading {
-  return { fields: getDefaultFields(stack), refusals: [], ignoredKeys: [], notes: [] };
-}
+type SubjectChoiceProps = {
+  readonly subjects: readonly Subject[];
+  readonly selected: Subject | undefined;
+  readonly jobs: JobTimes | undefined;
+};
 
-function SettingsAndResults({
-  stack,
-  world,
-  usual,
-  longest,
-  fileText,
-  read,
-}: {
-  readonly stack: CheckedStack;
-  readonly world: World;
-  readonly usual: JobTime;
-  readonly longest: JobTime;
-  readonly fileText: string;
-  readonly read: typeof readConfig;
-}) {
-  const edits = useFormStore((state) => state.edits[stack]);
-  const { fields, refusals, ignoredKeys, notes } = useMemo(
-    () => read(fileText, stack, (setting) => world.parameters.find(({ name }) => name === setting)),
-    [read, fileText, stack, world],
-  );
-  const formFields = getFormFields(stack, world, fields, edits ?? {});
+function SubjectChoice({ subjects, selected, jobs }: SubjectChoiceProps) {
+  const edits = useFormStore((state) => state.edits);
   return (
-    <>
-      <Panel question="What are your settings?">
-        <div className={styles.stack}>
-          {refusals.length > 0 && (
-            <ErrorMessage title={fields.length > 0 ? 'Part of the file was not read.' : 'The file was not read.'}>
-              {refusals.map(({ sentence }) => (
-                <p key={sentence}>{sentence}</p>
-              ))}
-            </ErrorMessage>
-          )}
-          {notes.map((note) => (
-            <p key={note}>{note}</p>
-          ))}
-          {formFields.map((one) => (
-            <SettingField key={one.id} {...one} onChange={(text) => editField(stack, one.id, text)} />
-          ))}
-          {ignoredKeys.length > 0 && (
-            <details>
-              <summary>{formatCounted(ignoredKeys.length, 'ignored key')}</summary>
-              <code>{ignoredKeys.join(', ')}</code>
-            </details>
-          )}
-        </div>
-      </Panel>
-      <Results stack={stack} formFields={formFields} usual={usual} longest={longest} />
-    </>
-  );
-}
-
-function SettingField({
-  label,
-  text,
-  unit,
-  choices,
-  placeholder,
-  field,
-  error,
-  onChange,
-}: FormField & { readonly onChange: (text: string) => void }) {
-  const hint = field && describeOrigin(field.origin, field.row);
-  if (choices.length === 0) return <TextField {...{ label, unit, placeholder, hint, error, onChange }} value={text} />;
-  const options = (text === '' ? ['', ...choices] : choices).map((value) => ({ value, label: value }));
-  return (
-    <div className={error && styles.invalid}>
-      <Select label={label} value={text} options={options} description={error ?? hint} onChange={onChange} />
-    </div>
+    <fieldset className={styles.subjects}>
+      <legend>Found in your files</legend>
+      {subjects.map((subject) => {
+        const key = getSubjectKey(subject);
+        const { findings, refusals } = checkSubject(withFormFields(subject, getFormFields(subject, edits[key])), jobs);
+        return (
+          <label key={key}>
+            <input
+              type="radio"
+              name="subject"
+              checked={subject === selected}
+              onChange={() => useFormStore.setState({ selection: key })}
+            />
+            <span>
+              <strong>{subject.name}</strong>: {formatCounted(findings.length, 'finding')}
+              {refusals.length > 0 && `, ${refusals.length} skipped`}{' '}
+              <small className={styles.hint}>
+                {getStackCheck(subject.stack).title}, {formatPlace(subject)}
+              </small>
+            </span>
+          </label>
+        );
+      })}
+    </fieldset>
   );
 }

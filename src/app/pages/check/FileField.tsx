@@ -1,35 +1,19 @@
-import { useId, useRef, useState } from 'react';
-import { Button, lazyModule } from '../../../ui/index.ts';
+import { useId, useRef } from 'react';
+import { Button } from '../../../ui/index.ts';
 import styles from './CheckPage.module.css';
-import { setFileText, useFormStore } from './formStore.ts';
+import { setSources, useFormStore } from './formStore.ts';
+import { openFiles } from './openFiles.ts';
 
-/** Loaded on demand, because it contains a YAML parser. */
-export const readerModule = lazyModule(() => import('../../../config-reader/readConfig.ts'));
-
-/** Takes a configuration file that is pasted, dropped or chosen. */
+/** Takes pasted text or chosen files. The whole page takes dropped ones. */
 export function FileField() {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
-  const fileText = useFormStore((state) => state.fileText);
-  const [error, setError] = useState<string>();
-
-  const fill = (text: string, problem?: string) => {
-    setFileText(text);
-    setError(problem);
-  };
-  const openFile = async (file: File | undefined) => {
-    if (file === undefined) return;
-    try {
-      const { decodeConfig, MAX_CONFIG_BYTES } = await readerModule.load();
-      // One byte over the limit is enough for a refusal.
-      const decoded = decodeConfig(new Uint8Array(await file.slice(0, MAX_CONFIG_BYTES + 1).arrayBuffer()));
-      if (!decoded.ok) return fill('', decoded.problem.sentence);
-      fill(decoded.value, decoded.value.trim() === '' ? 'This file is empty.' : undefined);
-    } catch {
-      fill('', 'This file could not be opened. Try again, or paste its text.');
-    }
-  };
-
+  const isAdding = useRef(false);
+  const { pastedText, files, fileError } = useFormStore();
+  function choose(adds: boolean): void {
+    isAdding.current = adds;
+    input.current?.click();
+  }
   return (
     <div className={styles.field}>
       <label htmlFor={id}>Paste your configuration (optional)</label>
@@ -37,36 +21,39 @@ export function FileField() {
       <textarea
         id={id}
         className={styles.input}
-        rows={5}
+        rows={files.length > 0 ? 1 : 4}
         wrap="off"
-        value={fileText}
+        value={pastedText}
         autoComplete="off"
         spellCheck={false}
         aria-describedby={`${id}-hint`}
-        onChange={(event) => fill(event.target.value)}
-        onDrop={(event) => {
-          if (event.dataTransfer.files.length > 0) event.preventDefault();
-          void openFile(event.dataTransfer.files[0]);
-        }}
+        onChange={(event) => setSources({ pastedText: event.target.value })}
       />
       <p id={`${id}-hint`} className={styles.hint}>
-        The file only fills in the form. It stays in your browser, and is not saved.
+        Or drop up to ten files. They stay in your browser, and are not saved.
       </p>
-      {error && (
+      {files.length > 0 && (
+        <p>
+          Files: <code>{files.map(({ name }) => name).join(', ')}</code>
+        </p>
+      )}
+      {fileError && (
         <p role="alert" className={styles.error}>
-          {error}
+          {fileError}
         </p>
       )}
       <div className={styles.actions}>
-        <Button onClick={() => input.current?.click()}>Choose a file …</Button>
-        {fileText !== '' && <Button onClick={() => fill('')}>Clear</Button>}
+        <Button onClick={() => choose(false)}>Choose files …</Button>
+        {files.length > 0 && <Button onClick={() => choose(true)}>Add …</Button>}
+        {(pastedText !== '' || files.length > 0) && <Button onClick={() => setSources({})}>Clear</Button>}
       </div>
       <input
         ref={input}
         type="file"
+        multiple
         hidden
         onChange={({ target }) => {
-          void openFile(target.files?.[0]);
+          void openFiles([...(target.files ?? [])], isAdding.current ? files : []);
           target.value = '';
         }}
       />

@@ -1,63 +1,74 @@
-import { checkConfig } from '../../../config-check/checkConfig.ts';
-import type { CheckReport, Finding } from '../../../config-check/types.ts';
-import type { CheckedStack } from '../../../config-reader/types.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { useEffect, useRef } from 'react';
+import { checkSubject } from '../../../config-check/checkSubject.ts';
+import type { JobTimes } from '../../../config-check/rule.ts';
+import { getStackCheck, listNotChecked } from '../../../config-check/stacks.ts';
+import type { ConfigFinding, Replayed, SubjectReport } from '../../../config-check/types.ts';
+import type { Subject } from '../../../config-reader/types.ts';
+import { LazyRecipe } from '../../../features/recipes/LazyRecipe.tsx';
 import { autoplayRequest } from '../../../state/autoplayRequest.ts';
 import { createLink } from '../../../state/links.ts';
+import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { useCatalogue } from '../../../state/useCatalogue.ts';
-import { formatCounted, LinkButton, Panel, PlayIcon, StatusIcon } from '../../../ui/index.ts';
+import { formatCounted, LinkButton, PlayIcon, StatusIcon } from '../../../ui/index.ts';
+import { to } from '../../route.ts';
 import styles from './CheckPage.module.css';
-import type { FormField, JobTime } from './formFields.ts';
 
 type ResultsProps = {
-  readonly stack: CheckedStack;
-  readonly formFields: readonly FormField[];
-  readonly usual: JobTime;
-  readonly longest: JobTime;
+  readonly subject: Subject;
+  readonly jobs: JobTimes | undefined;
+  /** Why there is no result. */
+  readonly obstacle: string | undefined;
 };
 
-/** The check's result, or the sentence that says what it still needs. */
-function getResult({ stack, formFields, usual, longest }: ResultsProps): CheckReport | string {
-  const fields = formFields.flatMap(({ field }) => field ?? []);
-  if (fields.length < formFields.length || usual.error || longest.error)
-    return 'Fix the marked fields to see the result.';
-  if (usual.ms === undefined) return 'Enter your usual job time to see the result.';
-  return checkConfig({ stack, fields, jobMs: usual.ms, longestJobMs: longest.ms });
+function summarize({ findings, refusals, budgets }: SubjectReport, lacksJobTime: boolean): string {
+  const found = findings.length > 0 ? `${formatCounted(findings.length, 'problem')} found.` : '';
+  if (lacksJobTime) return `${found} Enter your usual job time to check the time limits.`.trim();
+  if (found !== '') return found;
+  if (refusals.length > 0) return 'No problem found, but not everything could be checked.';
+  return budgets.some(({ isTight }) => isTight)
+    ? 'No problem found, but a limit is tight.'
+    : 'These checks found no problem.';
 }
 
-function summarize(result: CheckReport | string): string {
-  if (typeof result === 'string') return result;
-  const { findings, warnings } = result;
-  if (findings.length > 0) return `${formatCounted(findings.length, 'problem')} found.`;
-  return warnings.length > 0 ? 'No failure found, but read the warnings.' : 'These checks found no problem.';
-}
-
-export function Results(props: ResultsProps) {
-  const result = getResult(props);
+export function Results({ subject, jobs, obstacle }: ResultsProps) {
+  const stack = getStackCheck(subject.stack);
+  const report = checkSubject(subject, jobs);
   return (
-    <Panel question="What can go wrong?" className={styles.results}>
-      <div className={styles.stack}>
-        <p role="status" className={styles.summary}>
-          {summarize(result)}
-        </p>
-        {typeof result !== 'string' && (
-          <>
-            {result.findings.map((finding) => (
-              <FindingCard key={finding.id} {...finding} />
-            ))}
-            <SentenceList title="Warnings" sentences={result.warnings} />
-            <SentenceList title="Margins" sentences={result.margins} />
-            <SentenceList title="Not checked" sentences={result.notChecked} />
-          </>
-        )}
-      </div>
-    </Panel>
+    <>
+      <p role="status" className={styles.summary}>
+        {obstacle ?? summarize(report, jobs === undefined && !stack.ignoresJobs)}
+      </p>
+      {obstacle === undefined && (
+        <>
+          {subject.notes?.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+          {report.findings.map((finding) => (
+            <FindingCard key={finding.explanation} finding={finding} />
+          ))}
+          <SentenceList title="Skipped" sentences={report.refusals.map(({ sentence }) => sentence)} />
+          <SentenceList title="Margins" sentences={report.margins} />
+          <SentenceList title="Not checked" sentences={listNotChecked([stack], jobs)} />
+        </>
+      )}
+    </>
   );
 }
 
-function FindingCard({ title, threshold, explanation, scenario, fixes }: Finding) {
+function FindingCard({ finding }: { readonly finding: ConfigFinding }) {
+  const { id, title, threshold, explanation, failure, recipe, fixes, standIns } = finding;
+  const card = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (useReplayOrigin.getState().returnsTo !== id) return;
+    // The shell scrolls a new page to its top first.
+    const frame = requestAnimationFrame(() => {
+      useReplayOrigin.setState({ returnsTo: undefined });
+      card.current?.focus();
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [id]);
   return (
-    <section className={styles.finding} aria-label={title}>
+    <section ref={card} className={styles.finding} aria-label={title} tabIndex={-1}>
       <h3>
         <StatusIcon state="broken" /> {title}
       </h3>
@@ -65,39 +76,51 @@ function FindingCard({ title, threshold, explanation, scenario, fixes }: Finding
         <strong>{threshold}</strong>
       </p>
       <p>{explanation}</p>
-      <ReplayLink scenario={scenario} label="Play the failure" subject={title} isPrimary />
+      {failure && (
+        <p>
+          Known as: <a href={to.failures(failure.world, failure.id)}>{failure.name}</a>
+        </p>
+      )}
+      <ReplayLink scenario={finding.scenario} findingId={id} label="Play the failure" subject={title} isPrimary />
+      {standIns && <p className={styles.hint}>The replays run with {standIns}.</p>}
       {fixes.map((fix) => (
         <div key={fix.text} className={styles.fix}>
           <p>{fix.text}</p>
-          <ReplayLink scenario={fix.scenario} label="Play the fix" subject={fix.key} />
+          <ReplayLink scenario={fix.scenario} findingId={id} label="Play the fix" subject={fix.key} />
         </div>
       ))}
+      {recipe && (
+        <div className={styles.recipe}>
+          <LazyRecipe reference={recipe} opens="onPress" />
+        </div>
+      )}
     </section>
   );
 }
 
-function ReplayLink({
-  scenario,
-  label,
-  subject,
-  isPrimary,
-}: {
-  readonly scenario: Scenario | undefined;
+type ReplayLinkProps = Pick<Replayed, 'scenario'> & {
+  readonly findingId: string;
   readonly label: string;
   /** Tells the links apart for screen readers. */
   readonly subject: string;
   readonly isPrimary?: boolean;
-}) {
+};
+
+function ReplayLink({ scenario, findingId, label, subject, isPrimary }: ReplayLinkProps) {
   const catalogue = useCatalogue(scenario?.world);
   const href = scenario && catalogue && createLink(scenario);
   if (href === undefined) return null;
+  function leave(): void {
+    autoplayRequest.ask();
+    useReplayOrigin.setState({ origin: { href: location.hash, findingId, title: scenario!.title } });
+  }
   return (
     <LinkButton
       kind={isPrimary ? 'primary' : 'quiet'}
       icon={<PlayIcon />}
       href={href}
       aria-label={`${label}: ${subject}`}
-      onClick={autoplayRequest.ask}
+      onClick={leave}
     >
       {label}
     </LinkButton>

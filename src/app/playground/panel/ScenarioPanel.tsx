@@ -1,17 +1,22 @@
 import { useEffect } from 'react';
+import { findReplayKind } from '../../../config-check/replayTexts.ts';
 import type { Phase } from '../../../curriculum/step.ts';
 import type { Fix } from '../../../curriculum/verdict.ts';
 import type { PanelAction } from '../../../features/lessons/panelStore.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
 import { getCatalogue, getLoadedPreset } from '../../../state/catalogues.ts';
 import { setShownPlace } from '../../../state/positionStore.ts';
-import { RestartIcon } from '../../../ui/index.ts';
+import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
+import { lazyExport, lazyModule, RestartIcon } from '../../../ui/index.ts';
 import { lessonDefaults } from '../../../worlds/lessonDefaults.prepared.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { findNextScenario } from '../nextScenario.ts';
 import { PanelLink } from './PanelLink.tsx';
 import { RunPanel } from './RunPanel.tsx';
 import { useRunKey } from './useRunKey.ts';
+
+const replayPanel = lazyModule(() => import('./ReplayPanel.tsx'));
+const ReplayPanel = lazyExport('the replay', replayPanel, (module) => module.ReplayPanel);
 
 const showPhase = (phase: Phase) => setShownPlace({ lesson: '', stage: '', step: '', phase });
 
@@ -29,20 +34,30 @@ export function ScenarioPanel() {
     if (next === undefined) return { label: `Next: Workshop ${workshop.number}`, leadsOn: true, onPress: openWorkshop };
     return { label: fix ? 'Try the fix' : 'Next scenario', leadsOn: true, onPress: () => openScenario(next) };
   }
-  const replay = () => {
-    session.getState().restart();
-    session.getState().play();
+  const watchAgain: PanelAction = {
+    label: 'Watch it again',
+    icon: <RestartIcon size={20} />,
+    onPress() {
+      session.getState().restart();
+      session.getState().play();
+    },
   };
+  const key = useRunKey();
+  const replayKind = useSession((state) =>
+    differsFromBaseline(state.opened, state.scenario)
+      ? undefined
+      : findReplayKind(state.opened.title, state.opened.watch),
+  );
+  if (replayKind !== undefined)
+    return <ReplayPanel key={key} kind={replayKind} watchAgain={watchAgain} onPhase={showPhase} />;
   return (
     <RunPanel
-      key={useRunKey()}
+      key={key}
       title={opened.title}
       betting="optional"
       links={<PanelLink onPress={openWorkshop}>{`Workshop ${workshop.number}`}</PanelLink>}
       getExits={(fix) => ({ next: getNext(fix) })}
-      getBack={(phase) =>
-        phase === 'verdict' ? { label: 'Watch it again', icon: <RestartIcon size={20} />, onPress: replay } : undefined
-      }
+      getBack={(phase) => (phase === 'verdict' ? watchAgain : undefined)}
       onPhase={showPhase}
     />
   );

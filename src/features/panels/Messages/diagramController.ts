@@ -172,7 +172,7 @@ export function createDiagramController(
     const shown = isNarrow ? [...all].filter((address) => chain!.addresses.has(address)) : all;
     const first = chain?.addresses;
     return layoutLanes(sortByProcessKind(shown, definition.processes), viewport!, axis, {
-      getName: world.shortName,
+      getName: (address) => world.shortName(address, frontier.view),
       sides,
       ...(first !== undefined && { first }),
     });

@@ -87,7 +87,7 @@ export const photoRules: readonly CaptionRule[] = [
       const text = `Record ${itemId} was processed for the ${formatOrdinal(times)} time, by ${run.name(by)}.`;
       const about = aboutPhoto(itemId);
       if (isMember(by, run.view)) return { text, about };
-      return { text: `${text} The album doesn’t check membership.`, about };
+      return { text: `${text} Storage doesn’t check membership.`, about };
     },
   }),
   rule({
@@ -108,7 +108,7 @@ export const photoRules: readonly CaptionRule[] = [
     format(entry, run) {
       const { customer, itemId } = findOvertaker(entry, run)!;
       return {
-        text: `${customer}’s record ${itemId} has overtaken record ${entry.data.itemId}: they reached the album in the wrong order.`,
+        text: `${customer}’s record ${itemId} has overtaken record ${entry.data.itemId}: they were stored in the wrong order.`,
         about: aboutEntry(entry),
       };
     },

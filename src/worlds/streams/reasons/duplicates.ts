@@ -66,7 +66,7 @@ export function explainDuplicate(result: Result, run: StreamsHistory): StreamsRe
   if (result.kind === 'duplicateRecognised')
     return {
       kind: 'trouble',
-      question: `Why did record ${itemId} reach the album again?`,
+      question: `Why did record ${itemId} reach storage again?`,
       sentences: [
         ...sentences,
         cite(`The album recognised it ${timeLink(result)}, and did not store it again.`, result),

@@ -40,7 +40,7 @@ export function explainPartition(append: Append, run: StreamsHistory): StreamsRe
           ? 'Records with the same key share a partition, which keeps them in order.'
           : 'So one customer’s records are spread over the partitions.',
       ),
-      result && cite(`The album stored it ${timeLink(result)}, from ${run.name(result.data.by)}.`, result),
+      result && cite(`Its result was stored ${timeLink(result)}, from ${run.name(result.data.by)}.`, result),
     ],
   };
 }
@@ -82,7 +82,7 @@ export function explainOvertaking([earlier, later]: readonly [Append, Append], r
     if (loss) return cite(`Record ${slowId} was passed over ${timeLink(loss)}, and read only later.`, loss);
     return explainDelay(earlier, result, run);
   };
-  const stored = `${later.data.customer} uploaded record ${slowId} first, but the album stored record ${fastId} before it, ${timeLink(result)}.`;
+  const stored = `${later.data.customer} uploaded record ${slowId} first, but record ${fastId} was stored before it, ${timeLink(result)}.`;
   return {
     kind: 'trouble',
     question: `Why did record ${fastId} overtake record ${slowId}?`,

@@ -19,6 +19,7 @@ import { getRowBoxes, type Port, type TopicProps, topic } from '../../../scene/s
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
+import { getSourceName } from '../../shared/plainJobs.ts';
 import { getAddressesOfKind } from '../../shared/sceneHelpers.ts';
 import { COORDINATOR, MAX_FAILURES } from '../protocol/constants.ts';
 import { listPartitions, type Partition, RETRY_TOPIC } from '../protocol/records.ts';
@@ -158,8 +159,8 @@ function placeProducer(area: Box, width: number, unit: number): PlacedGroup<Stre
   const [size, height] = width === COLUMNS[0].producer ? ['named', 66] : ['plain', 40];
   const body = { x: area.x, y: getCentre(area).y - (height * unit) / 2, width: width * unit, height: height * unit };
   const box = size === 'named' ? { ...body, height: body.height + 26 * unit } : body;
-  return placeOne(chevron, place(PRODUCER, box, size, body), () => ({
-    name: 'uploads',
+  return placeOne(chevron, place(PRODUCER, box, size, body), (context) => ({
+    name: getSourceName(context.view),
     notes: ['the key picks', 'the partition'],
   }));
 }
@@ -235,8 +236,8 @@ const ALBUM: Shelf = {
   address: RESULT_STORE,
   placeIn: (box, isInColumn) => placeOne(album, place(RESULT_STORE, box, isInColumn ? 'grid' : 'row'), getAlbumProps),
   getTally(context) {
-    const { label, count } = getAlbumProps(context);
-    return { labels: [`album: ${label}`, `album: ${count}`] };
+    const { title, label, count } = getAlbumProps(context);
+    return { labels: [`${title}: ${label}`, `${title}: ${count}`] };
   },
 };
 

@@ -3,7 +3,9 @@ import type { NodeDescription } from '../../../scene/sceneDescription.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
+import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
+import { getSourceName, getStoreName } from '../../shared/plainJobs.ts';
 import { describeProcessStatus, formatJobIds, getDisplayName, getResultJobs } from '../../shared/sceneHelpers.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { getCommittedOffset } from '../protocol/coordinator.ts';
@@ -27,7 +29,11 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
   const withStatus = (activity: string) => describeProcessStatus(view.process(address)!, activity);
   switch (address) {
     case PRODUCER:
-      return { name: 'Uploads', state: withStatus('sends each record to the partition of its key'), holds: '' };
+      return {
+        name: capitalize(getSourceName(view)),
+        state: withStatus('sends each record to the partition of its key'),
+        holds: '',
+      };
     case BROKER: {
       const partitions = getShownPartitions(view).map((partition) => {
         const [reader] = describeReader(partition, getOwnership(view, partition), context).labels;
@@ -74,7 +80,7 @@ function describeAlbum(context: Context): NodeDescription {
     jobs.length,
     'record',
   );
-  return { name: 'Album', state: parts.filter(Boolean).join(', '), holds };
+  return { name: capitalize(getStoreName(view)), state: parts.filter(Boolean).join(', '), holds };
 }
 
 function describeConsumer(address: Address, context: Context): NodeDescription {

@@ -5,6 +5,7 @@ import type { Note, PartitionRecord } from '../../../scene/shapes/partition.ts';
 import type { ShelfProps } from '../../../scene/shapes/shelf.ts';
 import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { RESULT_STORE } from '../../shared/addresses.ts';
+import { getStoreName } from '../../shared/plainJobs.ts';
 import { EMPTY_RESULT_STORE } from '../../shared/resultStore.ts';
 import { getResultJobs, MAX_SHOWN_JOBS } from '../../shared/sceneHelpers.ts';
 import { type StreamsTotals, streamsTotals } from '../metrics/totals.ts';
@@ -94,7 +95,7 @@ export function getAlbumProps(context: Context): ShelfProps {
     ],
   ];
   return {
-    title: 'album',
+    title: getStoreName(context.view),
     label: `${all.length} of ${counts.arrivals}`,
     jobs,
     count: all.length,

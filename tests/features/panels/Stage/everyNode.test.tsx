@@ -60,7 +60,7 @@ const WORLDS: {
   'shared-state': {
     scenario: 'outbox',
     parameters: {},
-    offers: { producer: ['Upload a photo', ...FAULTS] },
+    offers: { producer: ['Send a record', ...FAULTS] },
     unseen: ['app'],
   },
 };

@@ -1,0 +1,50 @@
+import { getStackCheck } from '../../../config-check/stacks.ts';
+import type { Subject } from '../../../config-reader/types.ts';
+import { Panel, Select } from '../../../ui/index.ts';
+import styles from './CheckPage.module.css';
+import type { FormField } from './formFields.ts';
+import { editField } from './formStore.ts';
+import { TextField } from './TextField.tsx';
+import { getSubjectKey } from './useSubjects.ts';
+
+type SettingsProps = { readonly subject: Subject; readonly formFields: readonly FormField[] };
+
+/** A subject's settings. Those that no rule reads are folded. */
+export function Settings({ subject, formFields }: SettingsProps) {
+  const { replayOnly } = getStackCheck(subject.stack);
+  const folded = formFields.filter(({ field }) => replayOnly.includes(field.id));
+  const hasFoldedProblem = folded.some(({ error, field: { origin } }) => error || 'isMalformed' in origin);
+  const render = (formField: FormField) => (
+    <SettingField
+      key={formField.field.id}
+      {...formField}
+      onChange={(text) => editField(getSubjectKey(subject), formField.field.id, text)}
+    />
+  );
+  return (
+    <Panel question="What are your settings?">
+      <div className={styles.stack}>
+        {formFields.filter((formField) => !folded.includes(formField)).map(render)}
+        {folded.length > 0 && (
+          <details
+            className={styles.folded}
+            ref={(element) => void (hasFoldedProblem && element?.setAttribute('open', ''))}
+          >
+            <summary>Settings that only the replays use</summary>
+            <div className={styles.stack}>{folded.map(render)}</div>
+          </details>
+        )}
+      </div>
+    </Panel>
+  );
+}
+
+function SettingField({ field, text, choices, ...props }: FormField & { readonly onChange: (text: string) => void }) {
+  // A long key wraps after its dots.
+  const label = field.origin.key
+    .split(/(?<=\.)/)
+    .flatMap((part, index, parts) => [part, <wbr key={parts.slice(0, index).join('')} />]);
+  if (choices.length === 0) return <TextField {...props} label={label} value={text} />;
+  const options = (text === '' ? ['', ...choices] : choices).map((value) => ({ value, label: value }));
+  return <Select label={label} value={text} options={options} description={props.hint} onChange={props.onChange} />;
+}

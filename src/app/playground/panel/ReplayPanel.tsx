@@ -1,0 +1,88 @@
+import { useEffect, useEffectEvent, useMemo } from 'react';
+import type { ReplayKind } from '../../../config-check/replayTexts.ts';
+import { REPLAY_VERDICTS } from '../../../config-check/replayVerdicts.ts';
+import type { Phase } from '../../../curriculum/step.ts';
+import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
+import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
+import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
+import { useReplayOrigin } from '../../../state/replayOrigin.ts';
+import { cx } from '../../../ui/index.ts';
+import { to } from '../../route.ts';
+import { CurrentHarmRow, CurrentHarms } from './CurrentHarms.tsx';
+import { PanelRecipe } from './PanelRecipe.tsx';
+import styles from './text.module.css';
+import { usePlaybackAction } from './usePlaybackAction.tsx';
+import { useRunPhase } from './useRunPhase.ts';
+import { useVerdictStage } from './useVerdictStage.ts';
+import { Badge, QuestionLinks, VerdictTitle } from './verdictParts.tsx';
+
+type ReplayPanelProps = {
+  readonly kind: ReplayKind;
+  readonly watchAgain: PanelAction;
+  readonly onPhase: (phase: Phase) => void;
+};
+
+/** The way to the finding, or to the empty form if the link came from the command line or from somebody else. */
+function useWayBack(title: string): PanelAction {
+  const origin = useReplayOrigin((state) => state.origin);
+  if (origin?.title !== title) return { label: 'Check your configuration', onPress: () => location.assign(to.check()) };
+  return {
+    label: 'Back to the finding',
+    onPress() {
+      useReplayOrigin.setState({ returnsTo: origin.findingId });
+      location.assign(origin.href);
+    },
+  };
+}
+
+/** The replay of a configuration's finding or fix. It must be remounted for each run. */
+export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
+  const session = useSessionStore();
+  const { title, watch } = useSession((state) => state.opened);
+  const run = useRunPhase('bet');
+  const phase = run.phase === 'verdict' ? 'verdict' : 'run';
+  const reportPhase = useEffectEvent(onPhase);
+  useEffect(() => reportPhase(phase), [phase]);
+
+  const { finished } = run;
+  const end = useMemo(() => finished && session.getState().frontier, [finished, session]);
+  const verdict = useMemo(() => end && REPLAY_VERDICTS[kind]((id) => end.metrics.get(id)?.value ?? 0), [end, kind]);
+  useStepEvidence(verdict?.evidence, end?.atMicros);
+  const stage = useVerdictStage({ ...run, phase }, { hasMoment: false, hasEvidence: true, opensAtVerdict: true });
+  const playback = usePlaybackAction();
+  const wayBack = useWayBack(title);
+  usePanelControls({
+    layout: stage.showsTimeline ? 'run' : 'text',
+    primary: phase === 'run' ? playback.action : stage.showsTimeline ? stage.showVerdict : wayBack,
+    back: phase === 'run' ? wayBack : watchAgain,
+  });
+
+  if (stage.showsTimeline)
+    return <CurrentHarmRow fallback={<p className={cx(styles.muted, styles.overTimeline)}>{title}</p>} />;
+  if (verdict === undefined)
+    return (
+      <>
+        <h2 className={styles.question}>{title}</h2>
+        <p className={styles.prose}>{watch}</p>
+        <CurrentHarms fallback={null} />
+      </>
+    );
+  const { hasFailed, failure, text } = verdict;
+  return (
+    <>
+      <VerdictTitle badge={<Badge tone={hasFailed ? 'bad' : 'good'}>{hasFailed ? 'Fails' : 'Holds'}</Badge>}>
+        {verdict.title}
+      </VerdictTitle>
+      <div className={styles.prose} role="status">
+        <p>{text}</p>
+        {hasFailed && (
+          <p>
+            Known as: <a href={to.failures(failure.world, failure.id)}>{failure.name}</a>
+          </p>
+        )}
+      </div>
+      <div className={styles.links}>{hasFailed && <QuestionLinks />}</div>
+      {!hasFailed && <PanelRecipe reference={verdict.recipe} isFolded />}
+    </>
+  );
+}

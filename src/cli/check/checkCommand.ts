@@ -1,0 +1,151 @@
+import { createReadStream } from 'node:fs';
+import { checkSubject } from '../../config-check/checkSubject.ts';
+import type { JobTimes, StackCheck } from '../../config-check/rule.ts';
+import { findStackCheck, getStackCheck, listNotChecked, STACK_CHECKS } from '../../config-check/stacks.ts';
+import { decodeConfig, FILES_TO_CHOOSE, MAX_CONFIG_BYTES, refuseNothing } from '../../config-reader/decode.ts';
+import { type Reading, readSubjects } from '../../config-reader/readSubjects.ts';
+import { type ConfigFile, type Refusal, type Subject, UNNAMED } from '../../config-reader/types.ts';
+import { getAbsentValues } from '../../config-reader/values.ts';
+import { DAY_MS } from '../../simulation/scenarios/commands.ts';
+import { writeLink } from '../../simulation/scenarios/link.ts';
+import type { Checked } from '../../simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../../simulation/scenarios/validation.ts';
+import type { CliCommand, CommandContext } from '../context.ts';
+import { parseBaseUrl } from '../linkCommands.ts';
+import { type ParsedArgs, parseDurationOption } from '../options.ts';
+import { write } from '../output.ts';
+import { type CheckResult, formatAdvice, formatResult, toJson } from './checkOutput.ts';
+import { applySetOption } from './setOption.ts';
+
+const EXIT_FINDING = 1;
+const EXIT_REFUSED = 2;
+
+/** More than belong to one service. A shell's `**` can expand to thousands. */
+const MAX_FILES = 100;
+
+/** Configuration files hold secrets, so it prints no value from them but settings and subjects' names. */
+export const checkCommand: CliCommand = {
+  name: 'check',
+  usage:
+    'check FILE… [--stack ID] [--only NAME] [--job-time 400ms] [--longest-job-time 2m] [--set name=value …] [--json] [--base URL]',
+  description: 'checks your own configuration: each finding’s threshold, replay and fixes; 1 where there is a finding',
+  options: ['--stack', '--only', '--job-time', '--longest-job-time', '--set', '--json', '--base'],
+  async run(context) {
+    const { args, catalogue, stdout, stderr } = context;
+    const stack = parseStack(args);
+    if (!stack.ok) return stack;
+    const jobs = parseJobTimes(args, stack.value);
+    if (!jobs.ok) return jobs;
+    const base = parseBaseUrl(args.values.get('--base') ?? context.ruleHost?.pageUrl);
+    if (!base.ok) return base;
+    const files = await readOperands(context);
+    if (!files.ok) return files;
+    const { subjects, refusals, notes } = selectSubjects(args, files.value, stack.value);
+    const applied = applySetOption(args, subjects);
+    if (!applied.ok) return applied;
+
+    const stacks = [...new Set(subjects.map((subject) => getStackCheck(subject.stack)))];
+    const result: CheckResult = {
+      checked: applied.value.map((subject) => ({ subject, report: checkSubject(subject, jobs.value) })),
+      refusals,
+      notes,
+      notChecked: listNotChecked(stacks, jobs.value),
+      lacksJobTime: jobs.value === undefined && stacks.some(({ ignoresJobs }) => !ignoresJobs),
+      base: base.value,
+      getLink: (scenario) => (scenario ? base.value + writeLink(scenario, {}, catalogue) : null),
+    };
+    await write(
+      stdout,
+      args.flags.has('--json') ? `${JSON.stringify(toJson(result), null, 2)}\n` : formatResult(result),
+    );
+    const reports = result.checked.map(({ report }) => report);
+    const hasFinding = reports.some(({ findings }) => findings.length > 0);
+    const advice = formatAdvice(result, hasFinding);
+    if (advice !== '') stderr.write(advice);
+    if (hasFinding) return accept(EXIT_FINDING);
+    return accept([result, ...reports].some((part) => part.refusals.length > 0) ? EXIT_REFUSED : 0);
+  },
+};
+
+function parseStack({ values }: ParsedArgs): Checked<StackCheck | undefined> {
+  const text = values.get('--stack');
+  const stack = findStackCheck(text);
+  if (text === undefined || stack !== undefined) return accept(stack);
+  const expected = formatAlternatives(STACK_CHECKS.map(({ id }) => id));
+  return refuse('--stack', `--stack is ${describeValue(text)}: expected ${expected}`);
+}
+
+function parseJobTimes({ values }: ParsedArgs, stack: StackCheck | undefined): Checked<JobTimes | undefined> {
+  const text = values.get('--job-time');
+  const longestText = values.get('--longest-job-time');
+  if (text === undefined)
+    return longestText === undefined || stack?.ignoresJobs
+      ? accept(undefined)
+      : refuse(
+          '--job-time',
+          '--job-time is missing beside --longest-job-time: expected a job’s usual time, as in 400ms',
+        );
+  const usual = parseDurationOption('--job-time', text, 1, DAY_MS);
+  if (!usual.ok) return usual;
+  const longest = parseDurationOption('--longest-job-time', longestText ?? text, usual.value, DAY_MS);
+  return longest.ok ? accept({ usualMs: usual.value, longestMs: longest.value }) : longest;
+}
+
+async function readOperands({ args, stdin }: CommandContext): Promise<Checked<readonly (ConfigFile | Refusal)[]>> {
+  const paths = [...new Set(args.operands)];
+  if (paths.length === 0)
+    return refuse('FILE', 'FILE is missing: expected a configuration file, or - for standard input');
+  if (paths.length > MAX_FILES)
+    return refuse(
+      'FILE',
+      `there are ${paths.length} files: expected at most ${MAX_FILES}, such as those of one service`,
+    );
+  const files: (ConfigFile | Refusal)[] = [];
+  for (const path of paths) {
+    const chunks: Buffer[] = [];
+    let size = 0;
+    try {
+      for await (const chunk of path === UNNAMED ? stdin : createReadStream(path)) {
+        chunks.push(Buffer.from(chunk as Buffer | string));
+        size += chunks.at(-1)!.length;
+        if (size > MAX_CONFIG_BYTES) break;
+      }
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      return code === 'EISDIR'
+        ? refuse(path, `${describeValue(path)} is a folder: expected files, such as ${FILES_TO_CHOOSE}`)
+        : refuse(path, `${describeValue(path)} can't be read (${code}): expected a configuration file`);
+    }
+    files.push(decodeConfig(path, Buffer.concat(chunks)));
+  }
+  return accept(files);
+}
+
+/** The subjects that `--stack` and `--only` select. */
+function selectSubjects(
+  args: ParsedArgs,
+  files: readonly (ConfigFile | Refusal)[],
+  stack: StackCheck | undefined,
+): Reading {
+  const reading = readSubjects(files, STACK_CHECKS, stack);
+  const only = args.values.get('--only');
+  const ofStack = reading.subjects.filter((subject) => stack === undefined || subject.stack === stack.id);
+  if (ofStack.length === 0 && stack !== undefined && args.pairs.has('--set')) {
+    const values = getAbsentValues(stack, 'it was not given');
+    const subject: Subject = { stack: stack.id, name: stack.id, file: args.operands[0]!, line: 1, values };
+    return { subjects: [subject], refusals: [], notes: reading.refusals.map(({ sentence }) => sentence) };
+  }
+  const subjects = ofStack.filter(({ name }) => only === undefined || name === only);
+  if (subjects.length > 0 || reading.refusals.length > 0) return { ...reading, subjects };
+  const names = formatAlternatives([...new Set(ofStack.map(({ name }) => name))]);
+  const others = formatAlternatives([...new Set(reading.subjects.map((subject) => subject.stack))]);
+  const next =
+    stack === undefined
+      ? 'if the keys stand alone, name their client with --stack.'
+      : others === ''
+        ? 'check the stack, or use another file.'
+        : `try --stack ${others}.`;
+  const refusal = refuseNothing(args.operands, stack, next);
+  const sentence = ofStack.length === 0 ? refusal.sentence : `--only is ${describeValue(only)}: expected ${names}`;
+  return { ...reading, subjects, refusals: [{ ...refusal, sentence }] };
+}

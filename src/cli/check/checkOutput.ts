@@ -1,0 +1,160 @@
+import { formatFieldValue } from '../../config-check/fields.ts';
+import type { ConfigFinding, Replayed, SubjectReport } from '../../config-check/types.ts';
+import { type FieldValue, formatPlace, type Refusal, type Subject } from '../../config-reader/types.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { VendorRow } from '../../vendors/row.ts';
+
+export type CheckResult = {
+  readonly checked: readonly { readonly subject: Subject; readonly report: SubjectReport }[];
+  /** About whole files. */
+  readonly refusals: readonly Refusal[];
+  readonly notes: readonly string[];
+  readonly notChecked: readonly string[];
+  readonly lacksJobTime: boolean;
+  /** The page's address, before the `#`. */
+  readonly base: string;
+  getLink(scenario: Scenario | undefined): string | null;
+};
+
+export function toJson({ checked, refusals, notes, notChecked, getLink }: CheckResult): object {
+  const withLink = <T extends Replayed>({ scenario, standIns, ...rest }: T) => ({
+    ...rest,
+    link: getLink(scenario),
+    ...(standIns !== undefined && { replayAssumes: standIns }),
+  });
+  return {
+    settings: checked.length === 1 ? checked[0]!.report.settings : {},
+    findings: checked.flatMap(({ subject, report }) =>
+      report.findings.map(({ id, failure = null, recipe = null, fixes, ...finding }) => ({
+        id,
+        subject: subject.name,
+        ...withLink(finding),
+        failure,
+        recipe,
+        fixes: fixes.map(withLink),
+      })),
+    ),
+    margins: checked.flatMap(({ report }) => report.margins),
+    warnings: checked.flatMap(({ report }) => report.warnings),
+    notChecked,
+    notes: [...new Set([...notes, ...checked.flatMap(({ subject }) => subject.notes ?? [])])],
+    refusals: [
+      ...refusals,
+      ...checked.flatMap(({ subject, report }) =>
+        report.refusals.map((refusal) => ({ ...refusal, subject: subject.name })),
+      ),
+    ],
+    subjects: checked.map(({ subject: { name, stack, file, line, values }, report }) => ({
+      name,
+      stack,
+      file,
+      line,
+      settings: report.settings,
+      origins: values.map(({ row, origin }) => ({
+        setting: row.setting,
+        key: origin.key,
+        kind: origin.kind,
+        ...('line' in origin && { file: origin.file, line: origin.line }),
+      })),
+      budgets: report.budgets,
+      findings: report.findings.map(({ id }) => id),
+    })),
+  };
+}
+
+/** A key or a file's name must not control the terminal. */
+const toLines = (lines: readonly string[]): string =>
+  lines.map((line) => `${line.replace(/\p{Cc}+/gu, ' ')}\n`).join('');
+
+const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+
+function formatField({ row, value, origin }: FieldValue, index: number, all: readonly FieldValue[]): string {
+  const shown = `${origin.key}: ${value === undefined ? 'unknown' : formatFieldValue(row, value)}`;
+  switch (origin.kind) {
+    case 'line':
+      return `${shown} (${formatPlace(origin)})`;
+    case 'fallback':
+      return `${shown} (the fallback at ${formatPlace(origin)})`;
+    case 'default':
+      return `${shown} (default)`;
+    case 'user':
+      return `${shown} (--set)`;
+    case 'assumed':
+      // Most assumed values share their reason.
+      return all.slice(0, index).some((other) => 'why' in other.origin && other.origin.why === origin.why)
+        ? `${shown} (assumed)`
+        : `${shown} (assumed: ${origin.why})`;
+    case 'unknown':
+      return `${shown} (${origin.why})`;
+  }
+}
+
+function formatFinding(finding: ConfigFinding, { getLink, base }: CheckResult): string[] {
+  const replay = (label: string, { scenario, standIns }: Replayed) => {
+    const link = getLink(scenario);
+    return link === null ? [] : [`${label}${standIns === undefined ? '' : `, with ${standIns}`}: ${link}`];
+  };
+  const { title, threshold, explanation, failure, fixes } = finding;
+  return [
+    `Finding: ${title}`,
+    ...indent([
+      threshold,
+      explanation,
+      ...(failure === undefined
+        ? []
+        : [`Known as: ${failure.name} (${base}#/failures/${failure.world}/${failure.id})`]),
+      ...replay('Replay', finding),
+      ...fixes.flatMap((fix) => [
+        `Fix: ${fix.text}`,
+        ...replay('  Replay with the fix', { ...fix, standIns: undefined }),
+      ]),
+    ]),
+  ];
+}
+
+export function formatResult(result: CheckResult): string {
+  const { checked, refusals, notes, notChecked, lacksJobTime } = result;
+  if (checked.length === 0) return '';
+  const count = (pick: (report: SubjectReport) => readonly unknown[]) =>
+    checked.flatMap(({ report }) => pick(report)).length;
+  const skipped = refusals.length + count((report) => report.refusals);
+  const sections = [
+    ...checked.map(({ subject, report }) => [
+      `${subject.name} (${subject.stack}, ${formatPlace(subject)})`,
+      ...indent([
+        ...subject.values.map(formatField),
+        ...(subject.notes ?? []).map((note) => `Note: ${note}`),
+        ...report.findings.flatMap((finding) => formatFinding(finding, result)),
+        ...report.margins.map((margin) => `Margin: ${margin}`),
+        ...report.refusals.map(({ sentence }) => `Skipped: ${sentence}`),
+      ]),
+    ]),
+    notes.map((note) => `Note: ${note}`),
+    ['Not checked', ...indent(notChecked)],
+    [
+      `Findings: ${count((report) => report.findings)}. Skipped: ${skipped}.${lacksJobTime ? ' To check the time limits, add --job-time.' : ''}`,
+    ],
+  ];
+  return sections.flatMap((lines) => toLines(lines) || []).join('\n');
+}
+
+function formatPlaceholder({ unit, values = {} }: VendorRow): string {
+  if (unit === 'word' || unit === 'list') return Object.keys(values).join('|');
+  return unit === 'count' ? 'COUNT' : unit === 's' ? 'SECONDS' : unit === 'goDuration' ? 'DURATION' : 'MILLISECONDS';
+}
+
+/** For standard error: the files that were not read, and if there is no finding, why the status is 2 and what to add. */
+export function formatAdvice({ checked, refusals }: CheckResult, hasFinding: boolean): string {
+  const unjudged = hasFinding ? [] : checked;
+  const sentences = [refusals, ...unjudged.map(({ report }) => report.refusals)].flat().map(({ sentence }) => sentence);
+  const pairs = unjudged.flatMap(({ subject, report }) =>
+    subject.values
+      .filter(({ id }) => report.missing.includes(id))
+      .map(
+        ({ row, origin }) =>
+          `${/^[A-Za-z][\w.-]*$/.test(origin.key) ? origin.key : row.keys[0]}=${formatPlaceholder(row)}`,
+      ),
+  );
+  const hint = pairs.length === 0 ? [] : [`To check that too, add --set ${[...new Set(pairs)].join(' ')}`];
+  return toLines([...new Set(sentences), ...hint]);
+}

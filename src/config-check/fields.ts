@@ -1,0 +1,38 @@
+import type { Field, FieldValue } from '../config-reader/types.ts';
+import { formatList } from '../utils/text.ts';
+import { formatVendorValue } from '../vendors/formatDefault.ts';
+import type { SettingValue, VendorRow } from '../vendors/row.ts';
+import type { StackId } from '../vendors/stacks.ts';
+import { VENDOR_ROWS } from '../vendors/table.ts';
+import type { Settings, StackCheck } from './rule.ts';
+
+/** A setting's field, from the vendor table. */
+export function getField(stack: StackId, setting: string): Field {
+  const [first, ...others] = VENDOR_ROWS.filter((row) => row.setting === setting && row.stacks.includes(stack));
+  if (first === undefined) throw new Error(`${stack} has no row for ${setting}`);
+  return { id: setting, rows: [first, ...others] };
+}
+
+/** The known values, by our setting's name. */
+export function toSettings({ constants }: StackCheck, values: readonly FieldValue[]): Settings {
+  const settings: Record<string, SettingValue | undefined> = {};
+  for (const { row, value } of values) if (row.overriddenBy === undefined) settings[row.setting] = value;
+  for (const { row, value } of values)
+    if (row.overriddenBy !== undefined && settings[row.setting] === row.default) settings[row.setting] = value;
+  return omitUnknown({ ...settings, ...constants });
+}
+
+export const omitUnknown = (values: Partial<Settings>): Settings =>
+  Object.fromEntries(Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
+
+export const formatKeys = (values: readonly FieldValue[]): string =>
+  formatList(
+    values.map(({ origin }) => origin.key),
+    'or',
+  );
+
+/** "5 min", "true", "not set". */
+export function formatFieldValue(row: VendorRow, value: SettingValue): string {
+  const isZero = typeof value === 'number' && row.unit !== 'count' && (value === 0 || value === row.values?.[0]);
+  return isZero ? '0 s' : (formatVendorValue(row, value) ?? String(value));
+}

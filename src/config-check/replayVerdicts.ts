@@ -1,0 +1,175 @@
+import { formatCounted, formatLongDurationMs } from '../format/format.ts';
+import type { RecipeRef } from '../recipes/index.ts';
+import type { Evidence } from '../scene/result/evidence.ts';
+import type { MetricId } from '../worlds/metricIds.ts';
+import { FAILURES } from './failures.ts';
+import type { ReplayKind } from './replayTexts.ts';
+import type { FailureRef } from './types.ts';
+
+/** What a finished replay has shown. It comes from the run's metrics, and not from the inequality. */
+type ReplayVerdict = {
+  readonly hasFailed: boolean;
+  readonly title: string;
+  readonly text: string;
+  readonly evidence: Evidence;
+  readonly failure: FailureRef;
+  readonly recipe: RecipeRef;
+};
+
+type Judge = (get: (metric: MetricId) => number) => ReplayVerdict;
+
+const lanes = (rows: 'process' | 'job', title: string, kinds: readonly string[], point?: string): Evidence => ({
+  form: 'lanes',
+  rows,
+  kinds,
+  title,
+  ...(point !== undefined && { point }),
+});
+
+const BATCHES = ['work', 'pollLimit', 'commit', 'refusedCommit'];
+const ATTEMPTS = ['attempt', 'backoff', 'repeat', 'deadLetter', 'outcome', 'savedJob', 'deadJob'];
+
+const describeRepeats = (count: number): string =>
+  count === 0 ? 'No record was processed twice.' : `Records were processed again ${formatCounted(count, 'time')}.`;
+
+const judgeBatches: Judge = (get) => {
+  const missed = get('missedPolls');
+  const hasFailed = missed > 0;
+  const summary = hasFailed
+    ? `The max poll interval ran out ${formatCounted(missed, 'time')}.`
+    : 'Each batch ended within the max poll interval.';
+  return {
+    hasFailed,
+    title: hasFailed ? 'The consumer drops out of its group' : 'The consumers stay in their group',
+    text: `${summary} ${describeRepeats(get('duplicates'))}`,
+    evidence: lanes('process', summary, BATCHES),
+    failure: FAILURES.maxPollExceeded,
+    recipe: 'max-poll',
+  };
+};
+
+const judgeJoin: Judge = (get) => {
+  const hasFailed = get('duplicates') + get('refusedCommits') > 0;
+  const summary = hasFailed
+    ? 'A consumer was removed from the group in the middle of a batch.'
+    : 'The consumer kept its session through the rebalance.';
+  return {
+    hasFailed,
+    title: hasFailed ? 'The session expires during a batch' : 'The rebalance repeats nothing',
+    text: `${summary} ${describeRepeats(get('duplicates'))}`,
+    evidence: lanes('process', summary, [...BATCHES, 'rebalance']),
+    failure: FAILURES.batchOutlastsSession,
+    recipe: 'max-poll',
+  };
+};
+
+const judgeCrash: Judge = (get) => {
+  const hasFailed = get('lost') > 0;
+  return {
+    hasFailed,
+    title: hasFailed ? 'The record is lost' : 'The record survives the crash',
+    text: hasFailed
+      ? 'Its offset was committed before the work was done, so the next owner started behind it.'
+      : 'No offset was committed before its record was done, so no record was lost.',
+    evidence: hasFailed
+      ? {
+          form: 'ledger',
+          oneJob: true,
+          kinds: ['fetch', 'earlyCommit', 'crash'],
+          point: 'skip',
+          title: 'The record is lost.',
+        }
+      : lanes('process', 'No record was lost.', ['crash', 'down', 'rebalance', 'work', 'commit']),
+    failure: FAILURES.commitBeforeProcessing,
+    recipe: 'commit-after',
+  };
+};
+
+const judgeInvocation: Judge = (get) => {
+  const hasFailed = get('completions') === 0;
+  const summary = hasFailed
+    ? `The timeout stops each invocation. After ${formatCounted(get('deliveries'), 'delivery', 'deliveries')}, the batch is not done.`
+    : `The batch was finished after ${formatCounted(get('deliveries'), 'delivery', 'deliveries')}.`;
+  return {
+    hasFailed,
+    title: hasFailed ? 'The invocation times out' : 'The invocation ends in time',
+    text: `${summary} Job 1 stands for the whole batch.`,
+    evidence: lanes('job', summary, ATTEMPTS),
+    failure: FAILURES.jobTimeoutTooShort,
+    recipe: 'partial-batch',
+  };
+};
+
+const judgePoison: Judge = (get) => {
+  const hasFailed = get('deadLetters') === 0;
+  const deliveries = formatCounted(get('deliveries'), 'delivery', 'deliveries');
+  const summary = `After ${deliveries}, job 1 is ${hasFailed ? 'not set aside' : 'in the dead-letter queue'}.`;
+  return {
+    hasFailed,
+    title: hasFailed ? 'The poison message keeps coming back' : 'The poison message is set aside',
+    text: summary,
+    evidence: lanes('job', summary, ATTEMPTS),
+    failure: FAILURES.poisonMessage,
+    recipe: 'dead-letter',
+  };
+};
+
+const judgePoisonInBatch: Judge = (get) => {
+  const [duplicates, deadLetters] = [get('duplicates'), get('deadLetters')];
+  const hasFailed = duplicates > 0 || deadLetters > 1;
+  const harm =
+    duplicates > 0
+      ? `Good jobs were done again ${formatCounted(duplicates, 'time')}.`
+      : `One poison message made ${deadLetters} dead letters.`;
+  const summary = hasFailed ? harm : 'No good job was done twice.';
+  return {
+    hasFailed,
+    title: hasFailed ? 'The good jobs fail with the bad one' : 'Only the poison message returns',
+    text: summary,
+    evidence: lanes('job', summary, ATTEMPTS),
+    failure: FAILURES.wholeBatchRetry,
+    recipe: 'partial-batch',
+  };
+};
+
+const judgeDeploy: Judge = (get) => {
+  const hasFailed = get('deliveries') > 1;
+  const summary = hasFailed ? 'The job was cut off, and had to start again.' : 'The job was delivered only once.';
+  return {
+    hasFailed,
+    title: hasFailed ? 'The deploy kills the job' : 'The deploy waits for the job',
+    text: summary,
+    evidence: lanes('process', summary, ['crash', 'down', 'timeout', 'redelivery', 'work', 'failedWork']),
+    failure: FAILURES.killedMidJob,
+    recipe: 'graceful-shutdown',
+  };
+};
+
+const judgeLeaders: Judge = (get) => {
+  const overlapMs = get('splitBrainMs');
+  const hasFailed = overlapMs > 0;
+  const summary = hasFailed
+    ? `Two coordinators led at once for ${formatLongDurationMs(overlapMs)}.`
+    : 'There were never two leaders.';
+  return {
+    hasFailed,
+    title: hasFailed ? 'The standby takes over too early' : 'The leader steps down in time',
+    text: summary,
+    evidence: lanes('process', summary, ['linkFault', 'leader', 'stepDown'], hasFailed ? 'twoLeaders' : undefined),
+    failure: FAILURES.timersOutOfOrder,
+    recipe: 'lease',
+  };
+};
+
+export const REPLAY_VERDICTS: Readonly<Record<ReplayKind, Judge>> = {
+  backlog: judgeBatches,
+  slowRecord: judgeBatches,
+  slowRecordInBatch: judgeBatches,
+  joinDuringBacklog: judgeJoin,
+  crashAfterCommit: judgeCrash,
+  longInvocation: judgeInvocation,
+  poison: judgePoison,
+  poisonInBatch: judgePoisonInBatch,
+  deploy: judgeDeploy,
+  cutOffLeader: judgeLeaders,
+};

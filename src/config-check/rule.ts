@@ -1,0 +1,97 @@
+import type { Facts, FieldValue, StackKeys } from '../config-reader/types.ts';
+import { formatLongDurationMs } from '../format/format.ts';
+import type { RecipeRef } from '../recipes/index.ts';
+import type { SettingValue } from '../vendors/row.ts';
+import type { Replay } from './replay.ts';
+import type { Budget, FailureRef } from './types.ts';
+
+export type Settings = { readonly [name: string]: SettingValue };
+
+export type JobTimes = {
+  readonly usualMs: number;
+  /** The usual time, unless a longer one is known. */
+  readonly longestMs: number;
+};
+
+/** A subject as a rule sees it. */
+export type Config<S extends Settings> = {
+  /** By the field's id. Reading an unknown value skips the rule, and reading an assumed one qualifies its result. */
+  readonly values: S;
+  /** The known values, for what doesn't decide the result. */
+  readonly known: Partial<S>;
+  readonly facts: Facts;
+  readonly jobs: JobTimes | undefined;
+};
+
+/** What replays and fixes are built from. An unknown value is the default here, and a missing job time a short one. */
+export type Setup<S extends Settings> = S & JobTimes;
+
+/** New values for some fields. Those that stay the same are dropped. `note` gives the price. */
+export type Candidate<S extends Settings> = { readonly changes: Partial<S>; readonly note: string };
+
+/** One kind of finding. */
+export type Problem<S extends Settings> = {
+  readonly id: string;
+  readonly title: string;
+  readonly failure?: FailureRef;
+  readonly recipe?: RecipeRef;
+  /** A fix is replayed with the workload that made `original` fail. */
+  createReplay?(setup: Setup<S>, original: Setup<S>): Replay;
+  getCandidates?(setup: Setup<S>, known: Partial<S>): readonly Candidate<S>[];
+};
+
+export type Outcome<S extends Settings> = { readonly budget?: Budget } & (
+  | { readonly margin: string }
+  | { readonly problem: Problem<S>; readonly threshold: string; readonly explanation: string }
+);
+
+export type Rule<S extends Settings> = {
+  /** Names the rule if it has to be skipped. A rule without one is about validity, and is skipped silently. */
+  readonly title?: string;
+  /** Undefined if it has nothing to say. */
+  judge(config: Config<S>): Outcome<S> | undefined;
+};
+
+/** Everything that the check knows of a stack. */
+export type StackCheck<S extends Settings = Settings> = StackKeys & {
+  readonly title: string;
+  /** Which files to give. */
+  readonly about: string;
+  /** Settings that the stack has no key for. */
+  readonly constants?: Partial<S>;
+  /** The fields that no rule reads. */
+  readonly replayOnly: readonly string[];
+  readonly rules: readonly Rule<S>[];
+  /** No rule depends on the jobs. */
+  readonly ignoresJobs?: true;
+  /** The changes with which the jobs fit every time limit. */
+  fitTimeLimits?(setup: Setup<S>, known: Partial<S>): Partial<S>;
+  /** The sentence that follows a result which rests on these assumed values. */
+  describeAssumptions(assumed: readonly FieldValue[]): string;
+  getNotChecked(jobs: JobTimes | undefined): readonly string[];
+};
+
+export const AT_ANY_JOB_TIME = 'Breaks at any job time.';
+
+/** A rule that needs no job time and has no replay: the software refuses to start, or can never work. */
+export const validityRule = <S extends Settings>(
+  explanation: string,
+  fails: (config: Config<NoInfer<S>>) => boolean | undefined,
+  problem: Partial<Problem<NoInfer<S>>> = {},
+): Rule<S> => ({
+  judge: (config) =>
+    fails(config)
+      ? {
+          problem: { id: 'vendor-rejects', title: 'These settings are rejected', ...problem },
+          threshold: AT_ANY_JOB_TIME,
+          explanation,
+        }
+      : undefined,
+});
+
+export const time = formatLongDurationMs;
+
+/** Most vendors take whole seconds. */
+export const ceilToSeconds = (ms: number): number => Math.ceil(ms / 1_000) * 1_000;
+
+export const when = (condition: boolean, sentence: string): readonly string[] => (condition ? [sentence] : []);

@@ -1,0 +1,243 @@
+import { formatCount } from '../../format/format.ts';
+import type { VendorRow } from '../../vendors/row.ts';
+import { FAILURES } from '../failures.ts';
+import { formatKeys, getField } from '../fields.ts';
+import { LINK_MS } from '../replay.ts';
+import {
+  type Candidate,
+  ceilToSeconds,
+  type Problem,
+  type Rule,
+  type StackCheck,
+  time,
+  validityRule,
+} from '../rule.ts';
+import { formatWorstCase, getSafeBatchSize, getWorstCaseMs, HEADROOM, judgeTimeLimit } from '../timeLimit.ts';
+import {
+  FIX_RECEIVE_COUNT,
+  type Lambda,
+  type LambdaSettings,
+  replayInvocation,
+  replayPoison,
+  replayPoisonInBatch,
+} from './lambdaReplays.ts';
+
+// From the Lambda Developer Guide: “Configure Lambda function timeout”, “Creating and configuring an Amazon SQS event
+// source mapping” and “Lambda parameters for Amazon SQS event source mappings”.
+const MAX_TIMEOUT_MS = 900_000;
+const RECOMMENDED_VISIBILITY_FACTOR = 6;
+const MAX_BATCH_WITHOUT_WINDOW = 10;
+const MAX_BATCH = 10_000;
+const MAX_WINDOW_MS = 300_000;
+// From SQS's API reference, “SetQueueAttributes”.
+const MAX_VISIBILITY_MS = 43_200_000;
+
+/** The simulation has no batch window, so the vendor table has no row for it. */
+const BATCH_WINDOW: VendorRow = {
+  stacks: ['sqs-lambda'],
+  setting: 'batchWindowMs',
+  keys: ['MaximumBatchingWindowInSeconds', 'maximumBatchingWindow', 'maximum_batching_window_in_seconds'],
+  unit: 's',
+  default: 0,
+  values: { 0: 0 },
+  range: { max: MAX_WINDOW_MS },
+  source: 'AWS Lambda API Reference, “CreateEventSourceMapping”',
+};
+
+const getInvocationMs = (setup: Lambda): number => getWorstCaseMs(setup.fetchCount, setup);
+
+/** Timeouts that are long enough. If the batch is too long for any timeout, it shrinks as well. */
+function raiseTimeouts(setup: Lambda, known: Partial<LambdaSettings>): Partial<LambdaSettings> {
+  const fetchCount =
+    getInvocationMs(setup) < MAX_TIMEOUT_MS
+      ? setup.fetchCount
+      : Math.min(setup.fetchCount, getSafeBatchSize(MAX_TIMEOUT_MS, setup));
+  const invocationMs = getInvocationMs({ ...setup, fetchCount });
+  const enoughMs = Math.min(MAX_TIMEOUT_MS, ceilToSeconds(HEADROOM * invocationMs));
+  const jobTimeoutMs = invocationMs < setup.jobTimeoutMs ? setup.jobTimeoutMs : enoughMs;
+  const isVisibleTooSoon = known.visibilityTimeoutMs !== undefined && known.visibilityTimeoutMs < jobTimeoutMs;
+  return {
+    jobTimeoutMs,
+    ...(isVisibleTooSoon && { visibilityTimeoutMs: RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs }),
+    fetchCount,
+  };
+}
+
+function getTimeoutCandidates(setup: Lambda, known: Partial<LambdaSettings>): readonly Candidate<LambdaSettings>[] {
+  const fetchCount = getSafeBatchSize(setup.jobTimeoutMs, setup);
+  const longer = raiseTimeouts(setup, known);
+  const seconds = longer.jobTimeoutMs! / 1_000;
+  const candidates = [
+    { changes: { fetchCount }, note: `A full batch then takes ${time(getWorstCaseMs(fetchCount, setup))}.` },
+    {
+      changes: longer,
+      note:
+        known.visibilityTimeoutMs === undefined
+          ? `The queue’s VisibilityTimeout must be at least ${seconds}, and AWS advises ${RECOMMENDED_VISIBILITY_FACTOR * seconds}.`
+          : 'A batch that hangs or fails is then retried later.',
+    },
+  ];
+  // An invocation that needs all of its time passes the check, but is no fix.
+  return candidates.filter(({ changes }) => {
+    const fixed = { ...setup, ...changes };
+    return getInvocationMs(fixed) + 10 * LINK_MS < fixed.jobTimeoutMs;
+  });
+}
+
+const batchTimeout: Problem<LambdaSettings> = {
+  id: 'batch-timeout',
+  title: 'An invocation outlasts its timeout',
+  failure: FAILURES.jobTimeoutTooShort,
+  recipe: 'partial-batch',
+  createReplay: replayInvocation,
+  getCandidates: getTimeoutCandidates,
+};
+
+// Many handlers work on their jobs in parallel, so each sentence says that this one doesn't.
+const timeLimit: Rule<LambdaSettings> = {
+  title: batchTimeout.title,
+  judge: ({ values: { jobTimeoutMs, fetchCount: count }, known, jobs }) =>
+    judgeTimeLimit(jobs, {
+      limitMs: jobTimeoutMs,
+      count,
+      noun: 'job',
+      limit: `the function’s timeout is ${time(jobTimeoutMs)}`,
+      describeWork(times) {
+        const isEven = times.longestMs === times.usualMs;
+        if (count === 1) return `${isEven ? 'A' : 'Your longest'} job takes ${time(times.longestMs)}`;
+        const total = isEven ? time(getWorstCaseMs(count, times)) : formatWorstCase(count, times);
+        return `One after another, ${formatCount(count)} jobs take ${total}`;
+      },
+      rule: `An invocation takes ${count === 1 ? 'one job' : `up to ${formatCount(count)} jobs, perhaps one after another`}`,
+      problem: batchTimeout,
+      consequence: `The queue then ${known.maxReceiveCount === 1 ? 'dead-letters the whole batch' : 'delivers the whole batch again'}.`,
+    }),
+};
+
+const WITH_ONE_POISON_MESSAGE = 'Breaks with one poison message.';
+
+const noRedrivePolicy: Problem<LambdaSettings> = {
+  id: 'no-redrive-policy',
+  title: 'A poison message keeps coming back',
+  failure: FAILURES.poisonMessage,
+  recipe: 'dead-letter',
+  createReplay: replayPoison,
+  getCandidates: () => [
+    {
+      changes: { maxReceiveCount: FIX_RECEIVE_COUNT },
+      note: 'The count belongs in a redrive policy that names a dead-letter queue. Somebody has to look after the dead letters.',
+    },
+  ],
+};
+
+const redrivePolicy: Rule<LambdaSettings> = {
+  title: noRedrivePolicy.title,
+  judge({ values, known: { visibilityTimeoutMs }, facts }) {
+    if (facts.isDeadLetterQueue) return undefined;
+    if (values.maxReceiveCount > 0)
+      return {
+        margin: `A poison message goes to the dead-letter queue after delivery ${formatCount(values.maxReceiveCount)}.`,
+      };
+    return {
+      problem: noRedrivePolicy,
+      threshold: WITH_ONE_POISON_MESSAGE,
+      explanation: `The queue has no redrive policy. A message that always fails returns after each visibility timeout${visibilityTimeoutMs ? ` of ${time(visibilityTimeoutMs)}` : ''}, until the retention period ends and the queue deletes it.`,
+    };
+  },
+};
+
+const wholeBatch: Problem<LambdaSettings> = {
+  id: 'whole-batch',
+  title: 'One poison message fails its whole batch',
+  failure: FAILURES.wholeBatchRetry,
+  recipe: 'partial-batch',
+  createReplay: replayPoisonInBatch,
+  getCandidates: () => [
+    {
+      changes: { batchFailure: 'perJob' },
+      note: 'Your function must then return the failed jobs in batchItemFailures.',
+    },
+  ],
+};
+
+const batchFailure: Rule<LambdaSettings> = {
+  title: wholeBatch.title,
+  judge({ values, known }) {
+    if (known.fetchCount === 1) return undefined;
+    if (values.batchFailure === 'perJob')
+      return { margin: 'A job that fails returns alone, provided that your function reports it in batchItemFailures.' };
+    return {
+      problem: wholeBatch,
+      threshold: WITH_ONE_POISON_MESSAGE,
+      explanation: `If one of up to ${formatCount(values.fetchCount)} jobs fails, the queue delivers all of them again. The good jobs are repeated, and can end as dead letters.`,
+    };
+  },
+};
+
+const maximumRule = (id: keyof LambdaSettings, max: number, explanation: string) =>
+  validityRule<LambdaSettings>(explanation, ({ values }) => Number(values[id]) > max, {
+    getCandidates: () => [{ changes: { [id]: max }, note: 'That is the maximum.' }],
+  });
+
+/** What the AWS CLI prints around the attributes. */
+const WRAPPERS = ['', 'attributes', 'configuration', 'eventsourcemappings'];
+
+export const lambda: StackCheck<LambdaSettings> = {
+  id: 'sqs-lambda',
+  title: 'SQS with Lambda',
+  about: 'serverless.yml, or a template of SAM or CloudFormation.',
+  fields: [
+    getField('sqs-lambda', 'jobTimeoutMs'),
+    getField('sqs-lambda', 'fetchCount'),
+    { id: BATCH_WINDOW.setting, rows: [BATCH_WINDOW] },
+    getField('sqs-lambda', 'batchFailure'),
+    getField('sqs-lambda', 'visibilityTimeoutMs'),
+    getField('sqs-lambda', 'maxReceiveCount'),
+  ],
+  replayOnly: [],
+  elsewhere: 'another file may set it',
+  spell: ({ keys }, usedKeys) =>
+    usedKeys.some((key) => /[a-z]_[a-z]+($|\.)/.test(key)) ? keys.at(-1)!.replace(/^T/, 't') : keys[0]!,
+  getClient: (prefix, _, { setting }) =>
+    setting === 'maxReceiveCount' || WRAPPERS.includes(prefix.join('')) ? '' : undefined,
+  rules: [
+    validityRule(
+      'Lambda rejects a function timeout above the queue’s visibility timeout.',
+      ({ values }) => values.jobTimeoutMs > values.visibilityTimeoutMs,
+      {
+        failure: FAILURES.visibilityTooShort,
+        getCandidates: ({ jobTimeoutMs }) => [
+          {
+            changes: { visibilityTimeoutMs: RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs },
+            note: 'AWS advises six times the function’s timeout. A batch that fails is then retried later.',
+          },
+        ],
+      },
+    ),
+    validityRule(
+      'Lambda rejects a batch above 10 from a FIFO queue.',
+      ({ values, facts }) => facts.isFifo && values.fetchCount > MAX_BATCH_WITHOUT_WINDOW,
+      { getCandidates: () => [{ changes: { fetchCount: MAX_BATCH_WITHOUT_WINDOW }, note: 'That is the maximum.' }] },
+    ),
+    validityRule(
+      'Lambda rejects a batch above 10 without a batch window.',
+      ({ values, facts }) =>
+        !facts.isFifo && values.fetchCount > MAX_BATCH_WITHOUT_WINDOW && values.batchWindowMs === 0,
+      { getCandidates: () => [{ changes: { batchWindowMs: 1_000 }, note: 'A job may then wait 1 s for its batch.' }] },
+    ),
+    maximumRule('jobTimeoutMs', MAX_TIMEOUT_MS, 'Lambda rejects a timeout above 15 min.'),
+    maximumRule('fetchCount', MAX_BATCH, 'Lambda rejects a batch above 10,000.'),
+    maximumRule('batchWindowMs', MAX_WINDOW_MS, 'Lambda rejects a batch window above 5 min.'),
+    maximumRule('visibilityTimeoutMs', MAX_VISIBILITY_MS, 'SQS rejects a visibility timeout above 12 h.'),
+    timeLimit,
+    redrivePolicy,
+    batchFailure,
+  ],
+  fitTimeLimits: raiseTimeouts,
+  describeAssumptions: (assumed) => `That is so if nothing else sets ${formatKeys(assumed)}.`,
+  getNotChecked: () => [
+    'Cold starts, throttling, the time in the batch window, and the order in FIFO queues.',
+    'A function that works on the jobs of a batch in parallel.',
+    'Duplicate deliveries: your handler must be idempotent.',
+  ],
+};

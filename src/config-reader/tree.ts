@@ -1,0 +1,127 @@
+import { Composer, type CST, isAlias, isMap, isScalar, Lexer, LineCounter, type ParsedNode, Parser } from 'yaml';
+import { FileRefusal, MAX_DEPTH, tooComplex } from './entry.ts';
+import { REFERENCE } from './values.ts';
+
+/** CloudFormation's `!Ref X` and `{ "Fn::GetAtt": … }`. `name` has no `Fn::`. */
+type Call = { readonly name: string; readonly argument: Tree };
+
+/** A YAML or JSON node. Aliases share their target, so an alias bomb stays small until it is flattened. */
+export type Tree = { readonly line: number } & (
+  | { readonly text: string; readonly isNull?: boolean; readonly call?: Call }
+  | { readonly items: readonly Tree[] }
+  | { readonly pairs: readonly (readonly [string, Tree])[] }
+);
+
+/** The node at a path. A key that appears twice has its last value, and `null` is absent. */
+export function get(tree: Tree | undefined, ...path: readonly (string | undefined)[]): Tree | undefined {
+  return path.reduce((node, key) => {
+    const child = getPairs(node).findLast(([name]) => name === key)?.[1];
+    return child !== undefined && 'text' in child && child.isNull ? undefined : child;
+  }, tree);
+}
+
+export const getPairs = (tree: Tree | undefined) => (tree !== undefined && 'pairs' in tree ? tree.pairs : []);
+export const getItems = (tree: Tree | undefined) => (tree !== undefined && 'items' in tree ? tree.items : []);
+export const getText = (tree: Tree | undefined) => (tree !== undefined && 'text' in tree ? tree.text : undefined);
+
+/** Counts the work that a file causes, and refuses it if that gets out of hand. */
+export type Spend = (line: number, count?: number) => void;
+
+const MAX_NODES = 100_000;
+
+export function createBudget(): Spend {
+  let spent = 0;
+  return (line, count = 1) => {
+    spent += count;
+    if (spent > MAX_NODES) throw tooComplex(line);
+  };
+}
+
+const syntaxError = (line: number): FileRefusal =>
+  new FileRefusal('syntax', line, 'is not valid YAML or JSON: check its indentation, quotes and brackets.');
+
+export type Trees = {
+  readonly trees: readonly Tree[];
+  /** Somewhere, `{{ x }}` stands outside a string. */
+  readonly hasTemplateSyntax: boolean;
+};
+
+/** Reads the documents of YAML, and JSON without comments. Throws a `FileRefusal`. */
+export function readTrees(source: string): Trees {
+  const lineCounter = new LineCounter();
+  const getLine = (offset: number) => lineCounter.linePos(offset).line;
+  const parser = new Parser(lineCounter.addNewLine);
+  const tokens: CST.Token[] = [];
+  lineCounter.addNewLine(0);
+  for (const lexeme of new Lexer().lex(source)) {
+    tokens.push(...parser.next(lexeme));
+    if (parser.stack.length > MAX_DEPTH) throw tooComplex(getLine(parser.offset));
+    const last = tokens.at(-1);
+    if (last?.type === 'error') throw syntaxError(getLine(last.offset));
+  }
+  tokens.push(...parser.end());
+
+  const spend = createBudget();
+  const anchors = new Map<string, Tree>();
+  let hasTemplateSyntax = false;
+
+  function visit(node: ParsedNode | null, parentLine: number): Tree {
+    if (node === null) return { line: parentLine, text: '', isNull: true };
+    const line = getLine(node.range[0]);
+    if (isAlias(node)) {
+      const target = anchors.get(node.source);
+      if (target === undefined) throw syntaxError(line);
+      return target;
+    }
+    const plain = convert(node, line);
+    const tree = node.tag?.startsWith('!') ? toCall(node.tag.slice(1), plain, line) : plain;
+    if (node.anchor !== undefined) anchors.set(node.anchor, tree);
+    return tree;
+  }
+
+  function convert(node: Exclude<ParsedNode, { source: string; resolve: unknown }>, line: number): Tree {
+    if (isScalar(node)) {
+      const text = String(node.value ?? '');
+      return node.type === 'PLAIN' && /^(null|~|)$/.test(text) ? { line, text: '', isNull: true } : { line, text };
+    }
+    if (!isMap(node)) return { line, items: node.items.map((item) => visit(item as ParsedNode, line)) };
+    const own: (readonly [string, Tree])[] = [];
+    const merged: Tree[] = [];
+    for (const { key, value } of node.items) {
+      const name = visit(key, line);
+      // `{{ x }}` is a map whose key is a map.
+      if (!('text' in name) || name.text === REFERENCE) {
+        hasTemplateSyntax = true;
+        return { line, text: REFERENCE };
+      }
+      const tree = visit(value, name.line);
+      if (/^(Ref$|Fn::)/.test(name.text) && node.items.length === 1)
+        return toCall(name.text.replace('Fn::', ''), tree, line);
+      if (name.text !== '<<') own.push([name.text, tree]);
+      else for (const source of 'items' in tree ? tree.items : [tree]) merged.push(source);
+    }
+    const names = new Set(own.map(([name]) => name));
+    for (const tree of merged) {
+      // Serverless Framework merges a file that it loads later.
+      if (!('pairs' in tree)) return { line, text: REFERENCE };
+      spend(line, tree.pairs.length);
+      for (const pair of tree.pairs) if (!names.has(pair[0])) own.push(pair);
+      for (const [name] of tree.pairs) names.add(name);
+    }
+    return { line, pairs: own };
+  }
+
+  const documents = [...new Composer({ schema: 'failsafe', uniqueKeys: false }).compose(tokens)];
+  const trees = documents.map(({ errors: [error], contents }) => {
+    if (error !== undefined) throw syntaxError(getLine(error.pos[0]));
+    anchors.clear();
+    return visit(contents, 1);
+  });
+  return { trees, hasTemplateSyntax };
+}
+
+const toCall = (name: string, argument: Tree, line: number): Tree => ({
+  line,
+  text: REFERENCE,
+  call: { name, argument },
+});

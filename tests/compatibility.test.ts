@@ -15,6 +15,8 @@ const OPTIONAL_STYLES: readonly RegExp[] = [
   /^(align|justify)-content: safe$/,
   // It only turns scroll anchoring off, and a browser without the property has none.
   /^overflow-anchor\b/,
+  // A printed heading may then end a page.
+  /^break-after: avoid$/,
   // Written for one engine.
   /^(::)?-(webkit|moz)-/,
 ];

@@ -97,12 +97,10 @@ export const disc: Shape<DiscProps> = {
     });
     if (props.logTail !== undefined) drawLogTail(props.logTail, body, painter);
     const right = placement.box.x + placement.box.width;
-    if (props.job)
-      painter.card(
-        props.job,
-        { x: isPill ? right - 26 * unit : centre.x + outer + 7 * unit, y: centre.y },
-        { scale: 0.7 },
-      );
+    const beside = { x: isPill ? right - 26 * unit : centre.x + outer + 7 * unit, y: centre.y };
+    // A full row of bare discs leaves no room beside the last one.
+    const onShoulder = { x: right - 3 * unit, y: centre.y - 0.6 * outer };
+    if (props.job) painter.card(props.job, placement.size === 'bare' ? onShoulder : beside, { scale: 0.7 });
     if (placement.size !== 'bare' || placement.label !== undefined) placeLabels(props, placement, painter);
     // The upright and the fallen crown share a key, so the fall is animated. It is drawn last, or React would reinsert
     // the element to reorder it.

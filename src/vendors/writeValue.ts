@@ -8,7 +8,8 @@ export function writeVendorValue({ unit, values = {} }: VendorRow, value: Settin
   if (word !== undefined || typeof value !== 'number' || value === 0) return word;
   if (unit === 'count' || unit === 'ms' || unit === 'springDuration') return String(value);
   const seconds = value / 1_000;
-  if (unit === 'goDuration') return Number.isInteger(seconds) ? `${seconds}s` : `${value}ms`;
+  // Envoy takes only seconds, and Go takes their fractions too.
+  if (unit === 'goDuration') return `${seconds}s`;
   if (unit === 'isoDuration') return Number.isInteger(seconds / 60) ? `PT${seconds / 60}M` : `PT${seconds}S`;
   return unit === 's' && Number.isInteger(seconds) ? String(seconds) : undefined;
 }

@@ -106,6 +106,8 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await click('Run the most popular');
   await click('Skip to the result');
   await expectOnWall('2 votes');
+  // The votes show during the run too, but only its verdict is something to lose.
+  await expectOnWall('fails: 1 duplicate');
 
   await room.killServer();
   await room.startServer();

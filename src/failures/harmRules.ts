@@ -15,6 +15,8 @@ import type { FaultCommand } from './faults.ts';
 type BadEntryRule<Entry, W extends WorldTypes, HarmId> = {
   /** The harm that it is a case of, or that comes closest. */
   readonly harmId: HarmId;
+  /** Overrides `harmId` for some entries. */
+  getHarmId?(entry: Entry): HarmId | undefined;
   /** By default every entry of the kind is bad. */
   isBad?(entry: Entry, run: RunHistory<W>): boolean;
   /** The process that it happened to, if the same outcome for another process is a different matter. */

@@ -82,7 +82,11 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
         return createSentence('milestone', describeSignal(address, getStopPhrase(parameters), data));
       case 'crashed':
         if (data.stop === 'exited') return createSentence('milestone', `${address} stops after SIGTERM`);
-        if (data.stop === 'killed') return createSentence('trouble', `${address} is killed: its grace period is over`);
+        if (data.stop === 'killed')
+          return createSentence(
+            'trouble',
+            `${address} is killed: ${data.isUnhealthy ? 'it is unhealthy' : 'its grace period is over'}`,
+          );
         return createSentence('trouble', `${address} crashes`);
       case 'restarted': {
         const version = view?.process(entry.address)?.version;
@@ -191,7 +195,12 @@ function describeSignal(
   phrase: string,
   { reason, graceMicros }: KernelEntry<'terminated'>['data'],
 ): string {
-  const occasion = { terminate: '', deploy: ' for the deploy', scaleIn: ' for the scale-in' }[reason];
+  const occasion = {
+    terminate: '',
+    deploy: ' for the deploy',
+    scaleIn: ' for the scale-in',
+    unhealthy: ' after failed health checks',
+  }[reason];
   const limit = graceMicros === undefined ? '' : `, and has ${formatMsOrSeconds(graceMicros / 1000)} to stop`;
   return `${name} is ${phrase}${occasion}${limit}`;
 }

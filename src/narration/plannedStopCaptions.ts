@@ -62,7 +62,8 @@ export const createPlannedStopRules = (
     id: 'killed',
     on: ['crashed'],
     isPersistent: true,
-    priority: ({ data }) => (data.stop === 'killed' ? Priority.Key : undefined),
+    // The world's caption of the restart says why an unhealthy process goes.
+    priority: ({ data }) => (data.stop === 'killed' && !data.isUnhealthy ? Priority.Key : undefined),
     format(_, run, batch) {
       const addresses = getAddresses(batch);
       const subject = run.subject(addresses);

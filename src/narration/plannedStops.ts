@@ -42,7 +42,7 @@ export const formatGracePeriod = ({ data }: Signal): string | undefined =>
 const getDownVerb = ({ data }: KernelEntry<'crashed'>): string =>
   data.stop === 'killed' ? 'was killed' : data.stop === 'exited' ? 'stopped' : 'crashed';
 
-const SENDERS = { deploy: 'The deploy', scaleIn: 'The scale-in' } as const;
+const SENDERS = { deploy: 'The deploy', scaleIn: 'The scale-in', unhealthy: undefined } as const;
 
 /** "The deploy sent SIGTERM to worker 1 at 5 s, with a grace period of 30 seconds." */
 export function formatSignal(signal: Signal, name: string, isByUser: boolean, hasHook: boolean): string {
@@ -54,12 +54,17 @@ export function formatSignal(signal: Signal, name: string, isByUser: boolean, ha
   return `${what} ${timeLink(signal)}${grace === undefined ? '' : `, with a grace period of ${grace}`}.`;
 }
 
-const OCCASIONS = { terminate: 'after SIGTERM', deploy: 'for the deploy', scaleIn: 'for the scale-in' } as const;
+const OCCASIONS = {
+  terminate: 'after SIGTERM',
+  deploy: 'for the deploy',
+  scaleIn: 'for the scale-in',
+  unhealthy: 'after failed health checks',
+} as const;
 
 /** "Worker 1 stopped at 6 s, for the deploy." "Worker 1 was killed at 35 s, when its grace period of … ran out." */
 export function formatStop(down: KernelEntry<'crashed'>, signal: Signal, name: string): string {
   const why =
-    down.data.stop === 'killed'
+    down.data.stop === 'killed' && !down.data.isUnhealthy
       ? `when its grace period of ${formatGracePeriod(signal)} ran out`
       : OCCASIONS[signal.data.reason];
   return `${capitalize(name)} ${getDownVerb(down)} ${timeLink(down)}, ${why}.`;

@@ -14,7 +14,7 @@ export type Mentions = {
 };
 
 /** Besides the world's own word. Every job is drawn as a photo. */
-const JOB_NOUNS = ['job', 'photo'];
+const JOB_NOUNS = ['job', 'photo', 'pod'];
 
 /** A whole number that is no quantity: not the 3 in "3.5", "3 seconds" or "3 times". */
 const ID = String.raw`\d+(?![\w%]|\.\d| (?:ms|s|min|seconds?|minutes?|hours?|times(?! out))\b)`;

@@ -25,6 +25,8 @@ const stacks = {
   kubernetes: { vendor: 'Kubernetes', worlds: ['work-queue', 'distribution'] },
   // The pods behind a Service: their readiness probe and their preStop hook.
   'kubernetes-service': { vendor: 'Kubernetes', worlds: ['distribution'], prefixes: ['readinessProbe.', 'lifecycle.'] },
+  'kube-scheduler': { vendor: 'Kubernetes', worlds: ['distribution'] },
+  grpc: { vendor: 'gRPC', worlds: ['distribution'] },
   alb: { vendor: 'AWS ALB', worlds: ['distribution'] },
   envoy: { vendor: 'Envoy', worlds: ['distribution'], prefixes: ['outlier_detection.'] },
   yarp: { vendor: 'YARP', worlds: ['distribution'] },

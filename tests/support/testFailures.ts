@@ -91,10 +91,9 @@ export function testFailures(worldId: string, options: Options): void {
     });
 
     test('explains only harms that the world has', () => {
-      const harmIds = getHarms(world, loadCase(labels[0]!.id)).flatMap(({ id, invariantIds = [] }) => [
-        id,
-        ...invariantIds,
-      ]);
+      const harmIds = labels
+        .flatMap(({ id }) => getHarms(world, loadCase(id)))
+        .flatMap(({ id, invariantIds = [] }) => [id, ...invariantIds]);
       expect(harmIds).toEqual(expect.arrayContaining([...new Set(entries.flatMap(({ harms }) => harms))]));
     });
 

@@ -6,6 +6,7 @@ import type {
   WorkerData,
 } from '../../src/worlds/distribution/protocol/index.ts';
 import { faultVerifiers, getSettingsOverTime, hadSetting } from './whyFaults.ts';
+import { placement } from './whyInDistributionPlacement.ts';
 import { plannedStops } from './whyInDistributionStops.ts';
 import { submissionVerifiers } from './whyInWorkQueue.ts';
 import {
@@ -48,6 +49,7 @@ function unfinished(worker: Address, { id: now }: TraceEntry, { entries }: Answe
     if (kind === 'jobDispatched') open.push([getCopyKey(data), data.to]);
     if (address !== 'dispatcher') continue;
     if (kind === 'crashed') open = [];
+    if (kind === 'workerRegistered' && data.isReplacement) open = open.filter(([, holder]) => holder !== data.worker);
     if (kind === 'connectionFailed') open = open.filter(([copy]) => copy !== getCopyKey(data));
     if (kind !== 'messageDelivered' || heard !== 'finished') continue;
     const index = open.findLastIndex(([copy]) => copy === getCopyKey(message as TraceEntry['data']));
@@ -140,6 +142,12 @@ const wasExcluded = (worker: Address, { entries }: AnswerContext): boolean =>
       (/^(workerTakenOut|breakerOpened|workerDeregistered)$/.test(kind) && data.worker === worker) ||
       (/started$/.test(kind) && address === worker && atMicros > 0),
   );
+
+/** Whether “it” can be this worker: the one that was asked about, or in an answer about a job, one that was restarted. */
+const isMeant = (worker: Address, { asked, entries }: AnswerContext): boolean =>
+  asked.length > 0
+    ? asked.includes(worker)
+    : entries.some(({ kind, data }) => kind === 'workerReplaced' && data.worker === worker);
 
 const readings: Vocabulary['readings'] = [
   // Overload.
@@ -325,10 +333,8 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(
     'It was (?:ordered|restarted) {at}, and needs {span} to start',
     (context, { at, span }) =>
-      context.asked.some((who) =>
-        context.entries.some(
-          ({ kind, address, atMicros }) => /started$/.test(kind) && address === who && atMicros === Number(at),
-        ),
+      context.entries.some(
+        ({ kind, address, atMicros }) => /started$/.test(kind) && isMeant(address, context) && atMicros === Number(at),
       ) && hadDuration('workerStartMs', span, context),
   ),
 
@@ -367,7 +373,7 @@ const readings: Vocabulary['readings'] = [
       hadDuration('healthTimeoutMs', span, context),
   ),
   templateVerifier('It was busy with {job}, and answers only when it has finished', (context, { job }) =>
-    findMatchingEntries('workStarted', context, { job }).some(({ address }) => context.asked.includes(address)),
+    findMatchingEntries('workStarted', context, { job }).some(({ address }) => isMeant(address, context)),
   ),
 
   // Job outcomes.
@@ -536,6 +542,6 @@ const general: Vocabulary['general'] = [
 ];
 
 export const distribution: Vocabulary = {
-  readings: [...submissionVerifiers, ...faultVerifiers, ...plannedStops.readings, ...readings],
-  general: [...general, ...plannedStops.general],
+  readings: [...submissionVerifiers, ...faultVerifiers, ...plannedStops.readings, ...placement.readings, ...readings],
+  general: [...general, ...plannedStops.general, ...placement.general],
 };

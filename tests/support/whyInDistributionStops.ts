@@ -14,7 +14,8 @@ import {
 
 /* Verifiers for what "Why?" says about planned stops in the work distribution world. */
 
-const TOLD = '{who} was told to stop {at}(?<by> for the deploy| by the autoscaler| for a scale-in)?';
+const TOLD =
+  '{who} was told to stop {at}(?<by> for the deploy| by the autoscaler| for a scale-in| after failed health checks)?';
 
 const toNumber = (worker: Address): number => Number(worker.split('-')[1]);
 const getWorker = (who: string | undefined, context: AnswerContext): Address => parseAddresses(who!, context)[0]!;
@@ -24,6 +25,8 @@ const hadDuration = (name: string, span: string | undefined, context: AnswerCont
   hadSetting(name, (ms) => matchesDuration(span, Number(ms) * 1_000), context);
 
 function wasTold(context: AnswerContext, { who, at, by = '' }: PatternGroups): boolean {
+  if (by.includes('health'))
+    return findMatchingEntries('terminated', context, { who, at }).some(({ data }) => data.reason === 'unhealthy');
   if (by === '' || by.includes('deploy'))
     return findMatchingEntries('terminated', context, { who, at }).some(
       ({ data }) => data.reason === (by === '' ? 'terminate' : 'deploy'),
@@ -89,7 +92,7 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier('{job} was already on its way there, and arrived too late', 'connectionFailed'),
   templateVerifier('The connection was refused, as with HTTP 502', 'connectionFailed'),
-  templateVerifier('A planned stop failed it {at}', 'connectionFailed'),
+  templateVerifier('A (?:planned stop|restart) failed it {at}', 'connectionFailed'),
   templateVerifier(
     'It keeps taking jobs during its preStop hook of {span}',
     (context, { span }) => getAsked(context).state === 'preStop' && hadDuration('preStopMs', span, context),

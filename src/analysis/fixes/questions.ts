@@ -128,7 +128,7 @@ function getEntryTarget(entry: TraceEntry, run: RunHistory): QuestionTarget | un
   const { kind, atMicros } = entry;
   const rule = rules.badEntries[kind];
   if (rule === undefined || rule.isBad?.(entry, run) === false) return undefined;
-  const harm = getHarm(run, rule.harmId);
+  const harm = getHarm(run, rule.getHarmId?.(entry) ?? rule.harmId);
   const jobId = rules.getJobId(entry);
   const faultMicros = findScriptedFaults(run, rules.faultCommands).map(({ fromMs }) => msToMicros(fromMs));
   // Detectors also need what followed from the entry, so the run is cut only before the next fault.
@@ -179,7 +179,9 @@ export function getExampleQuestions(
     .filter(({ fromMicros }) => fromMicros > 0 || !isStartNormal)
     .toSorted((a, b) => getLength(b) - getLength(a));
   const entries = Object.entries(rules.badEntries).flatMap(([kind, rule]) =>
-    rule?.harmId === harm.id ? getBadEntries(kind, run).slice(0, 1) : [],
+    rule?.harmId === harm.id || rule?.getHarmId
+      ? (getBadEntries(kind, run).find((entry) => (rule.getHarmId?.(entry) ?? rule.harmId) === harm.id) ?? [])
+      : [],
   );
   const [longestWaiting] = [...getJobSpans(run)]
     .filter(([, { toMicros }]) => harm.unit !== 'backlog' || toMicros === undefined)

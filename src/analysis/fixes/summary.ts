@@ -38,11 +38,14 @@ export type RunSummary = {
 };
 
 /** The world's harms, and one for each invariant that they don't measure. */
-export function getHarms(world: World, { parameters }: Scenario): readonly Harm[] {
+export function getHarms(world: World, scenario: Scenario): readonly Harm[] {
   const { harms, invariantSeverities = {} } = harmRulesByWorld[world.id]!;
   const measured = new Set(harms.flatMap(({ invariantIds = [] }) => invariantIds));
-  const others = describeCheckers(world, parameters).filter(({ id }) => !measured.has(id));
-  return [...harms, ...others.map(({ id, title }) => invariantHarm(id, invariantSeverities[id] ?? 4, title))];
+  const others = describeCheckers(world, scenario.parameters).filter(({ id }) => !measured.has(id));
+  return [
+    ...harms.filter((harm) => harm.appliesTo?.(scenario) ?? true),
+    ...others.map(({ id, title }) => invariantHarm(id, invariantSeverities[id] ?? 4, title)),
+  ];
 }
 
 /** Plays a run to its end. Throws an `EventLimitError` after `maxEvents`. */

@@ -77,6 +77,85 @@ app.MapHealthChecks("/healthz").DisableRateLimiting();`,
       },
     ],
   },
+  'liveness-probe': {
+    title: 'Restart a worker that hangs, but not a busy one',
+    related: ['health-check'],
+    blocks: [
+      {
+        stacks: TECH_STACKS,
+        label: 'Kubernetes, in the container',
+        check: names('Kubernetes’ API types'),
+        language: 'yaml',
+        code: `\
+startupProbe:
+  httpGet: { path: /healthz, port: 8080 } # Spring Boot Actuator: /actuator/health/liveness
+  periodSeconds: 5
+  failureThreshold: 24
+livenessProbe:
+  httpGet: { path: /healthz, port: 8080 }
+  periodSeconds: 10
+  timeoutSeconds: 5
+  failureThreshold: 6`,
+        trap: 'Make it more tolerant than the readiness probe, and check no database here: its outage would restart every pod.',
+        details:
+          'The defaults are a period of 10 s, a timeout of 1 s and 3 failures. No other probe runs until the startup probe has passed.',
+      },
+    ],
+  },
+  'bin-packing': {
+    title: 'Pack pods onto as few nodes as possible',
+    blocks: [
+      {
+        stacks: TECH_STACKS,
+        label: 'The configuration of kube-scheduler',
+        check: names('Kubernetes’ documentation'),
+        language: 'yaml',
+        code: `\
+apiVersion: kubescheduler.config.k8s.io/v1
+kind: KubeSchedulerConfiguration
+profiles:
+  - schedulerName: packing-scheduler
+    pluginConfig:
+      - name: NodeResourcesFit
+        args:
+          scoringStrategy:
+            type: MostAllocated
+            resources: [{ name: cpu, weight: 1 }, { name: memory, weight: 1 }]`,
+        note: 'A pod asks for this profile with `schedulerName: packing-scheduler`. If your managed cluster doesn’t let you configure its scheduler, run a second one.',
+        trap: 'The small pods must use it too, or they still fill every gap. Keep a service’s replicas apart with `topologySpreadConstraints`.',
+      },
+    ],
+  },
+  'connection-age': {
+    title: 'Renew long-lived connections',
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'Grpc.Net.Client, in the client',
+        check: names('the source of .NET and Grpc.Net.Client'),
+        language: 'csharp',
+        code: `\
+var channel = GrpcChannel.ForAddress("http://workers:8080", new GrpcChannelOptions
+{
+    HttpHandler = new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) },
+});`,
+        trap: 'All calls of one client still go to one worker at a time. With fewer clients than workers, balance each request instead.',
+      },
+      {
+        stacks: ['java'],
+        label: 'grpc-java, in the server',
+        check: names('grpc-java’s source'),
+        language: 'java',
+        code: `\
+Server server = NettyServerBuilder.forPort(8080)
+    .maxConnectionAge(2, TimeUnit.MINUTES)
+    .maxConnectionAgeGrace(1, TimeUnit.MINUTES)
+    .addService(service)
+    .build();`,
+        trap: 'A call that outlasts the grace time is cancelled, so make it longer than your longest call.',
+      },
+    ],
+  },
   'circuit-breaker': {
     title: 'Stop calling a worker that fails',
     blocks: [

@@ -4,6 +4,10 @@ import type { Shape } from '../sceneDescription.ts';
 export type DispatcherProps = {
   /** The status label: alternatives from longest to shortest. */
   readonly label: readonly string[];
+  /** Alternatives from longest to shortest, if it is not a load balancer. */
+  readonly name?: readonly string[];
+  /** An error that it answers with, drawn inside it: "503". */
+  readonly error?: string;
   /** The number of jobs not yet assigned to a worker. */
   readonly waiting: number;
 };
@@ -19,7 +23,7 @@ export const dispatcher: Shape<DispatcherProps> = {
     const side = box.height - 44 * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
-  draw({ label, waiting }, { box, body, size }, painter) {
+  draw({ name = ['load balancer', 'balancer'], label, error, waiting }, { box, body, size }, painter) {
     const { unit } = painter;
     const { x, y, width, height } = body;
     const quarter = width / 4;
@@ -28,13 +32,15 @@ export const dispatcher: Shape<DispatcherProps> = {
       `M${round1(x + quarter)} ${round1(y + 2 * unit)}H${round1(x + 3 * quarter)}L${round1(x + width)} ${round1(middle)}L${round1(x + 3 * quarter)} ${round1(y + height - 2 * unit)}H${round1(x + quarter)}L${round1(x)} ${round1(middle)}Z`,
       painter.outline({
         fill: 'var(--surface)',
-        stroke: 'var(--line-strong)',
+        stroke: error === undefined ? 'var(--line-strong)' : 'var(--state-failed)',
         strokeWidth: 2.4 * unit,
         strokeLinejoin: 'round',
       }),
     );
     const centre = { x: x + width / 2, y: middle };
-    if (waiting > 0) painter.text(centre, String(waiting), { px: 18 * unit, isStrong: true, anchor: 'middle' });
+    if (error !== undefined)
+      painter.text(centre, error, { px: 17 * unit, isStrong: true, anchor: 'middle', tone: 'failed' });
+    else if (waiting > 0) painter.text(centre, String(waiting), { px: 18 * unit, isStrong: true, anchor: 'middle' });
     else
       painter.path(
         `M${round1(centre.x - 9 * unit)} ${round1(middle)}h${18 * unit}m${-6 * unit} ${-6 * unit}l${6 * unit} ${6 * unit}l${-6 * unit} ${6 * unit}`,
@@ -48,7 +54,7 @@ export const dispatcher: Shape<DispatcherProps> = {
       );
     if (size !== 'named') return;
     const at = { x: box.x + box.width / 2, y: y + height + 12 * unit };
-    painter.text(at, ['load balancer', 'balancer'], {
+    painter.text(at, name, {
       px: 15 * unit,
       isStrong: true,
       anchor: 'middle',

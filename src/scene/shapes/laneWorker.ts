@@ -23,6 +23,8 @@ export type LaneWorkerProps = {
   readonly isStarting?: boolean | undefined;
   /** The gate in front of its lane: `shut` admits no jobs, `ajar` admits one. */
   readonly gate?: 'shut' | 'ajar' | undefined;
+  /** What its lane says if there is no room for `label`, from longest to shortest: "2 connections". */
+  readonly laneLabels?: readonly string[] | undefined;
   /** The jobs that failed or were lost at this worker. Labels go from longest to shortest: "2 failed". */
   readonly casualties?: { readonly labels: readonly string[]; readonly lastJob: JobAppearance } | undefined;
 };
@@ -44,7 +46,7 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       ? { ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }
       : box,
   draw(
-    { name, shortName, label, tone, job, work, queue, widest = 1, isStarting, gate, casualties },
+    { name, shortName, label, tone, job, work, queue, widest = 1, isStarting, gate, laneLabels, casualties },
     { box, body, size },
     painter,
   ) {
@@ -86,7 +88,9 @@ export const laneWorker: Shape<LaneWorkerProps> = {
     const isStacked = isNameInside && lane.height >= 2.5 * painter.fontSize();
     let start = isNameInside ? left + nameWidth : lane.x + 5 * unit;
     const noteX = isStacked ? lane.x + 3 * unit : Math.max(start + 4 * unit, left);
-    const note = casualties && painter.findFitting(casualties.labels, right + 7 * unit - queueWidth - noteX);
+    const notes = (isNamed ? undefined : laneLabels) ?? casualties?.labels;
+    const note = notes && painter.findFitting(notes, right + 7 * unit - queueWidth - noteX);
+    const lastJob = notes === casualties?.labels ? casualties?.lastJob : undefined;
     const rise = isStacked && note !== undefined ? 0.55 * painter.fontSize() : 0;
     const nameStyle = { px: 13 * unit, tone: 'soft' } as const;
     // A vertical layout, which has the smaller font, leaves no room to the left.
@@ -104,14 +108,14 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       painter.box(centredBox(at, nameWidth + 4 * unit, painter.fontSize()), { fill: 'var(--surface)' }, 3);
       painter.text(at, shortName, { ...nameStyle, anchor: 'middle' });
     }
-    if (casualties !== undefined && note !== undefined && !isCountOnly) {
-      painter.text({ x: noteX, y: middle + rise }, note, { tone: 'failed', isStrong: true });
+    if (note !== undefined && !isCountOnly) {
+      painter.text({ x: noteX, y: middle + rise }, note, { tone: lastJob ? 'failed' : 'active', isStrong: true });
       start = Math.max(start, noteX + painter.measureTightly(note));
-      if (start + cardWidth + 12 * unit + queueWidth <= right) {
+      if (lastJob !== undefined && start + cardWidth + 12 * unit + queueWidth <= right) {
         const at = { x: start + 8 * unit + cardWidth / 2, y: middle };
         const cardBox = centredBox(at, cardWidth, CARD.height * scale * unit);
-        painter.cardBounds.push({ jobId: casualties.lastJob.id, box: cardBox });
-        drawTornPhoto(casualties.lastJob, at, painter, scale);
+        painter.cardBounds.push({ jobId: lastJob.id, box: cardBox });
+        drawTornPhoto(lastJob, at, painter, scale);
         start += cardWidth + 8 * unit;
       }
     }

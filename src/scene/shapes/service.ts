@@ -1,3 +1,5 @@
+import type { Painter } from '../painter.ts';
+import type { Box } from '../parts/box.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 export type ServiceProps = {
@@ -19,30 +21,74 @@ export const serviceShape: Shape<ServiceProps> = {
     { name: 'small', width: [140, 340], height: [70, 76] },
     { name: 'slim', width: [132, 140], height: [70, 76] },
   ],
-  draw({ title, label, busy, maxConcurrency, isUnavailable }, { box }, painter) {
+  draw(props, { box }, painter) {
+    const { title, label } = props;
     const { unit } = painter;
     const x = box.x + 12 * unit;
     const widthPx = box.width - 24 * unit;
-    const tone = isUnavailable ? 'failed' : busy >= maxConcurrency ? 'suspect' : undefined;
-    painter.box(
-      box,
-      painter.outline({
-        fill: tone === undefined ? 'var(--background)' : `var(--state-${tone}-soft)`,
-        stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
-        strokeWidth: 1.8 * unit,
-      }),
-    );
+    drawFrame(props, box, painter);
     const titleY = box.y + 16 * unit;
     // In a scaled-down scene, the font shrinks less than the box, so the title needs the padding too.
     if (painter.measureText(title, 0, true) > widthPx && painter.measureTightly(title) <= box.width)
       painter.text({ x: box.x + box.width / 2, y: titleY }, title, { isStrong: true, anchor: 'middle' });
     else painter.text({ x, y: titleY }, title, { px: 16 * unit, isStrong: true, widthPx });
-    painter.text({ x, y: box.y + 36 * unit }, label, { px: 14 * unit, isStrong: true, tone: tone ?? 'soft', widthPx });
-    const step = Math.min(16 * unit, widthPx / maxConcurrency);
-    for (let i = 0; i < maxConcurrency; i++) {
-      const slot = { x: x + i * step, y: box.y + box.height - 19 * unit, width: step * 0.75, height: 10 * unit };
-      const fill = i < busy ? 'var(--state-working)' : 'var(--surface)';
-      painter.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: unit }, 2);
-    }
+    painter.text({ x, y: box.y + 36 * unit }, label, {
+      px: 14 * unit,
+      isStrong: true,
+      tone: getTone(props) ?? 'soft',
+      widthPx,
+    });
+    drawSlots(props, { x, y: box.y + box.height - 19 * unit, width: widthPx, height: 10 * unit }, 16 * unit, painter);
   },
 };
+
+/** A node, with one slot for each CPU. Many of them, or those of a comparison, need one line each. */
+export const nodeShape: Shape<ServiceProps> = {
+  sizes: [
+    { name: 'tall', width: [196, 312], height: [76, 76] },
+    { name: 'flat', width: [150, 380], height: [28, 46] },
+    { name: 'small', width: [92, 150], height: [26, 46] },
+  ],
+  draw(props, placement, painter) {
+    if (placement.size === 'tall') return serviceShape.draw(props, placement, painter);
+    const { box } = placement;
+    const { unit } = painter;
+    drawFrame(props, box, painter);
+    // The fault badge covers the corner.
+    const [x, y] = [box.x + 14 * unit, box.y + box.height / 2];
+    const title = placement.size === 'flat' ? props.title : props.title.replace(/(\w)\w* /, '$1');
+    painter.text({ x, y }, title, { isStrong: true });
+    const left = x + painter.measureText(title, 0, true) + 8 * unit;
+    const height = Math.min(20 * unit, box.height - 12 * unit);
+    drawSlots(
+      props,
+      { x: left, y: y - height / 2, width: box.x + box.width - 4 * unit - left, height },
+      34 * unit,
+      painter,
+    );
+  },
+};
+
+const getTone = ({ isUnavailable, busy, maxConcurrency }: ServiceProps) =>
+  isUnavailable ? 'failed' : busy >= maxConcurrency ? 'suspect' : undefined;
+
+function drawFrame(props: ServiceProps, box: Box, painter: Painter): void {
+  const tone = getTone(props);
+  painter.box(
+    box,
+    painter.outline({
+      fill: tone === undefined ? 'var(--background)' : `var(--state-${tone}-soft)`,
+      stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
+      strokeWidth: 1.8 * painter.unit,
+    }),
+  );
+}
+
+function drawSlots({ busy, maxConcurrency }: ServiceProps, area: Box, maxStep: number, painter: Painter): void {
+  const step = Math.min(maxStep, area.width / maxConcurrency);
+  for (let i = 0; i < maxConcurrency; i++) {
+    const slot = { ...area, x: area.x + i * step, width: step * 0.75 };
+    const fill = i < busy ? 'var(--state-working)' : 'var(--surface)';
+    painter.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: painter.unit }, 2);
+  }
+}

@@ -10,7 +10,7 @@ export type StateTransition = {
 
 export type ProcessStatus = 'up' | 'paused' | 'crashed';
 
-export type TerminationReason = 'terminate' | 'deploy' | 'scaleIn';
+export type TerminationReason = 'terminate' | 'deploy' | 'scaleIn' | 'unhealthy';
 
 /** A planned stop in progress: the process has been sent SIGTERM, and still runs. */
 export type Termination = {

@@ -41,7 +41,7 @@ export type KernelEntryData<M = Message, C = Command, P = Parameters> = {
   diskSynced: NoData;
   diskSyncHeard: NoData;
   /** The process is down. `stop` is set if that was planned. */
-  crashed: Readonly<{ stop?: StopKind }>;
+  crashed: Readonly<{ stop?: StopKind; isUnhealthy?: true }>;
   paused: Readonly<{ forMicros?: Micros }>;
   resumed: Readonly<{ waited: number }>;
   skewed: Readonly<{ offsetMs?: number; ratePpm?: number }>;

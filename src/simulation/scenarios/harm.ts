@@ -1,6 +1,7 @@
 import { formatCount, formatCounted, formatDuration } from '../../format/format.ts';
 import type { Parameters } from '../kernel/types.ts';
 import type { Band } from '../metrics/metric.ts';
+import type { Scenario } from './types.ts';
 
 /** 4: wrong data. 3: jobs that failed or are stuck. 2: delay. 1: waste and churn. */
 export type Severity = 1 | 2 | 3 | 4;
@@ -16,6 +17,8 @@ export type Harm<Id extends string = string> = {
   readonly invariantIds?: readonly string[];
   /** It is what remains of a worse harm, so it is not listed as the price of removing that. */
   readonly isResidual?: true;
+  /** Absent if every run of its world can have it. */
+  appliesTo?(scenario: Pick<Scenario, 'parameters' | 'script'>): boolean;
   /** The smallest amount that matters, if the unit's usual one doesn't fit. */
   getFloor?(parameters: Parameters): number;
   /** The part of the metric's value that a healthy run has too. */

@@ -22,6 +22,24 @@ export const loadBalancingRows: readonly VendorRow[] = [
     values: { RoundRobin: 'roundRobin', Random: 'random', PowerOfTwoChoices: 'twoChoices', LeastRequests: 'leastBusy' },
     source: 'https://learn.microsoft.com/aspnet/core/fundamentals/servers/yarp/load-balancing',
   },
+  {
+    stacks: ['kube-scheduler'],
+    setting: 'nodeScoring',
+    keys: ['scoringStrategy.type'],
+    unit: 'word',
+    default: 'leastAllocated',
+    values: { LeastAllocated: 'leastAllocated', MostAllocated: 'mostAllocated' },
+    caveat: 'in the scheduler’s configuration, which a managed cluster may not offer',
+    source: 'Kubernetes documentation, “Resource Bin Packing”',
+  },
+  {
+    stacks: ['grpc'],
+    setting: 'connectionMaxAgeMs',
+    keys: ['grpc.max_connection_age_ms', 'MAX_CONNECTION_AGE'],
+    unit: 'ms',
+    default: 0,
+    source: 'gRPC proposal A9, “Server-side Connection Management”',
+  },
   // Envoy's defaults apply once a cluster has `outlier_detection`. Its `circuit_breakers` are concurrency limits.
   {
     stacks: ['envoy'],

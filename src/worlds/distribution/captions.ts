@@ -11,12 +11,14 @@ import {
 import { createFaultRules } from '../../narration/faultCaptions.ts';
 import { getEntryMs } from '../../narration/runEvents.ts';
 import { formatJobs, formatOrdinal, formatSpan } from '../../narration/wording.ts';
-import { parseAddress } from '../../simulation/kernel/addresses.ts';
+import { createAddress, parseAddress } from '../../simulation/kernel/addresses.ts';
 import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
+import { hasConnections, hasNodes } from './parameters.ts';
 import { CLIENTS, DISPATCHER, getCopyId } from './protocol/index.ts';
+import { toCopyId } from './protocol/job.ts';
 import { CONNECTION_FAILURES } from './sentences.ts';
 import type { AnyEntry, Distribution, Entry, JobEntry, Kind } from './types.ts';
 
@@ -48,6 +50,21 @@ const isHealthy = (worker: Address, run: DistributionCaptionContext): boolean =>
   run.isUp(worker) && run.isConnected(DISPATCHER, worker) && getRouting(worker, run) === undefined;
 const isTakenOut = (worker: Address, run: DistributionCaptionContext): boolean =>
   getDispatcher(run)?.health.get(parseAddress(worker).number!)?.isOut === true;
+
+/** A Pending pod that is older and larger than this one. */
+function findOvertakenPod(itemId: number, run: DistributionCaptionContext) {
+  if (!hasNodes(run.parameters)) return undefined;
+  const cpus = findCreation(itemId, run)?.data.cpus ?? 1;
+  return [...(getDispatcher(run)?.waiting ?? [])].find((pod) => pod.id < itemId && pod.cpus! > cpus);
+}
+
+/** The healthy workers that no connection leads to, once all are open. */
+function listUnconnected(run: DistributionCaptionContext): readonly Address[] {
+  const connections = [...(getDispatcher(run)?.connections.values() ?? [])];
+  if (!hasConnections(run.parameters) || connections.length < run.parameters.connections) return [];
+  const connected = new Set(connections.map(({ worker }) => createAddress('worker', worker)));
+  return listWorkers(run).filter((worker) => !connected.has(worker) && isHealthy(worker, run));
+}
 
 function getWaitMs(started: Entry<'workStarted'>, run: DistributionCaptionContext): number {
   return getEntryMs(started) - getEntryMs(findCreation(getJobId(started), run) ?? started);
@@ -104,6 +121,72 @@ function describeCrash(address: Address, run: DistributionCaptionContext): Sente
 export const captionRules: readonly CaptionRule[] = [
   ...createFaultRules<Distribution>({ describeCrash }),
   rule({
+    id: 'podPending',
+    on: ['podPending'],
+    maxCount: 2,
+    priority: () => Priority.Key,
+    format({ data: { itemId, attempt, cpus, free } }, run) {
+      const total = sumBy(free, (room) => Math.max(0, room));
+      const request = formatCounted(cpus, 'CPU');
+      const reason = total >= cpus ? `${total} were free, but not on one node` : 'no node had room';
+      const isPending = () => getDispatcher(run)?.open.get(toCopyId(itemId, attempt)) === 0;
+      return {
+        text: `Pod ${itemId} is Pending. It requests ${request}: ${reason}.`,
+        holds: isPending,
+        past: `Pod ${itemId} was Pending, because no node had ${request} free.`,
+      };
+    },
+  }),
+  rule({
+    id: 'podOvertakes',
+    on: ['jobDispatched'],
+    maxCount: 2,
+    priority: ({ data }, run) => (findOvertakenPod(data.itemId, run) === undefined ? undefined : Priority.Normal),
+    format({ data: { itemId } }, run) {
+      const pod = findOvertakenPod(itemId, run);
+      return pod && { text: `Pod ${itemId} is smaller, so it overtook pod ${pod.id} and filled a gap.` };
+    },
+  }),
+  rule({
+    id: 'noConnection',
+    on: ['jobDispatched'],
+    maxCount: 1,
+    priority: ({ data }, run) =>
+      data.policy === 'connection' && data.had > 1 && listUnconnected(run).length > 0 ? Priority.Key : undefined,
+    format(_, run) {
+      const workers = listUnconnected(run);
+      if (workers.length === 0) return undefined;
+      return {
+        text: `${run.subject(workers)} ${agree(workers, 'has', 'have')} no connection, and so ${agree(workers, 'gets', 'get')} no jobs.`,
+        holds: () => workers.every((worker) => listUnconnected(run).includes(worker)),
+      };
+    },
+  }),
+  rule({
+    id: 'connectionMoved',
+    on: ['connectionOpened'],
+    maxCount: 1,
+    priority({ id, data: { connection, worker } }, run) {
+      const before = run.last('connectionOpened', (other) => other.id < id && other.data.connection === connection);
+      return before !== undefined && before.data.worker !== worker ? Priority.High : undefined;
+    },
+    format: ({ data }, run) => ({
+      text: `Connection ${data.connection} was opened again, this time to ${run.name(data.worker)}.`,
+    }),
+  }),
+  rule({
+    id: 'workerReplaced',
+    on: ['workerReplaced'],
+    maxCount: 3,
+    priority: () => Priority.Key,
+    format({ id, data: { worker } }, run) {
+      const checks = run.last('checkFailed', (check) => check.id < id && check.data.worker === worker)!.data.inARow;
+      return {
+        text: `${run.subject(worker)} missed ${checks === 1 ? 'a health check' : `${checks} health checks`}, so it was restarted.`,
+      };
+    },
+  }),
+  rule({
     id: 'backlog',
     on: ['jobDispatched'],
     maxCount: 3,
@@ -121,7 +204,8 @@ export const captionRules: readonly CaptionRule[] = [
     id: 'longWait',
     on: ['workStarted'],
     maxCount: 3,
-    priority: (entry, run) => (getWaitMs(entry, run) >= LONG_WAIT_MS ? Priority.Normal : undefined),
+    priority: (entry, run) =>
+      !hasNodes(run.parameters) && getWaitMs(entry, run) >= LONG_WAIT_MS ? Priority.Normal : undefined,
     format(entry, run) {
       const before = run.last('workStarted', ({ address, id }) => address === entry.address && id < entry.id);
       const isBehindVideo = before !== undefined && findCreation(getJobId(before), run)?.data.isVideo;
@@ -168,8 +252,10 @@ export const captionRules: readonly CaptionRule[] = [
       (run.first('connectionFailed', ({ data }) => data.worker === entry.data.worker) === entry
         ? Priority.High
         : undefined),
-    format({ data: { worker, reason } }, run, batch) {
+    format({ data: { worker, reason, isUnhealthy } }, run, batch) {
       const ids = batch.filter(({ data }) => data.worker === worker && data.reason === reason).map(getJobId);
+      // The caption of the restart says more.
+      if (isUnhealthy) return undefined;
       // The caption of the kill follows.
       if (reason === 'killed') return { text: `${run.subject(worker)} could not finish ${formatJobs(ids)} in time.` };
       const past = `${capitalize(formatJobs(ids))} failed: ${run.name(worker)} ${CONNECTION_FAILURES[reason]}.`;
@@ -207,7 +293,8 @@ export const captionRules: readonly CaptionRule[] = [
     priority: countedPriority,
     format(entry, run) {
       const [job, ordinal] = [getJobId(entry), run.ordinal(entry)];
-      if (ordinal === 1) return { text: `Job ${job} is rejected: ${entry.data.open} were unfinished.` };
+      const reason = entry.data.hasNoWorker ? 'no worker was ready' : `${entry.data.open} were unfinished`;
+      if (ordinal === 1) return { text: `Job ${job} is rejected: ${reason}.` };
       const past = `Job ${job} is rejected.`;
       return {
         text: `${past} That was the ${formatOrdinal(ordinal)} rejection.`,

@@ -1,6 +1,7 @@
 import type { WorldFacts } from '../../scene/result/fact.ts';
 import type { TraceEntry } from '../../simulation/kernel/types.ts';
 import { getName, LANES } from './facts/names.ts';
+import { getNodeFacts } from './facts/nodes.ts';
 import { getOutcomeFacts } from './facts/outcomes.ts';
 import { getWaitFacts } from './facts/waits.ts';
 import { getWorkerFacts } from './facts/workers.ts';
@@ -22,6 +23,8 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'checkFailed',
   'workerTakenOut',
   'workerTakenBack',
+  'workerReplaced',
+  'podPending',
   'connectionFailed',
   'workStarted',
   'workFinished',
@@ -31,16 +34,20 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
 
 export const facts: WorldFacts = {
   isRelevant: ({ kind }: TraceEntry) => RELEVANT_KINDS.has(kind),
-  getFacts(entries, untilMicros, { processingMs }) {
+  getFacts(entries, untilMicros, { processingMs, nodeCpus }) {
     const trace = entries as readonly AnyEntry[];
     return [
       ...getWorkerFacts(trace, untilMicros),
+      ...(nodeCpus === 0 ? [] : getNodeFacts(trace, untilMicros, Number(nodeCpus))),
       ...getWaitFacts(trace, untilMicros),
       ...getOutcomeFacts(trace, untilMicros, Number(processingMs)),
     ];
   },
   getProcessName: getName,
-  processKinds: ['clients', 'dispatcher', 'worker', ...Object.values(LANES)],
+  processKinds: ['clients', 'dispatcher', 'worker', 'node', ...Object.values(LANES)],
   spanMs: 16_000,
-  defaultKinds: { process: ['work', 'video', 'failedWork', 'stopError', 'lostJob', 'takenOut'], job: [] },
+  defaultKinds: {
+    process: ['work', 'video', 'failedWork', 'stopError', 'lostJob', 'takenOut', 'restart', 'usedCpus', 'pending'],
+    job: [],
+  },
 };

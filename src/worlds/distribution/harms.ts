@@ -19,6 +19,16 @@ export const harmRules: HarmRules<Distribution, DistributionMetricId> = {
     countedHarm('gaveUp', 3, 'client timeout', { unit: 'jobs', invariantIds: ['answeredInTime'] }),
     countedHarm('failures', 3, 'failed attempt', { unit: 'jobs' }),
     countedHarm('refused', 2, 'rejected call', { unit: 'jobs' }),
+    // One Pending pod among many that start at once is in no percentile.
+    durationHarm(
+      'longestWaitMs',
+      2,
+      { describe: (time) => `a pod waits ${time}`, summarize: (time) => `A pod waited ${time}` },
+      {
+        appliesTo: ({ parameters }) => Number(parameters.nodeCpus) > 0,
+        getFloor: (parameters) => sumOf(parameters, ['processingMs', 'linkMs', 'submitLinkMs']),
+      },
+    ),
     durationHarm(
       'waitingTimeP95Ms',
       2,
@@ -29,7 +39,12 @@ export const harmRules: HarmRules<Distribution, DistributionMetricId> = {
       },
     ),
     // Only started jobs have a waiting time, so this counts those that never start. A job in work is normal.
-    { ...backlog('openJobs'), severity: 2, getFloor: ({ workers }) => Number(workers) },
+    {
+      ...backlog('openJobs'),
+      severity: 2,
+      getFloor: ({ workers, nodeCpus }) => Number(workers) * Math.max(1, Number(nodeCpus)),
+    },
+    countedHarm('restarts', 1, 'restart'),
     countedHarm('takenOut', 1, ['worker taken out', 'workers taken out']),
   ],
   work: [{ id: 'inTime', noun: 'timely answer' }],
@@ -47,9 +62,14 @@ export const harmRules: HarmRules<Distribution, DistributionMetricId> = {
     jobRefused: { harmId: 'refused' },
     clientGaveUp: { harmId: 'gaveUp' },
     workFailed: { harmId: 'failures' },
-    connectionFailed: { harmId: 'stopErrors' },
-    crashed: { harmId: 'stopErrors', isBad: ({ data }) => data.stop === 'killed', getVictim: ({ address }) => address },
+    connectionFailed: { harmId: 'stopErrors', getHarmId: ({ data }) => data.isUnhealthy && 'failures' },
+    crashed: {
+      harmId: 'stopErrors',
+      isBad: ({ data }) => data.stop === 'killed' && !data.isUnhealthy,
+      getVictim: ({ address }) => address,
+    },
     breakerOpened: { harmId: 'failures', getVictim: ({ data }) => data.worker },
+    workerReplaced: { harmId: 'restarts', getVictim: ({ data }) => data.worker },
     workerTakenOut: { harmId: 'takenOut', getVictim: ({ data }) => data.worker },
   },
   jobOutcomeKinds: ['jobLost', 'jobRefused', 'clientGaveUp', 'workFailed', 'connectionFailed'],
@@ -58,7 +78,7 @@ export const harmRules: HarmRules<Distribution, DistributionMetricId> = {
   getJobId: ({ data }) => ('itemId' in data ? data.itemId : undefined),
   findProcessEntry(address, run) {
     const last = run.last(
-      ['workerTakenOut', 'workerTakenBack', 'breakerOpened', 'breakerClosed'],
+      ['workerTakenOut', 'workerTakenBack', 'workerReplaced', 'breakerOpened', 'breakerClosed'],
       ({ data }) => data.worker === address,
     );
     return last?.kind === 'workerTakenOut' || last?.kind === 'breakerOpened' ? last : undefined;

@@ -21,6 +21,8 @@ export function formatDistributionHeadline(
       return `${value('failures')} failed${isShort ? '' : ` · ${value('stored')} done`}`;
     case 'refused':
       return `${value('refused')} rejected${isShort ? '' : ` · longest wait ${seconds('longestWaitMs')}`}`;
+    case 'restarts':
+      return `${formatCounted(value('restarts'), 'restart')}${isShort ? '' : ` · ${value('failures')} failed`}`;
     case 'totalWait':
       return `${isShort ? 'waited' : 'Your customers waited'} ${Math.round(value('totalWaitMs') / 1_000)} s${isShort ? '' : ' in all'}`;
     default:

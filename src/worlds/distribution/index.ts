@@ -9,7 +9,7 @@ import { distributionKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
 import { distributionMetric } from './metrics/index.ts';
 import { notModelled } from './notModelled.ts';
-import { distributionParameters } from './parameters.ts';
+import { distributionParameters, getDispatchPolicy, isParameterUsed } from './parameters.ts';
 import { processes } from './processes.ts';
 import { getUnassignedJobs } from './protocol/index.ts';
 import type { DistributionCommand } from './protocol/messages.ts';
@@ -41,6 +41,7 @@ export const world: World<Distribution> = {
   parameters: withMayBreak(distributionParameters, MAY_BREAK),
   // A preStop hook can come before the signal, so the label does not name it.
   commands: [...commands, ...createPlannedStopCommands('worker', 'Planned stop')],
+  isParameterUsed,
   actions: distributionActions,
   roles: [
     { name: 'busy-worker', sentence: 'The first worker that has a job.' },
@@ -51,7 +52,7 @@ export const world: World<Distribution> = {
   ],
   processes,
   getClickCommands(address, view) {
-    const isByHand = view.parameters.dispatchPolicy === 'byHand' && view.process(address)?.kind === 'worker';
+    const isByHand = getDispatchPolicy(view.parameters) === 'byHand' && view.process(address)?.kind === 'worker';
     if (!isByHand) return undefined;
     return getUnassignedJobs(view).length === 0 ? [] : [{ do: 'assign', target: address }];
   },

@@ -9,9 +9,10 @@ import type {
   ProcessOf,
 } from '../../simulation/kernel/types.ts';
 import { createProcessResolver } from '../../simulation/scenarios/processes.ts';
-import { distributionParameters, type Params } from './parameters.ts';
+import { distributionParameters, getDispatchPolicy, type Params } from './parameters.ts';
 import { processes } from './processes.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, isDeregistered } from './protocol/index.ts';
+import { getHeldJobs } from './protocol/worker.ts';
 import { router } from './router.ts';
 import type { Distribution, View } from './types.ts';
 
@@ -44,10 +45,9 @@ function link(from: Address, to: Address, parameters: Params): LinkConditions {
 
 type Worker = ProcessOf<Distribution, 'worker'>;
 
-const countJobs = ({ data }: Worker): number => (data?.queue.size ?? 0) + (data?.working === undefined ? 0 : 1);
+const countJobs = ({ data }: Worker): number => getHeldJobs(data).length;
 
-const hasJob = ({ data }: Worker, jobId: number): boolean =>
-  data !== undefined && (data.working?.id === jobId || [...data.queue].some(({ id }) => id === jobId));
+const hasJob = ({ data }: Worker, jobId: number): boolean => getHeldJobs(data).some(({ id }) => id === jobId);
 
 /** Resolves a role to an address. Ties go to the first worker. */
 function resolveRole(role: string, view: View, random: () => number): Address | undefined {
@@ -75,7 +75,7 @@ function perform(command: CommandOf<Distribution>, view: View): CommandOutcome {
     case 'submit':
       return { deliver: [{ to: CLIENTS, command }] };
     case 'assign': {
-      if (view.parameters.dispatchPolicy !== 'byHand')
+      if (getDispatchPolicy(view.parameters) !== 'byHand')
         return { missed: 'the load balancer picks the workers itself: its policy is not "By hand"' };
       const target = getProcess(view, 'worker', command.target);
       if (target === undefined) return { missed: `${command.target} is no worker` };

@@ -5,6 +5,11 @@ import type { Distribution } from './types.ts';
 /** The lanes of the Messages view. */
 export const lanes: LaneDescription<Distribution> = {
   shortName,
-  getStatus: ({ kind, data }) => (kind === 'worker' ? getWorkingStatus(data?.working?.id) : undefined),
+  getStatus: ({ kind, data }) =>
+    kind === 'worker'
+      ? data?.pods.length
+        ? getWorkingStatus(data.pods.at(-1)!.id, 'pod')
+        : getWorkingStatus(data?.working?.id)
+      : undefined,
   legend: [JOB_LEGEND_ENTRY, ANSWER_LEGEND_ENTRY],
 };

@@ -7,8 +7,18 @@ export const notModelled: World['notModelled'] = [
     real: 'Usually there are many load balancers, and each one knows only its own jobs.',
   },
   {
-    what: 'A worker does one job at a time.',
+    what: 'A worker does one job at a time, unless it is a node.',
     real: 'A server handles dozens of requests at once. A broken one then attracts even more of them.',
+  },
+  {
+    what: 'The scheduler knows only the CPUs that pods request.',
+    real: 'Kubernetes also considers memory, priorities, preemption and affinity. What a pod really uses, up to its limit, can differ from its request.',
+    seeAlso: [{ preset: 'pending-pod', label: 'One large pod' }],
+  },
+  {
+    what: 'There is one probe, and a restart begins at once.',
+    real: 'A pod can have a readiness probe and a liveness probe. Kubernetes delays repeated restarts (CrashLoopBackOff).',
+    seeAlso: [{ preset: 'liveness-kills-busy', label: 'A video and a liveness probe' }],
   },
   {
     what: 'Every worker can do every job.',
@@ -19,7 +29,7 @@ export const notModelled: World['notModelled'] = [
     real: 'Work stealing is common between the threads of one machine, and rare between machines.',
   },
   {
-    what: 'When all workers have failed their health checks, jobs wait.',
+    what: 'When all workers have failed their health checks, jobs wait or fail.',
     real: 'AWS load balancers then send requests to all of them. Envoy does so when fewer than half are healthy.',
   },
   {
@@ -39,8 +49,12 @@ export const notModelled: World['notModelled'] = [
     real: 'A new pod gets requests only after its readiness probe has passed, and the deploy waits for that. A new server can also be slow until its caches are warm.',
   },
   {
-    what: 'The load balancer learns of a stop after a fixed delay, and there are no connections.',
+    what: 'The load balancer learns of a stop after a fixed delay, and a connection never outlasts its worker’s readiness.',
     real: 'Each load balancer learns of it at another moment. A client that keeps its connection open can reach the old server even later.',
+  },
+  {
+    what: 'An idle connection never breaks.',
+    real: 'A firewall or load balancer drops idle connections silently, and the next request on one fails.',
   },
   {
     what: 'The autoscaler can remove a worker that has jobs, and the worker can’t object.',

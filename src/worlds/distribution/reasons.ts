@@ -1,8 +1,10 @@
 import type { Reason, Reasons } from '../../narration/why.ts';
 import { explainOpenBreaker, explainTakenOut } from './reasons/availability.ts';
 import { explainDuplicate, explainFailure, explainLoss, explainRefusal, explainTimeout } from './reasons/outcomes.ts';
+import { explainPending } from './reasons/pods.ts';
 import { explainIdleViolation, explainProcess } from './reasons/processes.ts';
 import { type DistributionHistory, isAboutJob } from './reasons/queries.ts';
+import { explainReplacement, findReplacement } from './reasons/restarts.ts';
 import { explainKill, explainStopFailure } from './reasons/stopFailures.ts';
 import { explainScaleIn, explainStopEntry } from './reasons/stops.ts';
 import { explainDispatch, explainSteal, explainUndispatched } from './reasons/waits.ts';
@@ -37,6 +39,7 @@ function explainJob(itemId: number, run: DistributionHistory): Reason<Distributi
 /** Undefined for a crash, which the causal chain explains. */
 function explainDown(down: Entry<'crashed'>, run: DistributionHistory): Reason<Distribution> | undefined {
   if (down.data.stop === undefined) return undefined;
+  if (down.data.isUnhealthy) return explainReplacement(findReplacement(down.address, run, down.id), run);
   return down.data.stop === 'killed' ? explainKill(down, run) : explainStopEntry(down, run);
 }
 
@@ -56,7 +59,12 @@ export const reasons: Reasons<Distribution> = {
     workerTakenOut: explainTakenOut,
     crashed: explainDown,
     scaled: explainScaleIn,
-    terminated: explainStopEntry,
+    terminated: (entry, run) =>
+      entry.data.reason === 'unhealthy'
+        ? explainReplacement(findReplacement(entry.address, run, entry.id), run)
+        : explainStopEntry(entry, run),
+    workerReplaced: explainReplacement,
+    podPending: explainPending,
   },
   job: explainJob,
   address: explainProcess,

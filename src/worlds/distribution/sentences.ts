@@ -1,3 +1,4 @@
+import { formatCounted } from '../../format/format.ts';
 import {
   createKernelEntryFormatter,
   createSentence,
@@ -41,7 +42,23 @@ export function describeDistributionEntry(entry: AnyEntry, view?: WorldView): Se
   const address = name(entry.address);
   const { kind, data } = entry;
   switch (kind) {
+    case 'podPending':
+      return createSentence(
+        'trouble',
+        `pod ${data.itemId} is Pending: no node has ${formatCounted(data.cpus, 'CPU')} free`,
+        data.itemId,
+      );
+    case 'connectionOpened':
+      return createSentence('detail', `connection ${data.connection} is opened to ${name(data.worker)}`);
+    case 'workerReplaced':
+      return createSentence('trouble', `${name(data.worker)} has failed its health checks and is restarted`);
     case 'itemCreated':
+      if (data.cpus !== undefined)
+        return createSentence(
+          'detail',
+          `pod ${data.itemId} is created, and requests ${formatCounted(data.cpus, 'CPU')}`,
+          data.itemId,
+        );
       return createSentence(
         'detail',
         `a client uploads job ${data.itemId}, ${data.isVideo === true ? 'a video' : 'a photo'} (${data.name})`,
@@ -54,6 +71,8 @@ export function describeDistributionEntry(entry: AnyEntry, view?: WorldView): Se
         data.itemId,
       );
     case 'jobRefused':
+      if (data.hasNoWorker)
+        return createSentence('trouble', `no worker is ready: job ${data.itemId} is rejected`, data.itemId);
       return createSentence('trouble', `${data.open} jobs are unfinished: job ${data.itemId} is rejected`, data.itemId);
     case 'jobHeldBack':
       return createSentence(
@@ -74,7 +93,7 @@ export function describeDistributionEntry(entry: AnyEntry, view?: WorldView): Se
     case 'connectionFailed':
       return createSentence(
         'trouble',
-        `job ${data.itemId} fails: ${name(data.worker)} ${CONNECTION_FAILURES[data.reason]}`,
+        `job ${data.itemId} fails: ${name(data.worker)} ${data.isUnhealthy ? 'was restarted' : CONNECTION_FAILURES[data.reason]}`,
         data.itemId,
       );
     case 'workerDeregistered':
@@ -169,7 +188,7 @@ function describeBrokenWorkers(numbers: readonly number[]): string {
 }
 
 /** Explains why the policy chose this worker. */
-function describeDispatch({ policy, to, had, looked }: Entry<'jobDispatched'>['data']): string {
+function describeDispatch({ policy, to, had, looked, connection }: Entry<'jobDispatched'>['data']): string {
   const jobs = had === 0 ? 'nothing to do' : had === 1 ? '1 unfinished job' : `${had} unfinished jobs`;
   switch (policy) {
     case 'leastBusy':
@@ -178,6 +197,11 @@ function describeDispatch({ policy, to, had, looked }: Entry<'jobDispatched'>['d
     case 'twoChoices':
       if (looked === undefined) return 'no other worker can get jobs';
       return `of two random picks, ${looked.map((candidate) => `worker ${candidate.worker} has ${candidate.unfinished}`).join(' and ')}`;
+    case 'leastAllocated':
+    case 'mostAllocated':
+      return `of the nodes with room, it has the ${policy === 'leastAllocated' ? 'most' : 'fewest'} free CPUs`;
+    case 'connection':
+      return `connection ${connection} leads there`;
     case 'random':
       return 'picked at random';
     case 'byHand':

@@ -4,21 +4,25 @@ import type { FaultAppearance, JobAppearance } from '../../scene/scene.ts';
 import { group, type SceneContext, type SceneDescription } from '../../scene/sceneDescription.ts';
 import { chevron } from '../../scene/shapes/chevron.ts';
 import { type DeskProps, desk } from '../../scene/shapes/desk.ts';
-import { dispatcher } from '../../scene/shapes/dispatcher.ts';
+import { type DispatcherProps, dispatcher } from '../../scene/shapes/dispatcher.ts';
 import { type LaneWorkerProps, laneWorker, largeLaneWorker } from '../../scene/shapes/laneWorker.ts';
+import { nodeShape, type ServiceProps } from '../../scene/shapes/service.ts';
 import { slimAlbum } from '../../scene/shapes/shelf.ts';
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, ProcessOf } from '../../simulation/kernel/types.ts';
-import { clamp } from '../../utils/math.ts';
+import { clamp, sumBy } from '../../utils/math.ts';
 import {
   describeProcessStatus,
   describeReachability,
+  formatJobIds,
   getAddressesOfKind,
   getDisplayName,
   getTimerProgress,
   MAX_SHOWN_JOBS,
 } from '../shared/sceneHelpers.ts';
 import { type DistributionTotals, distributionTotals } from './metrics/totals.ts';
+import { getDispatchPolicy, hasConnections, hasNodes } from './parameters.ts';
+import { hasNoWorker } from './protocol/dispatching.ts';
 import {
   CLIENTS,
   DISPATCHER,
@@ -50,31 +54,30 @@ export const stage: SceneDescription<Distribution> = {
     }
     return [
       {
-        groups: [group(chevron, [CLIENTS], () => ({ name: 'uploads' }))],
+        groups: [group(chevron, [CLIENTS], () => ({ name: hasNodes(view.parameters) ? 'new pods' : 'uploads' }))],
         sharesRowWithNext: true,
       },
       {
-        groups: [
-          group(dispatcher, [DISPATCHER], (_, { view }: Moment) => {
-            const { waiting, outside } = jobsAtDispatcher(view);
-            const { status } = view.process(DISPATCHER)!;
-            const labels = outside > 0 ? [`${outside} outside`] : waiting > 0 ? [`${waiting} waiting`] : [''];
-            return {
-              label: status === 'up' ? labels : [status],
-              waiting: waiting + outside,
-            };
-          }),
-        ],
+        groups: [group(dispatcher, [DISPATCHER], (_, { view }: Moment) => getDispatcherProps(view))],
       },
       {
-        groups: [group(laneWorker, getAddressesOfKind(view, 'worker'), getWorkerProps)],
+        groups: [
+          hasNodes(view.parameters)
+            ? group(nodeShape, getAddressesOfKind(view, 'worker'), getNodeProps)
+            : group(laneWorker, getAddressesOfKind(view, 'worker'), getWorkerProps),
+        ],
       },
       {
         dropOrder: 1,
         groups: [
           group(slimAlbum, [RESULTS], (_, { view }: Moment) => {
             const { stored, recent } = getProcess(view, RESULTS)?.data ?? { stored: 0, recent: [] };
-            return { title: 'album', label: String(stored), jobs: recent.map((id) => ({ id })), count: stored };
+            return {
+              title: hasNodes(view.parameters) ? 'done' : 'album',
+              label: String(stored),
+              jobs: recent.map((id) => ({ id })),
+              count: stored,
+            };
           }),
         ],
       },
@@ -91,6 +94,8 @@ export const stage: SceneDescription<Distribution> = {
       ...workers.flatMap((worker) => [[DISPATCHER, worker] as const, [worker, RESULTS] as const]),
     ];
   },
+
+  hasPlainJobs: (view) => hasNodes(view.parameters),
 
   hiddenLinks: (view) => getAddressesOfKind(view, 'worker').map((worker) => [worker, CLIENTS] as const),
 
@@ -123,6 +128,7 @@ export const stage: SceneDescription<Distribution> = {
     const process = view.process(address)!;
     const name = NODE_NAMES[address] ?? getDisplayName(address);
     const say = (state: string) => ({ name, state: describeProcessStatus(process, state), holds: '' });
+    if (hasNodes(view.parameters) && process.kind !== 'clients') return describeCluster(address, view);
     if (process.kind === 'worker') {
       const { working, queue } = process.data ?? {};
       const waiting = queue?.size ?? 0;
@@ -134,6 +140,7 @@ export const stage: SceneDescription<Distribution> = {
         ...(process.status === 'up' && process.state === 'preStop' ? ['in its preStop hook'] : []),
         ...(process.status === 'up' && isShut && !isStarting ? ['gets no jobs'] : []),
         ...(isStillRouted(getWorkerNumber(address), view) ? ['still gets jobs'] : []),
+        ...getConnectionLabels(getWorkerNumber(address), view).slice(0, 1),
       ].join(', ');
       const description = {
         name,
@@ -148,7 +155,9 @@ export const stage: SceneDescription<Distribution> = {
     }
     if (address === DISPATCHER) {
       const { waiting, outside } = jobsAtDispatcher(view);
-      return say(`${formatCounted(waiting, 'job')} without a worker, ${outside} outside`);
+      return say(
+        `${formatCounted(waiting, 'job')} without a worker, ${outside} outside${isRejectingAll(view) ? ', answers 503' : ''}`,
+      );
     }
     return say(
       address === RESULTS ? formatCounted(getProcess(view, RESULTS)?.data?.stored ?? 0, 'job') : 'upload jobs',
@@ -190,17 +199,17 @@ const isBroken = (address: Address, view: View): boolean =>
 
 /** Whether a person picks the workers on this stage. */
 const isManual = ({ view, isCompared }: Moment): boolean =>
-  view.parameters.dispatchPolicy === 'byHand' && isCompared !== true;
+  getDispatchPolicy(view.parameters) === 'byHand' && isCompared !== true;
 
 /** A video is as many times wider as it takes longer, up to three times. A copy that no client waits for is grey. */
 const createJobAppearanceGetter = (view: View) => {
   const { parameters } = view;
   const waiting = parameters.clientTimeoutMs === 0 ? undefined : getProcess(view, CLIENTS)?.data?.waiting;
-  return ({ id, isVideo, size, attempt }: Job): JobAppearance => {
+  return ({ id, isVideo, size, cpus, attempt }: Job): JobAppearance => {
     const awaited = waiting?.get(id);
     return {
       id,
-      ...(isVideo && parameters.showSizes !== false && { width: clamp(size, 1, MAX_CARD_WIDTH) }),
+      ...(isVideo && parameters.showSizes !== false && { width: clamp(cpus ?? size, 1, MAX_CARD_WIDTH) }),
       ...(waiting && (awaited === undefined || awaited.attempt !== attempt) && { isResultUnwanted: true }),
     };
   };
@@ -232,6 +241,65 @@ function getManualWorkerProps(address: Address, context: Moment): LaneWorkerProp
 function jobsAtDispatcher(view: View): { readonly waiting: number; readonly outside: number } {
   const { waiting, outside } = getProcess(view, DISPATCHER)?.data ?? {};
   return { waiting: waiting?.size ?? 0, outside: outside?.size ?? 0 };
+}
+
+function isRejectingAll(view: View): boolean {
+  const { parameters } = view;
+  const data = getProcess(view, DISPATCHER)?.data;
+  return parameters.whenNoWorker === 'fail' && data !== undefined && hasNoWorker(data, { parameters });
+}
+
+function getDispatcherProps(view: View): DispatcherProps {
+  const { waiting, outside } = jobsAtDispatcher(view);
+  const { status } = view.process(DISPATCHER)!;
+  const isScheduler = hasNodes(view.parameters);
+  const props = { ...(isScheduler && { name: ['scheduler'] }), waiting: waiting + outside };
+  if (status !== 'up') return { ...props, label: [status] };
+  if (isRejectingAll(view)) return { ...props, label: ['no worker: 503', 'no worker'], error: '503' };
+  const label =
+    outside > 0 ? `${outside} outside` : waiting > 0 ? `${waiting} ${isScheduler ? 'Pending' : 'waiting'}` : '';
+  return { ...props, label: [label] };
+}
+
+const countCpus = (address: Address, view: View): number =>
+  sumBy(getProcess(view, 'worker', address)?.data?.pods ?? [], ({ cpus = 1 }) => cpus);
+
+function getNodeProps(address: Address, { view }: Moment): ServiceProps {
+  const process = getProcess(view, 'worker', address)!;
+  const [busy, { nodeCpus }] = [countCpus(address, view), view.parameters];
+  const usage = `${busy} of ${nodeCpus} CPUs`;
+  const status = getWorkerLabel(process, view);
+  return {
+    title: `node ${getWorkerNumber(address)}`,
+    label: status === '' ? [usage] : [`${usage}, ${status}`, status],
+    busy,
+    maxConcurrency: nodeCpus,
+    isUnavailable: process.status === 'crashed' || getGate(getWorkerNumber(address), view) === 'shut',
+  };
+}
+
+/** The text form of the scheduler, a node, or the finished pods. */
+function describeCluster(address: Address, view: View) {
+  const process = view.process(address)!;
+  const say = (name: string, state: string, holds = '') => ({
+    name,
+    state: describeProcessStatus(process, state),
+    holds,
+  });
+  if (process.kind === 'results') return say('Done', formatCounted(process.data?.stored ?? 0, 'pod'));
+  if (process.kind !== 'worker')
+    return say('Scheduler', `${formatCounted(jobsAtDispatcher(view).waiting, 'pod')} Pending`);
+  const ids = (process.data?.pods ?? []).map(({ id }) => id);
+  const usage = `${countCpus(address, view)} of ${view.parameters.nodeCpus} CPUs requested`;
+  return say(`Node ${getWorkerNumber(address)}`, usage, formatJobIds(ids.slice(0, 8), ids.length, 'pod'));
+}
+
+/** From longest to shortest. Empty if each job is balanced. */
+function getConnectionLabels(worker: number, view: View): readonly string[] {
+  if (!hasConnections(view.parameters)) return [];
+  const connections = [...(getProcess(view, DISPATCHER)?.data?.connections.values() ?? [])];
+  const count = connections.filter((connection) => connection.worker === worker).length;
+  return count === 0 ? ['no connection', '0 conn.'] : [formatCounted(count, 'connection'), `${count} conn.`];
 }
 
 /** Whether the dispatcher lets jobs through to a worker. */
@@ -276,10 +344,13 @@ function getWorkerProps(address: Address, { view, fold }: Moment): LaneWorkerPro
   const isStarting = status !== 'crashed' && state === 'starting';
   const number = getWorkerNumber(address);
   const gate = getGate(number, view);
+  const restarts = fold<DistributionTotals>(distributionTotals.id).workers.get(address)?.restarts;
+  const notes = restarts ? [`restarted ${restarts}×`, `${restarts}×`] : getConnectionLabels(number, view);
   return {
     name: `worker ${number}`,
     shortName: `W${number}`,
-    label: getWorkerLabel(process, view),
+    label: getWorkerLabel(process, view) || (notes[0] ?? ''),
+    laneLabels: notes.length > 0 ? notes : undefined,
     tone: isBroken(address, view)
       ? 'failed'
       : (getStatusTone(process) ?? (slowFactor > 1 || isStopping(address, view) ? 'suspect' : 'working')),

@@ -10,7 +10,7 @@ export type WorkerLoad = {
   readonly worker: Address;
   /** Its unfinished jobs, as the dispatcher counts them. */
   readonly counted: number;
-  /** The start of its current job. */
+  /** The start of its current job, or of a node's newest pod. */
   readonly working: Entry<'workStarted'> | undefined;
   /** The jobs that it was given and has not started, in order. */
   readonly waiting: readonly number[];
@@ -28,7 +28,7 @@ export function getWorkerLoads(
   const queuedAt = new Map<number, Address>();
   const countedFor = new Map<number, Address>();
   const arrived = new Set<number>();
-  const working = new Map<Address, Entry<'workStarted'>>();
+  const working = new Map<number, Entry<'workStarted'>>();
   const enqueue = (copyId: number, worker: Address) => {
     // A Map keeps the order of insertion, so this moves the copy to the end.
     queuedAt.delete(copyId);
@@ -55,14 +55,18 @@ export function getWorkerLoads(
         break;
       case 'workStarted':
         queuedAt.delete(getCopyId(data));
-        working.set(address, entry);
+        working.set(getCopyId(data), entry);
         break;
       case 'workFinished':
       case 'workFailed':
-        working.delete(address);
+        working.delete(getCopyId(data));
+        break;
+      case 'workerRegistered':
+        for (const [copyId, worker] of countedFor)
+          if (data.isReplacement && worker === data.worker) countedFor.delete(copyId);
         break;
       case 'crashed':
-        working.delete(address);
+        for (const [copyId, start] of working) if (start.address === address) working.delete(copyId);
         if (address === DISPATCHER) countedFor.clear();
         // A copy that is still in flight survives the crash.
         for (const [copyId, worker] of queuedAt) if (worker === address && arrived.has(copyId)) queuedAt.delete(copyId);
@@ -87,6 +91,11 @@ export function getWorkerLoads(
     const worker = createAddress('worker', index + 1);
     const jobsIn = (workerByCopy: ReadonlyMap<number, Address>) =>
       [...workerByCopy].flatMap(([copyId, at]) => (at === worker ? [toJobId(copyId)] : []));
-    return { worker, counted: jobsIn(countedFor).length, working: working.get(worker), waiting: jobsIn(queuedAt) };
+    return {
+      worker,
+      counted: jobsIn(countedFor).length,
+      working: [...working.values()].findLast(({ address }) => address === worker),
+      waiting: jobsIn(queuedAt),
+    };
   });
 }

@@ -61,6 +61,40 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
     (truth, count) => truth.memoryOrDisk('dispatcher').outside.size >= Number(count),
   ),
   verifier('# jobs had piled up outside', (truth, count) => truth.findEntries('jobHeldBack').length >= Number(count)),
+  verifier('Pod # is Pending', (truth, pod) =>
+    [...truth.memoryOrDisk('dispatcher').waiting].some(({ id }) => id === Number(pod)),
+  ),
+  verifier(String.raw`Pod # (?:is Pending\. It requests|was Pending, because no node had) # CPU`, (truth, pod, cpus) =>
+    truth.has('podPending', { itemId: Number(pod), cpus: Number(cpus) }),
+  ),
+  verifier('Pod # is smaller, so it overtook pod #', (truth, small, large) => {
+    const getCpus = (pod: string) => Number(truth.findEntries('itemCreated', { itemId: Number(pod) })[0]!.data.cpus);
+    return (
+      getCpus(small) < getCpus(large) &&
+      truth.has('podPending', { itemId: Number(large) }) &&
+      truth.has('jobDispatched', { itemId: Number(small) })
+    );
+  }),
+  verifier('@ (?:has|have) no connection', (truth, who) =>
+    [...truth.memoryOrDisk('dispatcher').connections.values()].every(
+      ({ worker }) => !parseProcesses(who).includes(`worker-${worker}`),
+    ),
+  ),
+  verifier('Connection # was opened again, this time to @', (truth, number, who) =>
+    truth
+      .findEntries('connectionOpened', { connection: Number(number) })
+      .slice(1)
+      .some(({ data }) => data.worker === parseProcess(who)),
+  ),
+  verifier(
+    '@ missed (a|#) health checks?, so it was restarted',
+    (truth, who, _, count = '1') =>
+      truth.has('workerReplaced', { worker: parseProcess(who) }) &&
+      truth.has('checkFailed', { worker: parseProcess(who), inARow: Number(count) }),
+  ),
+  verifier('Job # is rejected: no worker was ready', (truth, job) =>
+    truth.has('jobRefused', { itemId: Number(job), hasNoWorker: true }),
+  ),
   verifier('Job # had to wait outside', hasJobEntry('jobHeldBack')),
   verifier(`Job # had to wait for ${DURATION}`, (truth, job, duration) => {
     const [created] = truth.findEntries('itemCreated', { itemId: Number(job) });

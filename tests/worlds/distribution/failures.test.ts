@@ -10,6 +10,11 @@ const PROBE_CEILING = 'No probe timeout of at most 10 s outlasts the jobs.';
 testFailures('distribution', {
   extremes: {
     workers: ['overload', 'Idle workers only cost money.'],
+    connections: [
+      'sticky-connections',
+      'Many connections are spread like single jobs, but still stay with their workers.',
+    ],
+    connectionMaxAgeMs: ['A new connection costs nothing here.', 'sticky-connections'],
     openJobsLimit: ['limit-too-low', 'overload'],
     maxAttempts: ['dead-backend', 'retry-storm'],
     backoffBaseMs: ['retry-storm', 'The client waits longer, but no harm measures the time between its attempts.'],

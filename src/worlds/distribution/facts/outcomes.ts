@@ -24,6 +24,7 @@ export function getOutcomeFacts(trace: readonly AnyEntry[], untilMicros: Micros,
     total('inTimeCount', count('inTime'), 'in time'),
     total('rejectedCount', count('rejected'), 'rejected'),
     total('takenOutCount', trace.filter(({ kind }) => kind === 'workerTakenOut').length, 'taken out'),
+    total('restartCount', trace.filter(({ kind }) => kind === 'workerReplaced').length, 'restarted'),
     ...getSenderLevels(trace),
     ...getSlowSpells(trace, untilMicros, usualProcessingMs),
   ];

@@ -18,6 +18,7 @@ export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros):
       periods.end(address, atMicros);
     switch (kind) {
       case 'workStarted':
+        if (data.cpus !== undefined) return [];
         periods.begin(address, atMicros, () =>
           videos.has(data.itemId)
             ? { kind: 'video', process: address, label: 'video', tone: 'active', shape: 'solid' }
@@ -51,6 +52,12 @@ export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros):
           shape: 'dashed',
         }));
         return { kind: 'ejection', label: 'taken out', tone: 'suspect', fromMicros: atMicros };
+      case 'workerReplaced':
+        periods.end(`out ${data.worker}`, atMicros);
+        return { ...at(data.worker), kind: 'restart', label: 'restarted', tone: 'failed', shape: 'cross', severity: 1 };
+      case 'jobRefused':
+        if (!data.hasNoWorker) return [];
+        return { ...at(address), kind: 'noWorker', label: '503', tone: 'failed', shape: 'cross', severity: 1 };
       case 'workerTakenBack':
         periods.end(`out ${data.worker}`, atMicros);
         return [];

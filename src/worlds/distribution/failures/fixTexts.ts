@@ -57,6 +57,31 @@ export const fixTexts = {
       'A crashed worker is noticed later. If you can, answer the checks outside the work queue, so that they don’t wait behind a job.',
     recipe: 'health-check',
   },
+  'liveness-probe': {
+    name: 'Restart a worker that stays unhealthy',
+    price:
+      'A restart fails the worker’s jobs, so clients must retry. A strict probe also restarts workers that are only busy.',
+    recipe: 'liveness-probe',
+  },
+  'readiness-only': {
+    name: 'Take a late worker out, and don’t restart it',
+    price: 'A worker that really hangs stays until somebody restarts it.',
+    recipe: 'health-check',
+  },
+  'pack-nodes': {
+    name: 'Pack the pods onto as few nodes as possible',
+    price: 'One crash takes more pods, and pods that use more than they request disturb each other more.',
+    recipe: 'bin-packing',
+  },
+  'connection-max-age': {
+    name: 'Give each connection a maximum age',
+    price: 'Each new connection costs a handshake, and a new worker still waits up to that long for its share.',
+    recipe: 'connection-age',
+  },
+  'balance-requests': {
+    name: 'Balance each request, not each connection',
+    price: 'It takes a proxy that understands the protocol, such as Envoy, or a client that knows all workers.',
+  },
   'retry-budget': {
     name: 'Limit retries with a budget',
     price: 'In an outage, most clients get no second try. Every layer that retries needs a budget.',

@@ -1,17 +1,30 @@
+import { hasNodes } from '../parameters.ts';
 import { autoscalerCeiling, autoscalerFlapping, autoscalerTargetTooHigh, autoscalingLag } from './autoscaling.ts';
 import { deadBackend, failingBackend, slowBackend } from './badWorkers.ts';
 import { burst, limitTooLow, noSpareCapacity, overload, queueing, unevenLoad } from './capacity.ts';
 import { clientTimeoutTooShort, retryStorm } from './clients.ts';
-import { probeCascade, slowReadmission } from './ejections.ts';
+import { hungWorker, livenessKillsBusy, noReadyWorker, probeCascade, slowReadmission } from './ejections.ts';
 import { ackBeforeStore, balancerUnreachable, noWorkers } from './infrastructure.ts';
+import { pendingPod, stickyConnections } from './placement.ts';
 import { deregistrationRace, killedMidRequest } from './plannedStops.ts';
 import type { DistributionFailure } from './types.ts';
+
+/** For a failure that is about the queues of workers that do one job at a time. */
+const withoutNodes = (failure: DistributionFailure): DistributionFailure => ({
+  ...failure,
+  detect: (run, harmId) => (hasNodes(run.parameters) ? undefined : failure.detect(run, harmId)),
+});
 
 /** Among the failures that fit a run, the earlier one is tried first. General ones come after all specific ones. */
 export const failures: readonly DistributionFailure[] = [
   deregistrationRace,
   killedMidRequest,
   failingBackend,
+  livenessKillsBusy,
+  noReadyWorker,
+  hungWorker,
+  pendingPod,
+  stickyConnections,
   clientTimeoutTooShort,
   probeCascade,
   slowReadmission,
@@ -19,7 +32,7 @@ export const failures: readonly DistributionFailure[] = [
   deadBackend,
   noWorkers,
   ackBeforeStore,
-  slowBackend,
+  withoutNodes(slowBackend),
   limitTooLow,
   noSpareCapacity,
   balancerUnreachable,
@@ -28,7 +41,7 @@ export const failures: readonly DistributionFailure[] = [
   autoscalerFlapping,
   autoscalingLag,
   overload,
-  unevenLoad,
-  burst,
+  withoutNodes(unevenLoad),
+  withoutNodes(burst),
   queueing,
 ];

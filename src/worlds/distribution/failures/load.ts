@@ -2,7 +2,7 @@ import { formatMs, SECOND_MS } from '../../../failures/formulas.ts';
 import { formatNumber } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { maxOf, round1, sumBy } from '../../../utils/math.ts';
-import type { Params } from '../parameters.ts';
+import { getDispatchPolicy, hasNodes, type Params } from '../parameters.ts';
 import { usesAutoscaler } from '../protocol/autoscaler.ts';
 import type { Entry } from '../types.ts';
 import type { DistributionEvidence } from './types.ts';
@@ -38,14 +38,16 @@ export function getPhases(run: DistributionEvidence): readonly Phase[] {
     const parameters = run.getParametersAt(fromMs);
     const jobMs = (parameters.processingMs * sumBy(own, ({ data }) => data.size)) / own.length;
     const handOverMs = getHandOverMs(parameters) >= MIN_HAND_OVER_SHARE * jobMs ? getHandOverMs(parameters) : 0;
-    const load = (parameters.arrivalRatePerSecond * (jobMs + handOverMs)) / SECOND_MS;
+    // A pod takes only its share of a node.
+    const share = hasNodes(parameters) ? sumBy(own, ({ data }) => data.cpus!) / own.length / parameters.nodeCpus : 1;
+    const load = (share * parameters.arrivalRatePerSecond * (jobMs + handOverMs)) / SECOND_MS;
     return { fromMs, toMs, parameters, jobMs, handOverMs, load: Math.min(load, jobs.length) };
   });
 }
 
 /** With a shared queue, a worker idles for a round trip between two jobs. */
-const getHandOverMs = ({ dispatchPolicy, linkMs }: Params): number =>
-  dispatchPolicy === 'sharedQueue' ? 2 * linkMs : 0;
+const getHandOverMs = (parameters: Params): number =>
+  getDispatchPolicy(parameters) === 'sharedQueue' ? 2 * parameters.linkMs : 0;
 
 /** The most workers that these settings allow. */
 export const getCapacity = (parameters: Params): number =>

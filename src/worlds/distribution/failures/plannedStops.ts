@@ -21,7 +21,7 @@ const getGraceMs = (preStopMs: number, drainMs: number): number =>
 /** Each kill that failed a job, with the work that the worker held. */
 function findKills(run: DistributionEvidence) {
   const workMsByJob = getWorkMsByJob(run);
-  const kills = run.all('crashed', ({ data }) => data.stop === 'killed');
+  const kills = run.all('crashed', ({ data }) => data.stop === 'killed' && !data.isUnhealthy);
   return kills.flatMap((kill) => {
     const { address, id } = kill;
     const signal = run.last('terminated', (entry) => entry.address === address && entry.id < id);
@@ -50,7 +50,7 @@ export const deregistrationRace: DistributionFailure = {
     const failed = run.all('connectionFailed', (entry) => {
       const signal = run.last('terminated', ({ address, id }) => address === entry.data.worker && id < entry.id);
       const { preStopMs, routingDelayMs } = run.getParametersAt(getEntryMs(signal ?? entry));
-      return entry.data.reason !== 'killed' && preStopMs < routingDelayMs;
+      return entry.data.reason !== 'killed' && !entry.data.isUnhealthy && preStopMs < routingDelayMs;
     });
     const [first] = failed;
     if (first === undefined) return undefined;

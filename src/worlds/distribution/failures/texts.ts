@@ -93,19 +93,83 @@ export const failureTexts = {
       fixes: ['longer-client-timeout', 'longer-timeout-and-workers'],
       example: 'client-timeout',
     },
+    'pending-pod': {
+      name: 'Pod stays Pending',
+      symptoms: [
+        'A pod is stuck in Pending, although the cluster has enough free CPU in total',
+        'Small pods are scheduled at once, but the large one never finds a node',
+        'The nodes are half empty, and the scheduler still says that none fits',
+        'An ECS task can’t be placed, because no instance has enough CPU left',
+      ],
+      errorTexts: [
+        { text: 'Insufficient cpu', source: 'kube-scheduler 1.34, noderesources/fit.go' },
+        { text: 'FailedScheduling', source: 'kube-scheduler 1.34, schedule_one.go' },
+      ],
+      settings: ['nodeScoring'],
+      fixes: ['pack-nodes', 'more-workers'],
+      example: 'pending-pod',
+    },
+    'hung-worker': {
+      name: 'Hung instance',
+      symptoms: [
+        'A frozen pod stays Running and not ready for hours, until somebody deletes it',
+        'An unhealthy instance is out of the load balancer, but is never replaced',
+        'We lose capacity one instance at a time, and only a manual restart brings it back',
+      ],
+      fixes: ['liveness-probe'],
+      example: 'hung-worker',
+    },
+    'liveness-kills-busy': {
+      name: 'Liveness probe kills busy instances',
+      symptoms: [
+        'Kubernetes restarts busy pods because the liveness probe times out',
+        'One heavy request restarts a pod, and its retry restarts the next one',
+        'The restart count rises under load, although the application logs no crash',
+      ],
+      errorTexts: [
+        { text: 'Liveness probe failed', source: 'https://github.com/kubernetes/kubernetes/issues/115469' },
+        { text: 'failed liveness probe, will be restarted', source: 'Kubernetes, kuberuntime_manager.go' },
+      ],
+      settings: ['unhealthyAfter', 'healthTimeoutMs'],
+      fixes: ['tolerant-checks', 'readiness-only'],
+      example: 'liveness-kills-busy',
+    },
+    'no-ready-worker': {
+      name: 'No ready instance',
+      symptoms: [
+        'Our only replica is busy for a moment, and every request gets 503',
+        'The Kubernetes Service has no endpoints, although the pod is running',
+        'Requests are refused for some seconds after one slow request',
+      ],
+      errorTexts: [
+        { text: 'No server is available to handle this request', source: 'HAProxy, its page for status 503' },
+      ],
+      fixes: ['tolerant-checks', 'more-workers'],
+      example: 'no-ready-worker',
+    },
+    'sticky-connections': {
+      name: 'Long-lived connections skip new instances',
+      symptoms: [
+        'We scaled out, but the new pods get no traffic',
+        'All gRPC calls go to one pod behind a Kubernetes Service',
+        'The old instances are overloaded while the new ones idle, until we restart the clients',
+        'The load is uneven with HTTP/2 or keep-alive connections behind a Network Load Balancer',
+      ],
+      settings: ['connectionMaxAgeMs'],
+      fixes: ['connection-max-age', 'balance-requests'],
+      example: 'sticky-connections',
+    },
     'probe-cascade': {
       name: 'Health checks eject busy instances',
       symptoms: [
         'Pods flap between ready and not ready under load, although nothing has crashed',
         'During a traffic spike the load balancer marks the targets unhealthy, one after another',
-        'Kubernetes restarts busy pods because the liveness probe times out',
         'The whole service returns 503 at peak times, and recovers when traffic drops',
         'One server drops out of rotation, the rest get overloaded, and the failure cascades',
         'The health endpoint is slow whenever all threads are busy with requests',
       ],
       errorTexts: [
         { text: 'Readiness probe failed', source: 'https://github.com/projectcontour/contour/issues/5771' },
-        { text: 'Liveness probe failed', source: 'https://github.com/kubernetes/kubernetes/issues/115469' },
         {
           text: 'probe failed: … context deadline exceeded',
           source: 'https://github.com/kubernetes/kubernetes/issues/115469',

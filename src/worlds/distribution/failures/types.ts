@@ -18,4 +18,4 @@ export type DistributionEvidence = RunEvidence<Distribution, DistributionMetricI
 export type DistributionFault = Fault<Distribution>;
 
 /** The harms that come from too little working capacity, whatever took it away. */
-export const CONGESTION_HARMS = ['gaveUp', 'refused', 'waitingTimeP95Ms', 'openJobs'] as const;
+export const CONGESTION_HARMS = ['gaveUp', 'refused', 'longestWaitMs', 'waitingTimeP95Ms', 'openJobs'] as const;

@@ -51,7 +51,7 @@ const stopFailsNoJob: Checker<FirstViolation, Distribution, 'connectionFailed'> 
   entryKinds: ['connectionFailed'],
   start: {},
   step(state, { atMicros, id: entryId, data }) {
-    if (state.first) return state;
+    if (state.first || data.isUnhealthy) return state;
     const because = `Job ${data.itemId} failed: ${data.worker} ${STOP_ERRORS[data.reason]}.`;
     return { first: { atMicros, entryId, because } };
   },

@@ -5,6 +5,7 @@ import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { DISPATCHER, getWorkerNumber, isEjected } from '../protocol/index.ts';
+import { hasJob } from '../protocol/worker.ts';
 import type { Distribution, View } from '../types.ts';
 
 /** A shorter imbalance doesn't count. */
@@ -43,6 +44,7 @@ export const noIdleBesideQueue: Checker<State, Distribution> = {
     'breakerClosed',
     'workerTakenOut',
     'workerTakenBack',
+    'workerReplaced',
   ],
   start: NONE,
   step(state, { kind, address, atMicros, id: entryId, data }, view) {
@@ -84,7 +86,7 @@ function reclassify(workers: Workers, address: Address, view: View): Workers {
   const isIdle =
     data !== undefined &&
     !isBusy &&
-    data.working === undefined &&
+    !hasJob(data) &&
     process!.status === 'up' &&
     process!.termination === undefined &&
     process!.state !== 'preStop' &&

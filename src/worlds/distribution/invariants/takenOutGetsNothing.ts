@@ -15,7 +15,15 @@ export const takenOutGetsNothing: Checker<State, Distribution> = {
   id: 'takenOutGetsNothing',
   title: 'A worker that was taken out gets no jobs',
   sentence: 'The load balancer sends no job to a worker that failed its health checks.',
-  entryKinds: ['workerTakenOut', 'workerTakenBack', 'jobDispatched', 'parameterChanged', 'left', 'crashed'],
+  entryKinds: [
+    'workerTakenOut',
+    'workerTakenBack',
+    'workerReplaced',
+    'jobDispatched',
+    'parameterChanged',
+    'left',
+    'crashed',
+  ],
   start: { out: [] },
   step(state, { kind, address, atMicros, id: entryId, data }) {
     const { out, first } = state;
@@ -24,6 +32,7 @@ export const takenOutGetsNothing: Checker<State, Distribution> = {
       case 'workerTakenOut':
         return { out: [...out, data.worker] };
       case 'workerTakenBack':
+      case 'workerReplaced':
         return { out: out.filter((worker) => worker !== data.worker) };
       case 'left':
         return out.includes(address) ? { out: out.filter((worker) => worker !== address) } : state;

@@ -34,6 +34,18 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'one-slow-worker': showQueues('Only round robin lets the slow worker’s queue grow.'),
   'one-die-or-two': showQueues('A second pick keeps every queue short.'),
   'every-fourth-a-video': showWorkers('longestWait', 'Who worked on the videos?', ['work', 'video']),
+  'pending-pod': showWorkers('longestWait', 'Spread out, no node ever has 4 CPUs free.', ['usedCpus', 'pending']),
+  'hung-worker': showWorkers('longestWait', 'Only a restart brings worker 2 back.', ['pause', 'work', 'restart']),
+  'liveness-kills-busy': showWorkers('restartCount', 'Each attempt at the video gets its worker restarted.', [
+    'video',
+    'restart',
+  ]),
+  'no-ready-worker': showWorkers('rejectedCount', 'While the busy worker is out, new jobs get 503.', [
+    'video',
+    'noWorker',
+    'ejection',
+  ]),
+  'sticky-connections': showQueues('Only new connections relieve the old workers.'),
   'broken-worker': showFailures('The cleverer policy fails more jobs.'),
   breaker: showFailures('While the breaker is open, only a test job fails.'),
   'dead-worker': showWorkers('lostJob', 'A crashed worker gets jobs until it is taken out.', [

@@ -14,9 +14,12 @@ import { moreThanTheyCanDo } from './moreThanTheyCanDo.ts';
 import { oneDieOrTwo } from './oneDieOrTwo.ts';
 import { oneQueueOrFour } from './oneQueueOrFour.ts';
 import { oneSlowWorker } from './oneSlowWorker.ts';
+import { pendingPod } from './pendingPod.ts';
+import { hungWorker, livenessKillsBusy, noReadyWorker } from './probes.ts';
 import { scaleIn } from './scaleIn.ts';
 import { shortRush } from './shortRush.ts';
 import { slowSpell } from './slowSpell.ts';
+import { stickyConnections } from './stickyConnections.ts';
 import { stormFixes } from './stormFixes.ts';
 
 /** The distribution presets, in the order of Workshop 2. */
@@ -24,6 +27,7 @@ export const library: readonly Scenario[] = [
   beTheDispatcher,
   oneSlowWorker,
   everyFourthAVideo,
+  pendingPod,
   brokenWorker,
   moreThanTheyCanDo,
   oneQueueOrFour,
@@ -34,8 +38,12 @@ export const library: readonly Scenario[] = [
   stormFixes,
   breaker,
   deadWorker,
+  hungWorker,
   busyOrDead,
+  livenessKillsBusy,
+  noReadyWorker,
   shortRush,
+  stickyConnections,
   errorsAtDeploy,
   scaleIn,
   aws2015,

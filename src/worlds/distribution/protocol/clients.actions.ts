@@ -49,8 +49,11 @@ function requestEffects(job: Job, env: Env): readonly Effect[] {
 }
 
 function firstAttemptEffects(job: Job, env: Env): readonly Effect[] {
-  const { id: itemId, name, size, isVideo } = job;
-  return [{ kind: 'note', fact: { kind: 'itemCreated', itemId, name, size, isVideo } }, ...requestEffects(job, env)];
+  const { id: itemId, name, size, isVideo, cpus } = job;
+  return [
+    { kind: 'note', fact: { kind: 'itemCreated', itemId, name, size, isVideo, ...(cpus && { cpus }) } },
+    ...requestEffects(job, env),
+  ];
 }
 
 export function uploadJob(clients: ClientsData, { env }: Event): Result {

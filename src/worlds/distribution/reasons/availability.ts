@@ -36,7 +36,10 @@ function isForgotten(
 }
 
 function findEjection(worker: Address, run: DistributionHistory, atId: number): Entry<'workerTakenOut'> | undefined {
-  const last = run.last(['workerTakenOut', 'workerTakenBack'], ({ id, data }) => data.worker === worker && id <= atId);
+  const last = run.last(
+    ['workerTakenOut', 'workerTakenBack', 'workerReplaced'],
+    ({ id, data }) => data.worker === worker && id <= atId,
+  );
   return last?.kind === 'workerTakenOut' && !isForgotten(last, 'healthCheckMs', run, atId) ? last : undefined;
 }
 
@@ -60,7 +63,9 @@ function findWarmUp(worker: Address, run: DistributionHistory, atId: number): An
   );
   if (last === undefined || last.kind === 'workerReady' || last.kind === 'left' || last.atMicros === 0)
     return undefined;
-  return run.setting('scaleEveryMs', last.id) > 0 && run.setting('workerStartMs', last.id) > 0 ? last : undefined;
+  const isRestarting = run.setting('healthCheckMs', last.id) > 0 && run.setting('whenUnhealthy', last.id) === 'restart';
+  const warmsUp = isRestarting || run.setting('scaleEveryMs', last.id) > 0;
+  return warmsUp && run.setting('workerStartMs', last.id) > 0 ? last : undefined;
 }
 
 /** A planned stop of which the dispatcher had learned. */
@@ -87,13 +92,17 @@ export function explainExclusion(
   if (breaker !== undefined) return explainOpenBreaker(breaker, run);
   const start = findWarmUp(worker, run, atId);
   if (start === undefined) return undefined;
-  const duration = formatSpan(run.setting('workerStartMs', start.id));
-  const verb = start.kind === 'restarted' ? 'restarted' : 'ordered';
   return {
     kind: 'trouble',
     question: `Why does ${run.name(worker)} get no jobs?`,
-    sentences: [cite(`It was ${verb} ${timeLink(start)}, and needs ${duration} to start.`, start)],
+    sentences: [describeWarmUp(start, run)],
   };
+}
+
+function describeWarmUp(start: AnyEntry, run: DistributionHistory): ExplanationSentence {
+  const duration = formatSpan(run.setting('workerStartMs', start.id));
+  const verb = start.kind === 'restarted' ? 'restarted' : 'ordered';
+  return cite(`It was ${verb} ${timeLink(start)}, and needs ${duration} to start.`, start);
 }
 
 export function explainOpenBreaker(opened: Entry<'breakerOpened'>, run: DistributionHistory): Reason<Distribution> {
@@ -123,8 +132,10 @@ export function explainOpenBreaker(opened: Entry<'breakerOpened'>, run: Distribu
   };
 }
 
+type Ejection = Entry<'workerTakenOut' | 'workerReplaced'>;
+
 /** Follows the health check that took a worker out. `busyWith` is the job that delayed its reply, if no fault did. */
-function traceFailedCheck(ejection: Entry<'workerTakenOut'>, run: DistributionHistory) {
+function traceFailedCheck(ejection: Ejection, run: DistributionHistory) {
   const { worker } = ejection.data;
   const timeout = run.get(ejection.causeId);
   const check = timeout?.kind === 'timerFired' ? parseTimerId(timeout.data.name) : undefined;
@@ -140,7 +151,9 @@ function traceFailedCheck(ejection: Entry<'workerTakenOut'>, run: DistributionHi
   const fault = explainUndelivered(request, run, ejection.id) ?? (reply && explainUndelivered(reply, run, ejection.id));
   const arrival = run.first('messageDelivered', ({ causeId, id }) => causeId === request.id && id < ejection.id);
   if (fault !== undefined || arrival === undefined) return { request, fault };
-  // A worker that refuses jobs answers no check either.
+  // A worker that is starting or refuses jobs answers no check either.
+  const start = findWarmUp(worker, run, arrival.id);
+  if (start !== undefined) return { request, fault: describeWarmUp(start, run) };
   const stop = findStop(worker, run, arrival.id);
   if (stop !== undefined && findState(stop, 'refusing', run, arrival.id) !== undefined)
     return { request, fault: explainStart(stop, run, arrival.id) };
@@ -148,29 +161,39 @@ function traceFailedCheck(ejection: Entry<'workerTakenOut'>, run: DistributionHi
     ['workStarted', 'workFinished', 'workFailed', 'crashed'],
     ({ address, id }) => address === worker && id < arrival.id,
   );
-  return { request, busyWith: work?.kind === 'workStarted' ? work : undefined };
+  return { request, busyWith: work?.kind === 'workStarted' && work.data.cpus === undefined ? work : undefined };
 }
 
-export function explainTakenOut(ejection: Entry<'workerTakenOut'>, run: DistributionHistory): Reason<Distribution> {
+/** `subject` opens the first sentence. */
+export function explainFailedChecks(ejection: Ejection, subject: string, run: DistributionHistory): Sentences {
   const { worker } = ejection.data;
   const { request = ejection, fault, busyWith } = traceFailedCheck(ejection, run);
   const count = run.last('checkFailed', ({ id, data }) => data.worker === worker && id < ejection.id)?.data.inARow ?? 1;
   const checks = count === 1 ? 'a health check' : `${count} health checks in a row`;
   const timeout = formatSpan(run.setting('healthTimeoutMs', request.id));
+  const outcome = ejection.kind === 'workerTakenOut' ? 'taken out' : 'restarted';
+  return withFaults(
+    [
+      cite(
+        `${subject} did not answer ${checks} within ${timeout}, and was ${outcome} ${timeLink(ejection)}.`,
+        ejection,
+      ),
+      busyWith === undefined
+        ? (fault ?? cite('The check or its answer was still on its way.', request))
+        : cite(`It was busy with job ${busyWith.data.itemId}, and answers only when it has finished.`, busyWith),
+    ],
+    findCheckImpediments(ejection, run),
+    run,
+  );
+}
+
+export function explainTakenOut(ejection: Entry<'workerTakenOut'>, run: DistributionHistory): Reason<Distribution> {
+  const { worker } = ejection.data;
   const isStillOut = findEjection(worker, run, NOW) !== undefined;
   return {
     kind: 'trouble',
     question: `Why ${isStillOut ? 'does' : 'did'} ${run.name(worker)} get no jobs?`,
-    sentences: withFaults(
-      [
-        cite(`It did not answer ${checks} within ${timeout}, and was taken out ${timeLink(ejection)}.`, ejection),
-        busyWith === undefined
-          ? (fault ?? cite('The check or its answer was still on its way.', request))
-          : cite(`It was busy with job ${busyWith.data.itemId}, and answers only when it has finished.`, busyWith),
-      ],
-      findCheckImpediments(ejection, run),
-      run,
-    ),
+    sentences: explainFailedChecks(ejection, 'It', run),
   };
 }
 
@@ -223,10 +246,7 @@ export const findExclusionImpediments = (run: DistributionHistory, atId: number)
   });
 
 /** What acted on the health checks that failed in a row before an ejection. */
-function findCheckImpediments(
-  { id, data: { worker } }: Entry<'workerTakenOut'>,
-  run: DistributionHistory,
-): Impediments {
+function findCheckImpediments({ id, data: { worker } }: Ejection, run: DistributionHistory): Impediments {
   const failures = run.all('checkFailed', (failure) => failure.id < id && failure.data.worker === worker);
   const checks = failures.slice(-(failures.at(-1)?.data.inARow ?? 1)).flatMap(({ causeId }) => {
     const timeout = run.get(causeId);

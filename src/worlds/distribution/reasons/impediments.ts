@@ -22,7 +22,7 @@ const getCopyIds = (message: DistributionMessage): readonly number[] =>
   'itemId' in message ? [getCopyId(message)] : getCarriedJobs(message).map(({ id, attempt }) => toCopyId(id, attempt));
 
 /** These policies send a job to a worker whatever the load balancer counts. */
-const BLIND_POLICIES: readonly string[] = ['roundRobin', 'random', 'byHand'];
+const BLIND_POLICIES: readonly string[] = ['roundRobin', 'random', 'byHand', 'connection'];
 
 /** The attempts that the load balancer counted as unfinished at an entry. With `worker`, those that it still had to do. */
 function findOpen(run: DistributionHistory, atId: number, worker?: Address): readonly Entry<'jobDispatched'>[] {
@@ -40,6 +40,13 @@ function findOpen(run: DistributionHistory, atId: number, worker?: Address): rea
         ],
   );
   for (const { data } of run.all('connectionFailed', ({ id }) => id <= atId)) ended.add(getCopyId(data));
+  // A replacement's jobs count from zero.
+  for (const registered of run.all('workerRegistered', ({ id, data }) => id <= atId && data.isReplacement === true))
+    for (const { data } of run.all(
+      'jobDispatched',
+      ({ id, data }) => id < registered.id && data.to === registered.data.worker,
+    ))
+      ended.add(getCopyId(data));
   const sinceId =
     worker === undefined
       ? bootId
@@ -84,7 +91,11 @@ export function findImbalanceImpediments(
 
 /** Undefined unless the load balancer, at an entry, counted attempts whose end it will never hear of. */
 export function explainStaleCount(run: DistributionHistory, atId: number): ExplanationSentence | undefined {
-  if (BLIND_POLICIES.includes(run.setting('dispatchPolicy', atId)) && run.setting('openJobsLimit', atId) === 0)
+  if (
+    BLIND_POLICIES.includes(run.setting('dispatchPolicy', atId)) &&
+    run.setting('nodeCpus') === 0 &&
+    run.setting('openJobsLimit', atId) === 0
+  )
     return undefined;
   const open = new Set(findOpen(run, atId).map(({ data }) => getCopyId(data)));
   const drops = run.all(

@@ -21,6 +21,8 @@ function getLoad(run: DistributionHistory, atId = NOW) {
 
 /** Undefined unless more work arrived than the workers could do, at the time of `entry` or else now. */
 export function explainOverload(run: DistributionHistory, entry?: AnyEntry): ExplanationSentence | undefined {
+  // A node's capacity depends on how its pods fit, which the answer about a Pending pod explains.
+  if (run.setting('nodeCpus') > 0) return undefined;
   const atId = entry?.id ?? NOW;
   const { arrivalRate, capacity } = getLoad(run, atId);
   const fromMicros = (entry?.atMicros ?? msToMicros(getNowMs(run))) - msToMicros(RETRY_WINDOW_MS);

@@ -31,6 +31,21 @@ export function explainRefusal(
 ): Reason<Distribution> {
   const { itemId, open, limit } = entry.data;
   const isHeldBack = entry.kind === 'jobHeldBack';
+  if (entry.kind === 'jobRefused' && entry.data.hasNoWorker) {
+    const ejections = explainBusyEjections(run, entry.id);
+    const sentences = [
+      cite(
+        `No worker was ready ${timeLink(entry)}, so the load balancer answered with an error, like HTTP 503.`,
+        entry,
+      ),
+      ...(ejections ? [ejections] : explainMissingWorkers(run, entry.id)),
+    ];
+    return {
+      kind: 'trouble',
+      question: `Why was job ${itemId} rejected?`,
+      sentences: withFaults(sentences, findPoolImpediments(run, entry.id), run),
+    };
+  }
   const rule = hasRule(run, ADMIT) ? 'the rule of this run rejected the next one' : `the limit is ${limit}`;
   return {
     kind: isHeldBack ? 'wait' : 'trouble',
@@ -126,7 +141,10 @@ function explainPosition(
   const { uploaded = timeout, received, dispatched, arrived, holder, started, ended, failed } = trace;
   const Holder = run.capitalisedName(holder);
   if (failed !== undefined)
-    return cite(`A planned stop failed it ${timeLink(failed)}, and the error was still on its way.`, failed);
+    return cite(
+      `${failed.data.isUnhealthy ? 'A restart' : 'A planned stop'} failed it ${timeLink(failed)}, and the error was still on its way.`,
+      failed,
+    );
   if (ended !== undefined)
     return cite(`${Holder} finished it ${timeLink(ended)}, and the answer was still on its way.`, ended);
   if (started !== undefined) {
@@ -140,7 +158,7 @@ function explainPosition(
   if (dispatched === undefined) return cite(`Job ${itemId} had not been given to a worker yet.`, received);
   if (arrived === undefined) return cite(`Job ${itemId} was still on its way to ${run.name(holder)}.`, dispatched);
   const { working, waiting = [] } = getLoadsBefore(timeout.id, run).find(({ worker }) => worker === holder) ?? {};
-  const ahead = Math.max(0, waiting.lastIndexOf(itemId)) + (working === undefined ? 0 : 1);
+  const ahead = Math.max(0, waiting.lastIndexOf(itemId)) + (working === undefined || working.data.cpus ? 0 : 1);
   const behind = ahead === 0 ? '' : `, behind ${ahead === 1 ? 'another one' : `${ahead} others`}`;
   return cite(`Job ${itemId} was still waiting for ${run.name(holder)}${behind}.`, dispatched);
 }

@@ -1,5 +1,6 @@
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
 import { timeLink } from '../../../narration/wording.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { getWorkerNumber } from '../protocol/addresses.ts';
 import type { PolicyId } from '../protocol/index.ts';
@@ -18,22 +19,53 @@ const POLICY_DESCRIPTIONS: Readonly<Record<PolicyId, string>> = {
   byHand: 'You pick the worker for each job.',
 };
 
+const SCORING_DESCRIPTIONS = {
+  leastAllocated: 'Of the nodes with room for a pod, the scheduler picks the one with the most free CPUs.',
+  mostAllocated: 'Of the nodes with room for a pod, the scheduler picks the one with the fewest free CPUs.',
+};
+
 /** Describes the policy in force at an entry. */
-export const explainPolicy = (run: DistributionHistory, atId: number): ExplanationSentence =>
-  cite(
-    hasRule(run, CHOOSE_WORKER)
-      ? 'The rule of this run picks the worker for each job.'
-      : POLICY_DESCRIPTIONS[run.setting('dispatchPolicy', atId)],
+export function explainPolicy(run: DistributionHistory, atId: number): ExplanationSentence {
+  if (run.setting('nodeCpus') > 0) return cite(SCORING_DESCRIPTIONS[run.setting('nodeScoring', atId)]);
+  const policy = run.setting('dispatchPolicy', atId);
+  if (run.setting('connections', atId) > 0 && policy !== 'byHand')
+    return cite('The load balancer picks a worker only when a connection opens. All its jobs then go there.');
+  return cite(
+    hasRule(run, CHOOSE_WORKER) ? 'The rule of this run picks the worker for each job.' : POLICY_DESCRIPTIONS[policy],
   );
+}
+
+/** Undefined unless the worker has had no connection since it started, and no new one has been opened since. */
+export function explainNoConnection(
+  worker: Address,
+  run: DistributionHistory,
+  atId: number,
+): ExplanationSentence | undefined {
+  const start = run.last(['started', 'restarted'], ({ address, id }) => address === worker && id <= atId);
+  const dispatched = run.last('jobDispatched', ({ id }) => id <= atId);
+  const opened = run.last('connectionOpened', ({ id }) => id <= atId);
+  if (dispatched?.data.connection === undefined || start === undefined || opened === undefined || opened.id > start.id)
+    return undefined;
+  return cite(`All connections were opened before ${run.name(worker)} started ${timeLink(start)}.`, opened, start);
+}
 
 /** Explains why the dispatcher chose this worker, from what its policy saw. */
 export function explainChoice(entry: Entry<'jobDispatched'>, run: DistributionHistory): ExplanationSentence {
-  const { itemId, to, policy, had, looked } = entry.data;
+  const { itemId, to, policy, had, looked, connection } = entry.data;
   const [worker, Worker] = [run.name(to), run.capitalisedName(to)];
   const loads = getLoadsBefore(entry.id, run);
   const others = loads.filter((load) => load.worker !== to);
   const unfinished = formatUnfinished(had);
   if (policy === 'byHand') return cite(`You gave job ${itemId} to ${worker} ${timeLink(entry)}.`, entry);
+  if (policy === 'leastAllocated' || policy === 'mostAllocated') return cite(SCORING_DESCRIPTIONS[policy], entry);
+  if (policy === 'connection') {
+    const opened = run.last('connectionOpened', ({ id, data }) => id < entry.id && data.connection === connection)!;
+    return cite(
+      `Job ${itemId} used connection ${connection}, which was opened to ${worker} ${timeLink(opened)}.`,
+      opened,
+      entry,
+    );
+  }
   if (others.length === 0) return cite(`${Worker} was the only worker that could get jobs.`, entry);
   switch (policy) {
     case 'leastBusy': {

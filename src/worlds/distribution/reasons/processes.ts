@@ -1,3 +1,4 @@
+import { formatCounted } from '../../../format/format.ts';
 import { findObstacle } from '../../../narration/obstacles.ts';
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
 import type { Reason } from '../../../narration/why.ts';
@@ -13,7 +14,8 @@ import { getWorkerLoads, type WorkerLoad } from '../workerLoads.ts';
 import { explainBusyEjections, explainExclusion, isAvailable } from './availability.ts';
 import { findBacklogImpediments, findImbalanceImpediments } from './impediments.ts';
 import { explainOverload } from './load.ts';
-import { explainChoice, explainPolicy } from './policies.ts';
+import { explainNode } from './pods.ts';
+import { explainChoice, explainNoConnection, explainPolicy } from './policies.ts';
 import { type DistributionHistory, formatUnfinished, getLastId, isUntil } from './queries.ts';
 import { explainStopping, findStop } from './stops.ts';
 import { explainJobsAhead } from './waits.ts';
@@ -44,6 +46,7 @@ export function explainProcess(
   }
   const exclusion = explainExclusion(address, run, atId);
   if (exclusion !== undefined) return exclusion;
+  if (run.setting('nodeCpus') > 0) return explainNode(address, explainPolicy(run, atId), run);
   return load.working === undefined
     ? explainIdleWorker(load, loads, run, atId)
     : explainBusyWorker(load, load.working, run, atId);
@@ -76,7 +79,7 @@ export function explainIdleViolation(
   const dispatched = run.last('jobDispatched', ({ id, data }) => id <= atId && data.to === queue.worker);
   return {
     sentences: withFaults(
-      [cite(text, dispatched), explainQueuePolicy(queue, run, atId)],
+      [cite(text, dispatched), explainNoConnection(idle.worker, run, atId), explainQueuePolicy(queue, run, atId)],
       findImbalanceImpediments(idle.worker, queue.worker, run, atId),
       run,
     ),
@@ -108,7 +111,7 @@ function explainIdleWorker(
       kind: 'neutral',
       question,
       sentences: withFaults(
-        [cite(text, last), explainQueuePolicy(queue, run, atId)],
+        [cite(text, last), explainNoConnection(worker, run, atId), explainQueuePolicy(queue, run, atId)],
         findImbalanceImpediments(worker, queue.worker, run, atId),
         run,
       ),
@@ -167,7 +170,8 @@ function explainDispatcher(run: DistributionHistory, atId: number): Reason<Distr
   const last = run.last('jobDispatched', ({ id }) => id <= atId);
   return {
     kind: 'neutral',
-    question: 'How does the load balancer pick a worker?',
+    question:
+      run.setting('nodeCpus') > 0 ? 'How does the scheduler pick a node?' : 'How does the load balancer pick a worker?',
     sentences: [
       explainPolicy(run, atId),
       last && cite(`Job ${last.data.itemId} went to ${run.name(last.data.to)} ${timeLink(last)}.`, last),
@@ -192,6 +196,12 @@ function explainClients(run: DistributionHistory): Reason<Distribution> {
 
 function explainAlbum(run: DistributionHistory): Reason<Distribution> {
   const count = getProcess(run.recorded.end, RESULTS)?.data?.stored ?? 0;
+  if (run.setting('nodeCpus') > 0)
+    return {
+      kind: 'neutral',
+      question: 'How many pods are done?',
+      sentences: [cite(`${formatCounted(count, 'pod')} ${count === 1 ? 'is' : 'are'} done.`)],
+    };
   const question = 'What does the album do?';
   if (count === 0) return { kind: 'neutral', question, sentences: [cite('It is empty.')] };
   const last = run.last('effectApplied');

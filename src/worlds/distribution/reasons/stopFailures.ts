@@ -8,6 +8,7 @@ import { DISPATCHER } from '../protocol/index.ts';
 import type { AnyEntry, Distribution, Entry } from '../types.ts';
 import { traceCopy } from './copies.ts';
 import { type DistributionHistory, isAboutJob } from './queries.ts';
+import { explainRestartFailure } from './restarts.ts';
 import {
   explainStart,
   explainSurplus,
@@ -26,6 +27,7 @@ export function explainStopFailure(failure: Entry<'connectionFailed'>, run: Dist
   // With retries, the job may be done although this attempt failed.
   const isDone = run.last('effectApplied', isAboutJob(itemId)) !== undefined;
   const question = `Why did ${isDone ? 'an attempt at ' : ''}job ${itemId} fail?`;
+  if (failure.data.isUnhealthy) return explainRestartFailure(failure, question, run);
   // A paused dispatcher notes the failure later than it happened.
   const notice = run.get(failure.causeId);
   const event = (reason === 'refusing' ? undefined : notice && run.get(notice.causeId)) ?? failure;

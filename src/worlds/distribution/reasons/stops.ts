@@ -50,6 +50,7 @@ export function getPreStopMs(stop: WorkerStop, run: DistributionHistory, atId = 
 /** "Worker 1 was told to stop at 3 s for the deploy", without a full stop. */
 export function formatStart({ worker, start }: WorkerStop, run: DistributionHistory): string {
   const told = `${run.capitalisedName(worker)} was told to stop ${timeLink(start)}`;
+  if (start.kind === 'terminated' && start.data.reason === 'unhealthy') return `${told} after failed health checks`;
   if (start.kind === 'terminated') return start.data.reason === 'deploy' ? `${told} for the deploy` : told;
   return `${told} ${start.address === DISPATCHER ? 'by the autoscaler' : 'for a scale-in'}`;
 }

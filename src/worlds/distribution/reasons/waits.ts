@@ -13,6 +13,7 @@ import { explainBusyEjections, explainMissingWorkers } from './availability.ts';
 import { type CopyTrace, explainLostCopy, traceCopy } from './copies.ts';
 import { explainStaleCount, findCopyImpediments } from './impediments.ts';
 import { explainOverload } from './load.ts';
+import { explainPending, findPending } from './pods.ts';
 import { explainChoice } from './policies.ts';
 import { type DistributionHistory, getLoadsBefore, getNowMs, isAboutJob, isVideo, LONG_WAIT_MS } from './queries.ts';
 import { explainStopFailure } from './stopFailures.ts';
@@ -29,6 +30,8 @@ export function explainDispatch(entry: Entry<'jobDispatched'>, run: Distribution
       question: `What became of job ${itemId}?`,
       sentences: [...explainLostCopy(itemId, lost, run), explainChoice(entry, run)],
     };
+  const pending = findPending(entry.data, run);
+  if (pending !== undefined) return explainPending(pending, run);
   const endMs = started === undefined ? getNowMs(run) : getEntryMs(started);
   const waitMs = endMs - getEntryMs(uploaded);
   const transitMs = run.setting('submitLinkMs', uploaded.id) + run.setting('linkMs', entry.id);
@@ -117,7 +120,8 @@ export function explainJobsAhead(
   toId = NOW,
 ): ExplanationSentence | undefined {
   const pause = explainDowntime(worker, run, fromId, toId);
-  if (pause !== undefined || itemIds.length === 0) return pause;
+  // A node starts each pod as it arrives.
+  if (pause !== undefined || itemIds.length === 0 || run.setting('nodeCpus') > 0) return pause;
   const starts = run.all(
     'workStarted',
     ({ address, id, data }) => address === worker && id < toId && itemIds.includes(data.itemId),
@@ -167,6 +171,9 @@ export function explainUndispatched(
   upload: Entry<'itemCreated' | 'jobRetried'>,
   run: DistributionHistory,
 ): Reason<Distribution> {
+  const pending = findPending(upload.data, run);
+  if (pending !== undefined && traceCopy(upload.data, run).lost === undefined && !findProcessObstacle(DISPATCHER, run))
+    return explainPending(pending, run);
   const reason = explainUndispatchedPlace(upload, run);
   return { ...reason, sentences: withFaults(reason.sentences, findCopyImpediments(upload.data, run), run) };
 }
@@ -188,7 +195,7 @@ function explainUndispatchedPlace(
     };
   const question = `Why does job ${itemId} wait?`;
   if (obstacle !== undefined) return { kind: 'wait', question, sentences: [obstacle] };
-  if (run.setting('dispatchPolicy') === 'byHand')
+  if (run.setting('dispatchPolicy') === 'byHand' && run.setting('nodeCpus') === 0)
     return { kind: 'wait', question, sentences: [cite('It has no worker yet: you pick one.', received)] };
   const ejections = explainBusyEjections(run, NOW);
   return {

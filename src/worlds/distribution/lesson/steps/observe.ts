@@ -25,7 +25,7 @@ const policies: readonly Step[] = [
             atMs: 20_000,
             question: 'Round robin gave every worker the same number of jobs. Was that fair?',
             answer:
-              '[Fair](fairness) to the workers, but not to the clients: one waited more than 8 seconds. With unequal numbers, hardly anybody waited. Round robin is right for short, equal requests on equal machines.',
+              '[Fair](fairness) to the workers, but not to the clients: one waited more than 8 seconds. With unequal numbers, hardly anybody waited. Round robin is right for short, equal requests on equal machines. [Fairness between tenants](#/play?s=noisy-tenant) is another matter.',
             misconception: 'Equal numbers are fair shares.',
             minutes: 3,
             sections: ['one-slow-worker'],
@@ -95,6 +95,17 @@ const policies: readonly Step[] = [
       },
     ],
   },
+  {
+    kind: 'run',
+    id: 'pending-pod',
+    title: 'The same problem in Kubernetes',
+    preset: 'pending-pod',
+    say: 'Now each worker is a **node** with {nodeCpus} CPUs, and runs several **pods** at once. A pod requests one CPU, but pod 8 requests {videoCpus}. One scheduler picks the emptiest node with room, and the other the fullest.',
+    minutes: 3,
+    notes:
+      'Spreading is Kubernetes’ default. The scheduler counts requests, not what the pods really use. Ask: *what does one crash cost on each side?*',
+    slack: 'Skip it, and say: free CPUs on different nodes don’t add up.',
+  },
 ];
 
 const failures: readonly Step[] = [
@@ -148,6 +159,21 @@ const failures: readonly Step[] = [
     sections: ['breaker'],
     notes:
       'These checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
+    more: [
+      {
+        label: 'And if a worker hangs?',
+        steps: [
+          {
+            kind: 'run',
+            id: 'hung-worker',
+            title: 'One worker hangs',
+            preset: 'hung-worker',
+            say: 'Two workers are just enough for the load, and worker 2 hangs for good. After {unhealthyAfter} failed checks, one side takes it out. The other side kills it and starts it again.',
+            minutes: 3,
+          },
+        ],
+      },
+    ],
   },
   {
     kind: 'run',
@@ -157,9 +183,34 @@ const failures: readonly Step[] = [
     say: 'To lose fewer jobs, why not take a worker out after a single failed check? An answer counts as failed after {healthTimeoutMs}. Nothing crashes in this run, but the load rises.',
     minutes: 2.5,
     sections: ['breaker'],
-    notes: 'A liveness probe that is this strict does more harm still, because Kubernetes then restarts the busy pod.',
     slack: 'Skip it, and say: to a strict check, busy looks like crashed.',
     more: [
+      {
+        label: 'And if the check restarts the worker?',
+        steps: [
+          {
+            kind: 'run',
+            id: 'liveness-kills-busy',
+            title: 'A video and a liveness probe',
+            preset: 'liveness-kills-busy',
+            say: 'Here a worker that fails its checks is restarted, as by a liveness probe. There is a check every {healthCheckMs}. Job 2 is a video, which keeps its worker from answering for 9 seconds.',
+            minutes: 3,
+          },
+        ],
+      },
+      {
+        label: 'And with only one worker?',
+        steps: [
+          {
+            kind: 'run',
+            id: 'no-ready-worker',
+            title: 'The only worker is busy',
+            preset: 'no-ready-worker',
+            say: 'Many services run a single replica. This load balancer behaves like HAProxy: it keeps no jobs for a worker that is out. Job 2 is a video, which blocks the checks for 9 seconds.',
+            minutes: 3,
+          },
+        ],
+      },
       {
         label: 'It happened to Gmail',
         steps: [
@@ -257,6 +308,14 @@ const overload: readonly Step[] = [
             minutes: 3,
             sections: ['breaker'],
             notes: 'Ask: *how long does a new instance take at your work?*',
+          },
+          {
+            kind: 'run',
+            id: 'sticky-connections',
+            title: 'Connections that stay open',
+            preset: 'sticky-connections',
+            say: 'So far, the load balancer has picked a worker for each job. A Kubernetes Service picks one for each connection. Here {connections} connections carry all jobs, and one side renews them.',
+            minutes: 3,
           },
         ],
       },

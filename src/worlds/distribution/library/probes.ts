@@ -1,0 +1,127 @@
+import { distributionScenario } from './define.ts';
+
+const END_MS = 40_000;
+
+/** Job 2 is the only video. */
+const ONE_VIDEO = [{ atMs: 4_500, do: 'set', parameter: 'bigJobEvery', value: 0 }] as const;
+
+const compareThresholds = (tolerant: number) => ({
+  first: { label: 'Threshold 3', parameters: { unhealthyAfter: 3 } },
+  second: { label: `Threshold ${tolerant}`, parameters: { unhealthyAfter: tolerant } },
+});
+
+export const hungWorker = distributionScenario('hung-worker', {
+  title: 'One worker hangs',
+  watch: 'Watch worker 2, and the queue of worker 1.',
+  untilMs: END_MS,
+  parameters: {
+    workers: 2,
+    dispatchPolicy: 'leastBusy',
+    arrivalRatePerSecond: 1.5,
+    healthCheckMs: 2_000,
+    workerStartMs: 3_000,
+    maxAttempts: 2,
+  },
+  script: [{ atMs: 3_000, do: 'pause', target: 'worker-2' }],
+  compare: {
+    first: { label: 'Take it out', parameters: { whenUnhealthy: 'takeOut' } },
+    second: { label: 'Restart it', parameters: { whenUnhealthy: 'restart' } },
+  },
+  actions: ['jobs', 'add-worker', 'kill-worker'],
+  panels: ['charts', 'promises'],
+  shownWhen: { figure: 'longestWaitMs', min: 18_000 },
+  question: 'One of two busy workers hangs, and health checks take it out. Is that enough?',
+  answers: [
+    { text: 'Yes: new jobs go to the healthy worker.' },
+    {
+      text: 'No: more and more jobs pile up.',
+      right: true,
+      because: 'Taking a worker out doesn’t replace it. One worker can’t keep up, and the jobs of the other never end.',
+    },
+    { text: 'Yes: it comes back once it has no load.' },
+  ],
+  expects: [
+    { side: 'first', figure: 'openJobs', atMs: END_MS, min: 21, max: 21 },
+    { side: 'second', figure: 'openJobs', atMs: END_MS, max: 2 },
+    { side: 'second', figure: 'restarts', atMs: END_MS, min: 1, max: 1 },
+    { side: 'second', promise: 'stopFailsNoJob', is: 'kept' },
+  ],
+});
+
+export const livenessKillsBusy = distributionScenario('liveness-kills-busy', {
+  title: 'A video and a liveness probe',
+  watch: 'Watch job 2, the video.',
+  untilMs: END_MS,
+  parameters: {
+    workers: 3,
+    dispatchPolicy: 'leastBusy',
+    arrivalRatePerSecond: 0.5,
+    bigJobEvery: 2,
+    bigJobFactor: 9,
+    healthCheckMs: 2_000,
+    healthTimeoutMs: 1_000,
+    workerStartMs: 3_000,
+    whenUnhealthy: 'restart',
+    maxAttempts: 3,
+  },
+  script: ONE_VIDEO,
+  compare: compareThresholds(6),
+  headline: 'restarts',
+  actions: ['jobs', 'add-worker', 'kill-worker'],
+  panels: ['charts', 'promises'],
+  shownWhen: { figure: 'restarts', min: 3 },
+  question: 'A video makes its worker miss 3 checks, and the client tries 3 times. What happens?',
+  answers: [
+    { text: 'One restart, and then the retry succeeds.' },
+    { text: 'Nothing: the restart waits for the video.' },
+    {
+      text: 'Three restarts, and the video is never done.',
+      right: true,
+      because: 'The video blocks whichever worker has it. So each retry gets the next worker killed.',
+    },
+  ],
+  expects: [
+    { side: 'first', figure: 'restarts', atMs: END_MS, min: 3, max: 3 },
+    { side: 'first', figure: 'failures', atMs: END_MS, min: 3, max: 3 },
+    { side: 'first', figure: 'stopErrors', atMs: END_MS, max: 0 },
+    { side: 'second', figure: 'restarts', atMs: END_MS, max: 0 },
+  ],
+});
+
+export const noReadyWorker = distributionScenario('no-ready-worker', {
+  title: 'The only worker is busy',
+  watch: 'Watch the jobs that arrive during the video.',
+  untilMs: END_MS,
+  parameters: {
+    workers: 1,
+    arrivalRatePerSecond: 0.5,
+    processingMs: 450,
+    bigJobEvery: 2,
+    bigJobFactor: 20,
+    healthCheckMs: 2_000,
+    healthTimeoutMs: 1_000,
+    healthyAfter: 1,
+    whenNoWorker: 'fail',
+  },
+  script: ONE_VIDEO,
+  compare: compareThresholds(8),
+  headline: 'refused',
+  actions: ['jobs', 'add-worker', 'kill-worker'],
+  panels: ['charts', 'promises'],
+  shownWhen: { figure: 'refused', min: 2 },
+  question: 'Health checks take out the only worker, which is busy. What happens to new jobs?',
+  answers: [
+    {
+      text: 'They fail at once.',
+      right: true,
+      because:
+        'This load balancer has nowhere to send them, so it answers with 503. Without the checks, they would only have waited.',
+    },
+    { text: 'They wait at the load balancer.' },
+    { text: 'They go to the worker anyway.' },
+  ],
+  expects: [
+    { side: 'first', figure: 'refused', atMs: END_MS, min: 2, max: 2 },
+    { side: 'second', figure: 'refused', atMs: END_MS, max: 0 },
+  ],
+});

@@ -10,6 +10,7 @@ import { endingAt } from '../simulation/scenarios/scenario.ts';
 import { recheckScenario } from '../simulation/scenarios/schema.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
+import { describeUnusedSettings } from '../simulation/scenarios/unusedSettings.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { readScenario } from './input.ts';
 import { type ParsedArgs, parseDurationOption, parseIntegerOption } from './options.ts';
@@ -85,7 +86,10 @@ export async function loadScenarioOperand(
   const scenario = applyOverrides(link.value.scenario, context);
   if (!scenario.ok) return scenario;
   const world = findWorld(context.catalogue, scenario.value.world);
-  return world.ok ? accept({ scenario: scenario.value, world: world.value, link: link.value }) : world;
+  if (!world.ok) return world;
+  const unused = describeUnusedSettings(scenario.value, world.value);
+  if (unused !== undefined) context.stderr.write(`${unused}\n`);
+  return accept({ scenario: scenario.value, world: world.value, link: link.value });
 }
 
 function applyOverrides(scenario: Scenario, { args, catalogue }: CommandContext): Checked<Scenario> {

@@ -12,7 +12,7 @@ export const REFERENCE = '$(reference)';
 const EXPRESSION = /[$#]\{|\{\{|^\$[\w(]|^%\w+%$|^@.*@$|^(var|local|each|data|module|aws_\w+)\./;
 const WHOLE_NUMBER = /^(0|[1-9]\d{0,14})$/;
 /** Kafka's clients read counts and milliseconds as 32-bit integers. */
-const MAX_INTEGER = 2 ** 31 - 1;
+const MAX_INTEGER = 2_147_483_647;
 
 /** What the vendor itself accepts. `--set` is more lenient: it takes `30s` for a key in milliseconds. */
 const FORMS: { readonly [Unit in VendorUnit]?: readonly [pattern: RegExp, hint: string] } = {

@@ -50,6 +50,8 @@ export type HarmRules<W extends WorldTypes = WorldTypes, MetricId extends string
   readonly jobDoneKind: EntryKind<W>;
   /** The harm that a job's long wait is a case of. */
   readonly waitHarmId: MetricId;
+  /** A harm that measures the waits of only some jobs. */
+  readonly groupWait?: { readonly harmId: MetricId; includes(jobId: number, run: RunHistory<W>): boolean };
   getJobId(entry: TraceEntry<W>): number | undefined;
   /** The entry that put a running process in its current bad state, if it is in one. */
   findProcessEntry?(address: Address, run: RunHistory<W>): TraceEntry<W> | undefined;

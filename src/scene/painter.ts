@@ -249,7 +249,7 @@ export class Painter {
       });
     }
     const { id, isPoison, isResultUnwanted, deliveries, width, isFaded, frame, isTicked } = job;
-    const cacheKey = `${id} ${isFaded} ${frame} ${isTicked} ${isPoison} ${isResultUnwanted} ${deliveries} ${width} ${isOutline} ${scale} ${id === this.followedJob} ${this.isPlain}`;
+    const cacheKey = `${id} ${isFaded} ${frame} ${isTicked} ${isPoison} ${isResultUnwanted} ${deliveries} ${width} ${isOutline} ${scale} ${id === this.followedJob} ${this.isPlain || job.isPlain}`;
     let marks = this.known.get(cacheKey);
     if (marks === undefined) {
       if (this.known.size >= MAX_CACHED_CARDS) this.known.clear();

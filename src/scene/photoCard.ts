@@ -50,7 +50,7 @@ export function drawPhotoCard(
   const px = (text.length > 2 ? 14 : 16) * unit;
   const digits = painter.fontSize(px);
   const drawSubject = (): void => {
-    if (painter.isPlain) return;
+    if (painter.isPlain || job.isPlain) return;
     for (const [tone, d] of getPhotoLayers(job.id)) painter.path(d, { fill: fill(tone) });
   };
   painter.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {

@@ -11,8 +11,17 @@ export const getWorldStacks = (world: string): readonly StackId[] =>
 const isInWorld = (row: VendorRow, world: string): boolean =>
   row.stacks.some((stack) => STACKS[stack].worlds.includes(world));
 
-export const getSettingRows = (world: string, setting: string): readonly VendorRow[] =>
-  VENDOR_ROWS.filter((row) => row.setting === setting && isInWorld(row, world));
+type Settings = { readonly [setting: string]: unknown };
+
+const isModelledWith = (stack: StackId, settings: Settings): boolean =>
+  Object.entries(STACKS[stack].modelledWith ?? {}).every(([name, value]) => (settings[name] ?? value) === value);
+
+/** With a run's settings, only the rows of the stacks that the run models. */
+export const getSettingRows = (world: string, setting: string, settings: Settings = {}): readonly VendorRow[] =>
+  VENDOR_ROWS.filter(
+    (row) =>
+      row.setting === setting && isInWorld(row, world) && row.stacks.some((stack) => isModelledWith(stack, settings)),
+  );
 
 /** All vendors' keys for a setting, each once. */
 export const getVendorKeys = (world: string, setting: string): readonly string[] => [

@@ -6,21 +6,30 @@ export type Stack = {
   readonly client?: string;
   /** The worlds that model it. */
   readonly worlds: readonly string[];
+  /** The settings with which a world models it. */
+  readonly modelledWith?: { readonly [setting: string]: string };
   /** Its keys may also be written after one of these. */
   readonly prefixes?: readonly string[];
 };
 
+const KAFKA = { vendor: 'Kafka', worlds: ['streams'], modelledWith: { ownership: 'group' } } as const;
+const LEASES = { worlds: ['streams'], modelledWith: { ownership: 'leases' } } as const;
+
 const stacks = {
-  'kafka-java': { vendor: 'Kafka', client: 'Kafka’s Java client', worlds: ['streams'] },
+  'kafka-java': { ...KAFKA, client: 'Kafka’s Java client' },
   'kafka-spring': {
-    vendor: 'Kafka',
-    worlds: ['streams'],
+    ...KAFKA,
     prefixes: ['spring.kafka.properties.', 'spring.kafka.consumer.properties.'],
   },
   // Also the clients that wrap it, such as Confluent's for .NET.
-  librdkafka: { vendor: 'Kafka', worlds: ['streams'] },
+  librdkafka: KAFKA,
+  'event-hubs': { ...LEASES, vendor: 'Event Hubs' },
+  kcl: { ...LEASES, vendor: 'Kinesis' },
   'sqs-lambda': { vendor: 'SQS/Lambda', worlds: ['work-queue'] },
+  // What the sender sets. No configuration file has it.
+  'sqs-sender': { vendor: 'SQS', worlds: ['work-queue'] },
   'service-bus': { vendor: 'Service Bus', worlds: ['work-queue'] },
+  'cloud-tasks': { vendor: 'Cloud Tasks', worlds: ['work-queue'] },
   'pub-sub': { vendor: 'Pub/Sub', worlds: ['work-queue'] },
   kubernetes: { vendor: 'Kubernetes', worlds: ['work-queue', 'distribution'] },
   // The pods behind a Service: their readiness probe and their preStop hook.

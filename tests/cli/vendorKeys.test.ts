@@ -88,7 +88,10 @@ describe('--set with a vendor’s key', () => {
       line: 'replay --set heartbeatMs=500 heartbeat.interval.ms=600',
       error: 'heartbeatMs and heartbeat.interval.ms both set',
     },
-    { line: 'replay --stack pub-sub', error: 'expected kafka-java, kafka-spring or librdkafka for the world streams' },
+    {
+      line: 'replay --stack pub-sub',
+      error: 'expected kafka-java, kafka-spring, librdkafka, event-hubs or kcl for the world streams',
+    },
     {
       line: 'naive --set max.poll.records=5',
       error: 'max.poll.records is a key of the world streams, not of work-queue',

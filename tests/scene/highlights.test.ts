@@ -41,7 +41,7 @@ function readNumberedNames(text: string): Set<string> {
   const words = text.toLowerCase().match(/[a-z]+|\d+(\.\d+)?|[,.:]/g) ?? [];
   const names = new Set<string>();
   words.forEach((word, at) => {
-    const noun = word.replace(/s$/, '').replace(/^(record|photo)$/, 'job');
+    const noun = word.replace(/s$/, '').replace(/^(record|photo|pod)$/, 'job');
     for (let i = at + 1; /^\d+$/.test(words[i] ?? ''); i += 2) {
       names.add(`${noun} ${words[i]}`);
       if (!word.endsWith('s') || words[i - 1] === 'and') break;

@@ -38,7 +38,7 @@ export const CONSUMERS = range(1, 6).map((number) => `consumer-${number}`);
 export const SERVERS = ['broker', 'coordinator', 'result-store'];
 
 const MESSAGE_KINDS =
-  'submit submitted fetch records forward forwarded join joined heartbeat commit ok leave store stored';
+  'submit submitted fetch records forward forwarded join joined heartbeat commit ok leave renewLeases leases leaseLost store stored';
 
 type Step = Readonly<{ afterMs?: number; do: string } & Record<string, string | number | boolean>>;
 
@@ -94,7 +94,7 @@ export function arbitraryStreamsChaos(narrowed: Choices = {}, faults = [...FAULT
   );
   const change = fc.oneof(
     ...choices
-      .filter(([parameter]) => parameter !== 'partitions')
+      .filter(([parameter]) => parameter !== 'partitions' && parameter !== 'ownership')
       .map(([parameter, values]) => values.map((value) => [{ do: 'set', parameter, value }])),
   );
   const steps = fc.oneof({ weight: 3, arbitrary: fc.oneof(...faults) }, { weight: 1, arbitrary: change });

@@ -138,6 +138,26 @@ const readings: Vocabulary['readings'] = [
       ),
   ),
   templateVerifier('{who} started {at}, and has not heard from a leader since', ['started', 'restarted']),
+  templateVerifier(
+    '{who} was removed, so its vote doesn’t count: {at}, the (?:only member is|members are) {other}[.]',
+    (context, { who, at, other }) =>
+      context.entries.some(
+        ({ kind, atMicros, data }) =>
+          kind === 'configurationChanged' &&
+          atMicros === Number(at) &&
+          String(data.voters) === String(parseAddresses(other!, context)) &&
+          !(data.voters as string[]).includes(parseAddresses(who!, context)[0]!),
+      ),
+  ),
+  templateVerifier('{who} believes that {other} has its log up to entry {n}, but that is wrong', (context, { n }) =>
+    JSON.stringify(context.simulation.foldState('matchIndexIsTrue')).includes(`up to entry ${n}, but that is wrong`),
+  ),
+  templateVerifier('A majority of them is {n}', ({ entries }, { n }) =>
+    entries.some(
+      ({ kind, data }) =>
+        kind === 'configurationChanged' && Math.floor((data.voters as string[]).length / 2) + 1 === Number(n),
+    ),
+  ),
   templateVerifier('{who} is not a member of the cluster, and waits until somebody adds it', (context, { who }) =>
     parseAddresses(who!, context).every(
       (one) => !getProcessState<Server>(one, context).configuration.voters.includes(one),
@@ -522,7 +542,7 @@ const general: Vocabulary['general'] = [
   /A server without this entry can still be elected, and overwrite it/g,
   /If it crashes before that, it forgets what others rely on/g,
   /At first, [a-z] was empty/g,
-  /No candidate has got a majority of the votes/g,
+  /No candidate has got a majority of the votes|Its own log ends before that change/g,
   /The run doesn’t show why [^.]+/g,
   /Each new try had to wait for an election timeout/g,
   /Now each server waits for its election timeout/g,

@@ -134,6 +134,15 @@ const present = [
     '{job} is free to claim',
     (context, { job }) => getCommittedRow('photos', job, context)?.status === 'new',
   ),
+  templateVerifier(
+    '{job} is taken until its claim expires',
+    (context, { job }) =>
+      getCommittedRow('photos', job, context)?.status === 'taken' && getView(context).parameters.claimTimeoutMs > 0,
+  ),
+  templateVerifier('The claim on {job} expired {at}(?:, while app \\d still had the job)?', 'claimExpired'),
+  templateVerifier('A claim lasts {span}, and its app is not told', (context, { span }) =>
+    hadSetting('claimTimeoutMs', (ms) => matchesDuration(span, Number(ms) * 1_000), context),
+  ),
   templateVerifier('{job} is not saved yet', (context, { job }) => !getCommittedRow('photos', job, context)),
   templateVerifier('{job} is in a message', ({ view }) => view.inFlight().length > 0),
   templateVerifier('{who} still holds a row lock', (context, { who }) => getLocks(who, context).length > 0),

@@ -6,6 +6,7 @@ import { getPartition } from '../../src/worlds/streams/protocol/partitioner.ts';
 import type { Partition } from '../../src/worlds/streams/protocol/records.ts';
 import { getGroup, getLag, getLiveConsumers, getTopics } from '../../src/worlds/streams/queries.ts';
 import type { Entry, Kind, View } from '../../src/worlds/streams/types.ts';
+import { formatExactDuration } from '../../src/worlds/streams/wording.ts';
 import { faultVerifiers, getSettingsOverTime, hadSetting } from './whyFaults.ts';
 import { lostContactVerifiers } from './whyLostContact.ts';
 import {
@@ -323,10 +324,10 @@ const group: readonly SentenceVerifier[] = [
   fact('{who} could not commit {at}: its join was pending', 'commitFailed'),
   fact('It began with no members', 'rebalanceCompleted', ({ data }) => data.assignment.length === 0),
   fact('Generation {n} began {at}', 'rebalanceCompleted', ({ data }, { n }) => data.generation === Number(n)),
-  fact('The last accepted commit for {log} was {offset}, {at}', 'offsetsCommitted'),
+  fact('The last accepted (?:commit|checkpoint) for {log} was {offset}, {at}', 'offsetsCommitted'),
   fact('The offset of {log} was reset to (?<offset>\\d+) {at}', 'offsetsReset'),
   claim(
-    'No commit for {log} had been accepted(?:. So {who} began at offset 0 {at})?',
+    'No (?:commit|checkpoint) for {log} had been accepted(?:. So {who} began at offset 0 {at})?',
     ({ log, at = Number.POSITIVE_INFINITY }, context) =>
       // The answer to a join may be older than its use, if the consumer was paused or busy.
       getCommitted(toPartition(log), context) === 0 || Number.isFinite(Number(at)),
@@ -368,6 +369,39 @@ const group: readonly SentenceVerifier[] = [
     matchesJobs(
       photos,
       data.records.map(({ itemId }) => itemId),
+    ),
+  ),
+];
+
+const leases: readonly SentenceVerifier[] = [
+  fact(
+    '{who} took the lease of {log} (?:in its cycle|from {other}) {at}',
+    'leaseTaken',
+    ({ data }, { other }, context) => data.from === (other && getAddress(other, context)),
+  ),
+  fact(
+    String.raw`The leases of {who} were valid until \{(?<at>\d+)\}, (?<limit>[\d. a-z]+) after their last renewal`,
+    'leasesFreed',
+    ({ data }, { limit }, context) =>
+      data.reason === 'expired' &&
+      hadSetting('sessionTimeoutMs', (ms) => formatExactDuration(Number(ms)) === limit, context),
+  ),
+  fact('{who} stopped cleanly, and released its leases {at}', 'leasesFreed', ({ data }) => data.reason === 'released'),
+  fact('The lease store refused a checkpoint of {who} {at}', 'checkpointRefused'),
+  claim('A consumer renews and takes leases only every {seconds}', ({ seconds }, context) =>
+    hadSetting('heartbeatMs', (ms) => ms === toMs(seconds), context),
+  ),
+  claim(String.raw`A lease stays valid for (?<limit>[\d. a-z]+) after its last renewal`, ({ limit }, context) =>
+    hadSetting('sessionTimeoutMs', (ms) => formatExactDuration(Number(ms)) === limit, context),
+  ),
+  claim(String.raw`Its leases stay valid for another (?<left>\d[\d. a-z]*?)(?=\.(?: |$))`, ({ left }, { view }) =>
+    view
+      .process('coordinator')!
+      .timers.some(({ dueMicros }) => formatExactDuration(Math.max(0, dueMicros - view.nowMicros) / 1_000) === left),
+  ),
+  claim('{who} holds its lease', ({ who }, context) =>
+    getGroup(getView(context)).members.some(
+      ({ address, partitions }) => address === getAddress(who, context) && partitions.length > 0,
     ),
   ),
 ];
@@ -416,7 +450,7 @@ const present: readonly SentenceVerifier[] = [
       Number(n) > Number(m),
   ),
   claim(
-    'It has no partition|It has asked to join the group, and has no partitions until the answer comes',
+    'It has no partition|It has asked (?:to join the group|for leases), and has no partitions until the answer comes',
     (_, context) => getOwned(getConsumer(undefined, context)).length === 0,
   ),
   claim(
@@ -486,10 +520,12 @@ const general: Vocabulary['general'] = [
   /It commits each batch after processing it|It commits in a poll|It works through the batch one record after the other/g,
   /It tells the coordinator that a member is alive|The answer tells the member whether a rebalance has begun/g,
   /A consumer asks for the records from its position|If there are none, the broker waits a moment/g,
+  /Only the holder of a lease may checkpoint|A lease protects only checkpoints|It keeps a lease and a checkpoint for each/g,
+  /If no lease is free, a consumer steals|A consumer takes free leases up to its share/g,
   /A static member keeps its partitions if it is back within the session timeout/g,
 ];
 
 export const streams: Vocabulary = {
-  readings: [...faultVerifiers, ...lostContactVerifiers, ...photos, ...group, ...present],
+  readings: [...faultVerifiers, ...lostContactVerifiers, ...photos, ...group, ...leases, ...present],
   general,
 };

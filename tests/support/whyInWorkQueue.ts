@@ -326,6 +326,37 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier('{who} did {job}, but the result store ignored the result {at}', 'resultIgnored'),
 
+  // Rate limits and bulk imports.
+  templateVerifier(
+    String.raw`The photo store allows (?<rate>[\d.]+) calls?/s, and answers any more with 429`,
+    (context, { rate }) =>
+      getSettingsOverTime(context).some(({ dependencyRatePerSecond }) => dependencyRatePerSecond === Number(rate)),
+  ),
+  templateVerifier(String.raw`The queue delivers at most (?<rate>[\d.]+) jobs?/s`, (context, { rate }) =>
+    getSettingsOverTime(context).some(({ dispatchRatePerSecond }) => dispatchRatePerSecond === Number(rate)),
+  ),
+  templateVerifier('and has no token now', (context) => getBroker(context).bucket!.fullMicros > context.view.nowMicros),
+  templateVerifier(
+    'It is part of a bulk import, which a fair queue delivers last',
+    ({ view }) => view.parameters.fairQueue,
+  ),
+  templateVerifier(
+    'A bulk import has {n} jobs? ahead of it',
+    (context, { n }) =>
+      getMessages(context).filter(({ item, state }) => item.isBulk && state === 'ready').length >= Number(n),
+  ),
+  templateVerifier(
+    String.raw`It waited from \{(?<from>\d+)\} until \{(?<to>\d+)\}, behind {n} jobs? of a bulk import`,
+    ({ entries }, { from, to, n }) => {
+      const imported = entries.flatMap(({ kind, data }) => (kind === 'itemCreated' && data.isBulk ? data.itemId : []));
+      const times = entries.flatMap(({ kind, data, atMicros }) =>
+        kind === 'itemDelivered' && imported.includes(data.itemId!) ? atMicros : [],
+      );
+      const count = (slack: number) =>
+        times.filter((at) => at > Number(from) - slack && at < Number(to) + slack).length;
+      return count(0) <= Number(n) && Number(n) <= count(1);
+    },
+  ),
   // The photo store, the dead-letter queue.
   templateVerifier(
     'The photo store was down for {span}, {at} on',

@@ -161,5 +161,12 @@ export function createChaosScenario(
   for (const parameter of ['messageLossProbability', 'messageDuplicationProbability', 'failureProbability'])
     script.push({ atMs: FAULTS_END_MS, do: 'set', parameter, value: 0 });
   script.push({ atMs: FAULTS_END_MS, do: 'set', parameter: 'workers', value: 3 });
-  return { seed, parameters, script: script.sort((a, b) => a.atMs - b.atMs) };
+  // Drawn last, so that the other draws of a seed stay as they are.
+  const limits = {
+    dispatchRatePerSecond: pick(0, 0, 5, 20),
+    dispatchBurst: pick(1, 4),
+    dependencyRatePerSecond: pick(0, 0, 6),
+    fairQueue: pick(true, false),
+  };
+  return { seed, parameters: { ...limits, ...parameters }, script: script.sort((a, b) => a.atMs - b.atMs) };
 }

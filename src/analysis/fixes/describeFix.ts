@@ -70,7 +70,7 @@ export function describeChanges(changes: Parameters, { scenario, world }: RunSum
     label: changed
       .map((parameter) => `${parameter.label}: ${formatParameterValue(parameter, changes[parameter.name]!)}`)
       .join(', '),
-    vendorKeys: getFixVendorKeys(changes, world.id),
+    vendorKeys: getFixVendorKeys(changes, world.id, scenario.parameters),
     commands: toCommands(changes),
   };
 }

@@ -120,7 +120,12 @@ function getWaitTarget(jobId: number, run: RunHistory): QuestionTarget | undefin
   const focus = { ...durationHarm(FOCUS_ID, 3, texts, { getFloor: () => 1 }), measure };
   // Its own work, and that of the job before it.
   const normalAmount = 2 * Number(run.setting('processingMs'));
-  return { harm: getHarm(run, getRules(run).waitHarmId), focus, mayBeNormal: true, normalAmount };
+  const { groupWait, waitHarmId } = getRules(run);
+  const { world, scenario } = run.recorded;
+  const groupHarm = groupWait?.includes(jobId, run)
+    ? getHarms(world, scenario).find(({ id }) => id === groupWait.harmId)
+    : undefined;
+  return { harm: groupHarm ?? getHarm(run, waitHarmId), focus, mayBeNormal: true, normalAmount };
 }
 
 function getEntryTarget(entry: TraceEntry, run: RunHistory): QuestionTarget | undefined {
@@ -183,10 +188,12 @@ export function getExampleQuestions(
       ? (getBadEntries(kind, run).find((entry) => (rule.getHarmId?.(entry) ?? rule.harmId) === harm.id) ?? [])
       : [],
   );
-  const [longestWaiting] = [...getJobSpans(run)]
+  const group = rules.groupWait?.harmId === harm.id ? rules.groupWait : undefined;
+  const longestWaiting = [...getJobSpans(run)]
     .filter(([, { toMicros }]) => harm.unit !== 'backlog' || toMicros === undefined)
-    .toSorted(([, a], [, b]) => getLength(b) - getLength(a));
-  const isWait = harm.unit === 'backlog' || harm.id === rules.waitHarmId;
+    .toSorted(([, a], [, b]) => getLength(b) - getLength(a))
+    .find(([jobId]) => group?.includes(jobId, run) ?? true);
+  const isWait = harm.unit === 'backlog' || group !== undefined || harm.id === rules.waitHarmId;
   return [
     ...gaps.slice(0, 1).map(({ fromMicros }) => ({ about: { kind: 'noLeader' } as const, atMicros: fromMicros })),
     ...(invariantId === undefined ? [] : [atEnd({ kind: 'promise', id: invariantId })]),

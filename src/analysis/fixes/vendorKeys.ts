@@ -6,10 +6,10 @@ import type { VendorRow } from '../../vendors/row.ts';
 import { STACKS } from '../../vendors/stacks.ts';
 
 /** For each changed setting, each vendor's first key that can make the change. */
-export function getFixVendorKeys(changes: Parameters, worldId: string): readonly VendorKey[] {
+export function getFixVendorKeys(changes: Parameters, worldId: string, settings?: Parameters): readonly VendorKey[] {
   return Object.entries(changes).flatMap(([name, value]) => {
     const byVendor = new Map<string, VendorKey>();
-    for (const row of getSettingRows(worldId, name)) {
+    for (const row of getSettingRows(worldId, name, settings)) {
       const [key] = row.keys;
       const { vendor } = row.stacks.map((id) => STACKS[id]).find(({ worlds }) => worlds.includes(worldId))!;
       if (key === undefined || byVendor.has(vendor) || !canSet(row, value)) continue;

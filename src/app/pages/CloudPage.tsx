@@ -61,6 +61,11 @@ export default function CloudPage() {
                       See it run
                     </a>
                   )}
+                  {row.more?.map(({ label, preset }) => (
+                    <a key={preset} className={page.runLink} href={`#/play?s=${preset}`}>
+                      See {label} run
+                    </a>
+                  ))}
                 </th>
                 <Services provider="AWS" names={row.aws} />
                 <Services provider="Azure" names={row.azure} />
@@ -122,6 +127,15 @@ export default function CloudPage() {
                         <div key={fact.fact}>
                           <p>{fact.fact}</p>
                           <p className={styles.source}>{fact.source}</p>
+                          {fact.example && (
+                            <a
+                              className={page.runLink}
+                              href={`#/play?s=${fact.example}`}
+                              aria-label={`See it run: ${topic}`}
+                            >
+                              See it run
+                            </a>
+                          )}
                         </div>
                       ))}
                     </td>

@@ -42,9 +42,31 @@ export const MISSING_TOPICS: readonly Topic[] = [
     missing: 'Copies that are merged later, such as CRDTs, are not modelled.',
   },
   {
-    names: ['rate limit', 'rate limiting', 'token bucket', '429', 'too many requests'],
-    nearest: ['full-house', 'more-than-they-can-do', 'storm-cures'],
-    missing: 'Rate limits are not modelled. The load balancer refuses jobs only when it is full.',
+    names: [
+      'dead connection',
+      'idle connection',
+      'stale connection',
+      'half-open connection',
+      'TCP keepalive',
+      'NAT timeout',
+    ],
+    keys: ['ECONNRESET', 'connection reset by peer'],
+    nearest: ['sticky-connections', 'errors-at-deploy'],
+    missing: 'Dead idle connections are not modelled: here, no gateway silently drops a connection that is not in use.',
+  },
+  {
+    names: [
+      'connection pool',
+      'pool exhaustion',
+      'pool exhausted',
+      'max pool size',
+      'HikariCP',
+      'PgBouncer',
+      'too many connections',
+    ],
+    nearest: ['lock-convoy', 'skip-locked'],
+    missing:
+      'Exhausted connection pools are not modelled: each app has one connection, and runs one request at a time.',
   },
   {
     names: ['cache', 'cache stampede', 'Memcached', 'CDN'],
@@ -58,8 +80,8 @@ export const MISSING_TOPICS: readonly Topic[] = [
   },
   {
     names: ['priority queue', 'priority', 'delay queue', 'starvation'],
-    nearest: ['every-fourth-a-video', 'poison', 'one-queue-or-four'],
-    missing: 'Priorities are not modelled: the queue delivers in the order of arrival.',
+    nearest: ['noisy-tenant', 'every-fourth-a-video', 'poison', 'one-queue-or-four'],
+    missing: 'Priorities are not modelled. A fair queue only lets other tenants overtake a bulk import.',
   },
   {
     names: ['blue-green', 'canary', 'maxSurge', 'maxUnavailable'],

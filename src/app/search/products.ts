@@ -12,10 +12,18 @@ const DATABASE_OVERVIEW = ['lose-a-like', 'version-check', 'two-claim-one', 'loc
 
 export const PRODUCTS: readonly Product[] = [
   {
-    names: ['Kafka', 'Kinesis', 'Event Hubs', 'Redpanda', 'Confluent', 'MSK', 'KCL', 'librdkafka', 'stream'],
+    names: ['Kafka', 'Redpanda', 'Confluent', 'MSK', 'librdkafka', 'stream'],
     worlds: ['streams'],
     nearest: ['crash-before-commit', 'replay', 'rebalance-loop', 'hot-key', 'six-consumers', 'one-more-joins'],
   },
+  {
+    names: ['Kinesis', 'KCL'],
+    worlds: ['streams'],
+    nearest: ['lease-stolen', 'crash-before-commit', 'replay', 'hot-key'],
+  },
+  { names: ['Event Hubs'], worlds: ['streams'], nearest: ['defaults-event-hubs', 'lease-stolen', 'replay', 'hot-key'] },
+  { names: ['Cloud Tasks'], worlds: ['work-queue'], nearest: ['cloud-tasks-rate', 'exponential'] },
+  { names: ['Service Fabric'], worlds: ['replicated-queue'], nearest: ['service-fabric-failover', 'kill-the-leader'] },
   {
     names: ['Pulsar'],
     worlds: ['streams', 'work-queue'],
@@ -24,7 +32,7 @@ export const PRODUCTS: readonly Product[] = [
       'Pulsar has no scenario of its own. Depending on the subscription, it works like a stream or like a queue.',
   },
   {
-    names: ['SQS', 'Service Bus', 'Pub/Sub', 'Cloud Tasks', 'managed queue'],
+    names: ['SQS', 'Service Bus', 'Pub/Sub', 'managed queue'],
     worlds: ['work-queue'],
     nearest: ['defaults-sqs', 'defaults-service-bus', 'defaults-pub-sub'],
   },
@@ -64,7 +72,7 @@ export const PRODUCTS: readonly Product[] = [
   {
     names: ['gRPC', 'REST API', 'HTTP', 'microservices'],
     worlds: ['distribution'],
-    nearest: ['slow-spell', 'breaker', 'one-slow-worker'],
+    nearest: ['slow-spell', 'breaker', 'sticky-connections', 'one-slow-worker'],
     missing: 'Calls between services are not modelled. Here, clients send jobs and wait for the answer.',
   },
   {
@@ -75,7 +83,16 @@ export const PRODUCTS: readonly Product[] = [
   {
     names: ['Kubernetes', 'k8s', 'EKS', 'GKE', 'AKS'],
     worlds: [],
-    nearest: ['defaults-kubernetes', 'dead-worker', 'hand-over', 'short-rush', 'errors-at-deploy', 'deploy-mid-job'],
+    nearest: [
+      'defaults-kubernetes',
+      'pending-pod',
+      'liveness-kills-busy',
+      'dead-worker',
+      'hand-over',
+      'short-rush',
+      'errors-at-deploy',
+      'deploy-mid-job',
+    ],
   },
   {
     names: ['Docker', 'systemd'],
@@ -97,9 +114,9 @@ export const PRODUCTS: readonly Product[] = [
   { names: ['Consul'], worlds: ['leader-election', 'replicated-queue'], nearest: ['defaults-consul', 'lock-delay'] },
   {
     names: ['Redis', 'Redlock', 'Valkey'],
-    worlds: ['leader-election'],
-    nearest: ['paused-zombie', 'paused-zombie-fenced', 'check-before-write'],
-    missing: 'Redis is not modelled. A lock in Redis that expires behaves like a lease here.',
+    worlds: ['shared-state', 'leader-election'],
+    nearest: ['claim-too-short', 'heartbeat-extends', 'paused-zombie', 'paused-zombie-fenced'],
+    missing: 'Redis is not modelled. A lock in Redis that expires behaves like a claim with a timeout here.',
   },
   {
     names: ['EF', 'EF Core', 'Entity Framework', 'Hibernate', 'JPA', 'ORM'],

@@ -98,7 +98,34 @@ export const TOPICS: readonly Topic[] = [
     names: ['load balancer', 'load balancing', 'round robin', 'least connections', 'least outstanding requests'],
     nearest: ['one-slow-worker', 'one-die-or-two', 'broken-worker', 'busy-or-dead', 'errors-at-deploy'],
   },
-  { names: ['health check', 'liveness probe', 'readiness probe'], nearest: ['dead-worker', 'busy-or-dead'] },
+  { names: ['health check', 'readiness probe'], nearest: ['dead-worker', 'busy-or-dead', 'no-ready-worker'] },
+  {
+    names: ['liveness probe', 'autohealing', 'restart loop'],
+    nearest: ['liveness-kills-busy', 'hung-worker', 'busy-or-dead'],
+  },
+  {
+    names: ['pod scheduling', 'Kubernetes scheduler', 'bin packing', 'task placement', 'Pending'],
+    keys: ['kube-scheduler', 'MostAllocated'],
+    nearest: ['pending-pod'],
+  },
+  {
+    names: ['sticky connections', 'long-lived connections', 'HTTP/2', 'gRPC load balancing'],
+    keys: ['MAX_CONNECTION_AGE'],
+    nearest: ['sticky-connections'],
+  },
+  {
+    names: ['rate limit', 'rate limiting', 'token bucket', '429', 'too many requests'],
+    nearest: ['cloud-tasks-rate', 'full-house'],
+  },
+  {
+    names: ['fair queue', 'noisy neighbor', 'noisy neighbour', 'noisy tenant', 'multi-tenant'],
+    nearest: ['noisy-tenant'],
+  },
+  { names: ['lease stealing', 'partition ownership', 'lease table'], nearest: ['lease-stolen', 'defaults-event-hubs'] },
+  {
+    names: ['claim timeout', 'lock expiry', 'lock TTL', 'Redis lock'],
+    nearest: ['claim-too-short', 'orphaned-claim', 'heartbeat-extends'],
+  },
   { names: ['circuit breaker', 'bulkhead', 'outlier detection'], nearest: ['breaker', 'broken-worker', 'storm-cures'] },
   {
     names: ['retry storm', 'cascading failure', 'load shedding'],

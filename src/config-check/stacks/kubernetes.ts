@@ -72,7 +72,7 @@ const drainLimit: Rule<PodSettings> = {
       count: 1,
       noun: 'job',
       limit: hasHook
-        ? `the preStop hook sleeps ${time(values.preStopMs)} of the grace period’s ${grace}, which leaves ${time(getDrainMs(values))}`
+        ? `the preStop hook takes ${time(values.preStopMs)} of the grace period’s ${grace}, which leaves ${time(getDrainMs(values))}`
         : `the grace period is ${grace}`,
       describeWork: ({ longestMs }) => `Your longest job takes ${time(longestMs)}`,
       rule: 'A job must end before its pod is killed',
@@ -98,7 +98,7 @@ export const kubernetes: StackCheck<PodSettings> = {
     prefix.at(-1) === 'probe' ? undefined : prefix.filter((word) => !POD_WORDS.includes(word)).join(''),
   rules: [
     validityRule(
-      'The preStop hook sleeps for the whole grace period, so your process gets at most 2 s between SIGTERM and SIGKILL.',
+      'The preStop hook takes the whole grace period, so your process gets at most 2 s between SIGTERM and SIGKILL.',
       ({ values }) => values.preStopMs > 0 && values.preStopMs >= getGraceMs(values),
       {
         id: 'prestop-outlasts-grace',

@@ -64,7 +64,7 @@ export function readWorkloads(files: readonly ParsedFile[], stack: StackKeys, { 
       }
       if (hook === undefined) return absentValue(field, key, elsewhere);
       if (hook.seconds !== undefined) return readValue(field, row, { key, file, line: hook.line, text: hook.seconds });
-      return absentValue(field, key, `the hook on line ${hook.line} is not a plain sleep, and may take time`);
+      return absentValue(field, key, `the hook on line ${hook.line} doesn’t just wait, so its duration is unknown`);
     }
     const toSubject = (name: string, hook: Hook | undefined): Subject => ({
       stack: stack.id,

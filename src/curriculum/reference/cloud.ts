@@ -6,6 +6,8 @@ export type CloudRow = {
   readonly google: readonly string[];
   /** Id of a preset that behaves this way, if there is one. */
   readonly preset?: string;
+  /** Presets for single services of the row. */
+  readonly more?: readonly { readonly label: string; readonly preset: string }[];
   /** Where the analogy breaks down. */
   readonly ends: string;
   /** The vendors' documents, by name. */
@@ -23,12 +25,26 @@ export const cloudTable: readonly CloudRow[] = [
     source: 'Google Cloud Tasks API, “RetryConfig”',
   },
   {
+    area: 'Rate limits',
+    aws: ['API Gateway throttling'],
+    azure: ['API Management rate limits'],
+    google: ['Cloud Tasks'],
+    preset: 'cloud-tasks-rate',
+    ends: 'A gateway refuses a call beyond its limit with 429, like our photo store. Cloud Tasks makes jobs wait instead. It pushes them, picks the burst itself, and also slows down after a 429 or 503.',
+    source:
+      'Google Cloud Tasks API, “RateLimits”; Amazon API Gateway Developer Guide, “Throttle requests”; Microsoft Learn, “rate-limit policy”',
+  },
+  {
     area: 'Streams',
     aws: ['Kinesis', 'Managed Streaming for Apache Kafka'],
     azure: ['Event Hubs'],
     google: ['Managed Service for Apache Kafka'],
     preset: 'replay',
-    ends: 'Our consumer group follows Kafka’s classic protocol. The client libraries of Kinesis and Event Hubs use leases instead, but Event Hubs also has a Kafka endpoint. In a log, no single record times out or becomes a dead letter. But you can also read Kinesis through a queue. There, dead letters are on by default, after 6 deliveries.',
+    more: [
+      { label: 'Kinesis', preset: 'lease-stolen' },
+      { label: 'Event Hubs', preset: 'defaults-event-hubs' },
+    ],
+    ends: 'Our consumer group follows Kafka’s classic protocol. The client libraries of Kinesis and Event Hubs use leases, which you can choose too. Event Hubs also has a Kafka endpoint. In a log, no single record times out or becomes a dead letter. But you can also read Kinesis through a queue. There, dead letters are on by default, after 6 deliveries.',
     source:
       'Microsoft Learn, “Features and terminology in Azure Event Hubs” and “What is Azure Event Hubs for Apache Kafka?”; Amazon Kinesis API Reference, “DeadLetterConfiguration”',
   },
@@ -56,6 +72,7 @@ export const cloudTable: readonly CloudRow[] = [
     azure: ['Service Fabric', 'Blob leases'],
     google: ['GKE leader election'],
     preset: 'defaults-kubernetes',
+    more: [{ label: 'Service Fabric', preset: 'service-fabric-failover' }],
     ends: 'ECS Service Discovery only tells you where the tasks are. On AWS you can build a lock with conditional writes to DynamoDB. In Azure’s own example, the process that holds the lease on a blob leads. Service Fabric chooses a primary for a stateful service. GKE and EKS have the lease of Kubernetes; its client library says that it does not guarantee that only one client acts as leader.',
     source: 'Azure Architecture Center, “Leader Election pattern”; Kubernetes client-go, package “leaderelection”',
   },
@@ -68,6 +85,16 @@ export const cloudTable: readonly CloudRow[] = [
     ends: 'Our database follows PostgreSQL, and has no replicas. What a read may return is different for each of these services, and often for each setting. Look up the consistency of the exact call that you make.',
     source:
       'Amazon DynamoDB Developer Guide, “DynamoDB read consistency”; Microsoft Learn, “Consistency levels in Azure Cosmos DB”',
+  },
+  {
+    area: 'Replacing instances',
+    aws: ['ECS', 'Auto Scaling groups'],
+    azure: ['VM Scale Sets'],
+    google: ['managed instance groups'],
+    preset: 'hung-worker',
+    ends: 'They replace an instance that fails its health checks, which takes minutes. Here a worker restarts under the same address. Auto Scaling groups ignore the load balancer’s checks until you turn that on, and the other two clouds need automatic repairs or autohealing.',
+    source:
+      'Amazon EC2 Auto Scaling User Guide, “Health checks for instances”; Microsoft Learn, “Automatic instance repairs”; Compute Engine documentation, “Set up an application-based health check and autohealing”',
   },
   {
     area: 'Auto-scaling',
@@ -98,6 +125,8 @@ export type CloudFact = {
   readonly fact: string;
   /** The vendor's document, by name. */
   readonly source: string;
+  /** A scenario about this fact. */
+  readonly example?: string;
   /** The scenario that shows this vendor's defaults. */
   readonly preset: string;
 };
@@ -152,6 +181,7 @@ export const cloudFacts: readonly CloudFact[] = [
   {
     ...sqs,
     topic: 'one busy customer',
+    example: 'noisy-tenant',
     fact: 'If each message names its customer (MessageGroupId), a standard queue delivers the messages of the others first while one customer takes up most of the workers.',
     source: 'Amazon SQS Developer Guide, “Amazon SQS fair queues”',
   },
@@ -280,14 +310,36 @@ export const sharingRules: readonly SystemDefault[] = [
       'A hash of addresses, ports and protocol picks the target. A connection stays there as long as it lives.',
     ends: 'It doesn’t look at the load, and it can’t share the work of one busy connection.',
     source: 'Elastic Load Balancing, “User Guide for Network Load Balancers”',
-    preset: 'every-fourth-a-video',
+    preset: 'sticky-connections',
   },
   {
     system: 'Kubernetes Service',
     byDefault: 'A random pod for each connection (in iptables and nftables mode).',
     ends: 'Not for each request: a client that keeps its connection open stays with its pod.',
     source: 'Kubernetes documentation, “Virtual IPs and Service Proxies”',
-    preset: 'one-die-or-two',
+    preset: 'sticky-connections',
+  },
+  {
+    system: 'Kubernetes scheduler',
+    byDefault:
+      'Of the nodes with room for a pod’s requests, the one with the most left (LeastAllocated). Without one, the pod is Pending.',
+    ends: 'It also weighs memory, affinity and spread, and can preempt pods of a lower priority. Here only CPUs count.',
+    source: 'Kubernetes documentation, “Kubernetes Scheduler” and “Resource Bin Packing”',
+    preset: 'pending-pod',
+  },
+  {
+    system: 'Amazon ECS task placement',
+    byDefault: 'A service spreads its tasks over the Availability Zones. The strategy binpack fills instances instead.',
+    ends: 'Strategies apply to your own EC2 instances, not to Fargate.',
+    source: 'Amazon ECS Developer Guide, “Use strategies to define Amazon ECS task placement”',
+    preset: 'pending-pod',
+  },
+  {
+    system: 'ECS Service Discovery',
+    byDefault: 'DNS answers with the addresses of the tasks, and the client picks one.',
+    ends: 'A client keeps an address for its TTL, so it can call a task that has stopped. Here, the load balancer is the one that hears of a stop late.',
+    source: 'Amazon ECS Developer Guide, “Use service discovery to connect Amazon ECS services with DNS names”',
+    preset: 'errors-at-deploy',
   },
   {
     system: 'AWS Lambda',

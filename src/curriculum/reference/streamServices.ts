@@ -42,7 +42,7 @@ export const streamTerms: readonly StreamRow[] = [
   ),
   row(
     'Owner of a partition',
-    'one-more-joins',
+    'lease-stolen',
     'The member that the partition is assigned to.',
     'The worker that holds the shard’s lease.',
     'The event processor that has claimed its ownership.',
@@ -95,7 +95,7 @@ export const streamSettings: readonly StreamRow[] = [
   ),
   row(
     'Session timeout',
-    'zombie',
+    'defaults-event-hubs',
     `${describeKafkaDefault('sessionTimeoutMs')} With KIP-848, it is the broker’s group.consumer.session.timeout.ms.`,
     'failoverTimeMillis is 10 s.',
     'PartitionOwnershipExpirationInterval is 2 minutes in .NET.',

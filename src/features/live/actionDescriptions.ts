@@ -24,6 +24,7 @@ const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
   pause: 'paused {target}',
   read: 'read a value',
   recover: 'ended the outage',
+  bulkImport: 'imported {count} jobs',
   redrive: 'sent dead letters back',
   removeServer: 'removed {target} from the cluster',
   resetOffsets: 'reset the offsets',

@@ -152,7 +152,7 @@ Server server = NettyServerBuilder.forPort(8080)
     .maxConnectionAgeGrace(1, TimeUnit.MINUTES)
     .addService(service)
     .build();`,
-        trap: 'A call that outlasts the grace time is cancelled, so make it longer than your longest call.',
+        trap: 'A call that outlasts that grace period is cancelled, so make it longer than your longest call.',
       },
     ],
   },

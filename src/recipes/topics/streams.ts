@@ -95,6 +95,37 @@ spring.kafka.consumer.properties.partition.assignment.strategy=org.apache.kafka.
       },
     ],
   },
+  'partition-leases': {
+    title: 'Set how long a partition’s lease lasts',
+    related: ['inbox'],
+    blocks: [
+      {
+        stacks: ['azure'],
+        label: 'Azure.Messaging.EventHubs.Processor',
+        check: names('the SDK'),
+        language: 'csharp',
+        code: `\
+var processor = new EventProcessorClient(checkpointContainer, consumerGroup, hubNamespace, hubName, credential,
+    new EventProcessorClientOptions
+    {
+        LoadBalancingUpdateInterval = TimeSpan.FromSeconds(10),
+        PartitionOwnershipExpirationInterval = TimeSpan.FromSeconds(30),
+    });`,
+        trap: 'Keep the expiry at three cycles or more, or partitions move between healthy processors. Await `StopProcessingAsync` at shutdown: it releases the leases.',
+      },
+      {
+        stacks: ['java'],
+        label: 'Kinesis Client Library',
+        check: names('the library'),
+        language: 'java',
+        code: `\
+Scheduler scheduler = new Scheduler(configs.checkpointConfig(), configs.coordinatorConfig(),
+    configs.leaseManagementConfig().failoverTimeMillis(30_000),
+    configs.lifecycleConfig(), configs.metricsConfig(), configs.processorConfig(), configs.retrievalConfig());`,
+        trap: 'The default is 10 s. Checkpoint in `shutdownRequested`, but never in `leaseLost`: the shard has a new owner by then.',
+      },
+    ],
+  },
   'retry-topic': {
     title: 'Move a failed record aside',
     blocks: [

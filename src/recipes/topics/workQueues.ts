@@ -2,6 +2,9 @@ import { names, run, validated } from '../checks.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
 
+const FAIR_QUEUE_TRAP =
+  'On a FIFO queue, the same field orders a tenant’s jobs instead. A message without it counts as a tenant of its own.';
+
 export const workQueueRecipes = {
   'ack-after-work': {
     title: 'Delete a job only after its work',
@@ -184,6 +187,69 @@ await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
       },
     ],
     related: ['inbox'],
+  },
+  'rate-limit': {
+    title: 'Call no faster than the dependency allows',
+    related: ['backoff'],
+    blocks: [
+      {
+        stacks: DOTNET,
+        label: 'System.Threading.RateLimiting',
+        check: names('.NET'),
+        language: 'csharp',
+        code: `\
+// One limiter for the whole process: 2 calls/s, and no burst.
+var limiter = new TokenBucketRateLimiter(new TokenBucketRateLimiterOptions
+{
+    TokenLimit = 1,
+    TokensPerPeriod = 1,
+    ReplenishmentPeriod = TimeSpan.FromMilliseconds(500),
+    QueueLimit = 20,
+});
+
+using var lease = await limiter.AcquireAsync(1, cancellationToken);
+if (!lease.IsAcquired) throw new InvalidOperationException("Too many calls are waiting.");
+await CallStoreAsync(job, cancellationToken);`,
+        trap: 'The limit holds for one process, so divide the quota by your instances. The visibility timeout runs while a job waits for its token.',
+      },
+      {
+        stacks: TECH_STACKS,
+        label: 'Google Cloud Tasks',
+        check: names('gcloud'),
+        language: 'sh',
+        code: `\
+gcloud tasks queues update thumbnails --location=europe-west1 \\
+  --max-dispatches-per-second=2 --max-concurrent-dispatches=6`,
+        trap: 'Cloud Tasks picks the burst itself, and it can exceed the dependency’s. Look at `maxBurstSize` with `gcloud tasks queues describe`.',
+      },
+    ],
+  },
+  'fair-queue': {
+    title: 'Name each job’s tenant, so that SQS can be fair',
+    blocks: [
+      {
+        stacks: ['aws'],
+        label: 'AWSSDK.SQS',
+        check: names('the SDK'),
+        language: 'csharp',
+        code: `\
+await sqs.SendMessageAsync(new SendMessageRequest
+{
+    QueueUrl = standardQueueUrl,
+    MessageBody = body,
+    MessageGroupId = tenantId,
+}, cancellationToken);`,
+        trap: FAIR_QUEUE_TRAP,
+      },
+      {
+        stacks: ['java'],
+        label: 'AWS SDK for Java 2',
+        check: names('the SDK'),
+        language: 'java',
+        code: 'sqs.sendMessage(request -> request.queueUrl(standardQueueUrl).messageBody(body).messageGroupId(tenantId));',
+        trap: FAIR_QUEUE_TRAP,
+      },
+    ],
   },
   'dead-letter': {
     title: 'Limit the deliveries',

@@ -5,7 +5,8 @@ import type { Shape } from '../sceneDescription.ts';
 import { drawProgressBorder } from './worker.ts';
 
 export type ConsumerGroupProps = {
-  /** Its state, its generation, and both in one line: each as alternatives, from longest to shortest. */
+  readonly title: readonly string[];
+  /** Its state, its generation, and both in one line: each as alternatives, from longest to shortest. A lease store has no generation. */
   readonly state: readonly string[];
   readonly generation: readonly string[];
   readonly summary: readonly string[];
@@ -22,7 +23,7 @@ export const consumerGroup: Shape<ConsumerGroupProps> = {
     { name: 'two lines', width: [84, 204], height: [36, 48] },
     { name: 'one line', width: [84, 204], height: [18, 24] },
   ],
-  draw({ state, generation, summary, tone, framePx }, { box, size }, painter) {
+  draw({ title, state, generation, summary, tone, framePx }, { box, size }, painter) {
     const { unit } = painter;
     if (framePx !== undefined) {
       const style: Style =
@@ -40,16 +41,17 @@ export const consumerGroup: Shape<ConsumerGroupProps> = {
     const write = (index: number, labels: readonly string[], style: { px?: number; tone?: Tone; isStrong?: boolean }) =>
       painter.text({ x, y: top + index * line }, labels, { ...style, anchor, widthPx: box.width - padding + 8 * unit });
     const stateStyle = { tone: tone ?? 'soft', isStrong: tone !== undefined };
-    if (size === 'one line') return write(0, tone === undefined ? generation : state, stateStyle);
+    if (size === 'one line')
+      return write(0, tone !== undefined ? state : generation.length > 0 ? generation : title, stateStyle);
     // A rebalance changes the generation, so the title gives way to it.
-    if (size === 'two lines' && tone === 'suspect') {
+    if (size === 'two lines' && tone === 'suspect' && generation.length > 0) {
       write(0, summary, stateStyle);
       return write(1, generation, { tone: 'soft' });
     }
-    write(0, ['consumer group', 'group'], { px: 16 * unit, isStrong: true });
+    write(0, title, { px: 16 * unit, isStrong: true });
     if (size === 'two lines' || tone === undefined) return write(1, summary, stateStyle);
     write(1, state, stateStyle);
-    write(2, generation, { tone: 'soft' });
+    if (generation.length > 0) write(2, generation, { tone: 'soft' });
   },
 };
 

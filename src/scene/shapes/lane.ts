@@ -12,6 +12,8 @@ export type QueueLaneProps = {
   /** The queue's length, which may exceed `jobs.length`. */
   readonly count: number;
   readonly emptyText: string;
+  /** A token bucket, drawn beside the title. */
+  readonly tokens?: { readonly count: number; readonly size: number } | undefined;
   /** Delayed jobs that return to the queue when their timer expires, soonest first. */
   readonly later?: readonly { readonly job: JobAppearance; readonly until: GaugeSpan }[];
 };
@@ -29,7 +31,7 @@ export const lane: Shape<QueueLaneProps> = {
     { name: 'slim', width: [104, 120], height: [74, 74] },
   ],
   getBody: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
-  draw({ title, shortTitle, jobs, count, emptyText, later = [] }, { box, body }, painter) {
+  draw({ title, shortTitle, jobs, count, emptyText, tokens, later = [] }, { box, body }, painter) {
     const { unit } = painter;
     const inside = {
       x: body.x + 10 * unit,
@@ -37,10 +39,11 @@ export const lane: Shape<QueueLaneProps> = {
       width: body.width - 20 * unit,
       height: CARD.height * unit,
     };
+    const tokensWidth = tokens === undefined ? 0 : drawTokens(tokens, box, painter);
     painter.text({ x: box.x + 2 * unit, y: box.y + 7 * unit }, title, {
       px: 16 * unit,
       isStrong: true,
-      widthPx: box.width,
+      widthPx: box.width - tokensWidth,
       abbreviation: shortTitle,
     });
     painter.box(
@@ -75,6 +78,24 @@ export const laneWithRetries: Shape<QueueLaneProps> = {
     height: box.height - (TITLE_HEIGHT + RETRY_ROW_HEIGHT) * unit,
   }),
 };
+
+const MAX_TOKEN_DOTS = 10;
+
+/** Draws a dot for each token, or for each tenth of a larger bucket, at the right of the title. Returns their width. */
+function drawTokens({ count, size }: NonNullable<QueueLaneProps['tokens']>, box: Box, painter: Painter): number {
+  const dots = Math.min(size, MAX_TOKEN_DOTS);
+  const step = Math.min(16 * painter.unit, box.width / 2 / dots);
+  for (let i = 0; i < dots; i++) {
+    const centre = { x: box.x + box.width - (i + 0.5) * step, y: box.y + 8 * painter.unit };
+    const fill = i < Math.ceil((count * dots) / size) ? 'var(--state-active)' : 'var(--background)';
+    painter.box(
+      centredBox(centre, 0.75 * step, 0.75 * step),
+      { fill, stroke: 'var(--state-active)', strokeWidth: 1.2 * painter.unit },
+      8,
+    );
+  }
+  return dots * step;
+}
 
 function drawRetries(later: NonNullable<QueueLaneProps['later']>, row: Box, painter: Painter): void {
   const { unit } = painter;

@@ -25,6 +25,8 @@ export type LaneWorkerProps = {
   readonly gate?: 'shut' | 'ajar' | undefined;
   /** What its lane says if there is no room for `label`, from longest to shortest: "2 connections". */
   readonly laneLabels?: readonly string[] | undefined;
+  /** Its long-lived connections, drawn as dots on the lane's edge. */
+  readonly connections?: number;
   /** The jobs that failed or were lost at this worker. Labels go from longest to shortest: "2 failed". */
   readonly casualties?: { readonly labels: readonly string[]; readonly lastJob: JobAppearance } | undefined;
 };
@@ -46,7 +48,21 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       ? { ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }
       : box,
   draw(
-    { name, shortName, label, tone, job, work, queue, widest = 1, isStarting, gate, laneLabels, casualties },
+    {
+      name,
+      shortName,
+      label,
+      tone,
+      job,
+      work,
+      queue,
+      widest = 1,
+      isStarting,
+      gate,
+      laneLabels,
+      connections = 0,
+      casualties,
+    },
     { box, body, size },
     painter,
   ) {
@@ -123,6 +139,7 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       const inside = centredBox({ x: (start + right) / 2, y: middle }, right - start, CARD.height * scale * unit);
       painter.cards(queue, inside, { fromRight: true, gap: 4, count: queue.length, scale });
     }
+    drawConnections(connections, lane, painter);
     const edge = job || isStarting ? `var(--state-${tone})` : 'var(--state-waiting-fill)';
     painter.path(
       roundedRectPath(square, 10 * unit),
@@ -158,6 +175,15 @@ function drawNameAndCount(name: string, count: number, lane: Box, painter: Paint
   const countAt = isStacked ? { x, y: y + rise } : { x: x + (nameWidth + Math.max(0, gap)) / 2, y };
   painter.text(nameAt, name, { tone: 'soft', anchor: 'middle' });
   painter.text(countAt, text, { tone: 'soft', anchor: 'middle', isStrong: true });
+}
+
+function drawConnections(count: number, lane: Box, painter: Painter): void {
+  const side = 10 * painter.unit;
+  const step = Math.min(1.3 * side, lane.width / 2 / count);
+  for (let i = 0; i < count; i++) {
+    const dot = centredBox({ x: lane.x + lane.width - side - i * step, y: lane.y }, side, side);
+    painter.box(dot, { fill: 'var(--state-active)', stroke: 'var(--surface)', strokeWidth: painter.unit }, 5);
+  }
 }
 
 /** A bar across the lane's entrance, shortened when one job may pass. */

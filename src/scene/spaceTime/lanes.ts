@@ -104,7 +104,7 @@ export function layoutLanes(
   const step = Math.max(1, (across.to - across.from) / count);
   const centreAt = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
   const fontPx = clamp(isHorizontal ? step / LINE_HEIGHT : 99, MIN_FONT_PX[axis], FONT_SIZE[axis] * unit);
-  const names = addresses.map(getName);
+  const names = addresses.map((address) => getName(address));
   const widest = Math.max(0, ...names.map((name) => estimateTextWidth(name, fontPx, true)));
   const namesPx = isHorizontal ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : fontPx * 2;
   const minNamePx = fontPx * (isHorizontal ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);

@@ -35,7 +35,7 @@ export const loadBalancingRows: readonly VendorRow[] = [
   {
     stacks: ['grpc'],
     setting: 'connectionMaxAgeMs',
-    keys: ['grpc.max_connection_age_ms', 'MAX_CONNECTION_AGE'],
+    keys: ['grpc.max_connection_age_ms'],
     unit: 'ms',
     default: 0,
     source: 'gRPC proposal A9, “Server-side Connection Management”',

@@ -8,6 +8,8 @@ const BOTH_CLIENTS = `${CONSUMER_CONFIG}; ${LIBRDKAFKA}`;
 const SPRING_KAFKA = 'Spring for Apache Kafka, “Committing Offsets”, commit 3f3cf7d88';
 const SPRING_BOOT = 'Spring Boot, KafkaProperties.Consumer, and pull request 44901';
 
+const EVENT_HUBS = 'Azure SDK for .NET, EventProcessorClientOptions.cs';
+
 const JAVA: readonly StackId[] = ['kafka-java', 'kafka-spring'];
 const KAFKA: readonly StackId[] = [...JAVA, 'librdkafka'];
 
@@ -184,6 +186,30 @@ function springBootRow(setting: string, name: string): VendorRow {
 
 export const streamRows: readonly VendorRow[] = [
   ...kafkaRows,
+  {
+    stacks: ['event-hubs'],
+    setting: 'sessionTimeoutMs',
+    keys: ['PartitionOwnershipExpirationInterval'],
+    unit: 'isoDuration',
+    default: 120_000,
+    source: EVENT_HUBS,
+  },
+  {
+    stacks: ['event-hubs'],
+    setting: 'heartbeatMs',
+    keys: ['LoadBalancingUpdateInterval'],
+    unit: 'isoDuration',
+    default: 30_000,
+    source: EVENT_HUBS,
+  },
+  {
+    stacks: ['kcl'],
+    setting: 'sessionTimeoutMs',
+    keys: ['failoverTimeMillis'],
+    unit: 'ms',
+    default: 10_000,
+    source: 'Kinesis Client Library 3.5.1, LeaseManagementConfig.java',
+  },
   springBootRow('maxPollRecords', 'max-poll-records'),
   springBootRow('maxPollIntervalMs', 'max-poll-interval'),
   springBootRow('heartbeatMs', 'heartbeat-interval'),

@@ -253,7 +253,7 @@ function getDispatcherProps(view: View): DispatcherProps {
   const { waiting, outside } = jobsAtDispatcher(view);
   const { status } = view.process(DISPATCHER)!;
   const isScheduler = hasNodes(view.parameters);
-  const props = { ...(isScheduler && { name: ['scheduler'] }), waiting: waiting + outside };
+  const props = { ...(isScheduler && { name: ['scheduler'], waitingName: 'Pending' }), waiting: waiting + outside };
   if (status !== 'up') return { ...props, label: [status] };
   if (isRejectingAll(view)) return { ...props, label: ['no worker: 503', 'no worker'], error: '503' };
   const label =
@@ -295,10 +295,14 @@ function describeCluster(address: Address, view: View) {
 }
 
 /** From longest to shortest. Empty if each job is balanced. */
+function countConnections(worker: number, view: View): number {
+  const connections = hasConnections(view.parameters) ? getProcess(view, DISPATCHER)?.data?.connections : undefined;
+  return [...(connections?.values() ?? [])].filter((connection) => connection.worker === worker).length;
+}
+
 function getConnectionLabels(worker: number, view: View): readonly string[] {
   if (!hasConnections(view.parameters)) return [];
-  const connections = [...(getProcess(view, DISPATCHER)?.data?.connections.values() ?? [])];
-  const count = connections.filter((connection) => connection.worker === worker).length;
+  const count = countConnections(worker, view);
   return count === 0 ? ['no connection', '0 conn.'] : [formatCounted(count, 'connection'), `${count} conn.`];
 }
 
@@ -350,6 +354,7 @@ function getWorkerProps(address: Address, { view, fold }: Moment): LaneWorkerPro
     name: `worker ${number}`,
     shortName: `W${number}`,
     label: getWorkerLabel(process, view) || (notes[0] ?? ''),
+    connections: countConnections(number, view),
     laneLabels: notes.length > 0 ? notes : undefined,
     tone: isBroken(address, view)
       ? 'failed'

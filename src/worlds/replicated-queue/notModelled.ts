@@ -15,6 +15,10 @@ export const notModelled: World['notModelled'] = [
     real: 'Raft does not protect against servers that send wrong messages. Other algorithms do (Byzantine fault tolerance). They need more servers and more messages.',
   },
   {
+    what: 'The servers elect their leader, and only a command changes the members.',
+    real: 'In Service Fabric, the Failover Manager appoints the primary, removes failed replicas, and builds new ones.',
+  },
+  {
     what: 'A server needs no time to handle a message.',
     real: 'Under load the leader becomes slow. Then its processor, not the network, limits how many writes it can take per second.',
   },

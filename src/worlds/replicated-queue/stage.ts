@@ -252,10 +252,21 @@ function getConfiguration(context: Moment): Configuration {
     .filter(({ status, data }) => status !== 'crashed' && data?.configuration.voters.length)
     .map(({ data }) => data!);
   const rank = ({ disk, leadership }: Server): number => disk.currentTerm + (leadership === undefined ? 0 : 0.5);
-  const configuration = known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration ?? EMPTY_CONFIGURATION;
+  const configuration =
+    known.toSorted((a, b) => rank(b) - rank(a) || b.configurationIndex - a.configurationIndex)[0]?.configuration ??
+    EMPTY_CONFIGURATION;
   configurationCache.set(context, configuration);
   return configuration;
 }
+
+const NOT_A_MEMBER = ['not a member', 'no member'];
+
+/** Whether the others have removed a server that is waiting, or asking for votes in vain. It may not know. */
+const isLeftOut = ({ address, status, state }: ServerProcess, configuration: Configuration): boolean =>
+  status === 'up' &&
+  (state === 'follower' || state === 'preCandidate') &&
+  configuration.voters.length > 0 &&
+  getMembershipLabel(address, configuration) === NOT_A_MEMBER;
 
 /** A server's membership label; undefined for an ordinary voter. */
 function getMembershipLabel(
@@ -265,7 +276,7 @@ function getMembershipLabel(
   if (learners.includes(address)) return 'catching up';
   const isIn = voters.includes(address);
   const wasIn = outgoing?.includes(address) ?? isIn;
-  if (isIn === wasIn) return isIn ? undefined : ['not a member', 'no member'];
+  if (isIn === wasIn) return isIn ? undefined : NOT_A_MEMBER;
   return isIn ? 'is joining' : 'is leaving';
 }
 
@@ -335,7 +346,7 @@ function getServerProps(address: Address, context: Moment): DiscProps {
       tone: 'suspect',
     },
     votes: getVotes(process),
-    label: getStatusLabel(process, context),
+    label: isLeftOut(process, configuration) ? NOT_A_MEMBER : getStatusLabel(process, context),
     labelTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: [
       ...(location === undefined ? [] : [`${location} · T${term}`, location]),

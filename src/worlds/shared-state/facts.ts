@@ -8,6 +8,7 @@ import type { AnyEntry, Kind } from './types.ts';
 
 const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'rowCommitted',
+  'claimExpired',
   'sessionClosed',
   'jobQueued',
   'workStarted',
@@ -36,5 +37,8 @@ export const facts: WorldFacts = {
   getProcessName: (address) => NAMES[address] ?? address.replace('-', ' '),
   processKinds: ['producer', 'web-app', 'app', 'database', 'relay', 'broker', 'worker', 'result-store'],
   spanMs: 10_000,
-  defaultKinds: { process: ['work', 'repeatedWork', 'lockWait', 'counter', 'send', 'resend', 'skip'], job: [] },
+  defaultKinds: {
+    process: ['work', 'repeatedWork', 'lockWait', 'counter', 'send', 'resend', 'skip', 'claimExpiry'],
+    job: [],
+  },
 };

@@ -14,6 +14,7 @@ export const MAY_BREAK: MayBreak<SharedState> = {
   claiming: MAY_REPEAT_OR_FORGET,
   scheduling: MAY_REPEAT_OR_FORGET,
   publishing: [...MAY_REPEAT_OR_FORGET, 'jobFindsRow'],
+  claimTimeoutMs: MAY_REPEAT_OR_FORGET,
   inbox: MAY_REPEAT,
   idleTimeoutMs: MAY_REPEAT,
   apps: [...MAY_REPEAT_OR_FORGET, 'noLikeLost'],

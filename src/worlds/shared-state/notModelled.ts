@@ -48,11 +48,11 @@ export const notModelled: World['notModelled'] = [
     seeAlso: [{ preset: 'deploy-mid-job', label: 'A deploy during a job' }],
   },
   {
-    what: 'A claim never expires. There is no backoff and no dead-letter queue.',
-    real: 'A table of jobs needs a lease on each claim, so that another app can take over after a crash. Workshop 1 is about retries, and Workshop 3 about leases.',
+    what: 'An app can’t renew its claim. There is no backoff and no dead-letter queue.',
+    real: 'Renewal lets a claim be short although the job is long. Workshop 1 is about retries, and Workshop 3 about leases.',
     seeAlso: [
       { preset: 'dead-letters', label: 'Dead letters' },
-      { preset: 'paused-zombie', label: 'A lease that expires' },
+      { preset: 'heartbeat-extends', label: 'A timeout that is renewed' },
     ],
   },
   {

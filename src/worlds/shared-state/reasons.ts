@@ -4,6 +4,7 @@ import { explainEntry, type Reasons } from '../../narration/why.ts';
 import { timeLink } from '../../narration/wording.ts';
 import { explainDown, explainDrop } from '../shared/faultExplanations.ts';
 import { DATABASE } from './protocol/constants.ts';
+import { explainExpiry } from './reasons/claims.ts';
 import { describeRedelivery, explainDuplicate, explainRollback } from './reasons/duplicates.ts';
 import {
   describeAccesses,
@@ -31,10 +32,14 @@ function explainJob(itemId: number, run: History): Explanation | undefined {
 function explainResult(result: Entry<'effectApplied' | 'duplicateRecognised'>, run: History): Explanation {
   if (result.kind === 'duplicateRecognised' || result.data.times > 1) return explainDuplicate(result, run);
   const { itemId, by } = result.data;
+  const expiry = run.last('claimExpired', isAbout(itemId, result.id));
   return {
     kind: 'neutral',
     question: `What became of job ${itemId}?`,
-    sentences: [cite(`${run.capitalisedName(by)} finished job ${itemId} ${timeLink(result)}.`, result)],
+    sentences: [
+      ...(expiry ? explainExpiry(expiry, run).sentences : []),
+      cite(`${run.capitalisedName(by)} finished job ${itemId} ${timeLink(result)}.`, result),
+    ],
   };
 }
 
@@ -144,6 +149,7 @@ export const reasons: Reasons<SharedState> = {
     effectApplied: explainResult,
     duplicateRecognised: explainResult,
     jobSkipped: explainSkip,
+    claimExpired: explainExpiry,
     programRestarted: explainRestart,
     sessionClosed: (close, run) => (close.data.isRolledBack ? explainRollback(close, run) : undefined),
     rowCommitted: (commit, run) => (commit.data.table === 'counters' ? explainLike : explainItsJob)(commit, run),

@@ -12,6 +12,8 @@ export type RowAccess = Readonly<{
   statement: RowStatement;
   result: StatementResult;
   entry: Entry<'statementExecuted'>;
+  /** It claimed the row, and that claim has expired. */
+  hasExpired?: true;
 }>;
 
 /** The latest accesses to a job's row in one table, oldest first. The counter has no `itemId`. */
@@ -35,13 +37,26 @@ export function recordAccess(rows: readonly RowHistory[], entry: Entry<'statemen
   return [...rows.filter((row) => row !== history), { table, itemId, accesses }].slice(-MAX_ROWS);
 }
 
+function markExpired({ accesses, ...row }: RowHistory): RowHistory {
+  const claim = accesses.findLast(
+    ({ statement, result }) => statement.kind === 'update' && result.status === 'ok' && result.row,
+  );
+  return { ...row, accesses: accesses.map((access) => (access === claim ? { ...access, hasExpired: true } : access)) };
+}
+
 /** Who touched the latest rows, and in which order. */
-export const rowAccesses: Metric<readonly RowHistory[], SharedState, 'statementExecuted' | 'commanded'> = {
+export const rowAccesses: Metric<
+  readonly RowHistory[],
+  SharedState,
+  'statementExecuted' | 'claimExpired' | 'commanded'
+> = {
   id: 'rowAccesses',
-  entryKinds: ['statementExecuted', 'commanded'],
+  entryKinds: ['statementExecuted', 'claimExpired', 'commanded'],
   start: [],
   step(rows, entry) {
     if (entry.kind === 'statementExecuted') return recordAccess(rows, entry);
+    if (entry.kind === 'claimExpired')
+      return rows.map((row) => (row.itemId === entry.data.itemId ? markExpired(row) : row));
     // Another try by hand counts from the first access again.
     return entry.data.command.do === 'like' ? [] : rows;
   },

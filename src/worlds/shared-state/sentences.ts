@@ -68,6 +68,8 @@ export function describeSharedStateEntry(entry: AnyEntry, view?: WorldView): Sen
       return describeStatement(data, view);
     case 'rowCommitted':
       return describeCommit(data);
+    case 'claimExpired':
+      return say('trouble', `the claim on ${job} expires`);
     case 'sessionClosed': {
       const closing = `${name(data.app)} ${CLOSE_REASONS[data.reason]}`;
       return data.isRolledBack

@@ -3,6 +3,7 @@ import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import type { TraceEntry } from '../../simulation/kernel/types.ts';
 import { getBatchFacts } from './facts/batches.ts';
 import { getGroupFacts } from './facts/group.ts';
+import { getLeaseFacts } from './facts/leases.ts';
 import { getLossFacts } from './facts/losses.ts';
 import { getResultFacts } from './facts/results.ts';
 import type { AnyEntry, Kind } from './types.ts';
@@ -14,6 +15,9 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'offsetsCommitted',
   'offsetsReset',
   'commitRefused',
+  'checkpointRefused',
+  'leaseTaken',
+  'leasesFreed',
   'partitionsAssigned',
   'batchFetched',
   'workStarted',
@@ -33,6 +37,7 @@ export const facts: WorldFacts = {
       ...getLossFacts(trace, commit === 'background'),
       ...getBatchFacts(trace, untilMicros),
       ...getGroupFacts(trace, untilMicros),
+      ...getLeaseFacts(trace, untilMicros),
     ];
   },
   getProcessName: formatAddress,
@@ -48,6 +53,8 @@ export const facts: WorldFacts = {
       'lostRecord',
       'refusedCommit',
       'rebalance',
+      'leaseTaken',
+      'leaseExpiry',
     ],
     job: [],
   },

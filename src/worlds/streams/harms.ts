@@ -56,6 +56,7 @@ export const harmRules: HarmRules<Streams, StreamsMetricId> = {
       isBad: ({ data }) => data.reason === 'rebalance' || data.reason === 'moved',
       getVictim: ({ address }) => address,
     },
+    checkpointRefused: { harmId: 'duplicates', getVictim: ({ data }) => data.consumer },
     commitRefused: { harmId: 'duplicates', getVictim: ({ data }) => data.consumer },
   },
   jobOutcomeKinds: ['jobLost', 'recordForwarded', 'effectApplied'],

@@ -17,6 +17,8 @@ export function formatStreamsHeadline(
       return isShort ? duplicates : `${done} · ${duplicates} · ${lag}`;
     case 'lost':
       return `${isShort ? '' : `${done} · `}${value('lost')} lost · ${lag}`;
+    case 'longestWaitMs':
+      return `${isShort ? '' : `${done} · `}longest wait ${Math.round(value('longestWaitMs') / 1_000)} s`;
     case 'rebalances':
       return `${formatCounted(value('rebalances'), 'rebalance')}${isShort ? '' : ` · ${lag}`}`;
     case 'revocations': {

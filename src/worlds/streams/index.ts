@@ -13,7 +13,7 @@ import { groupPeriodsMetric } from './metrics/bands.ts';
 import { streamsMetric } from './metrics/index.ts';
 import { removalsMetric } from './metrics/removals.ts';
 import { notModelled } from './notModelled.ts';
-import { streamsParameters } from './parameters.ts';
+import { isParameterUsed, streamsParameters } from './parameters.ts';
 import { processes } from './processes.ts';
 import { describeStreamsEntry } from './sentences.ts';
 import type { Streams } from './types.ts';
@@ -59,6 +59,7 @@ export const world: World<Streams> = {
   teaches: 'Partitions, offsets, lag and rebalances in a consumer group, as in Kafka, Kinesis and Event Hubs.',
   jobNoun: 'record',
   parameters: withMayBreak(streamsParameters, MAY_BREAK),
+  isParameterUsed,
   commands: [...commands, ...createPlannedStopCommands('consumer')],
   actions: streamsActions,
   roles: [

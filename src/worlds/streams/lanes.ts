@@ -1,12 +1,18 @@
 import type { LaneDescription } from '../../scene/spaceTime/laneWorld.ts';
 import { BROKER } from '../shared/addresses.ts';
 import { ANSWER_LEGEND_ENTRY, getWorkingStatus, JOB_LEGEND_ENTRY, shortName } from '../shared/laneHelpers.ts';
+import { COORDINATOR } from './protocol/constants.ts';
 import { getCurrentRecord } from './protocol/consumer.ts';
 import type { Streams } from './types.ts';
 
 /** The lanes of the Messages view. */
 export const lanes: LaneDescription<Streams> = {
-  shortName: (address, view) => (address === BROKER ? 'broker' : shortName(address, view)),
+  shortName: (address, view) =>
+    address === COORDINATOR && view?.parameters.ownership === 'leases'
+      ? 'leases'
+      : address === BROKER
+        ? 'broker'
+        : shortName(address, view),
   getStatus({ kind, state, data }) {
     if (data === undefined) return undefined;
     if (kind === 'coordinator')
@@ -14,7 +20,11 @@ export const lanes: LaneDescription<Streams> = {
         ? { labels: [`rebalance for generation ${data.group.generation + 1}`, 'rebalance'], tone: 'suspect' }
         : undefined;
     if (kind !== 'consumer') return undefined;
-    if (state === 'joining') return { labels: ['waits for the rebalance', 'waits'], tone: 'suspect' };
+    if (state === 'joining')
+      return {
+        labels: [data.pendingJoin?.kind === 'renewLeases' ? 'asks for leases' : 'waits for the rebalance', 'waits'],
+        tone: 'suspect',
+      };
     return getWorkingStatus(getCurrentRecord(data)?.itemId, 'record');
   },
   legend: [

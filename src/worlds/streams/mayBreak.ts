@@ -13,6 +13,8 @@ const MAY_EVICT = ['eachJobTakesEffectOnce', 'oneConsumerPerPartition', ...MAY_D
  * photos only when a consumer crashes or is removed.
  */
 export const MAY_BREAK: MayBreak<Streams> = {
+  // A consumer that loses a lease finishes its batch, too.
+  ownership: MAY_EVICT,
   consumers: MAY_DELAY,
   maxPollRecords: MAY_EVICT,
   maxPollIntervalMs: MAY_EVICT,

@@ -1,5 +1,6 @@
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
+import { usesLeases } from './parameters.ts';
 import type { Member } from './protocol/coordinator.ts';
 import { getGroup } from './queries.ts';
 import type { View } from './types.ts';
@@ -17,7 +18,7 @@ export function getMemberState({ id, address }: Member, view: View) {
 export const getSilentMembers = (view: View): Member[] =>
   getGroup(view).members.filter((member) => {
     const state = getMemberState(member, view);
-    return state === 'stopped' ? view.parameters.staticMembers : state !== 'up';
+    return state === 'stopped' ? view.parameters.staticMembers && !usesLeases(view.parameters) : state !== 'up';
   });
 
 export const isMember = (consumer: Address, view: View): boolean =>

@@ -11,8 +11,8 @@ export const notModelled: World['notModelled'] = [
     real: 'In Kafka’s classic protocol one member works out the assignment, and a second round of messages (SyncGroup) spreads it.',
   },
   {
-    what: 'There are no leases. The client libraries of Kinesis and Event Hubs share only the log, the keys and the checkpoints with this model.',
-    real: 'They hold a lease on each shard or partition, in DynamoDB or Blob Storage. Leases move one by one, without a rebalance of the whole group. Event Hubs also has a Kafka endpoint, for Kafka’s own clients.',
+    what: 'With leases, a consumer renews, lists and takes them in one request, and an old owner reads on until its next cycle or checkpoint.',
+    real: 'Event Hubs disconnects the old reader, and doesn’t check a checkpoint against the ownership. KCL 2 steals one lease every 20 s. KCL 3 has a leader that assigns them, and hands over gracefully.',
   },
   {
     what: 'The background auto-commit covers the whole batch that was fetched.',

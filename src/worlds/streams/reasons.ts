@@ -5,9 +5,10 @@ import { explainDown } from '../shared/faultExplanations.ts';
 import { explainDelay } from './reasons/delays.ts';
 import { explainComingDuplicate, explainDuplicate, findWorkToRepeat } from './reasons/duplicates.ts';
 import { describeExpiry, describeFailures, explainBlock, explainForward, explainJump } from './reasons/failures.ts';
-import { explainAssignment, explainCommittedOffset, explainZombie } from './reasons/handovers.ts';
+import { explainAssignment, explainCommittedOffset, explainZombie, findEndOfMembership } from './reasons/handovers.ts';
 import {
   findAppend,
+  findAssignment,
   findForward,
   findMessageBehind,
   findResult,
@@ -16,6 +17,7 @@ import {
   type StreamsHistory,
   type StreamsReason,
 } from './reasons/history.ts';
+import { explainLeaseEnd, explainLeaseStore, explainRefusedCheckpoint, explainTaking } from './reasons/leases.ts';
 import { explainLoss, explainLosses } from './reasons/losses.ts';
 import { explainBatch, explainCommit, explainDropped, explainFetch, explainHeartbeat } from './reasons/messages.ts';
 import { describePlace, explainOvertaking, explainPartition, findOvertaking } from './reasons/places.ts';
@@ -81,6 +83,12 @@ function explainMessage(sent: Entry<'messageSent'>, run: StreamsHistory): Stream
     case 'records':
     case 'outOfRange':
       return explainFetch();
+    case 'renewLeases':
+    case 'releaseLeases':
+    case 'leases':
+      return explainLeaseStore(run);
+    case 'leaseLost':
+      return explainRefusedCheckpoint(run.last('checkpointRefused', ({ id }) => id < sent.id)!, run);
     case 'heartbeat':
       return explainHeartbeat();
     case 'rebalanceInProgress':
@@ -90,7 +98,7 @@ function explainMessage(sent: Entry<'messageSent'>, run: StreamsHistory): Stream
     case 'leave':
     case 'commit': {
       const answer = run.first(
-        ['offsetsCommitted', 'commitRefused', 'memberRemoved', 'memberJoined', 'memberReturned'],
+        ['offsetsCommitted', 'commitRefused', 'checkpointRefused', 'memberRemoved', 'memberJoined', 'memberReturned'],
         isEffect,
       );
       return answer && explainEntry(answer, run, reasons);
@@ -142,6 +150,9 @@ export const reasons: Reasons<Streams> = {
     resultIgnored: explainItsPhoto,
     pollIntervalExceeded: explainMissedPoll,
     commitRefused: explainRefusal,
+    checkpointRefused: explainRefusedCheckpoint,
+    leaseTaken: explainTaking,
+    leasesFreed: (end, run) => explainLeaseEnd(end.data.consumer, end, run),
     commitFailed: explainFailedCommit,
     assignmentDeferred: explainDeferral,
     memberRemoved: explainRemoved,
@@ -180,6 +191,13 @@ export const reasons: Reasons<Streams> = {
     }),
     partitionsRevoked: ({ id, address, data }, run) => {
       if (data.reason === 'rebalance' || data.reason === 'moved') return explainRebalance(findRebalance(run, id), run);
+      if (data.reason === 'leaseLost') {
+        const partition = data.partitions[0]!;
+        const end = findEndOfMembership(findAssignment(address, partition, run, id)!, partition, run, id);
+        return end && end.kind !== 'crashed' && end.kind !== 'memberRemoved'
+          ? explainLeaseEnd(address, end, run)
+          : undefined;
+      }
       const removal = data.reason === 'lost' ? findRemoval(address, run, 0, id) : undefined;
       return removal && explainRemoved(removal, run);
     },

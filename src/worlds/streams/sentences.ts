@@ -16,7 +16,7 @@ import type { RebalanceReason, RemovalReason, RevocationReason } from './protoco
 import type { GroupError, StreamsMessage } from './protocol/messages.ts';
 import { formatPartition } from './protocol/records.ts';
 import type { AnyEntry, Entry, Streams } from './types.ts';
-import { formatOffsets, formatPartitions, formatRecords } from './wording.ts';
+import { formatLeases, formatOffsets, formatPartitions, formatRecords } from './wording.ts';
 
 const name = (address: Address): string => withDisplayNames({ processes }, address);
 
@@ -35,7 +35,10 @@ const describeKernelEntry = createKernelEntryFormatter<Streams>({
 
 function describeDropped(message: StreamsMessage): DroppedMessage {
   const { kind } = message;
-  const isRoutine = kind === 'records' ? message.records.length === 0 : ['heartbeat', 'fetch', 'ok'].includes(kind);
+  const isRoutine =
+    kind === 'records'
+      ? message.records.length === 0
+      : ['heartbeat', 'renewLeases', 'leases', 'fetch', 'ok'].includes(kind);
   const itemId = kind === 'submit' ? message.item.id : 'itemId' in message ? message.itemId : undefined;
   return { level: isRoutine ? 'detail' : 'trouble', words: describeMessage(message), about: '', itemId };
 }
@@ -64,6 +67,7 @@ const REVOCATIONS: Record<RevocationReason, string> = {
   rebalance: 'for the rebalance',
   moved: 'for another consumer',
   lost: 'because it is no longer a member',
+  leaseLost: 'after losing the lease',
   closed: 'before it stops',
 };
 
@@ -163,6 +167,25 @@ function describeGroupEntry({ kind, address, data }: AnyEntry): Sentence | undef
       return createSentence('detail', `${name(data.consumer)} commits ${formatOffsets(data.offsets) || 'nothing new'}`);
     case 'commitRefused':
       return createSentence('trouble', `the commit of ${name(data.consumer)} is refused: ${REFUSALS[data.error]}`);
+    case 'leaseTaken':
+      return data.from === undefined
+        ? createSentence(
+            'milestone',
+            `${name(data.consumer)} takes the free lease of ${formatPartition(data.partition)}`,
+          )
+        : createSentence(
+            'trouble',
+            `${name(data.consumer)} takes the lease of ${formatPartition(data.partition)} from ${name(data.from)}`,
+          );
+    case 'leasesFreed':
+      return data.reason === 'expired'
+        ? createSentence(
+            'trouble',
+            `${name(data.consumer)} has not renewed in time, and loses ${formatLeases(data.partitions)}`,
+          )
+        : createSentence('milestone', `${name(data.consumer)} releases ${formatLeases(data.partitions)}`);
+    case 'checkpointRefused':
+      return createSentence('trouble', `the checkpoint of ${name(data.consumer)} is refused: it has lost its lease`);
     case 'offsetsReset':
       return createSentence('action', `the group is reset to ${formatOffsets(data.offsets)}`);
     case 'positionReset':

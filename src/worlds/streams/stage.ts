@@ -17,7 +17,7 @@ import type { Streams, View } from './types.ts';
 export const stage: SceneDescription<Streams> = {
   id: 'streams',
   thumbnailSubject: BROKER,
-  aliases: { [COORDINATOR]: ['group', 'consumer group'] },
+  aliases: { [COORDINATOR]: ['group', 'consumer group', 'lease store'] },
   lostMessageVisibleMicros: 400_000,
   arrange,
   describeNode,
@@ -74,16 +74,20 @@ function getMessageAppearance(message: StreamsMessage, _from: Address, view: Vie
       return { form: 'ballot' };
     case 'join':
     case 'leave':
+    case 'releaseLeases':
       return { form: 'diamond' };
     case 'joined':
       return { form: 'diamond', isHollow: true };
     case 'unknownMember':
     case 'illegalGeneration':
+    case 'leaseLost':
     case 'outOfRange':
       return { form: 'ballot', isHollow: true, isRefused: true };
     case 'heartbeat':
+    case 'renewLeases':
       return { form: 'dot', isMinor: true };
     case 'ok':
+    case 'leases':
     case 'rebalanceInProgress':
       return { form: 'dot', isMinor: true, isHollow: true };
     default:

@@ -29,3 +29,7 @@ export function formatPartitions(partitions: readonly Partition[]): string {
 /** "offset 3 of partition 0 and offset 2 of partition 1". */
 export const formatOffsets = (offsets: readonly PartitionOffset[]): string =>
   formatList(offsets.map(({ partition, offset }) => `offset ${offset} of ${formatPartition(partition)}`));
+
+/** "the lease of partition 2", "the leases of partitions 2 and 3". */
+export const formatLeases = (partitions: readonly Partition[]): string =>
+  `the ${partitions.length === 1 ? 'lease' : 'leases'} of ${formatPartitions(partitions)}`;

@@ -14,6 +14,8 @@ const resolveRole = (role: string, view: WorldView<WorkQueue>): Address | undefi
 const workers = workQueueParameters.find(({ name }) => name === ('workers' satisfies ParamName<WorkQueue>))!;
 const MAX_WORKERS = workers.kind === 'number' ? workers.max : 0;
 
+const IMPORT_SIZE = 20;
+
 const isStoreDown = (view: WorldView<WorkQueue>): boolean => getProcess(view, 'photo-store')?.state === 'outage';
 
 /** The buttons and sliders on the stage. */
@@ -150,4 +152,21 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     'poisonMended',
     true,
   ),
+  {
+    id: 'bulk-import',
+    kind: 'press',
+    label: 'Bulk import',
+    shortLabel: 'Import',
+    icon: 'add',
+    sentence: `One tenant submits ${IMPORT_SIZE} jobs at once.`,
+    command: () => ({ do: 'bulkImport', count: IMPORT_SIZE }),
+  },
+  {
+    id: 'burst',
+    kind: 'parameter',
+    label: 'Burst',
+    icon: 'add',
+    sentence: 'With a dispatch rate: how many jobs the queue delivers at once after a quiet time.',
+    parameter: 'dispatchBurst',
+  },
 ];

@@ -17,6 +17,7 @@ import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
 import { BROKER } from '../shared/addresses.ts';
 import { TRANSIENT_REASON } from '../shared/workItem.ts';
+import { limitRules } from './limitCaptions.ts';
 import { formatReason } from './protocol/formatReason.ts';
 import { BATCH_FAILED_REASON } from './protocol/handBack.ts';
 import { DEAD_LETTER_QUEUE } from './protocol/index.ts';
@@ -137,6 +138,7 @@ function describeOutcome(run: WorkQueueCaptionContext): { readonly text: string;
 export const captionRules: readonly CaptionRule[] = [
   ...createFaultRules<WorkQueue>({ describeCrash, hasDisk: (address) => address === BROKER }),
   ...stopAndBatchRules,
+  ...limitRules,
   rule({
     id: 'jobLost',
     on: ['jobLost'],
@@ -254,7 +256,8 @@ export const captionRules: readonly CaptionRule[] = [
     maxCount: 2,
     priority: (_, run) => (isOutage(run) ? undefined : Priority.High),
     format(_, run, { length }) {
-      if (length < 4) return undefined;
+      if (length < 4 || (run.parameters.dependencyRatePerSecond > 0 && length <= run.parameters.dependencyConcurrency))
+        return undefined;
       return {
         text: `${length} workers called the photo store at the same moment. It can serve ${run.parameters.dependencyConcurrency}.`,
         holds: run.untilNext('parameterChanged', 'outageBegan'),

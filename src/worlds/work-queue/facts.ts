@@ -6,6 +6,7 @@ import { getCallFacts } from './facts/calls.ts';
 import { getJobLaneFacts } from './facts/jobLanes.ts';
 import { readJobs } from './facts/jobs.ts';
 import { getProcessLaneFacts } from './facts/processLanes.ts';
+import { getTenantFacts } from './facts/tenants.ts';
 import type { Entry, Kind } from './types.ts';
 
 const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
@@ -39,6 +40,7 @@ export const facts: WorldFacts = {
       ...getJobLaneFacts(trace, jobs, untilMicros),
       ...getProcessLaneFacts(jobs, untilMicros),
       ...getCallFacts(trace, jobs, untilMicros),
+      ...getTenantFacts(trace, jobs, untilMicros),
     ];
   },
   getProcessName: (address) => NAMES[address] ?? formatAddress(address),

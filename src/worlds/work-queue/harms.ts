@@ -1,9 +1,13 @@
 import type { HarmRules } from '../../failures/harmRules.ts';
 import { formatCounted } from '../../format/format.ts';
+import type { Parameters } from '../../simulation/kernel/types.ts';
 import { countedHarm, countedWere, durationHarm } from '../../simulation/scenarios/harm.ts';
 import { backlog, deadLetters, duplicates, ignoredDuplicates, lostJobs, sumOf } from '../shared/commonHarms.ts';
 import type { WorkQueueMetricId } from './metrics/index.ts';
 import type { WorkQueue } from './types.ts';
+
+const getWaitFloorMs = (parameters: Parameters): number =>
+  2 * sumOf(parameters, ['processingMs', 'linkMs', 'storeLinkMs', 'dependencyMs']);
 
 export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
   harms: [
@@ -26,13 +30,22 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
       summarize: (time) => `${time} of work was wasted`,
     }),
     durationHarm(
+      'quietWaitMs',
+      2,
+      {
+        describe: (time) => `other tenants wait up to ${time}`,
+        summarize: (time) => `A job outside the import waited ${time}`,
+      },
+      { appliesTo: ({ script }) => script.some((entry) => entry.do === 'bulkImport'), getFloor: getWaitFloorMs },
+    ),
+    durationHarm(
       'timeInSystemP95Ms',
       2,
       {
         describe: (time) => `the slowest jobs take ${time}`,
         summarize: (time) => `The slowest jobs took ${time}`,
       },
-      { getFloor: (parameters) => 2 * sumOf(parameters, ['processingMs', 'linkMs', 'storeLinkMs', 'dependencyMs']) },
+      { getFloor: getWaitFloorMs },
     ),
     countedHarm('retries', 1, ['retry', 'retries']),
     ignoredDuplicates('recognised'),
@@ -58,6 +71,10 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
   jobOutcomeKinds: ['jobLost', 'effectApplied', 'itemDeadLettered'],
   jobDoneKind: 'effectApplied',
   waitHarmId: 'timeInSystemP95Ms',
+  groupWait: {
+    harmId: 'quietWaitMs',
+    includes: (jobId, run) => !run.first('itemCreated', ({ data }) => data.itemId === jobId)?.data.isBulk,
+  },
   getJobId: ({ data }) => ('itemId' in data ? data.itemId : undefined),
   faultCommands: {
     outage: { describe: () => 'the outage of the photo store', recoveryLabel: 'Bring the photo store back' },

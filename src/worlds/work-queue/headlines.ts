@@ -29,6 +29,8 @@ export function formatWorkQueueHeadline(
       return isShort
         ? formatCounted(value('deliveries'), 'delivery', 'deliveries')
         : `${formatCounted(value('deliveries'), 'delivery', 'deliveries')} of ${formatCounted(submitted, 'job')} · ${deadLetterText}`;
+    case 'quietWaitMs':
+      return `${isShort ? 'others wait' : `${done} · other tenants waited up to`} ${oneDecimal(value('quietWaitMs') / 1_000)} s`;
     case 'letters':
       return `${isShort ? '' : `${done} · `}${deadLetterText}`;
     default:

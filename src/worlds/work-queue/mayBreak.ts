@@ -25,6 +25,7 @@ export const MAY_BREAK: MayBreak<WorkQueue> = {
   submitTimeoutMs: MAY_DUPLICATE,
   diskSyncMs: MAY_DUPLICATE,
   dependencyConcurrency: MAY_DUPLICATE,
+  dependencyRatePerSecond: MAY_DUPLICATE,
   dependencyMs: MAY_DUPLICATE,
   dependencyRefuseMs: MAY_DUPLICATE,
   linkMs: MAY_DUPLICATE,

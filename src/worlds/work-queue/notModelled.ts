@@ -39,7 +39,15 @@ export const notModelled: World['notModelled'] = [
     real: 'The sender names the group and the deduplication id of each message. SQS FIFO remembers an id for five minutes, Service Bus for ten by default. Neither makes the consumer idempotent.',
   },
   {
-    what: 'Nothing costs money, and there are no rate limits.',
+    what: 'Workers ask for jobs, and the dispatch rate and its burst are as you set them.',
+    real: 'Cloud Tasks pushes jobs, picks the burst itself unless you use queue.yaml, and also slows down after a 429 or 503.',
+  },
+  {
+    what: 'A fair queue knows at once which tenant is noisy.',
+    real: 'SQS first has to notice: a tenant with over 10% of the processing time, or over 10% of the messages in flight and at least 30.',
+  },
+  {
+    what: 'Nothing costs money, and the queue has no quotas.',
     real: 'You pay for each request, even if the queue is empty. The number of messages in flight is limited (about 120,000 in an SQS standard queue).',
   },
   {

@@ -4,7 +4,7 @@ import { getDataOrDisk, getProcess, getProcesses } from '../../simulation/kernel
 import type { Address, EntryOf, ProcessOf, TraceEntry } from '../../simulation/kernel/types.ts';
 import { BROKER } from '../shared/addresses.ts';
 import type { ImageWorkItem } from '../shared/workItem.ts';
-import { emptyQueue } from './protocol/broker.ts';
+import { emptyQueue, getDeliveryOrder } from './protocol/broker.ts';
 import type { BrokerDisk, ImageWorker, QueueMessage } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 
@@ -32,8 +32,10 @@ export function getHeldJob(worker: WorkerProcess | undefined): ImageWorker['hold
 }
 
 /** The jobs that can be delivered, the next one first. */
-export const getReadyMessages = (queue: BrokerDisk): readonly QueueMessage[] =>
-  [...queue.readyQueue].map((messageId) => queue.messages.get(messageId)!);
+export function getReadyMessages(run: RunHistory<WorkQueue>): readonly QueueMessage[] {
+  const queue = getQueue(run);
+  return [...getDeliveryOrder(queue, run.recorded.end.parameters)].map((messageId) => queue.messages.get(messageId)!);
+}
 
 const getFifoGroup = ({ item }: QueueMessage, { recorded }: RunHistory<WorkQueue>): number | undefined => {
   const groups = recorded.end.parameters.fifoGroups;

@@ -5,7 +5,7 @@ import type { VendorRow } from '../../../src/vendors/row.ts';
 import { VENDOR_ROWS } from '../../../src/vendors/table.ts';
 
 const getLimits = (world: string, changes: Parameters) =>
-  Object.fromEntries(getFixVendorKeys(changes, world).map(({ key, limit }) => [key, limit]));
+  Object.fromEntries(getFixVendorKeys(changes, world, { ownership: 'group' }).map(({ key, limit }) => [key, limit]));
 
 test.each([
   [4_000, undefined, 'at least 5 s', 'at least 10 s'],

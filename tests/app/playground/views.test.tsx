@@ -139,8 +139,16 @@ describe('the Result view', () => {
 
   it('opens from a link, lists its facts for screen readers, and is shared', async () => {
     open('s=kill-the-leader-scripted&t=1500&view=result&e=4');
-    const lines = await within(await result()).findAllByRole('listitem');
-    expect(lines.map((line) => line.textContent).join('\n')).toMatch(/crash/);
+    const view = await result();
+    // The run is drawn while it catches up with the link's time.
+    await waitFor(() =>
+      expect(
+        within(view)
+          .getAllByRole('listitem')
+          .map((line) => line.textContent)
+          .join('\n'),
+      ).toMatch(/crash/),
+    );
     expect(await getSharedLink()).toHaveDisplayValue(/&view=result&/);
   });
 

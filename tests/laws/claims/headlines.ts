@@ -68,6 +68,7 @@ const workQueue = {
     count(truth, 'effectApplied'),
   ],
   deliveries: (truth: GroundTruth) => [count(truth, 'itemDelivered'), submitted(truth), countDeadLetters(truth)],
+  quietWaitMs: (truth: GroundTruth) => [done(truth), submitted(truth), undefined],
   letters: (truth: GroundTruth) => [done(truth), submitted(truth), countDeadLetters(truth)],
   calls: (truth: GroundTruth) => [done(truth), submitted(truth), lost(truth), rateOfCalls(truth)],
   done: (truth: GroundTruth) => [done(truth), submitted(truth), lost(truth)],
@@ -88,6 +89,10 @@ const distribution = {
   failed: (truth: GroundTruth) => [count(truth, 'workFailed') + count(truth, 'connectionFailed'), done(truth)],
   refused: (truth: GroundTruth) => [count(truth, 'jobRefused'), undefined],
   calls: (truth: GroundTruth) => [undefined, count(truth, 'clientAnswered', { isDone: true })],
+  restarts: (truth: GroundTruth) => [
+    count(truth, 'workerReplaced'),
+    count(truth, 'workFailed') + count(truth, 'connectionFailed'),
+  ],
   totalWait: () => [undefined],
   longestWait: () => [undefined],
 };
@@ -232,6 +237,7 @@ const streams = {
   duplicates: (truth: GroundTruth) => [...progress(truth), countRepeatedEffects(truth), getTotalLag(truth)],
   // A reset of the offsets can bring a lost photo back, so the entries don't give their number.
   lost: (truth: GroundTruth) => [...progress(truth), undefined, getTotalLag(truth)],
+  longestWaitMs: (truth: GroundTruth) => [...progress(truth), undefined],
   rebalances: (truth: GroundTruth) => [rebalances(truth), getTotalLag(truth)],
   revocations: (truth: GroundTruth) => [stoppedPartitions(truth), rebalances(truth)],
 };

@@ -156,6 +156,8 @@ const statementVerifiers = [
     (fact, [job, table]) => is(fact, 'insert', job) && fact.table === table,
   ),
   ran('deletes', 'deleted', 'job # from the outbox', touches('delete')),
+  verifier('The claim on job # expired', (truth, job) => truth.has('claimExpired', { itemId: Number(job) })),
+  verifier('expired, although @ still had it', (truth, who) => truth.has('rowCommitted', { by: parseProcess(who) })),
   verifier('@ (?:waits? for|is still blocked by) @’s lock', areWaiting),
   verifier('@ (?:waits? for|waited for|was still blocked by) @’s lock(?: on job #)?', (truth, who, holder, job) =>
     parseProcesses(who).every((app) =>

@@ -207,13 +207,33 @@ const commitVerifiers: readonly CaptionVerifier[] = [
 ];
 
 const groupVerifiers: readonly CaptionVerifier[] = [
-  verifier(`Nobody has noticed yet. Until the session timeout, @ keeps ${PARTITIONS}`, (truth, who, partitions) =>
-    getMembers(truth, who).some(
-      (member) =>
-        !isWorkingMember(truth, member) && parsePartitions(partitions).every((one) => member.partitions.includes(one)),
-    ),
+  verifier(
+    `Nobody has noticed yet. Until (?:the session timeout|its leases expire), @ keeps ${PARTITIONS}`,
+    (truth, who, partitions) =>
+      getMembers(truth, who).some(
+        (member) =>
+          !isWorkingMember(truth, member) &&
+          parsePartitions(partitions).every((one) => member.partitions.includes(one)),
+      ),
   ),
   verifier('@ (?:was silent for|reached) the session timeout', wasRemoved('sessionTimeout')),
+  verifier(`@ took the leases? of ${PARTITIONS}(?: from @)?,`, (truth, who, partitions, from) =>
+    parsePartitions(partitions).every((partition) =>
+      truth
+        .findEntries('leaseTaken', { consumer: parseProcess(who), partition })
+        .some(({ data }) => data.from === (from && parseProcess(from))),
+    ),
+  ),
+  verifier('No renewal came from @ in time', (truth, who) =>
+    truth.has('leasesFreed', { consumer: parseProcess(who), reason: 'expired' }),
+  ),
+  verifier(String.raw`in time \(${DURATION}\)`, hadSetting('sessionTimeoutMs')),
+  verifier('@ stopped cleanly, and released', (truth, who) =>
+    truth.has('leasesFreed', { consumer: parseProcess(who), reason: 'released' }),
+  ),
+  verifier('A checkpoint of @ was refused', (truth, who) =>
+    truth.has('checkpointRefused', { consumer: parseProcess(who) }),
+  ),
   verifier('The old session of @', haveEntry('restarted')),
   verifier('@ did not rejoin in time', wasRemoved('rebalanceTimeout')),
   verifier(String.raw`session timeout \(${DURATION}\)`, hadSetting('sessionTimeoutMs')),

@@ -99,6 +99,23 @@ export const workQueueVerifiers: readonly CaptionVerifier[] = [
     const last = truth.findEntries('callArrived').at(-1)!;
     return truth.findEntries('workFailed').every(({ id }) => id < last.id);
   }),
+  verifier(
+    'started an import of # job',
+    (truth, count) => truth.findEntries('itemCreated', { isBulk: true }).length >= Number(count),
+  ),
+  verifier('The call for job # got a 429', (truth, job) =>
+    truth.has('callArrived', { itemId: Number(job), isOverRate: true }),
+  ),
+  verifier(
+    String.raw`the photo store allows ([\d.]+) calls?/s`,
+    ({ view }, rate) => view.parameters.dependencyRatePerSecond === Number(rate),
+  ),
+  verifier('The queue had used up its tokens', (truth) => truth.has('timerFired', { name: 'token:next' })),
+  verifier(
+    'Job # belongs to another tenant, so it overtook the import',
+    (truth, job) =>
+      truth.has('itemCreated', { isBulk: true }) && !truth.has('itemCreated', { itemId: Number(job), isBulk: true }),
+  ),
   verifier('It can serve #', ({ view }, count) => view.parameters.dependencyConcurrency === Number(count)),
   verifier('(?:goes|go|went) to the dead-letter queue', (truth) => truth.has('itemDeadLettered')),
   verifier('went back to the queue', (truth) => truth.has('itemEnqueued', { redriven: true })),

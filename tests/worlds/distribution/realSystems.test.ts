@@ -54,10 +54,10 @@ describe('a node', () => {
 });
 
 describe('as HAProxy 2.6, with a script that restarts what it marks as down', () => {
-  test('a 9 s request that is tried three times gets each of three servers killed, 6 to 8 s apart', () => {
+  test('a 9 s request that is tried three times gets its server killed each time, 6 to 8 s apart', () => {
     const run = play('liveness-kills-busy@first');
     const failures = run.all('connectionFailed');
-    expect(new Set(failures.map(({ data }) => data.worker)).size).toBe(3);
+    expect(failures.map(({ data }) => data.itemId)).toEqual([2, 2, 2]);
     for (const [index, { atMicros }] of failures.slice(1).entries())
       expect(atMicros - failures[index]!.atMicros).toSatisfy((micros: number) => micros > 6e6 && micros < 8e6);
     expect(run.measures).toMatchObject({ restarts: 3, failures: 3, stopErrors: 0 });

@@ -6,6 +6,7 @@ import { testFailures } from '../../support/testFailures.ts';
 testFailures('shared-state', {
   extremes: {
     idleTimeoutMs: ['idle-timeout-too-short', 'idle-in-transaction'],
+    claimTimeoutMs: ['claim-too-short', 'claim-too-long'],
     apps: ['backlog', 'hot-row'],
   },
   stretchExceptions: 'The links, the rests between lines and the limit for overdue jobs have fixed durations.',
@@ -46,10 +47,10 @@ describe('races', () => {
 describe('an orphaned claim', () => {
   const withSettings = (settings: string) => `s=conditional-claim&set=${settings}&do=crash:app-1@7000`;
 
-  test('asks for an expiry first, and names the price of a row lock', () => {
-    const { cause, fixes } = getDiagnosis(withSettings('itemCount:1'));
-    expect(cause).toContain('first give each claim an expiry');
-    expect(fixes[0]!.price).toContain('holds back vacuum');
+  test('gets an expiry first, and names the price of a row lock', () => {
+    const { fixes } = getDiagnosis(withSettings('itemCount:1'));
+    expect(fixes[0]!.id).toBe('expiring-claim');
+    expect(fixes[1]!.price).toContain('holds back vacuum');
   });
 
   test.each([
@@ -57,13 +58,12 @@ describe('an orphaned claim', () => {
     ['itemCount:1,idleTimeoutMs:0', { idleTimeoutMs: 10_000 }],
     ['itemCount:1,processingMs:3m', { idleTimeoutMs: 480_000 }],
   ])('with %s, gets a row lock that outlasts the job and ends after a crash', (settings, timeout) => {
-    expect(getChanges(withSettings(settings))).toEqual([{ claiming: 'skipLocked', idempotent: true, ...timeout }]);
+    expect(getChanges(withSettings(settings))).toContainEqual({ claiming: 'skipLocked', idempotent: true, ...timeout });
   });
 
-  test('gets only advice if a transaction would span a job of hours', () => {
-    const { fixes, advice } = getDiagnosis(withSettings('itemCount:1,processingMs:2h'));
-    expect(fixes).toEqual([]);
-    expect(advice).toContain('renew the deadline');
+  test('gets no row lock if a transaction would span a job of hours', () => {
+    const { fixes } = getDiagnosis(withSettings('itemCount:1,processingMs:2h'));
+    expect(fixes.map(({ id }) => id)).toEqual(['expiring-claim']);
   });
 
   test('says that a deploy stopped its app, and not that it crashed', () => {

@@ -66,7 +66,7 @@ const INCIDENTS: readonly { name: string; scenario?: Scenario; says: string; fai
     scenario: load('conditional-claim', { script: crash('app-1', 7_000) }),
     says: 'the claim stays',
     failure: 'orphaned-claim',
-    fix: 'skip-locked',
+    fix: 'expiring-claim',
   },
   {
     name: 'a crash after the insert of a unique key',

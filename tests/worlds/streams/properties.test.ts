@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import type { Partition } from '../../../src/worlds/streams/protocol/records.ts';
 import type { AnyEntry } from '../../../src/worlds/streams/types.ts';
@@ -76,8 +76,8 @@ function findBrokenLaws(entries: readonly AnyEntry[]): string[] {
       check('the generation rises by one', data.generation === ++generation);
       check('a generation gives a partition to one member', new Set(given).size === given.length);
     } else if (kind === 'partitionsAssigned') {
-      for (const { partition } of data.offsets) {
-        const key = `${data.generation}:${partition}`;
+      for (const { partition, lease } of data.offsets) {
+        const key = `${lease ?? data.generation}:${partition}`;
         check('one consumer takes a partition in a generation', (owners.get(key) ?? address) === address);
         owners.set(key, address);
       }
@@ -93,7 +93,10 @@ function findBrokenLaws(entries: readonly AnyEntry[]): string[] {
       check('a consumer works only on its partitions', reading.get(address)!.includes(data.partition));
     } else if (kind === 'offsetsCommitted') {
       const request = findRequest(entries, causeId);
-      check('an old generation moves no offset', request?.kind === 'commit' && request.generation === generation);
+      check(
+        'an old generation moves no offset',
+        request?.kind === 'commit' && (request.generation ?? 0) === generation,
+      );
       check('a commit names an offset', data.offsets.length > 0);
     }
   }
@@ -154,6 +157,35 @@ it('commits after the work lose nothing and never go back, without skipping, ret
     expect(run.broken).not.toContain('noJobLost');
     const changes = run.all('offsetsCommitted').flatMap(({ data }) => data.offsets);
     expect(changes.filter(({ from, offset }) => offset < from)).toEqual([]);
+  });
+});
+
+describe('with leases', () => {
+  const ownership = ['leases'] as const;
+
+  it('the consumers recover from any faults, with even shares and without a rebalance', () => {
+    forAll(arbitraryStreamsChaos({ ownership }), 4, (run) => {
+      const shares = run.group.members.map(({ partitions }) => partitions.length);
+      expect(Math.max(...shares) - Math.min(...shares)).toBeLessThanOrEqual(1);
+      expect(
+        (['rebalanceStarted', 'memberRemoved', 'pollIntervalExceeded'] as const).flatMap((kind) => run.all(kind)),
+      ).toEqual([]);
+      expect(run.metric('lost') === 0 || run.broken.includes('noJobLost')).toBe(true);
+    });
+  });
+
+  it('checkpoints after the work lose nothing, and never go back', () => {
+    const choices = {
+      ownership,
+      retentionMs: [0],
+      onFailure: ['block', 'retryTopic'],
+      commit: ['after', 'auto'],
+    } as const;
+    forAll(arbitraryStreamsChaos(choices, [...FAULTS]), 5, (run) => {
+      expect(run.broken).not.toContain('noJobLost');
+      const changes = run.all('offsetsCommitted').flatMap(({ data }) => data.offsets);
+      expect(changes.filter(({ from, offset }) => offset < from)).toEqual([]);
+    });
   });
 });
 

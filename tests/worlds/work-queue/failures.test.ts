@@ -29,6 +29,8 @@ testFailures('work-queue', {
     longPollMs: ['slow-polling', 'The queue answers as soon as it has a job.'],
     pollIntervalMs: ['Empty polls cost the queue nothing in this model.', 'slow-polling'],
     visibilityTimeoutMs: ['visibility-too-short', 'slow-redelivery'],
+    dispatchRatePerSecond: ['dispatch-rate-too-low', 'rate-limited'],
+    dispatchBurst: ['A burst of one only spaces the deliveries evenly.', 'rate-limited'],
     deduplicationMs: ['duplicate-submission', 'No two jobs share an id in this model.'],
     queueCapacity: ['queue-full', 'backlog'],
     retentionMs: ['retention-expiry', 'Stored jobs cost nothing in this model.'],

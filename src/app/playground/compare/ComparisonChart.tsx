@@ -41,7 +41,8 @@ function getHeadlineMetricIds(world: World, headline: string): readonly string[]
     return undefined;
   };
   world.headline(headline, metrics, true);
-  return accessedIds;
+  world.headline(headline, metrics);
+  return [headline, ...accessedIds];
 }
 
 /** The time axis doubles whenever the playhead reaches its end, so that the lines fill it, and it rarely moves. */

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { ensurePlaying } from '../../../features/panels/actions.ts';
 import { highlightStore } from '../../../features/panels/highlightStore.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
@@ -10,6 +10,7 @@ import { DAY_MS } from '../../../simulation/scenarios/commands.ts';
 import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
+import { describeUnusedSettings } from '../../../simulation/scenarios/unusedSettings.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { CloseIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import styles from './Caption.module.css';
@@ -190,6 +191,11 @@ function useNotice(link: OpenedLink | undefined) {
   const notice = useSession((state) => state.notice);
   const isPlaying = useSession((state) => state.playing);
   const isAsOpened = useSession((state) => state.scenario === state.opened);
+  const world = useSession((state) => state.world);
+  const unused = useMemo(
+    () => (link?.scenario.world === world.id ? describeUnusedSettings(link.scenario, world) : undefined),
+    [link, world],
+  );
   const [dismissedLink, setDismissedLink] = useState<OpenedLink>();
   useEffect(() => {
     if (!isPlaying) return;
@@ -198,6 +204,6 @@ function useNotice(link: OpenedLink | undefined) {
     return () => clearTimeout(timer);
   }, [session, isPlaying, notice, link]);
   if (notice !== undefined) return { text: notice, close: () => session.setState({ notice: undefined }) };
-  const text = dismissedLink === link || !isAsOpened ? undefined : link?.notice;
+  const text = dismissedLink === link || !isAsOpened ? undefined : (link?.notice ?? unused);
   return text === undefined ? undefined : { text, close: () => setDismissedLink(link) };
 }

@@ -27,7 +27,7 @@ export function Controls() {
     <ParameterControl
       key={parameter.name}
       parameter={parameter}
-      subtitle={<VendorKeys world={world.id} setting={parameter.name} />}
+      subtitle={<VendorKeys world={world.id} setting={parameter.name} values={values} />}
       value={values[parameter.name] ?? parameter.default}
       changed={differs(values[parameter.name], opened.parameters[parameter.name])}
       isChangedMidRun={differs(values[parameter.name], initialValues[parameter.name])}

@@ -39,6 +39,7 @@ export const noIdleBesideQueue: Checker<State, Distribution> = {
     'crashed',
     'paused',
     'resumed',
+    'stateEntered',
     'workerReady',
     'breakerOpened',
     'breakerClosed',
@@ -90,6 +91,7 @@ function reclassify(workers: Workers, address: Address, view: View): Workers {
     process!.status === 'up' &&
     process!.termination === undefined &&
     process!.state !== 'preStop' &&
+    process!.state !== 'starting' &&
     getWorkerNumber(address) <= view.parameters.workers &&
     !isExempt(address, view);
   if (isIdle === workers.idle.has(address) && isBusy === workers.busy.has(address)) return workers;

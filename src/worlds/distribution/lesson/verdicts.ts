@@ -45,7 +45,7 @@ const texts: Verdicts = {
     result: 'Pending for {metric.longestWaitMs}',
     tone: 'good',
     concept: 'Bin packing',
-    say: 'The scheduler **filters** nodes by requests, then **scores** them. Spreading left gaps everywhere, and small pods filled each one. Packing kept a node free, but one crash then takes more pods.',
+    say: 'The scheduler **filters** nodes by requests, then **scores** them. Spreading left only small gaps. Packing kept a node free, but one crash then takes more pods.',
     settings: { stack: 'kube-scheduler', names: ['nodeScoring'] },
     ownFix: { say: 'Pack pods, so that whole nodes stay free.', price: 'one crash takes more pods.' },
     recipe: 'bin-packing',

@@ -49,7 +49,7 @@ export const hungWorker = distributionScenario('hung-worker', {
 });
 
 export const livenessKillsBusy = distributionScenario('liveness-kills-busy', {
-  title: 'A video and a liveness probe',
+  title: 'A video and liveness probes',
   watch: 'Watch job 2, the video.',
   untilMs: END_MS,
   parameters: {
@@ -72,7 +72,7 @@ export const livenessKillsBusy = distributionScenario('liveness-kills-busy', {
   shownWhen: { figure: 'restarts', min: 3 },
   question: 'A video makes its worker miss 3 checks, and the client tries 3 times. What happens?',
   answers: [
-    { text: 'One restart, and then the retry succeeds.' },
+    { text: 'One restart, and then the second attempt succeeds.' },
     { text: 'Nothing: the restart waits for the video.' },
     {
       text: 'Three restarts, and the video is never done.',

@@ -25,6 +25,7 @@ export const getLeadershipFacts = (trace: readonly RaftTraceEntry[], untilMicros
   ...getLeaderCountFacts(trace, untilMicros),
   ...getLostTermFacts(trace, untilMicros),
   ...getTimeoutChanges(trace),
+  ...getRemovals(trace),
 ];
 
 /** Each server's roles. A pre-candidate is drawn as a follower that has timed out, which needs no new word. */
@@ -218,3 +219,16 @@ const getTimeoutChanges = (trace: readonly RaftTraceEntry[]): Fact[] =>
         }
       : [],
   );
+
+/** The moment at which a leader drops a server from the members. */
+function getRemovals(trace: readonly RaftTraceEntry[]): Fact[] {
+  return trace.flatMap(({ kind, data, atMicros }) =>
+    kind === 'configurationChanged'
+      ? (data.outgoing ?? [])
+          .filter((server) => !data.voters.includes(server))
+          .map(
+            (process): Fact => ({ kind: 'removal', process, label: 'removed', tone: 'failed', fromMicros: atMicros }),
+          )
+      : [],
+  );
+}

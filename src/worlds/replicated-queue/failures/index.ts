@@ -1,7 +1,7 @@
 import { diskStallElections, grayFailure, slowCommits } from './disks.ts';
 import { disruptiveServer, electionStorm, packetLossElections, splitVote } from './elections.ts';
 import { backlog, noWorkers, redelivery, slowPolling, tooFewAttempts, visibilityTooShort } from './jobs.ts';
-import { deafLeader, electionGap, noQuorum, pauseElections, unreachableJoiner } from './quorum.ts';
+import { deafLeader, electionGap, noQuorum, pauseElections, shrunkenReplicaSet, unreachableJoiner } from './quorum.ts';
 import {
   clientCutOff,
   clientTimeoutTooShort,
@@ -24,6 +24,7 @@ export const failures: readonly RaftFailure[] = [
   tooFewAttempts,
   retryDuplicates,
   unreachableJoiner,
+  shrunkenReplicaSet,
   deafLeader,
   diskStallElections,
   grayFailure,

@@ -1,5 +1,6 @@
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import { formatMs, HEADROOM } from '../../../failures/formulas.ts';
+import { formatCounted } from '../../../format/format.ts';
 import { formatTimes } from '../../../format/inWords.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { findBlockingRule } from '../../../simulation/kernel/network.ts';
@@ -48,6 +49,28 @@ export const unreachableJoiner: RaftFailure = {
       };
     }
     return undefined;
+  },
+};
+
+export const shrunkenReplicaSet: RaftFailure = {
+  id: 'shrunken-replica-set',
+  harms: AVAILABILITY_HARMS,
+  detect(run) {
+    const loss = getQuorumLosses(run).at(-1);
+    if (loss === undefined) return undefined;
+    const period = getPeriodAt(run, loss.toMs - 1);
+    const voters = getVoters(period);
+    const fault = run.findFaults('removeServer', { toMs: loss.fromMs }).find(({ addresses: [removed] }) => {
+      const reached = voters.filter((voter) => canReach(period, removed!, voter)).length;
+      return !voters.includes(removed!) && reached + 1 >= getMajoritySize(voters.length + 1);
+    });
+    if (fault === undefined) return undefined;
+    return {
+      cause: `After ${fault.text}, the cluster had only ${formatCounted(voters.length, 'member')}. ${describeShortfall(period)} ${run.capitalisedName(fault.addresses[0]!)} was up, but a removed server doesn’t count.`,
+      advice:
+        'Never let the membership fall below three: keep a failed server as a member until its replacement is there. In Service Fabric, set MinReplicaSetSize to 3.',
+      overAtMs: loss.toMs,
+    };
   },
 };
 

@@ -339,6 +339,16 @@ export const failureTexts = {
       fixes: ['idempotency-key'],
       example: 'at-most-once',
     },
+    'shrunken-replica-set': {
+      name: 'Replica set shrunk to two',
+      symptoms: [
+        'a Service Fabric partition is in quorum loss, although two of its three replicas are up',
+        'we removed a failed member, a second one failed, and the return of the first doesn’t help',
+        'with MinReplicaSetSize 2, writes stop after two failovers in a row',
+      ],
+      errorTexts: [{ text: 'InQuorumLoss', source: 'Microsoft Learn, “ServicePartitionStatus Enum”' }],
+      example: 'service-fabric-failover',
+    },
     'no-quorum': {
       name: 'No quorum',
       symptoms: [

@@ -56,16 +56,35 @@ type LeaderWithinState = {
   /** The last entry that changed this state. */
   readonly entryId: number;
   readonly broken: Violation | undefined;
+  /** The latest membership change that is not committed yet, and the latest that is. */
+  readonly proposed?: MembershipChange | undefined;
+  readonly committed?: MembershipChange | undefined;
 };
+
+type MembershipChange = RaftTraceEntry<'configurationChanged'>['data'];
+
+function trackCommit(
+  state: LeaderWithinState,
+  { address, data }: RaftTraceEntry<'committed'>,
+  view: RaftView,
+): LeaderWithinState {
+  const { proposed } = state;
+  if (proposed === undefined || data.to < proposed.index) return state;
+  // Another leader may have committed something else in its place.
+  const isKept = (getProcess(view, 'server', address)?.data?.configurationIndex ?? 0) >= proposed.index;
+  return { ...state, proposed: undefined, committed: isKept ? proposed : state.committed };
+}
 
 /** While a majority is up and connected, and nothing else fails, it must soon have a leader. */
 export const leaderWithin: Checker<LeaderWithinState, ReplicatedQueue> = {
   id: 'leaderWithin',
   title: 'A new leader in time',
   sentence: `While a majority is up and connected and nothing else fails, a new leader is elected within ${LEADER_WITHIN_TIMEOUTS} election timeouts.`,
-  entryKinds: [...DISTURBANCES, 'stateEntered', 'electionStarted', 'configurationChanged'],
+  entryKinds: [...DISTURBANCES, 'stateEntered', 'electionStarted', 'configurationChanged', 'committed'],
   start: { quietSinceMicros: 0, leaderlessSinceMicros: 0, entryId: 0, broken: undefined },
-  step: (state, entry, view) => {
+  step: (before, entry, view) => {
+    if (entry.kind === 'committed') return trackCommit(before, entry, view);
+    const state = entry.kind === 'configurationChanged' ? { ...before, proposed: entry.data } : before;
     const checksDeadline = !AUTOMATIC_RECOVERY_KINDS.includes(entry.kind);
     const broken = state.broken ?? (checksDeadline ? findOverdue(state, entry.atMicros, entry.id, view) : undefined);
     const isDisturbed = DISTURBANCES.includes(entry.kind);
@@ -73,6 +92,7 @@ export const leaderWithin: Checker<LeaderWithinState, ReplicatedQueue> = {
     const since = hasLeader ? undefined : (state.leaderlessSinceMicros ?? entry.atMicros);
     if (!isDisturbed && since === state.leaderlessSinceMicros && broken === state.broken) return state;
     return {
+      ...state,
       quietSinceMicros: isDisturbed ? entry.atMicros : state.quietSinceMicros,
       leaderlessSinceMicros: since,
       entryId: entry.id,
@@ -86,7 +106,7 @@ function getVerdict(state: LeaderWithinState, { atMicros, view }: VerdictContext
   const broken = state.broken ?? findOverdue(state, atMicros, state.entryId, view);
   if (broken !== undefined) return { kind: 'broken', ...broken };
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
-  if (findConnectedMajority(view) === undefined)
+  if (findConnectedMajority(view, state.committed) === undefined)
     return { kind: 'pending', because: 'No quorum is up and connected, so no leader can be elected.' };
   return { kind: 'pending', because: 'A quorum is up, but has no leader.' };
 }
@@ -102,7 +122,7 @@ function findOverdue(
   const boundMicros = getDeadlineMicros(view);
   const since = Math.max(leaderlessSinceMicros, quietSinceMicros);
   if (nowMicros - since <= boundMicros) return undefined;
-  const electors = findConnectedMajority(view);
+  const electors = findConnectedMajority(view, state.committed);
   if (electors === undefined) return undefined;
   const ms = Math.round(boundMicros / 1_000);
   const [leader] = listLeaders(view);

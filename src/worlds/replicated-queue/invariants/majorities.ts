@@ -2,18 +2,23 @@ import { TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
-import { getRunningServer, isQuorum, listServers } from '../protocol/index.ts';
+import { type Configuration, getRunningServer, isQuorum, listServers } from '../protocol/index.ts';
 import type { RaftProcess, RaftView } from '../types.ts';
 
 /**
  * Finds a majority that can elect a leader: its servers are healthy and pairwise connected. Undefined if there is none.
+ * A removed server may not know of its removal, so they must be a quorum of the `committed` configuration too.
  */
-export function findConnectedMajority(view: RaftView): readonly Address[] | undefined {
+export function findConnectedMajority(
+  view: RaftView,
+  committed: Configuration | undefined,
+): readonly Address[] | undefined {
   const rules = view.rules();
   // Slow links and pending message faults can disrupt an election.
   if (rules.some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return undefined;
   if (view.parameters.messageLossProbability === 1) return undefined;
   const isMajority = (subset: readonly Address[]) =>
+    (committed === undefined || isQuorum(committed, (voter) => subset.includes(voter))) &&
     subset.some((address) => {
       const configuration = getRunningServer(address, view)?.configuration;
       if (configuration === undefined || configuration.voters.length === 0) return false;

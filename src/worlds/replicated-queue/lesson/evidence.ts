@@ -47,6 +47,13 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'kill-the-leader': failover,
   'kill-the-leader-no-pre-vote': failover,
   'kill-the-leader-scripted': failover,
+  'service-fabric-failover': {
+    form: 'lanes',
+    rows: 'process',
+    kinds: ['crash', 'down', 'leader', 'leaderless', 'removal'],
+    point: 'leader',
+    title: 'S1’s return helps only if it is still a member.',
+  },
   'split-vote': showRoles('lostTerms', 'Each candidate gets only its own vote.', [], 600),
   'too-tight': showRoles('lostTerms', 'Short timeouts cause election after election.', ['timeoutChange']),
   disruptive: showRoles('stepDown', 'The leader has not stepped down.'),

@@ -118,6 +118,13 @@ const replication: Verdicts = {
     code: { vendor: 'etcd', say: 'Alert when `etcd_server_has_leader` is `0`' },
     recipe: 'etcd',
   },
+  'service-fabric-failover': {
+    result: 'No quorum after a removal',
+    tone: 'bad',
+    concept: 'Replica set size',
+    say: 'With a minimum of two, the set shrank, and its quorum became both members. With three, the failed replica stayed a member, so its return brought the writes back.',
+    code: { vendor: 'Service Fabric', say: '`MinReplicaSetSize="3"` and `TargetReplicaSetSize="3"`, or more' },
+  },
   'partition-3-2': {
     result: 'Two leaders, two terms',
     tone: 'neutral',

@@ -13,6 +13,7 @@ import { lostReply, lostReplyWithSessions } from './lostReply.ts';
 import { membership, membershipSafe } from './membership.ts';
 import { minorityWrites } from './minorityWrites.ts';
 import { partition32 } from './partition32.ts';
+import { serviceFabricFailover } from './serviceFabric.ts';
 import { slowDisk, slowDiskDedicated } from './slowDisk.ts';
 import { snapshot } from './snapshot.ts';
 import { splitVote } from './splitVote.ts';
@@ -31,6 +32,7 @@ export const library: readonly Scenario[] = [
   killTheLeaderNoPreVote,
   twoServers,
   killTwoKillThree,
+  serviceFabricFailover,
   splitVote,
   twoElections,
   partition32,

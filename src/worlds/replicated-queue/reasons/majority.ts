@@ -9,7 +9,14 @@ import { getMajoritySize } from '../protocol/quorum.ts';
 import type { RaftHistory, ReplicatedQueue } from '../types.ts';
 import { isServer } from './clusterHistory.ts';
 import { explainBlockedCommit } from './disks.ts';
-import { getMembers, getOtherMembers, getReachableMembers, hasMajority } from './membership.ts';
+import {
+  describeUnknownRemoval,
+  findUnknownRemoval,
+  getMembers,
+  getOtherMembers,
+  getReachableMembers,
+  hasMajority,
+} from './membership.ts';
 
 /** Why no server reaches a majority; undefined if one does. `isOver` selects the past tense. */
 export function explainNoMajority(
@@ -19,18 +26,28 @@ export function explainNoMajority(
 ): PartialReason<ReplicatedQueue> | undefined {
   const servers = run.recorded.end.addresses().filter(isServer);
   const running = servers.filter((server) => findProcessFault(server, run, untilId) === undefined);
-  const voters = running.filter((server) => getMembers(server, run, untilId).includes(server));
+  const removed = running.filter((server) => findUnknownRemoval(server, run, untilId));
+  const voters = running.filter(
+    (server) => !removed.includes(server) && getMembers(server, run, untilId).includes(server),
+  );
   if (voters.some((server) => hasMajority(server, run, untilId))) return undefined;
   const countReachable = (server: Address) => getReachableMembers(server, run, untilId).length;
   const [best] = voters.toSorted((a, b) => countReachable(b) - countReachable(a));
-  const members = getMembers(best ?? servers[0]!, run, untilId);
+  const removal = removed[0] && findUnknownRemoval(removed[0], run, untilId);
+  const members = removal ? removal.data.voters : getMembers(best ?? servers[0]!, run, untilId);
   const faults = getFaultsAmong(members, run, untilId);
   const nobody = running.length === 0 ? 'No server' : 'No member of the cluster';
   return {
     sentences: [
-      best === undefined
-        ? cite(`${nobody} ${isOver ? 'was' : 'is'} up.`)
-        : (explainRaisedMajority(best, run, untilId) ?? describeMinority(countReachable(best), members.length, isOver)),
+      removal
+        ? joinSentences(
+            describeUnknownRemoval(removed[0]!, removal, run),
+            cite(`A majority of them is ${getMajoritySize(members.length)}.`),
+          )
+        : best === undefined
+          ? cite(`${nobody} ${isOver ? 'was' : 'is'} up.`)
+          : (explainRaisedMajority(best, run, untilId) ??
+            describeMinority(countReachable(best), members.length, isOver)),
       describeFaults(faults, run, isOver),
     ],
   };

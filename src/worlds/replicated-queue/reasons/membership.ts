@@ -1,6 +1,8 @@
 import { findFault, findProcessFault } from '../../../narration/activeFaults.ts';
+import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { formatProcesses } from '../../../narration/wording.ts';
 import type { Address } from '../../../simulation/kernel/values.ts';
-import type { RaftHistory } from '../types.ts';
+import type { RaftHistory, RaftTraceEntry } from '../types.ts';
 import { getTerm } from './clusterHistory.ts';
 import { findLogEntry } from './logHistory.ts';
 
@@ -30,3 +32,31 @@ export const getOtherMembers = (address: Address, run: RaftHistory, untilId: num
 export const hasMajority = (address: Address, run: RaftHistory, untilId: number): boolean =>
   findProcessFault(address, run, untilId) === undefined &&
   getReachableMembers(address, run, untilId).length * 2 > getMembers(address, run, untilId).length;
+
+/** The committed change that removed a server which still takes itself for a member. */
+export function findUnknownRemoval(address: Address, run: RaftHistory, untilId: number) {
+  const isCommitted = ({ id, address: leader, data }: RaftTraceEntry<'configurationChanged'>) =>
+    run.first(
+      'committed',
+      (commit) => commit.id > id && commit.id <= untilId && commit.address === leader && commit.data.to >= data.index,
+    ) !== undefined;
+  const change = run.last('configurationChanged', (entry) => entry.id <= untilId && isCommitted(entry));
+  if (change === undefined || [...change.data.voters, ...(change.data.outgoing ?? [])].includes(address))
+    return undefined;
+  // A later change may be adding it.
+  const isAdded = run.first(
+    'configurationChanged',
+    ({ id, data }) => id > change.id && id <= untilId && data.voters.includes(address),
+  );
+  return !isAdded && getMembers(address, run, untilId).includes(address) ? change : undefined;
+}
+
+export const describeUnknownRemoval = (
+  address: Address,
+  change: RaftTraceEntry<'configurationChanged'>,
+  run: RaftHistory,
+): ExplanationSentence =>
+  cite(
+    `${run.capitalisedName(address)} was removed, so its vote doesn’t count: since {${change.atMicros}}, the ${change.data.voters.length === 1 ? 'only member is' : 'members are'} ${formatProcesses(change.data.voters, run.name)}.`,
+    change,
+  );

@@ -18,7 +18,7 @@ import { explainDiskHangs } from './disks.ts';
 import { explainCampaign, explainLeaderElected, explainStalledElection } from './elections.ts';
 import { explainMissingHeartbeats } from './heartbeats.ts';
 import { explainIsolation, explainStuckLeader } from './majority.ts';
-import { getMembers } from './membership.ts';
+import { describeUnknownRemoval, findUnknownRemoval, getMembers } from './membership.ts';
 import { findCandidacy } from './noLeader.ts';
 
 /** What a server waits for, or why it can't do its work. */
@@ -26,6 +26,16 @@ export function explainServer(address: Address, run: RaftHistory, atMicros: Micr
   const untilId = getEntryIdAt(run, atMicros);
   const elected = findLeadership(address, run, untilId);
   if (elected !== undefined) return explainLeader(elected, run, untilId);
+  const removal = findUnknownRemoval(address, run, untilId);
+  if (removal !== undefined)
+    return {
+      kind: 'trouble',
+      question: `Why does nobody count ${run.name(address)}?`,
+      sentences: [
+        describeUnknownRemoval(address, removal, run),
+        cite('Its own log ends before that change, so it still asks for votes.'),
+      ],
+    };
   const election = findCandidacy(address, run, untilId);
   if (election !== undefined) return explainCandidate(election, run, untilId);
   return {

@@ -6,7 +6,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { RESULT_STORE } from '../../shared/addresses.ts';
 import { RELAY, WEB_APP } from '../protocol/constants.ts';
-import { getDatabase } from '../queries.ts';
+import { getApps, getDatabase } from '../queries.ts';
 import { findRow } from '../sql/tables.ts';
 import type { Entry, Kind } from '../types.ts';
 import { type Context, getPriority, rule, withTenses } from './context.ts';
@@ -81,6 +81,17 @@ export const jobRules = [
     }),
   }),
   rule({
+    id: 'claimExpired',
+    on: ['claimExpired'],
+    maxCount: 3,
+    priority: () => Priority.Key,
+    format({ data: { itemId } }, run) {
+      const worker = getApps(run.view).find(({ status, data }) => status === 'up' && data?.variables.itemId === itemId);
+      const sequel = worker ? `, although ${run.name(worker.address)} still had it` : ', so another app could take it';
+      return { text: `The claim on job ${itemId} expired${sequel}.`, about: aboutJob(itemId) };
+    },
+  }),
+  rule({
     id: 'jobForgotten',
     on: ['jobLost'],
     maxCount: 4,
@@ -88,8 +99,9 @@ export const jobRules = [
     format({ data: { itemId, because } }, run, batch) {
       const jobs = capitalize(formatJobs(batch.map(({ data }) => data.itemId)));
       const checks = batch.map(({ data }) =>
-        untilJobHas(run, data.itemId, 'jobQueued', 'workStarted', 'effectApplied'),
+        untilJobHas(run, data.itemId, 'jobQueued', 'claimExpired', 'workStarted', 'effectApplied'),
       );
+      checks.push(unchanged(() => run.parameters.claimTimeoutMs));
       const template =
         batch.length > 1
           ? `${jobs} [will never be done|were left undone].`

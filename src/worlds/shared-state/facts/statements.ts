@@ -12,6 +12,18 @@ export function getStatementFacts(trace: readonly AnyEntry[]): Fact[] {
   const slots = new Set<number | undefined>();
   return trace.flatMap((entry): Fact | Fact[] => {
     if (entry.kind === 'rowCommitted') return getLostLike(entry);
+    if (entry.kind === 'claimExpired') {
+      const { itemId: job } = entry.data;
+      return {
+        kind: 'claimExpiry',
+        process: entry.address,
+        job,
+        label: 'claim expires',
+        tone: 'suspect',
+        fromMicros: entry.atMicros,
+        sentence: `The claim on job ${job} expired.`,
+      };
+    }
     if (entry.kind !== 'statementExecuted' || entry.data.result.status !== 'ok') return [];
     const { by: process, statement, result, itemId: job } = entry.data;
     const at = { process, fromMicros: entry.atMicros };

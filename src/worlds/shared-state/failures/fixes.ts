@@ -43,3 +43,9 @@ export const CONDITIONAL_CLAIM: SharedStateFix = { id: 'conditional-claim', chan
 
 export const EXPIRING_CLAIM_ADVICE =
   'Commit each claim with a deadline, work outside any transaction, and renew the deadline meanwhile. Another app can then take over an expired claim, so make the job idempotent.';
+
+/** An app can crash between its result and its last update, so the job must be idempotent too. */
+export const expiringClaim = (run: SharedStateEvidence): SharedStateFix => ({
+  id: 'expiring-claim',
+  changes: { claimTimeoutMs: timeoutFor(getLongestJobSilenceMs(run)), idempotent: true },
+});

@@ -1,3 +1,4 @@
+import { claimTooLong, claimTooShort } from './claims.ts';
 import { hotRow, lockConvoy, writeConflicts } from './contention.ts';
 import { backlog, interruptedRequest, longJob, outage } from './delays.ts';
 import { idleInTransaction, idleTimeoutTooShort, waitingForRollback } from './idleTransactions.ts';
@@ -16,6 +17,8 @@ export const failures: readonly SharedStateFailure[] = [
   sendNotRolledBack,
   dualWrite,
   orphanedClaim,
+  claimTooShort,
+  claimTooLong,
   idleTimeoutTooShort,
   idleInTransaction,
   lockConvoy,

@@ -3,7 +3,7 @@ import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { DATABASE } from '../protocol/constants.ts';
 import type { Entry } from '../types.ts';
-import { EXPIRING_CLAIM_ADVICE, getLongestJobSilenceMs, idleTimeoutFor } from './fixes.ts';
+import { EXPIRING_CLAIM_ADVICE, expiringClaim, getLongestJobSilenceMs, idleTimeoutFor } from './fixes.ts';
 import { blame, exposureAt, findDroppedJobs, formatInterruption, isDataDisk, STOP_FAULTS, STOP_KINDS } from './jobs.ts';
 import type { SharedStateEvidence, SharedStateFailure } from './types.ts';
 
@@ -43,9 +43,10 @@ export const orphanedClaim: SharedStateFailure = {
     return {
       cause:
         `${run.capitalisedName(claim.data.by)} marked job ${itemId} as taken, and ${formatInterruption(interruption)}. ` +
-        `With “${program}”, that claim never ends. In a real system, first give each claim an expiry, so that another app takes over. Lockstep has no setting for that.`,
+        `With “${program}” and without a claim timeout, that claim never ends.`,
       fault,
       fixes: [
+        expiringClaim(run),
         idleTimeoutMs !== undefined && {
           id: 'skip-locked',
           changes: { claiming: 'skipLocked', idempotent: true, ...(!isTimeoutFit && { idleTimeoutMs }) },

@@ -123,11 +123,32 @@ export const failureTexts = {
         'We have to reset the status column by hand whenever a pod is killed',
         'A task in the jobs table is still assigned to a worker that no longer exists',
       ],
-      fixes: ['skip-locked'],
+      settings: ['claimTimeoutMs'],
+      fixes: ['expiring-claim', 'skip-locked'],
+      example: 'orphaned-claim',
+    },
+    'claim-too-short': {
+      name: 'Claim expires during the work',
+      symptoms: [
+        'A Redis lock expires while its holder is still working, and a second instance takes it',
+        'Long jobs run twice since a cleanup job resets stale rows',
+        'Our distributed lock has a TTL and no renewal, and two workers were in the critical section',
+      ],
+      fixes: ['longer-claim', 'idempotent'],
+      example: 'claim-too-short',
+    },
+    'claim-too-long': {
+      name: 'Job waits for a claim to expire',
+      symptoms: [
+        'After a worker crashes, its job is picked up only hours later',
+        'The lock of a crashed instance blocks the job until its TTL is over',
+        'Stale rows are reset eventually, but far too late for our users',
+      ],
+      fixes: ['expiring-claim'],
       example: {
-        untilMs: 20_000,
-        parameters: { claiming: 'conditional' },
-        script: [{ atMs: 7_500, do: 'crash', target: 'app-1' }],
+        untilMs: 60_000,
+        parameters: { claiming: 'conditional', claimTimeoutMs: 3_600_000 },
+        script: [{ atMs: 7_000, do: 'crash', target: 'holder-of:1' }],
       },
     },
     'idle-timeout-too-short': {
@@ -360,6 +381,18 @@ export const failureTexts = {
         'The loser gets error 40001, and must repeat its whole transaction. That is PostgreSQL’s behaviour: other databases mean something else by this level.',
       recipe: 'snapshot',
     },
+    'expiring-claim': {
+      name: 'Let each claim expire after twice the job',
+      price:
+        'A job that outlasts its claim is taken again, so it must be idempotent. After a crash, it waits for the expiry.',
+      recipe: 'claim/expiring',
+    },
+    'longer-claim': {
+      name: 'Let a claim outlast the job',
+      price:
+        'The job of a crashed app waits longer. A pause can outlast any timeout, so renew the claim, or make the job idempotent too.',
+      recipe: 'claim/expiring',
+    },
     'skip-locked': {
       name: 'Lock each job with SKIP LOCKED',
       price:
@@ -369,7 +402,7 @@ export const failureTexts = {
     'conditional-claim': {
       name: 'Claim each job with a conditional write',
       price:
-        'If the app crashes, its job stays taken forever. In a real system, give each claim a deadline after which another app may take over, and make the job idempotent.',
+        'If the app crashes, its job stays taken forever. Give each claim a timeout after which another app may take over, and make the job idempotent.',
       recipe: 'claim',
     },
     'unique-key': {

@@ -16,6 +16,14 @@ const showWork = (title: string): Evidence => ({
   title,
 });
 
+const showClaims = (point: string, title: string): Evidence => ({
+  form: 'lanes',
+  rows: 'process',
+  kinds: ['crash', 'down', 'work', 'repeatedWork', 'claimExpiry'],
+  point,
+  title,
+});
+
 const CLAIM = ['check', 'claim', 'runsInsert', 'result', 'repeat'];
 const UPLOAD = ['photosInsert', 'outboxInsert', 'commit', 'send', 'missingRow', 'drop', 'unsent', 'result'];
 const RELAY = ['send', 'resend', 'inboxInsert', 'result', 'repeat'];
@@ -30,6 +38,8 @@ const doneUpload = showOrder('result', 'No job is done yet.', UPLOAD);
 export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'two-claim-one': repeatedClaim,
   'conditional-claim': singleClaim,
+  'orphaned-claim': showClaims('progress', 'Only a claim that expires gets job 1 done.'),
+  'claim-too-short': showClaims('progress', 'The short claim expires, so both apps do the job.'),
   'lock-convoy': showWork('One app works, and the others wait for its lock.'),
   'skip-locked': { ...showWork('All apps work at the same time.'), before: 'lock-convoy' },
   'cron-times-three': showOrder('repeatedInsert', 'Each slot has one row.', ['check', 'runsInsert']),

@@ -83,6 +83,20 @@ const texts: Verdicts = {
     say: 'The second update matched no row, so its app left the job alone. But nothing releases the claim of an app that crashes: that takes a [lease](leases).',
     recipe: 'claim',
   },
+  'orphaned-claim': {
+    result: '{metric.forgotten} vs {metric.second.forgotten} never done',
+    tone: 'good',
+    concept: 'Claim with a timeout',
+    say: 'With a timeout, a claim is a [lease](leases): it ends by itself, and another app takes the job. The first app may have done it already, so keep it idempotent.',
+    recipe: 'claim/expiring',
+  },
+  'claim-too-short': {
+    result: '{metric.duplicates} vs {metric.second.duplicates} duplicates',
+    tone: 'bad',
+    concept: 'Lock without renewal',
+    say: 'The database can’t tell a slow app from a crashed one. A Redis lock with an expiry fails the same way. Make the timeout outlast the job, or renew it.',
+    recipe: 'claim/expiring',
+  },
   'lock-convoy': {
     result: DONE_IN,
     tone: 'bad',

@@ -88,3 +88,62 @@ export const skipLocked = sharedStateScenario('skip-locked', {
   ],
   expects: [exactly('completions', BACKLOG.itemCount, 9_000), exactly('lockWaitMs', 0), ...violatesOnly()],
 });
+
+const END_MS = 30_000;
+
+export const orphanedClaim = sharedStateScenario('orphaned-claim', {
+  title: 'A crash with a claim',
+  watch: 'Watch the row of job 1.',
+  untilMs: END_MS,
+  speed: 1,
+  parameters: { claiming: 'conditional' },
+  script: [{ atMs: 7_000, do: 'crash', target: 'holder-of:1' }],
+  compare: {
+    first: { label: 'No timeout', parameters: { claimTimeoutMs: 0 } },
+    second: { label: 'Timeout 5 s', parameters: { claimTimeoutMs: 5_000 } },
+  },
+  opensAtMs: 4_000,
+  headline: 'forgotten',
+  shownWhen: { figure: 'completions', min: 2 },
+  question: 'An app marks a job as taken, and crashes. Claims have no timeout. Who does the job?',
+  answers: [
+    { text: 'The other app, once the connection has closed.' },
+    { text: 'The same app, after its restart.' },
+    {
+      text: 'Nobody.',
+      right: true,
+      because: 'The claim is a committed row, so it outlives its app. Only a timeout makes the job new again.',
+    },
+  ],
+  expects: [
+    { side: 'first', ...exactly('forgotten', 1, END_MS) },
+    { side: 'second', ...exactly('forgotten', 0, END_MS) },
+    { side: 'second', ...exactly('claimsExpired', 1, END_MS) },
+    { side: 'second', ...exactly('completions', 5, END_MS) },
+  ],
+});
+
+export const claimTooShort = sharedStateScenario('claim-too-short', {
+  title: 'A job outlasts its claim',
+  watch: 'Watch the claim on job 1 count down.',
+  untilMs: END_MS,
+  speed: 1,
+  parameters: { claiming: 'conditional', processingMs: 6_000, itemCount: 1 },
+  compare: {
+    first: { label: 'Timeout 4 s', parameters: { claimTimeoutMs: 4_000 } },
+    second: { label: 'Timeout 10 s', parameters: { claimTimeoutMs: 10_000 } },
+  },
+  opensAtMs: 4_000,
+  shownWhen: { figure: 'duplicates', min: 1 },
+  question: 'A job takes 6 seconds, and its claim expires after 4. What does its app do then?',
+  answers: [
+    { text: 'It stops, and leaves the job to the other app.' },
+    { text: 'It works on.', right: true, because: 'Nobody tells it. The other app takes the job, and both finish it.' },
+    { text: 'It gets an error when it saves the result.' },
+  ],
+  expects: [
+    { side: 'first', ...exactly('duplicates', 1, END_MS) },
+    { side: 'first', ...exactly('claimsExpired', 1, END_MS) },
+    { side: 'second', ...exactly('duplicates', 0, END_MS) },
+  ],
+});

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { conditionalClaim, lockConvoy, skipLocked, twoClaimOne } from './claims.ts';
+import { claimTooShort, conditionalClaim, lockConvoy, orphanedClaim, skipLocked, twoClaimOne } from './claims.ts';
 import { cronTimesThree, uniqueKey } from './cron.ts';
 import { atomicUpdate, loseALike, loseALikeScripted, repeatableRead, versionCheck } from './likes.ts';
 import { dualWrite, inbox, jobBeforeCommit, outbox, relayCrashes, sendAfterCommit } from './uploads.ts';
@@ -13,6 +13,8 @@ export const library: readonly Scenario[] = [
   repeatableRead,
   twoClaimOne,
   conditionalClaim,
+  orphanedClaim,
+  claimTooShort,
   lockConvoy,
   skipLocked,
   cronTimesThree,

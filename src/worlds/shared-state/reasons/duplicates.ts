@@ -6,6 +6,7 @@ import { describeFaults, withFaults } from '../../shared/jobImpediments.ts';
 import { DATABASE, LINK_MS, RELAY, REST_MS } from '../protocol/constants.ts';
 import type { CloseReason } from '../protocol/facts.ts';
 import type { AnyEntry, Entry } from '../types.ts';
+import { explainExpiry } from './claims.ts';
 import {
   describeAccesses,
   type Explanation,
@@ -67,6 +68,9 @@ function describeRepeat(first: Work, second: Work, run: History): Sentences {
   if (lock && nextLock) return describeLostLock(began, lock, nextLock.id, run);
   if (run.setting('task') === 'upload') return describeRedelivery(itemId, first.id, second.id, run);
   const writeId = Math.min(...[one, other].map(({ write }) => write?.entry.id ?? 0));
+  const lastWriteId = Math.max(...[one, other].map(({ write }) => write?.entry.id ?? 0));
+  const expiry = run.last('claimExpired', (entry) => entry.id > writeId && isAbout(itemId, lastWriteId)(entry));
+  if (expiry) return [began, ...explainExpiry(expiry, run).sentences];
   const wipes = findWipes(run, writeId, second.id);
   if (![one, other].every(({ read }) => read && read.entry.id < writeId)) return [began, ...wipes];
   return [

@@ -106,6 +106,8 @@ function locateJob(itemId: number, run: History): readonly [place: string, ...ne
   if (getRow(committed, 'outbox', itemId)) return ['in the outbox', RELAY];
   if (getRow(committed, 'photos', itemId)?.status === 'new')
     return ['free to claim', ...apps.map(({ address }) => address)];
+  if (getRow(committed, 'photos', itemId)?.status === 'taken' && end.parameters.claimTimeoutMs > 0)
+    return ['taken until its claim expires', run.last('rowCommitted', isAbout(itemId))!.data.by];
   if (run.last('rowCommitted', isAbout(itemId))) return ['in a message that is on its way'];
   if (getApp(end, WEB_APP)?.data?.uploads.has(itemId)) return ['not saved yet', WEB_APP];
   return getProcess(end, PRODUCER)?.data?.pending.some(({ item }) => item.id === itemId)

@@ -89,6 +89,7 @@ export function getAccessAppearances(history: RowHistory, context: Context): Acc
   const overwritten = harmful.filter((write) => progress.get(write) === 'finished').flatMap(getPreviousWrite);
   const getNote = (access: RowAccess): Label | undefined => {
     if (progress.get(access) === 'uncommitted') return { texts: ['not committed'], tone: 'soft' };
+    if (access.hasExpired) return { texts: ['claim expired', 'expired'], tone: 'suspect' };
     const isLost = table === 'counters' && overwritten.includes(access);
     return isLost ? { texts: ['this like is lost', 'lost'], tone: 'failed' } : undefined;
   };

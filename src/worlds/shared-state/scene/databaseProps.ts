@@ -1,11 +1,13 @@
 import type { RowDetail } from '../../../scene/shapes/rowDetail.ts';
 import type { Label } from '../../../scene/shapes/rowParts.ts';
 import type { RowAppearance, RowStoreProps, TableAppearance } from '../../../scene/shapes/rowStore.ts';
+import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import * as sorted from '../../../simulation/kernel/sortedMap.ts';
+import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
 import { hasResult } from '../../shared/doneJobs.ts';
 import { getLostLikes } from '../likeTracker.ts';
 import type { Params } from '../parameters.ts';
-import { INITIAL_COUNTER, RELAY } from '../protocol/constants.ts';
+import { DATABASE, INITIAL_COUNTER, RELAY } from '../protocol/constants.ts';
 import { getApp, getApps, getDatabase, getQueue } from '../queries.ts';
 import { getLock, type Lock } from '../sql/execute.ts';
 import type { Row, TableName } from '../sql/statement.ts';
@@ -52,6 +54,14 @@ const describeLock = ({ holder }: Lock): Label => ({
   hue: getAppHue(holder),
 });
 
+/** Undefined unless the job has a claim that will expire. */
+function describeExpiry(itemId: number, { view }: Context): Label | undefined {
+  const timer = view.process(DATABASE)?.timers.find(({ name }) => name === `claim:${itemId}`);
+  if (timer === undefined) return undefined;
+  const left = `${Math.max(0, Math.ceil((timer.dueMicros - view.nowMicros) / MICROS_PER_SECOND))} s`;
+  return { texts: [`expires in ${left}`, `${left} left`, left], tone: 'suspect' };
+}
+
 /** Offers the rows around the next job, and those that are locked, held or forgotten, however long the table is. */
 function getTable(name: TableName, context: Context): TableAppearance {
   const { view } = context;
@@ -65,7 +75,13 @@ function getTable(name: TableName, context: Context): TableAppearance {
   const ownLocks = locks.filter(({ table }) => table === name);
   const candidates = [
     ...sorted.slice(committed[name]?.rows, start, start + MAX_ROWS),
-    ...[...held, ...forgotten].flatMap((itemId) => findJobRow(committed, name, itemId) ?? []),
+    ...[
+      ...held,
+      ...forgotten,
+      ...Object.keys(getProcess(view, DATABASE)?.data?.claims ?? {})
+        .slice(0, MAX_ROWS)
+        .map(Number),
+    ].flatMap((itemId) => findJobRow(committed, name, itemId) ?? []),
     ...ownLocks.flatMap(({ id, row }) => row ?? getRow(committed, name, id) ?? []),
   ];
   const rows = [...new Map(candidates.map((row) => [row.id, row])).values()].sort((a, b) => a.id - b.id);
@@ -88,6 +104,9 @@ function getRowAppearance(table: TableName, row: Row, context: Context): RowAppe
     const full = row.status ? `${value}, ${texts[0]}` : `${texts[0]}: only the ${getAppName(lock.holder)} sees it`;
     return { job, texts: [full, ...texts], hue, isUncommitted: lock.isWrite, rank: RANKS.locked };
   }
+  const expiry = describeExpiry(job.id, context);
+  if (expiry !== undefined)
+    return { job, texts: [`${value}, ${expiry.texts[0]}`, ...expiry.texts], rank: RANKS.troubled };
   if (getTotals(context).jobs.forgotten.has(job.id))
     return { job, texts: [`${value}, but never done`, 'never done'], tone: 'failed', rank: RANKS.troubled };
   if (findJobRow(database.committed, table, job.id)?.id !== row.id)
@@ -139,7 +158,9 @@ function getJobDetail(context: Context): RowDetail | undefined {
     name: `${table === 'runs' ? 'slot' : 'row'} ${itemId}`,
     job: { id: itemId },
     value: { texts: [row === undefined ? 'no row' : String(row.status ?? `slot ${itemId}`)] },
-    notes: isForgotten ? [{ texts: ['never done'], tone: 'failed' }] : lock ? [describeLock(lock)] : [],
+    notes: isForgotten
+      ? [{ texts: ['never done'], tone: 'failed' }]
+      : [lock ? describeLock(lock) : describeExpiry(itemId, context)].filter((label) => label !== undefined),
     hue: lock && getAppHue(lock.holder),
     accesses: getAccessAppearances(history, context),
   };

@@ -5,6 +5,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
+import { usesLeases } from '../parameters.ts';
 import { getLog } from '../protocol/broker.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
@@ -64,6 +65,8 @@ function getRepeats(consumer: Address, partitions: readonly Partition[], run: St
 
 /** What a crash will cost, before it happens. */
 export function describeCrash(address: Address, run: StreamsCaptionContext): Sentence | undefined {
+  if (address === COORDINATOR && usesLeases(run.parameters))
+    return { text: 'It is the lease store: nobody can commit, or take a lease.' };
   if (address in OUTAGES) return { text: OUTAGES[address]! };
   const partitions = getGroup(run.view).members.flatMap((member) =>
     member.address === address ? member.partitions : [],
@@ -81,7 +84,10 @@ export function describeCrash(address: Address, run: StreamsCaptionContext): Sen
   const hasSameRepeats = unchanged(() => getRepeats(address, partitions, run));
   if (ids.length === 0) return { text: 'It leaves no finished record uncommitted.', holds: hasSameRepeats };
   const isIgnored = () => run.parameters.idempotent || run.parameters.commit === 'withResult';
-  const [hasSameAlbum, isUnassigned] = [unchanged(isIgnored), run.untilNext('rebalanceCompleted', 'memberReturned')];
+  const [hasSameAlbum, isUnassigned] = [
+    unchanged(isIgnored),
+    run.untilNext('rebalanceCompleted', 'memberReturned', 'leaseTaken'),
+  ];
   // The outcome comes first, because a phone shows only two lines during playback.
   const outcome = isIgnored()
     ? `${agree(ids, 'is', 'are')} processed but not committed. The album will ignore the ${agree(ids, 'repeat', 'repeats')}.`
@@ -124,6 +130,9 @@ function describeLag({ partition, itemId }: RecordRef, run: StreamsCaptionContex
   };
 }
 
+const describeCommit = ({ parameters }: StreamsCaptionContext): string =>
+  usesLeases(parameters) ? 'With leases, a commit is called a checkpoint.' : 'A commit says where to resume.';
+
 export const commitRules: readonly CaptionRule[] = [
   rule({
     id: 'uncommitted',
@@ -151,9 +160,9 @@ export const commitRules: readonly CaptionRule[] = [
     maxCount: 1,
     priority: ({ data }, run) => (data.offsets.length > 0 && isOpening(run) ? Priority.Normal : undefined),
     format: ({ data: { consumer, offsets } }, run) => ({
-      text: `${run.subject(consumer)} commits ${formatOffsets(offsets.slice(0, 1))}. A commit says where to resume.`,
+      text: `${run.subject(consumer)} commits ${formatOffsets(offsets.slice(0, 1))}. ${describeCommit(run)}`,
       holds: unchanged(() => getCommittedOffset(getGroup(run.view), offsets[0]!.partition)),
-      past: `${run.subject(consumer)} committed ${formatOffsets(offsets.slice(0, 1))}. A commit says where to resume.`,
+      past: `${run.subject(consumer)} committed ${formatOffsets(offsets.slice(0, 1))}. ${describeCommit(run)}`,
     }),
   }),
   rule({

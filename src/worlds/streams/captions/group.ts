@@ -6,7 +6,7 @@ import { formatOrdinal, formatSpanPair } from '../../../narration/wording.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { getMemberState, getSilentMembers, isMember } from '../members.ts';
-import { getRoundTripMs } from '../parameters.ts';
+import { getRoundTripMs, usesLeases } from '../parameters.ts';
 import { isCooperative } from '../protocol/assignors.ts';
 import { findOwner, type Member } from '../protocol/coordinator.ts';
 import { formatPartition } from '../protocol/records.ts';
@@ -130,8 +130,8 @@ export const groupRules: readonly CaptionRule[] = [
     format(_, run) {
       const { address, partitions } = findUnnoticed(run)!;
       return {
-        text: `Nobody has noticed yet. Until the session timeout, ${run.name(address)} keeps ${formatPartitions(partitions)}.`,
-        holds: unchanged(() => findUnnoticed(run)?.id),
+        text: `Nobody has noticed yet. Until ${usesLeases(run.parameters) ? 'its leases expire' : 'the session timeout'}, ${run.name(address)} keeps ${formatPartitions(partitions)}.`,
+        holds: unchanged(() => [findUnnoticed(run)?.id, findUnnoticed(run)?.partitions]),
         about: { kind: 'address', id: address },
       };
     },

@@ -4,6 +4,7 @@ import { formatOrdinal } from '../../../narration/wording.ts';
 import { capitalize, formatList } from '../../../utils/text.ts';
 import { isMember } from '../members.ts';
 import { FORWARD_TARGETS } from '../messageSummaries.ts';
+import { usesLeases } from '../parameters.ts';
 import { getLog } from '../protocol/broker.ts';
 import { formatPartition, RETRY_TOPIC } from '../protocol/records.ts';
 import { getTopics } from '../queries.ts';
@@ -86,7 +87,7 @@ export const photoRules: readonly CaptionRule[] = [
     format({ data: { itemId, times, by } }, run) {
       const text = `Record ${itemId} was processed for the ${formatOrdinal(times)} time, by ${run.name(by)}.`;
       const about = aboutPhoto(itemId);
-      if (isMember(by, run.view)) return { text, about };
+      if (isMember(by, run.view) || usesLeases(run.parameters)) return { text, about };
       return { text: `${text} Storage doesn’t check membership.`, about };
     },
   }),

@@ -60,11 +60,12 @@ export function getBatchFacts(trace: readonly AnyEntry[], untilMicros: Micros): 
       }
       case 'offsetsCommitted':
         return { kind: 'commit', process: data.consumer, label: 'commit', tone: 'active', fromMicros: atMicros };
+      case 'checkpointRefused':
       case 'commitRefused': {
         const limit = exceeded.get(data.consumer);
         const sentence =
           limit === undefined
-            ? 'The group refused a late commit.'
+            ? `The ${kind === 'commitRefused' ? 'group' : 'lease store'} refused a late commit.`
             : `A batch outlasts the ${limit}, so its commit is refused.`;
         const cross = { process: data.consumer, tone: 'failed', shape: 'cross', fromMicros: atMicros } as const;
         return { ...cross, kind: 'refusedCommit', label: 'commit refused', sentence, severity: 1 };

@@ -8,11 +8,14 @@ import {
 } from '../../../failures/formulas.ts';
 import { formatCounted, formatRate } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import { maxOf, round1, sumBy } from '../../../utils/math.ts';
-import { getRoundTripMs, MAX_CONSUMERS, type Params } from '../parameters.ts';
+import { getRoundTripMs, MAX_CONSUMERS, type Params, usesLeases } from '../parameters.ts';
 import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
+import type { MemberAssignment } from '../protocol/facts.ts';
 import { CUSTOMERS } from '../protocol/partitioner.ts';
 import { formatPartition, listPartitions, type Partition } from '../protocol/records.ts';
+import type { AnyEntry } from '../types.ts';
 import { getLongestBatchMs, getRecordMs, KAFKA_DEFAULTS, maxBy } from './timing.ts';
 import { type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -46,16 +49,39 @@ function getShares(run: StreamsEvidence, { key, hotKey }: Params): ReadonlyMap<P
   return shares;
 }
 
+/** Who had which partitions after each rebalance, or after each change of a lease. */
+function getAssignments(run: StreamsEvidence): readonly { entry: AnyEntry; members: readonly MemberAssignment[] }[] {
+  if (!usesLeases(run.parameters))
+    return run.all('rebalanceCompleted').map((entry) => ({ entry, members: entry.data.assignment }));
+  const held = new Map<Address, readonly Partition[]>();
+  return run.recorded.entries.flatMap((entry) => {
+    const { kind, data, address } = entry;
+    const own = held.get(address) ?? [];
+    if (kind === 'partitionsAssigned') held.set(address, [...own, ...data.offsets.map(({ partition }) => partition)]);
+    else if (kind === 'partitionsRevoked')
+      held.set(
+        address,
+        own.filter((partition) => !data.partitions.includes(partition)),
+      );
+    else if (kind === 'crashed' || kind === 'left') held.delete(address);
+    else return [];
+    return { entry, members: [...held].map(([consumer, partitions]) => ({ consumer, partitions })) };
+  });
+}
+
 /** The periods with one assignment and one set of settings, until the last record arrives. */
 function getPhases(run: StreamsEvidence) {
   const lastArrivalMs = maxOf(run.all('recordAppended').map(getEntryMs));
-  const changes = [...run.all('rebalanceCompleted'), ...run.all('parameterChanged')].toSorted((a, b) => a.id - b.id);
+  const assignments = getAssignments(run);
+  const changes = [...assignments.map(({ entry }) => entry), ...run.all('parameterChanged')].toSorted(
+    (a, b) => a.id - b.id,
+  );
   const sharesByKey = new Map<string, ReadonlyMap<Partition, number>>();
   return changes.flatMap((change, index) => {
     const next = changes[index + 1];
     const fromMs = getEntryMs(change);
     const durationMs = Math.min(lastArrivalMs, next ? getEntryMs(next) : Infinity) - fromMs;
-    const members = run.last('rebalanceCompleted', ({ id }) => id <= change.id)?.data.assignment ?? [];
+    const members = assignments.findLast(({ entry }) => entry.id <= change.id)?.members ?? [];
     if (durationMs <= 0 || members.length === 0) return [];
     const parameters = run.getParametersAt(fromMs);
     const keying = `${parameters.key} ${parameters.hotKey}`;

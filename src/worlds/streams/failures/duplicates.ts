@@ -3,7 +3,7 @@ import { formatCounted } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { timeLink } from '../../../narration/wording.ts';
 import { RESULT_STORE } from '../../shared/addresses.ts';
-import type { Params } from '../parameters.ts';
+import { type Params, usesLeases } from '../parameters.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../protocol/constants.ts';
 import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
 import {
@@ -24,7 +24,7 @@ import { REPEATS, type StreamsEvidence, type StreamsFailure, type StreamsFix } f
 export const IDEMPOTENT: StreamsFix = { id: 'idempotent', changes: { idempotent: true } };
 export const OFFSET_WITH_RESULT: StreamsFix = { id: 'offset-with-result', changes: { commit: 'withResult' } };
 
-const HARMLESS_REPEATS = 'The album ignored the repeated results, so they cost only time.';
+export const HARMLESS_REPEATS = 'The album ignored the repeated results, so they cost only time.';
 
 const ofKind =
   <Kind extends Repeat['kind']>(kind: Kind) =>
@@ -114,7 +114,9 @@ function findInterruption(repeat: Repeat, run: StreamsEvidence) {
     const text = `${run.name(consumer)} dropped out of the group ${timeLink(entry)}`;
     return { fault, atMs, text: fault ? `${text} because of ${fault.text}` : text };
   }
-  return repeat.kind === 'handover' ? { fault: undefined, text: 'a rebalance', atMs: run.endMs } : undefined;
+  return repeat.kind === 'handover'
+    ? { fault: undefined, text: usesLeases(run.parameters) ? 'a lease changed hands' : 'a rebalance', atMs: run.endMs }
+    : undefined;
 }
 
 export const redelivery: StreamsFailure = {

@@ -70,6 +70,16 @@ export const fixTexts = {
     name: 'Send heartbeats more often',
     price: 'The coordinator gets more requests.',
   },
+  'shorter-lease': {
+    name: 'Shorten the leases and their cycle',
+    price: 'The lease store gets more requests, and a pause costs a consumer its leases sooner.',
+    recipe: 'partition-leases',
+  },
+  'renew-sooner': {
+    name: 'Renew the leases three times within their expiry',
+    price: 'The lease store gets more requests.',
+    recipe: 'partition-leases',
+  },
   'commit-more-often': {
     name: 'Commit more often',
     price:

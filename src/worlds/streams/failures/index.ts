@@ -9,6 +9,7 @@ import {
   retryDelay,
   transientDeadLettered,
 } from './failedRecords.ts';
+import { leaseExpired, leaseStolen, leaseTakeover } from './leases.ts';
 import { commitBeforeProcessing, failedRecordSkipped, logLost, offsetOutOfRange, resetSkipsRecords } from './losses.ts';
 import { eagerRebalance, partitionsMoved, rareHeartbeats, restartRebalances, slowRebalance } from './rebalances.ts';
 import {
@@ -55,6 +56,8 @@ export const failures: readonly StreamsFailure[] = [
   keyBreaksOrder,
   retryBreaksOrder,
   zombieConsumer,
+  leaseStolen,
+  leaseExpired,
   writeRetried,
   sessionTooShort,
   uncommittedLag,
@@ -73,6 +76,7 @@ export const failures: readonly StreamsFailure[] = [
   staticMemberGone,
   crashDetection,
   brokerUnreachable,
+  leaseTakeover,
   consumerAway,
   slowConsumer,
   rareHeartbeats,

@@ -3,7 +3,8 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { RESULT_STORE } from '../../shared/addresses.ts';
 import { getRoundTripMs } from '../parameters.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../protocol/constants.ts';
-import { isAt } from '../reasons/history.ts';
+import { findAssignment, isAt } from '../reasons/history.ts';
+import { findLeaseEnd } from '../reasons/leases.ts';
 import type { AnyEntry, Entry } from '../types.ts';
 import { findSeparation, getExtraTripMs, getSlowedRecordMs, type Period } from './timing.ts';
 import type { HarmId, StreamsEvidence, StreamsFault } from './types.ts';
@@ -123,6 +124,7 @@ export type Repeat = { readonly itemId: number } & (
   | { readonly kind: 'exit'; readonly entry: Entry<'crashed' | 'left'> }
   /** `isZombie`: the removed consumer saved a result after its removal. */
   | { readonly kind: 'removal'; readonly removal: Removal; readonly isZombie: boolean }
+  | { readonly kind: 'lease'; readonly entry: Entry<'leaseTaken' | 'leasesFreed'> }
   | { readonly kind: 'handover' }
 );
 
@@ -172,8 +174,14 @@ function explainRedelivery(
       other.reason !== 'crash' &&
       other.reason !== 'stop',
   );
-  const exit = run.first(['crashed', 'left'], isAt(consumer, first.id, removal?.entry.id ?? second.id));
+  const { partition } = first.data;
+  const lease = findAssignment(consumer, partition, run, first.id)?.data.offsets.find(
+    (held) => held.partition === partition,
+  )?.lease;
+  const leaseEnd = lease === undefined ? undefined : findLeaseEnd(partition, lease, run, second.id);
+  const exit = run.first(['crashed', 'left'], isAt(consumer, first.id, (removal?.entry ?? leaseEnd ?? second).id));
   if (exit !== undefined) return { itemId, kind: 'exit', entry: exit };
+  if (leaseEnd !== undefined && leaseEnd.kind !== 'diskWiped') return { itemId, kind: 'lease', entry: leaseEnd };
   if (removal === undefined) return { itemId, kind: 'handover' };
   return { itemId, kind: 'removal', removal, isZombie: result.id > removal.entry.id };
 }

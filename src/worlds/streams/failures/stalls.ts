@@ -8,7 +8,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { maxOf } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
-import { getRoundTripMs } from '../parameters.ts';
+import { getRoundTripMs, usesLeases } from '../parameters.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../protocol/constants.ts';
 import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
 import type { Entry } from '../types.ts';
@@ -85,7 +85,9 @@ export const brokerUnreachable: StreamsFailure = {
     if (fault === undefined) return undefined;
     const need = fault.addresses.includes(BROKER)
       ? 'Without the broker, a consumer can’t fetch records.'
-      : 'Without the coordinator, a consumer can’t commit or join the group.';
+      : usesLeases(run.parameters)
+        ? 'Without the lease store, a consumer can’t commit or take a lease.'
+        : 'Without the coordinator, a consumer can’t commit or join the group.';
     return {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. ${need}`,
@@ -125,7 +127,7 @@ function detectSilentSoleConsumer(run: StreamsEvidence) {
     fault && {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}, and the group has no other consumer.`,
-      advice: 'Run a second consumer. It takes over after the session timeout.',
+      advice: `Run a second consumer. It takes over ${usesLeases(run.parameters) ? 'once the leases have expired' : 'after the session timeout'}.`,
       explainsMs: fault.durationMs + getRecoveryMs(run),
     }
   );
@@ -156,6 +158,7 @@ export const consumerAway: StreamsFailure = {
   harms: WAITS,
   isGeneral: true,
   detect(run) {
+    if (usesLeases(run.parameters)) return undefined;
     const { staticMembers, sessionTimeoutMs } = run.parameters;
     const absences: readonly StreamsFault[] = staticMembers
       ? [...run.findFaults([...SILENCING_FAULTS, 'terminate'], { target: 'consumer' }), ...run.findFaults('deploy')]

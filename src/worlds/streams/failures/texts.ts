@@ -443,6 +443,47 @@ const failures = {
     fixes: ['shorter-session'],
     example: 'idempotent-consumer',
   },
+  'lease-stolen': {
+    name: 'Lease stolen by another consumer',
+    symptoms: [
+      'we get duplicate Kinesis records whenever a worker is added, although nothing crashed',
+      'Event Hubs events are processed twice after a scale-out or a deploy',
+      'the checkpoint fails because another instance has taken the shard or partition',
+    ],
+    errorTexts: [
+      {
+        text: "instance doesn't hold the lease for this shard",
+        source: 'Kinesis Client Library, DynamoDBCheckpointer.java',
+      },
+      { text: 'New receiver with higher epoch', source: 'Azure SDK for .NET, the tests of the Event Hubs trigger' },
+    ],
+    fixes: ['idempotent', 'offset-with-result'],
+    example: 'lease-stolen',
+  },
+  'lease-expired': {
+    name: 'Lease expires under a live consumer',
+    symptoms: [
+      'a Kinesis worker loses its leases after a long GC pause, and records are processed twice',
+      'Event Hubs partitions keep moving between processors that are all healthy',
+      'two KCL workers process the same shard after DynamoDB was unreachable',
+    ],
+    fixes: ['renew-sooner', 'idempotent', 'offset-with-result'],
+    example: {
+      untilMs: 30_000,
+      parameters: { ownership: 'leases', consumers: 1, commit: 'auto' },
+      script: [{ atMs: 9_000, do: 'pause', target: 'consumer-1', forMs: 7_000 }],
+    },
+  },
+  'lease-takeover': {
+    name: 'Partitions wait for a lease to expire',
+    symptoms: [
+      'after an Event Hubs processor crashes, nobody reads its partitions for two minutes',
+      'it takes long until another KCL worker takes over the shards of a killed one',
+      'some Event Hubs partitions stall after a restart, then recover by themselves',
+    ],
+    fixes: ['shorter-lease'],
+    example: 'defaults-event-hubs',
+  },
   'broker-unreachable': {
     name: 'Broker unreachable',
     symptoms: [

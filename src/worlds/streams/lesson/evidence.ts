@@ -39,6 +39,16 @@ const ignoredRepeats = showConsumers('ignored', 'The album had no repeat to igno
 /** By preset. The other verdicts keep the picture. */
 export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'crash-before-commit': repeats,
+  'defaults-event-hubs': showConsumers('unread', 'Nobody reads a partition until its lease has expired.', [
+    'crash',
+    'leaseTaken',
+  ]),
+  'lease-stolen': showConsumers('ignored', 'The album had no repeat to ignore.', [
+    'firstResult',
+    'repeat',
+    'leaseTaken',
+    'refusedCommit',
+  ]),
   'commit-first': losses,
   'commit-after': repeats,
   'idempotent-consumer': ignoredRepeats,

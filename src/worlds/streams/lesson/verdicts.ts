@@ -24,6 +24,21 @@ const texts: Verdicts = {
     fix: makeIdempotent,
     recipe: 'inbox',
   },
+  'defaults-event-hubs': {
+    result: 'Wait cut to {metric.second.longestWaitMs}',
+    tone: 'good',
+    concept: 'Lease expiry',
+    say: 'A crashed processor keeps its leases until they expire. Another takes them in its next cycle. A shorter expiry recovers sooner, but a pause then costs the leases too.',
+    settings: { stack: 'event-hubs', names: ['sessionTimeoutMs', 'heartbeatMs'] },
+    recipe: 'partition-leases',
+  },
+  'lease-stolen': {
+    result: '{metric.duplicates} vs {metric.second.duplicates} duplicates',
+    tone: 'bad',
+    concept: 'Lease stealing',
+    say: 'Kafka’s consumers commit before they give up a partition. In `KCL 2`, a newcomer just takes the lease, so each scale-out repeats records. `KCL 3` hands over gracefully.',
+    recipe: 'inbox',
+  },
   'commit-first': {
     result: '{metric.lost as record} lost',
     tone: 'bad',

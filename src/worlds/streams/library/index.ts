@@ -3,6 +3,7 @@ import { commitAfter, commitFirst, idempotentConsumer, oneTransaction } from './
 import { crashBeforeCommit } from './crashBeforeCommit.ts';
 import { dotnetAutoCommit } from './dotnetAutoCommit.ts';
 import { finerKey, hotKey } from './hotKey.ts';
+import { defaultsEventHubs, leaseStolen } from './leases.ts';
 import { cooperativeRebalance, oneMoreJoins } from './oneMoreJoins.ts';
 import { overtaken } from './overtaken.ts';
 import { poisonRecord } from './poisonRecord.ts';
@@ -17,6 +18,7 @@ import { storageChecksOffsets, zombie } from './zombie.ts';
 export const library: readonly Scenario[] = [
   replay,
   crashBeforeCommit,
+  defaultsEventHubs,
   commitFirst,
   commitAfter,
   idempotentConsumer,
@@ -29,6 +31,7 @@ export const library: readonly Scenario[] = [
   retryTopic,
   oneMoreJoins,
   cooperativeRebalance,
+  leaseStolen,
   rebalanceLoop,
   smallerBatches,
   zombie,

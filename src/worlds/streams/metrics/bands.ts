@@ -2,6 +2,7 @@ import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chun
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Band, Metric } from '../../../simulation/metrics/metric.ts';
 import { getSilentMembers } from '../members.ts';
+import { usesLeases } from '../parameters.ts';
 import { getGroup } from '../queries.ts';
 import { describeRebalanceReason } from '../sentences.ts';
 import type { AnyEntry, Streams, View } from '../types.ts';
@@ -22,6 +23,8 @@ export const groupPeriodsMetric: Metric<GroupPeriods, Streams> = {
     'memberJoined',
     'memberReturned',
     'memberRemoved',
+    'leasesFreed',
+    'leaseTaken',
     'rebalanceStarted',
     'rebalanceCompleted',
   ],
@@ -33,14 +36,14 @@ export const groupPeriodsMetric: Metric<GroupPeriods, Streams> = {
 };
 
 function trackSilence(periods: GroupPeriods, { atMicros }: AnyEntry, view: View): GroupPeriods {
-  const [silent] = getSilentMembers(view);
+  const silent = getSilentMembers(view).find(({ partitions }) => partitions.length > 0 || !usesLeases(view.parameters));
   if (silent === undefined) return close(periods, 'unnoticed', atMicros);
   const unnoticed: Band = periods.unnoticed ?? {
     kind: 'unnoticed',
     fromMicros: atMicros,
     toMicros: undefined,
     words: 'nobody notices',
-    because: `${silent.address} went silent, and a silent member stays in the group until the session timeout`,
+    because: `${silent.address} went silent, and ${usesLeases(view.parameters) ? 'its leases stay valid until they expire' : 'a silent member stays in the group until the session timeout'}`,
     short: ['nobody notices', 'unnoticed'],
   };
   return { ...periods, unnoticed };

@@ -1,9 +1,10 @@
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { BaseEvent, EffectOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
 import type { StoreReply, StoreRequest } from '../../shared/messages.ts';
 import type { Params } from '../parameters.ts';
 import type { ConsumerFact } from './facts.ts';
 import type { BrokerToConsumer, ConsumerToBroker, ConsumerToCoordinator, CoordinatorToConsumer } from './messages.ts';
-import type { LogRecord, Partition, PartitionOffset } from './records.ts';
+import type { LeasedOffset, LogRecord, Partition } from './records.ts';
 import type { RecordStatus } from './rules.ts';
 
 export type ConsumerSpec = {
@@ -26,6 +27,7 @@ export type JoinReply = Extract<CoordinatorToConsumer, { kind: 'joined' }>;
 
 export type OwnedPartition = {
   readonly partition: Partition;
+  readonly lease?: number;
   /** The next offset to fetch. */
   readonly position: number;
   /** What its next commit will name. */
@@ -52,7 +54,9 @@ export type ConsumerData = {
   /** The reply to that `join`, if it came during a batch. The next poll reads it. */
   readonly deferredReply: JoinReply | undefined;
   /** What the last rebalance gave it, until its next poll. */
-  readonly newAssignment: readonly PartitionOffset[] | undefined;
+  readonly newAssignment: readonly LeasedOffset[] | undefined;
+  /** When the store read the latest list of leases that this consumer has seen. */
+  readonly leasesReadMicros?: Micros;
   readonly partitions: readonly OwnedPartition[];
   /** The batch that it is working on, or the last one. */
   readonly batch: readonly BatchRecord[];
@@ -87,6 +91,10 @@ export const NEW_CONSUMER: ConsumerData = {
 
 /** Undefined between two batches. */
 export const getCurrentRecord = ({ batch, batchIndex }: ConsumerData): BatchRecord | undefined => batch[batchIndex];
+
+/** A lease that was lost and taken again is another one: the partition may have had another owner in between. */
+export const isSameTenure = (a: Omit<LeasedOffset, 'offset'>, b: Omit<LeasedOffset, 'offset'>): boolean =>
+  a.partition === b.partition && a.lease === b.lease;
 
 export const updatePartition = (
   partitions: readonly OwnedPartition[],

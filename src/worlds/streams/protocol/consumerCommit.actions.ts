@@ -5,13 +5,13 @@ import {
   type ConsumerSpec,
   type ConsumerEvent as Event,
   getCurrentRecord,
+  isSameTenure,
   type OwnedPartition,
   type ConsumerResult as Result,
 } from './consumer.ts';
 import { getMovedPartitions, isJoinPending } from './consumerMembership.actions.ts';
 import { createKey, send, sendRequest, startTimer } from './consumerRequests.ts';
 import type { ConsumerToCoordinator } from './messages.ts';
-import { findOffset } from './records.ts';
 
 /*
  * When a consumer commits. After a crash, a commit ahead of the work loses records, and one behind it repeats them.
@@ -58,9 +58,11 @@ export function mustCommitInPoll(consumer: ConsumerData, event: Event): boolean 
 }
 
 function createCommit({ memberId, generation, partitions }: ConsumerData, { env }: Event): ConsumerToCoordinator {
-  const offsets = partitions
-    .filter(needsCommit)
-    .map(({ partition, offsetToCommit }) => ({ partition, offset: offsetToCommit }));
+  const offsets = partitions.filter(needsCommit).map(({ partition, offsetToCommit, lease }) => ({
+    partition,
+    offset: offsetToCommit,
+    ...(lease !== undefined && { lease }),
+  }));
   return { kind: 'commit', key: createKey('commit', env), memberId, generation, offsets };
 }
 
@@ -79,14 +81,18 @@ export function sendCommit(consumer: ConsumerData, event: Event): Result {
   return { ...sendRequest(commit), data: { pendingRequest: commit, partitions: markSent(consumer) } };
 }
 
-export function confirmCommit({ partitions }: ConsumerData, { message }: EventOf<ConsumerSpec, 'ok'>): Result {
-  const { offsets } = message;
+/** A checkpoint of a lost lease is settled too: repeating it would not help. */
+export function confirmCommit(
+  { partitions }: ConsumerData,
+  { message }: EventOf<ConsumerSpec, 'ok' | 'leaseLost'>,
+): Result {
+  const offsets = message.kind === 'ok' ? message.offsets : message.answered;
   if (offsets === undefined) return {};
   return {
     data: {
       partitions: partitions.map((owned) => ({
         ...owned,
-        committed: findOffset(offsets, owned.partition) ?? owned.committed,
+        committed: offsets.find((sent) => isSameTenure(sent, owned))?.offset ?? owned.committed,
       })),
     },
   };

@@ -40,6 +40,8 @@ export type Group = {
   readonly offsets: readonly PartitionOffset[];
   /** Once the group reads the retry topic it goes on doing so, whatever `onFailure` is. */
   readonly hasRetryTopic: boolean;
+  /** Only in a lease store: each partition's latest lease. */
+  readonly leases?: { readonly [P in Partition]?: number };
 };
 
 export type CoordinatorData = {

@@ -8,6 +8,9 @@ export type Partition = number | typeof RETRY_TOPIC;
 
 export type PartitionOffset = Readonly<{ partition: Partition; offset: number }>;
 
+/** `lease` tells two tenures apart, like KCL's concurrency token. It comes from the clock, so it rises even after a wipe. */
+export type LeasedOffset = PartitionOffset & Readonly<{ lease?: number }>;
+
 /** A photo in a log. `failures` is a header that retries and dead letters carry. */
 export type LogRecord = PartitionOffset &
   Readonly<{ itemId: number; customer: string; appendedMicros: Micros; failures: number }>;

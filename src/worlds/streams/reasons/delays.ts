@@ -5,8 +5,9 @@ import { formatSpan, timeLink } from '../../../narration/wording.ts';
 import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { describeFaults } from '../../shared/jobImpediments.ts';
-import { REQUEST_TIMEOUT_MS } from '../protocol/constants.ts';
-import { findOffset, formatPartition } from '../protocol/records.ts';
+import { usesLeases } from '../parameters.ts';
+import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../protocol/constants.ts';
+import { findOffset, formatPartition, type Partition } from '../protocol/records.ts';
 import type { Entry } from '../types.ts';
 import { formatExactDuration } from '../wording.ts';
 import { describeBlock, describeFailures, describeForward, describeJump, RETRY_DELAY } from './failures.ts';
@@ -22,6 +23,7 @@ import {
   type StreamsHistory,
 } from './history.ts';
 import { findPartitionImpediments } from './impediments.ts';
+import { describeValidLease } from './leases.ts';
 import { explainOverrun, findOverrunOn } from './pollLimit.ts';
 import { explainRebalance, findRebalanceAround } from './rebalances.ts';
 import { describeRefusal } from './removals.ts';
@@ -79,7 +81,7 @@ export function explainDelay(append: Entry<'recordAppended'>, until: Moment, run
   );
   const rebalance = findRebalanceAround(middleMicros, run);
   const [handover] = [
-    ...owners.flatMap((owner, index) => explainOwnerFault(owner, owners[index + 1] ?? until, run) ?? []),
+    ...owners.flatMap((owner, index) => explainOwnerFault(owner, partition, owners[index + 1] ?? until, run) ?? []),
     ...(rebalance === undefined ? [] : [joinSentences(...(explainRebalance(rebalance, run)?.sentences ?? []))]),
   ];
   const finished = run.all('workFinished', (work) => isMeanwhile(work) && work.data.partition === partition).length;
@@ -97,14 +99,19 @@ export function explainDelay(append: Entry<'recordAppended'>, until: Moment, run
 /** What kept an owner from its partition before `until`. A fault that came later explains no wait. */
 function explainOwnerFault(
   assignment: AssignmentEntry,
+  partition: Partition,
   until: Moment,
   run: StreamsHistory,
 ): ExplanationSentence | undefined {
-  const fault = explainHandover(assignment, run, until);
+  const fault = explainHandover(assignment, partition, run, until);
   if (!fault?.evidence.some(({ id }) => id <= until.id)) return undefined;
-  const end = findEndOfMembership(assignment, run, until.id);
+  const end = findEndOfMembership(assignment, partition, run, until.id);
   if (end?.kind !== 'crashed' || !hasGoneUnnoticed(end, assignment, run)) return fault;
   const timeout = formatExactDuration(run.setting('sessionTimeoutMs', end.id));
+  if (usesLeases(run.recorded.end.parameters))
+    return run.first('leasesFreed', isAt(COORDINATOR, end.id, until.id))
+      ? fault
+      : joinSentences(fault, describeValidLease(end, partition, run));
   return joinSentences(fault, cite(`A silent member stays in the group for the session timeout of ${timeout}.`));
 }
 

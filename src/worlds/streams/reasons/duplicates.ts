@@ -110,9 +110,9 @@ function explainRepeatedWork(one: Work, other: Work, run: StreamsHistory): Sente
   const change = findOffsetChange(partition, run, newer.assignment.id);
   if (change !== undefined && change.kind !== 'offsetsCommitted' && change.id > older.assignment.id)
     return [twice, joinSentences(cite('Reading deletes nothing.'), start)];
-  const handover = explainHandover(older.assignment, run, newer.assignment);
+  const handover = explainHandover(older.assignment, partition, run, newer.assignment);
   const { address, id } = older.work;
-  const endId = findEndOfMembership(older.assignment, run, newer.assignment.id)?.id ?? newer.assignment.id;
+  const endId = findEndOfMembership(older.assignment, partition, run, newer.assignment.id)?.id ?? newer.assignment.id;
   // Whatever kept the first owner from committing its work.
   const faults = describeFaults(findBatchImpediments(address, run, Math.min(id, endId), endId), run, [handover]);
   return [joinSentences(twice, faults, handover), start];
@@ -130,7 +130,7 @@ export function findWorkToRepeat(itemId: number, run: StreamsHistory): Work | un
   // A position before the log's start ends in a jump over it.
   if (getCommittedOffset(getGroup(view), partition) < log.firstIndex && view.parameters.offsetReset !== 'earliest')
     return undefined;
-  const end = findEndOfMembership(findAssignment(work.address, partition, run, work.id)!, run);
+  const end = findEndOfMembership(findAssignment(work.address, partition, run, work.id)!, partition, run);
   const isCommitOnItsWay = view
     .inFlight()
     .some(
@@ -156,7 +156,9 @@ export function explainComingDuplicate(work: Work, run: StreamsHistory): Streams
   const committed = getCommittedOffset(getGroup(run.recorded.end), partition);
   const change = findOffsetChange(partition, run);
   const isReset = change !== undefined && change.kind !== 'offsetsCommitted' && change.id > work.id;
-  const handover = isReset ? undefined : explainHandover(findAssignment(work.address, partition, run, work.id)!, run);
+  const handover = isReset
+    ? undefined
+    : explainHandover(findAssignment(work.address, partition, run, work.id)!, partition, run);
   const isRecognised = parameters.idempotent || parameters.commit === 'withResult';
   return {
     kind: 'forecast',

@@ -2,7 +2,9 @@ import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts
 import { timeLink } from '../../../narration/wording.ts';
 import { NOW } from '../../shared/faultExplanations.ts';
 import { describeFaults } from '../../shared/jobImpediments.ts';
+import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
+import { isSameTenure } from '../protocol/consumer.ts';
 import { findOffset, formatPartition, type Partition } from '../protocol/records.ts';
 import type { Entry } from '../types.ts';
 import { formatPartitions } from '../wording.ts';
@@ -16,6 +18,7 @@ import {
   type StreamsReason,
 } from './history.ts';
 import { findCommitImpediments } from './impediments.ts';
+import { describeRefusedCheckpoint, describeTakeover, findLeaseEnd } from './leases.ts';
 import { explainOverrun } from './pollLimit.ts';
 import { describeFailedCommit, describeRefusal, explainRemoval } from './removals.ts';
 
@@ -23,9 +26,22 @@ import { describeFailedCommit, describeRefusal, explainRemoval } from './removal
 
 export type AssignmentEntry = Entry<'partitionsAssigned'>;
 
-/** The first crash or removal of a consumer after it was given an assignment. */
-export function findEndOfMembership(assignment: AssignmentEntry, run: StreamsHistory, beforeId = NOW) {
+const findLease = ({ data }: AssignmentEntry, partition: Partition) =>
+  data.offsets.find((held) => held.partition === partition)?.lease;
+
+/** The first crash, removal or loss of the lease after a consumer was given a partition. */
+export function findEndOfMembership(
+  assignment: AssignmentEntry,
+  partition: Partition,
+  run: StreamsHistory,
+  beforeId = NOW,
+) {
   const { address, id, data } = assignment;
+  const lease = findLease(assignment, partition);
+  if (lease !== undefined) {
+    const end = findLeaseEnd(partition, lease, run, beforeId);
+    return run.first('crashed', isAt(address, id, end?.id ?? beforeId)) ?? end;
+  }
   // A paused consumer may be removed before it hears of its assignment.
   const granted = run.last('rebalanceCompleted', (entry) => entry.id < id && entry.data.generation === data.generation);
   return run.first(['crashed', 'memberRemoved'], (entry) =>
@@ -38,11 +54,12 @@ export function findEndOfMembership(assignment: AssignmentEntry, run: StreamsHis
 /** Why the holder of `assignment` didn't commit before `next`, or else until now. */
 export function explainHandover(
   assignment: AssignmentEntry,
+  partition: Partition,
   run: StreamsHistory,
   next?: Moment,
 ): ExplanationSentence | undefined {
   const { address } = assignment;
-  const end = findEndOfMembership(assignment, run, next?.id);
+  const end = findEndOfMembership(assignment, partition, run, next?.id);
   const until = end ?? next ?? { id: NOW, atMicros: run.recorded.end.nowMicros };
   const lastCommit = run.last(
     'messageSent',
@@ -56,6 +73,21 @@ export function explainHandover(
   const lostCommit = isUnheard
     ? describeFaults(findCommitImpediments(address, run, (accepted ?? assignment).id, until.id), run)
     : undefined;
+  const lease = findLease(assignment, partition);
+  if (lease !== undefined) {
+    const leaseEnd = findLeaseEnd(partition, lease, run, next?.id);
+    const refusal = run.first('checkpointRefused', ({ data }) =>
+      data.offsets.some((sent) => isSameTenure(sent, { partition, lease })),
+    );
+    const crash = end?.kind === 'crashed' ? run.explainFault(end) : undefined;
+    const takeover = leaseEnd && describeTakeover(leaseEnd, partition, run, next?.id);
+    const cause = takeover?.text.includes(crash?.text ?? '')
+      ? takeover
+      : (crash ?? takeover) && joinSentences(crash, takeover);
+    return (
+      (lostCommit ?? cause) && joinSentences(lostCommit, cause, refusal && describeRefusedCheckpoint(refusal, run))
+    );
+  }
   if (end?.kind === 'crashed') {
     const missed = run.last(['commitRefused', 'commitFailed'], (entry) =>
       entry.kind === 'commitFailed'
@@ -74,7 +106,7 @@ export function explainHandover(
   const failure = run.last('commitFailed', isAt(address, lastCommit?.id ?? assignment.id, until.id));
   const refused = refusal && describeRefusal(refusal, run);
   const failed = failure && describeFailedCommit(failure, run);
-  if (end !== undefined) return joinSentences(failed, explainRemoval(end, run), refused);
+  if (end?.kind === 'memberRemoved') return joinSentences(failed, explainRemoval(end, run), refused);
   const overrun = run.first('pollIntervalExceeded', isAt(address, assignment.id, until.id));
   const cause = overrun ? explainOverrun(overrun, run) : (lostCommit ?? failed);
   return (cause ?? refused) && joinSentences(cause, refused);
@@ -89,11 +121,12 @@ export function explainCommittedOffset(
 ): ExplanationSentence {
   const change = findOffsetChange(partition, run, beforeId, offset);
   const log = formatPartition(partition);
-  if (change === undefined) return cite(`No commit for ${log} had been accepted.`);
+  const commit = usesLeases(run.recorded.end.parameters) ? 'checkpoint' : 'commit';
+  if (change === undefined) return cite(`No ${commit} for ${log} had been accepted.`);
   if (change.kind === 'diskWiped') return run.explainFault(change);
   return change.kind === 'offsetsReset'
     ? cite(`The offset of ${log} was reset to ${offset} ${timeLink(change)}.`, change)
-    : cite(`The last accepted commit for ${log} was offset ${offset}, ${timeLink(change)}.`, change);
+    : cite(`The last accepted ${commit} for ${log} was offset ${offset}, ${timeLink(change)}.`, change);
 }
 
 /** Where a new owner began, and why there. */
@@ -134,8 +167,12 @@ export function explainZombie(
   const overlap = `${run.capitalisedName(work.address)} worked on record ${itemId} ${timeLink(work)}, although ${run.name(other?.address)} had taken over ${formatPartition(partition)}.`;
   return [
     other && cite(overlap, work, other),
-    older?.assignment && explainHandover(older.assignment, run, newer?.assignment),
-    cite('The generation protects only commits: a removed consumer can still fetch, and store results.'),
+    older?.assignment && explainHandover(older.assignment, partition, run, newer?.assignment),
+    cite(
+      usesLeases(run.recorded.end.parameters)
+        ? 'A lease protects only checkpoints: the old owner finds out later, and finishes its batch.'
+        : 'The generation protects only commits: a removed consumer can still fetch, and store results.',
+    ),
   ];
 }
 
@@ -146,8 +183,9 @@ export const sortByAssignment = <Work extends Entry<'workStarted' | 'workFinishe
 ) =>
   works
     .map((work) => ({ work, assignment: findAssignment(work.address, work.data.partition, run, work.id)! }))
-    .sort(({ assignment: a }, { assignment: b }) => {
+    .sort(({ assignment: a, work }, { assignment: b }) => {
+      const leaseOrder = (findLease(a, work.data.partition) ?? 0) - (findLease(b, work.data.partition) ?? 0);
       // Generations begin again after a wipe.
       const isWiped = run.first('diskWiped', isAt(COORDINATOR, Math.min(a.id, b.id), Math.max(a.id, b.id)));
-      return (isWiped ? 0 : a.data.generation - b.data.generation) || a.id - b.id;
+      return leaseOrder || (isWiped ? 0 : a.data.generation - b.data.generation) || a.id - b.id;
     });

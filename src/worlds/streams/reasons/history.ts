@@ -48,6 +48,12 @@ export function findMessageBehind(entry: AnyEntry, run: StreamsHistory): AnyEntr
   return cause === undefined || cause.kind === 'messageSent' ? cause : findMessageBehind(cause, run);
 }
 
+/** The entry that started the timer behind an entry. */
+export function findTimerStart(entry: AnyEntry, run: StreamsHistory): AnyEntry {
+  const fired = run.getCausalChain(entry).find(({ kind }) => kind === 'timerFired');
+  return (fired && run.get(fired.causeId)) ?? entry;
+}
+
 /** The batch that a consumer had at one of its entries. */
 export const findBatch = ({ address, id }: TraceEntry, run: StreamsHistory) =>
   run.last('batchFetched', isAt(address, 0, id));

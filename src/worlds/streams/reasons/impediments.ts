@@ -8,6 +8,7 @@ import {
   type Impediments,
   isBetween,
 } from '../../shared/jobImpediments.ts';
+import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { findOffset, type Partition } from '../protocol/records.ts';
 import type { Entry } from '../types.ts';
@@ -18,7 +19,7 @@ import { isAt, type StreamsHistory } from './history.ts';
 type Sent = Entry<'messageSent'>;
 
 const isCommitTraffic = ({ data: { message } }: Sent): boolean =>
-  ('request' in message ? message.request : message.kind).startsWith('commit');
+  ('request' in message ? message.request : message.kind) === 'commit' || message.kind === 'leaseLost';
 
 /** What dropped or delayed a consumer's commits, or the answers to them. */
 export const findCommitImpediments = (
@@ -66,7 +67,8 @@ export function findHeartbeatImpediments(
   fromId: number,
   toId: number,
 ): Impediments {
-  const isHeartbeat = ({ address, data }: Sent) => address === consumer && data.message.kind === 'heartbeat';
+  const isHeartbeat = ({ address, data }: Sent) =>
+    address === consumer && ['heartbeat', 'renewLeases'].includes(data.message.kind);
   const outbound = findTrafficImpediments(isHeartbeat, run, fromId + 1, toId);
   return outbound.length === 0
     ? findMembershipImpediments(consumer, run, fromId, toId)
@@ -94,6 +96,23 @@ function findRebalanceImpediments(run: StreamsHistory, fromId: number, toId: num
     });
 }
 
+/** What kept all consumers from a lease while it was free, and its taker from learning of it. */
+function findTakeoverImpediments(partition: Partition, run: StreamsHistory, fromId: number, toId: number): Impediments {
+  if (!usesLeases(run.recorded.end.parameters)) return [];
+  const consumers = run.all('started', ({ data }) => data.process === 'consumer').map(({ address }) => address);
+  const gaps = run.all('leasesFreed', ({ id, data }) => id <= toId && data.partitions.includes(partition));
+  return [0, ...gaps.map(({ id }) => id)].flatMap((freedId) => {
+    const takenId = run.first(
+      'partitionsAssigned',
+      ({ id, data }) => id > freedId && findOffset(data.offsets, partition) !== undefined,
+    )?.id;
+    const [sinceId, untilId] = [Math.max(freedId, fromId), Math.min(takenId ?? toId, toId)];
+    return untilId < sinceId
+      ? []
+      : consumers.flatMap((consumer) => findMembershipImpediments(consumer, run, sinceId, untilId));
+  });
+}
+
 /** What kept the owners of a partition from reading it, or the group from giving it an owner. */
 export function findPartitionImpediments(
   partition: Partition,
@@ -109,7 +128,7 @@ export function findPartitionImpediments(
     const [sinceId, untilId] = [Math.max(id, fromId), assignments[index + 1]?.id ?? toId];
     if (untilId < fromId) return [];
     const removal = run.first(
-      'memberRemoved',
+      ['memberRemoved', 'leasesFreed'],
       (entry) => isAt(COORDINATOR, id, untilId)(entry) && entry.data.consumer === address,
     );
     return [
@@ -126,5 +145,10 @@ export function findPartitionImpediments(
   const scaleIn = findScaleIn('consumers', run, toId).filter(({ evidence }) =>
     evidence.some(({ id }) => findRebalanceId(id) >= fromId),
   );
-  return [...owners, ...scaleIn, ...findRebalanceImpediments(run, fromId, toId)];
+  return [
+    ...owners,
+    ...scaleIn,
+    ...findTakeoverImpediments(partition, run, fromId, toId),
+    ...findRebalanceImpediments(run, fromId, toId),
+  ];
 }

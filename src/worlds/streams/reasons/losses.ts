@@ -64,7 +64,7 @@ export function explainLoss(loss: Entry<'jobLost'>, run: StreamsHistory): Stream
     return (findOffset(changes, partition) ?? 0) > offset;
   });
   const assignment = batch && findAssignment(batch.address, partition, run, batch.id);
-  const handover = assignment && explainHandover(assignment, run, loss);
+  const handover = assignment && explainHandover(assignment, partition, run, loss);
   switch (passed?.kind) {
     case 'recordsExpired':
       return answer(joinSentences(place, describeExpiry(passed, run)), explainDelay(append, passed, run));

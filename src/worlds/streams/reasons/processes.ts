@@ -8,6 +8,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { capitalize, formatList } from '../../../utils/text.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { explainDown, explainDraining } from '../../shared/faultExplanations.ts';
+import { usesLeases } from '../parameters.ts';
 import { getLog } from '../protocol/broker.ts';
 import { findOwner } from '../protocol/coordinator.ts';
 import { formatPartition, type Partition } from '../protocol/records.ts';
@@ -17,6 +18,7 @@ import { formatPartitions, formatRecords } from '../wording.ts';
 import { findPhotosToRepeat } from './duplicates.ts';
 import { explainBlock, explainJump } from './failures.ts';
 import { isAboutPhoto, isAt, joinSentences, type StreamsHistory, type StreamsReason } from './history.ts';
+import { describeLeaseEnd, explainLeaseEnd, explainLeaseStore, findLeaseEnd } from './leases.ts';
 import { explainLoss } from './losses.ts';
 import {
   explainAbsence,
@@ -43,7 +45,7 @@ export function explainProcess(address: Address, run: StreamsHistory): StreamsRe
       return { ...reason, sentences: [joinSentences(first, explainDraining(address, run), ...obstacles), ...rest] };
     }
     case 'coordinator':
-      return explainCoordinator(run);
+      return usesLeases(view.parameters) ? explainLeaseStore(run) : explainCoordinator(run);
     case 'broker': {
       const lags = getPartitions(view).map(
         (partition) => `${getLag(view, partition)} in ${formatPartition(partition)}`,
@@ -129,13 +131,20 @@ function explainConsumer(consumer: Consumer, run: StreamsHistory): StreamsReason
       question: `Why does ${name} wait?`,
       sentences: [
         joinSentences(
-          cite('It has asked to join the group, and has no partitions until the answer comes.'),
+          cite(
+            `It has asked ${usesLeases(run.recorded.end.parameters) ? 'for leases' : 'to join the group'}, and has no partitions until the answer comes.`,
+          ),
           explainPendingRebalance(run),
         ),
         rebalance && explainTrigger(rebalance, run),
       ],
     };
   }
+  const [leaseEnd] =
+    data?.partitions.flatMap(
+      ({ partition, lease }) => (lease !== undefined && findLeaseEnd(partition, lease, run)) || [],
+    ) ?? [];
+  if (leaseEnd !== undefined) return explainLeaseEnd(address, leaseEnd, run);
   const [stop] = owned.flatMap((partition) => findStop(consumer, partition, run) ?? []);
   if (stop !== undefined) return stop.kind === 'pollFailed' ? explainJump(stop, run) : explainBlock(stop, run);
   if (owned.length === 0) return explainNoPartitions(address, run);
@@ -205,7 +214,15 @@ export function explainInactive(fault: ProcessFault, run: StreamsHistory): Parti
   const member = getGroup(run.recorded.end).members.find((candidate) => candidate.address === address);
   const removal = findRemoval(address, run, fault.id);
   const down = fault.kind === 'crashed' ? explainDown(fault, run).toReversed() : [run.explainFault(fault)];
-  const membership = removal ? explainRemoval(removal, run) : member && explainAbsence(member, run);
+  const expiry = run.last(
+    'leasesFreed',
+    ({ id, data }) => id > fault.id && data.consumer === address && data.reason === 'expired',
+  );
+  const membership = removal
+    ? explainRemoval(removal, run)
+    : expiry
+      ? describeLeaseEnd(expiry, run)
+      : member && explainAbsence(member, run);
   const first = joinSentences(
     ...down.filter((sentence) => !membership?.text.includes(sentence?.text ?? '')),
     membership,

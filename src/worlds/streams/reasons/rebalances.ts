@@ -3,15 +3,17 @@ import { findNetworkObstacle, findProcessObstacle } from '../../../narration/obs
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
 import { formatProcesses, plainText, timeLink } from '../../../narration/wording.ts';
 import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import { microsToMs } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { NOW } from '../../shared/faultExplanations.ts';
 import { getMemberState } from '../members.ts';
+import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { getCurrentRecord } from '../protocol/consumer.ts';
 import type { Member } from '../protocol/coordinator.ts';
 import { getGroup } from '../queries.ts';
 import type { Entry } from '../types.ts';
-import { formatPartitions } from '../wording.ts';
+import { formatExactDuration, formatPartitions } from '../wording.ts';
 import { isAt, joinSentences, type StreamsHistory, type StreamsReason } from './history.ts';
 import { describeScaleIn, explainRemoval, findRemoval } from './removals.ts';
 
@@ -73,7 +75,8 @@ export function explainTrigger(start: Start, run: StreamsHistory): ExplanationSe
 /** A static member that is scaled in sends no `leave`. */
 function explainSilentScaleIn(address: Address, run: StreamsHistory): ExplanationSentence | undefined {
   const { end } = run.recorded;
-  if (!end.parameters.staticMembers || end.process(address) !== undefined) return undefined;
+  if (!end.parameters.staticMembers || usesLeases(end.parameters) || end.process(address) !== undefined)
+    return undefined;
   const request = run.last(['terminated', 'leaveRequested'], isAt(address));
   return request && joinSentences(describeScaleIn(request), cite('A static member stops without leaving the group.'));
 }
@@ -88,6 +91,13 @@ export function explainAbsence(member: Member, run: StreamsHistory): Explanation
     (crash && run.explainFault(crash)) ??
     findProcessObstacle(address, run) ??
     findNetworkObstacle(address, COORDINATOR, run);
+  if (usesLeases(run.recorded.end.parameters)) {
+    const expiry = run.recorded.end.process(COORDINATOR)?.timers.find(({ name }) => name === `session:${id}`);
+    const left = expiry && formatExactDuration(microsToMs(Math.max(0, expiry.dueMicros - run.recorded.end.nowMicros)));
+    return (
+      fault && joinSentences(fault, left === undefined ? undefined : cite(`Its leases stay valid for another ${left}.`))
+    );
+  }
   const why =
     getMemberState(member, run.recorded.end) === 'replaced'
       ? 'It is back as a new member, but its old session counts until it times out.'

@@ -8,7 +8,7 @@ import { getRoundTripMs } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import type { Entry } from '../types.ts';
 import { formatExactDuration } from '../wording.ts';
-import { isAt, joinSentences, type StreamsHistory, type StreamsReason } from './history.ts';
+import { findTimerStart, isAt, joinSentences, type StreamsHistory, type StreamsReason } from './history.ts';
 import { findBatchImpediments, findHeartbeatImpediments, findMembershipImpediments } from './impediments.ts';
 import { explainOverrun, type Overrun } from './pollLimit.ts';
 
@@ -30,12 +30,6 @@ function findOverrunBehind({ id, data }: RemovalEntry, run: StreamsHistory): Ove
   if (data.reason === 'pollTimeout') return run.last('pollIntervalExceeded', isAt(data.consumer, 0, id));
   const last = run.last(['pollIntervalExceeded', 'partitionsAssigned', 'crashed'], isAt(data.consumer, 0, id));
   return last?.kind === 'pollIntervalExceeded' ? last : undefined;
-}
-
-/** The entry that started the timer which removed a member. */
-function findTimerStart(removal: RemovalEntry, run: StreamsHistory) {
-  const fired = run.getCausalChain(removal).find(({ kind }) => kind === 'timerFired');
-  return (fired && run.get(fired.causeId)) ?? removal;
 }
 
 /** The reply to a join that was still unread when the member's last session began. */

@@ -8,6 +8,7 @@ import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
 import { NOW } from '../../shared/faultExplanations.ts';
 import { findSubmissionImpediments } from '../../shared/jobExplanations.ts';
 import { withFaults } from '../../shared/jobImpediments.ts';
+import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { getCurrentRecord } from '../protocol/consumer.ts';
 import { findOwner, getCommittedOffset } from '../protocol/coordinator.ts';
@@ -18,6 +19,7 @@ import { explainDelay, explainRepeatedBatch } from './delays.ts';
 import { describeBlock, describeJump } from './failures.ts';
 import { findForward, isAboutPhoto, isAt, joinSentences, type StreamsHistory, type StreamsReason } from './history.ts';
 import { findPartitionImpediments } from './impediments.ts';
+import { explainFreeLease } from './leases.ts';
 import { type Append, describePlace } from './places.ts';
 import { explainAbsence, explainPendingRebalance } from './rebalances.ts';
 
@@ -62,6 +64,10 @@ function explainNoReader(partition: Partition, run: StreamsHistory): Explanation
   const group = getGroup(run.recorded.end);
   const owner = findOwner(group, partition);
   const getWhy = () => {
+    if (usesLeases(run.recorded.end.parameters))
+      return owner === undefined
+        ? explainFreeLease(partition, run)
+        : joinSentences(cite(`${run.capitalisedName(owner.address)} holds its lease.`), explainAbsence(owner, run));
     if (group.isRebalancing) return explainPendingRebalance(run);
     if (group.members.length === 0) {
       const down = run.last(

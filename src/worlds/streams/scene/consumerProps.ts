@@ -10,11 +10,13 @@ import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { getTimerProgress } from '../../shared/sceneHelpers.ts';
 import { type Removal, removalsMetric } from '../metrics/removals.ts';
+import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { getCurrentRecord } from '../protocol/consumer.ts';
 import { type Consumer, getGroup } from '../queries.ts';
 import type { Streams, View } from '../types.ts';
-import { findSoleHeir, isMember } from './ownership.ts';
+import { formatExactDuration } from '../wording.ts';
+import { findSoleHeir, formatTimeToExpiry, isMember, isRightfulHolder } from './ownership.ts';
 
 export type Context = SceneContext<Streams>;
 
@@ -32,19 +34,48 @@ export const getAwaited = (view: View): Address[] => {
   return isRebalancing ? members.filter(({ hasJoined }) => !hasJoined).map(({ address }) => address) : [];
 };
 
+const GROUP_TITLE = ['consumer group', 'group'];
+
 export function getGroupProps(view: View): Omit<ConsumerGroupProps, 'framePx'> {
   const { generation: number, members, isRebalancing } = getGroup(view);
   const coordinator = view.process(COORDINATOR)!;
+  if (usesLeases(view.parameters)) {
+    const title = ['lease store', 'leases'];
+    const of = (state: readonly string[], tone: Tone | undefined) => ({
+      title,
+      state,
+      generation: [],
+      summary: state,
+      tone,
+    });
+    if (coordinator.status !== 'up') return of([getStatusLabel(coordinator)], getStatusTone(coordinator));
+    // A small picture has no room for this on the partitions.
+    const [left] = members.flatMap((member) => formatTimeToExpiry(member, view) ?? []);
+    if (left !== undefined) return of([`expires in ${left}`, `${left} left`, left], 'suspect');
+    return of([`expiry ${formatExactDuration(view.parameters.sessionTimeoutMs)}`], undefined);
+  }
   const shown = isRebalancing ? `${number} → ${number + 1}` : number;
   const generation = [`generation ${shown}`, `gen. ${shown}`];
-  const of = (state: readonly string[], tone: Tone) => ({ state, generation, summary: state, tone });
+  const of = (state: readonly string[], tone: Tone) => ({
+    title: GROUP_TITLE,
+    state,
+    generation,
+    summary: state,
+    tone,
+  });
   if (coordinator.status !== 'up') {
     const status = getStatusLabel(coordinator);
     return of([`coordinator ${status}`, status], getStatusTone(coordinator)!);
   }
   if (members.length === 0) return of(['empty'], 'waiting');
   if (!isRebalancing)
-    return { state: ['stable'], generation, summary: [`stable · ${generation[0]}`, ...generation], tone: undefined };
+    return {
+      title: GROUP_TITLE,
+      state: ['stable'],
+      generation,
+      summary: [`stable · ${generation[0]}`, ...generation],
+      tone: undefined,
+    };
   const awaited = getAwaited(view).map(getShortName).join(', ');
   const waits = awaited === '' ? [] : [`rebalance awaits ${awaited}`];
   return { ...of(['rebalancing'], 'suspect'), summary: [...waits, 'rebalancing'] };
@@ -95,9 +126,33 @@ function describeRemoval({ reason }: Removal, { parameters }: View): string {
   return reason === 'closed' ? 'stopped cleanly:' : 'too late to rejoin:';
 }
 
+function getLeaseNote(consumer: Consumer, view: View): ConsumerNote {
+  const group = getGroup(view);
+  const held = consumer.data?.partitions.map(({ partition }) => partition) ?? [];
+  const lost = held.filter((partition) => !isRightfulHolder(consumer, partition, group));
+  if (lost.length > 0)
+    return note(
+      'has lost its lease on',
+      `${lost.length > 1 ? 'partitions' : 'partition'} ${lost.join(', ')}`,
+      'lease lost',
+      'failed',
+    );
+  const holdsLeases = group.members.some(
+    ({ address, partitions }) => address === consumer.address && partitions.length > 0,
+  );
+  if (holdsLeases)
+    return isSilent(consumer, view)
+      ? note('its leases are valid', 'until they expire', 'leases valid', 'soft')
+      : undefined;
+  return consumer.status === 'up' && consumer.state === 'polling'
+    ? note('it holds', 'no lease', 'no lease', 'soft')
+    : undefined;
+}
+
 /** What the group makes of a consumer, where that is not obvious. */
 function getNote(consumer: Consumer, context: Context): ConsumerNote {
   const { view } = context;
+  if (usesLeases(view.parameters)) return getLeaseNote(consumer, view);
   const { address, data, status, state } = consumer;
   const group = getGroup(view);
   const removal = getRemovals(context).find((one) => one.consumer === address);

@@ -7,6 +7,7 @@ import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
 import { getSourceName, getStoreName } from '../../shared/plainJobs.ts';
 import { describeProcessStatus, formatJobIds, getDisplayName, getResultJobs } from '../../shared/sceneHelpers.ts';
+import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { getCommittedOffset } from '../protocol/coordinator.ts';
 import { formatPartition } from '../protocol/records.ts';
@@ -49,6 +50,10 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
     }
     case COORDINATOR: {
       const { state, generation } = getGroupProps(view);
+      if (usesLeases(view.parameters)) {
+        const held = getGroup(view).members.flatMap(({ partitions }) => partitions);
+        return { name: 'Lease store', state: withStatus(state[0]!), holds: formatCounted(held.length, 'lease') };
+      }
       const awaited = getAwaited(view).map(formatAddress).join(', ');
       return {
         name: 'Coordinator',

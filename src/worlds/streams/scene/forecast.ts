@@ -4,11 +4,11 @@ import { EMPTY_RESULT_STORE } from '../../shared/resultStore.ts';
 import type { PhotoTracker } from '../photoTracker.ts';
 import { getLog } from '../protocol/broker.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
-import { getCommittedOffset } from '../protocol/coordinator.ts';
+import { findOwner, getCommittedOffset } from '../protocol/coordinator.ts';
 import { findOffset, type LogRecord, type Partition } from '../protocol/records.ts';
 import { type Consumer, getGroup, getLiveConsumers, getPartitions, getTopics } from '../queries.ts';
 import type { View } from '../types.ts';
-import { findHeld, isMember } from './ownership.ts';
+import { findHeld, isMember, isRightfulHolder } from './ownership.ts';
 
 /** What will become of photos if the run goes on without further faults, and every paused consumer wakes up. */
 export type Forecast = {
@@ -75,7 +75,7 @@ const willDropBatch = (consumer: Consumer, view: View): boolean =>
 /** The offset from which the group will go on reading: its owner's position, or else where the next owner starts. */
 function getNextRead(view: View, partition: Partition): number {
   const group = getGroup(view);
-  const owner = getLiveConsumers(view).find((consumer) => isMember(consumer, group) && findHeld(consumer, partition));
+  const owner = getLiveConsumers(view).find((consumer) => isRightfulHolder(consumer, partition, group));
   const offset = (owner && findHeld(owner, partition)?.position) ?? getSettledOffset(view, partition);
   const { firstIndex, endIndex } = getLog(getTopics(view), partition);
   const isFetched = view
@@ -91,9 +91,11 @@ function getSettledOffset(view: View, partition: Partition): number {
   let offset = getCommittedOffset(group, partition);
   if (view.process(COORDINATOR)?.status === 'crashed') return offset;
   for (const { message } of view.inFlight()) {
-    if (message.kind !== 'commit' || message.generation !== group.generation) continue;
-    if (group.members.some(({ id }) => id === message.memberId))
-      offset = findOffset(message.offsets, partition) ?? offset;
+    if (message.kind !== 'commit') continue;
+    const isAccepted = group.leases
+      ? findOwner(group, partition)?.id === message.memberId
+      : message.generation === group.generation && group.members.some(({ id }) => id === message.memberId);
+    if (isAccepted) offset = findOffset(message.offsets, partition) ?? offset;
   }
   return offset;
 }

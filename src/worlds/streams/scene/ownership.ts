@@ -1,6 +1,10 @@
+import { areConnected } from '../../../simulation/kernel/network.ts';
+import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
+import { getSilentMembers } from '../members.ts';
+import { COORDINATOR } from '../protocol/constants.ts';
 import type { OwnedPartition } from '../protocol/consumer.ts';
-import { findOwner, type Group } from '../protocol/coordinator.ts';
+import { findOwner, type Group, type Member } from '../protocol/coordinator.ts';
 import type { Partition } from '../protocol/records.ts';
 import { type Consumer, getGroup, getLiveConsumers } from '../queries.ts';
 import type { View } from '../types.ts';
@@ -13,9 +17,19 @@ export const isMember = ({ data }: Consumer, { members }: Group): boolean =>
 export const findHeld = ({ data }: Consumer, partition: Partition): OwnedPartition | undefined =>
   data?.partitions.find((owned) => owned.partition === partition);
 
+/** Whether the consumer believes that the partition is its own, and is right. */
+export function isRightfulHolder(consumer: Consumer, partition: Partition, group: Group): boolean {
+  const held = findHeld(consumer, partition);
+  if (held === undefined || !isMember(consumer, group)) return false;
+  return (
+    held.lease === undefined ||
+    (findOwner(group, partition)?.id === consumer.data?.memberId && group.leases?.[partition] === held.lease)
+  );
+}
+
 /** Who has a partition, as the group and the consumers see it. */
 export type Ownership = {
-  /** The consumers that hold on to it although they are out of the group. */
+  /** The consumers that hold on to it although they are out of the group, or have lost its lease. */
   readonly zombies: readonly Address[];
 } & (
   | { readonly kind: 'read'; readonly by: Consumer }
@@ -28,8 +42,10 @@ export function getOwnership(view: View, partition: Partition): Ownership {
   const group = getGroup(view);
   const consumers = getLiveConsumers(view);
   const holders = consumers.filter((consumer) => findHeld(consumer, partition));
-  const zombies = holders.filter((consumer) => !isMember(consumer, group)).map(({ address }) => address);
-  const reader = holders.find((consumer) => isMember(consumer, group));
+  const zombies = holders
+    .filter((consumer) => !isRightfulHolder(consumer, partition, group))
+    .map(({ address }) => address);
+  const reader = holders.find((consumer) => isRightfulHolder(consumer, partition, group));
   if (reader !== undefined) return { kind: 'read', by: reader, zombies };
   const owner = findOwner(group, partition);
   if (owner === undefined) return { kind: 'none', zombies };
@@ -44,4 +60,12 @@ export function findSoleHeir(view: View): Address | undefined {
   const group = getGroup(view);
   if (!group.isRebalancing || group.members.length !== 1) return undefined;
   return getLiveConsumers(view).find((consumer) => isMember(consumer, group))?.address;
+}
+
+/** "85 s". Undefined unless the member holds leases that it can't renew. */
+export function formatTimeToExpiry(member: Member, view: View): string | undefined {
+  const expiry = view.process(COORDINATOR)!.timers.find(({ name }) => name === `session:${member.id}`);
+  const isSilent = getSilentMembers(view).includes(member) || !areConnected(view.rules(), member.address, COORDINATOR);
+  if (!isSilent || expiry === undefined || member.partitions.length === 0) return undefined;
+  return `${Math.max(0, Math.ceil((expiry.dueMicros - view.nowMicros) / MICROS_PER_SECOND))} s`;
 }

@@ -6,14 +6,15 @@ import { areConnected } from '../../../simulation/kernel/network.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { formatList } from '../../../utils/text.ts';
 import { BROKER } from '../../shared/addresses.ts';
+import { usesLeases } from '../parameters.ts';
 import { getLog } from '../protocol/broker.ts';
-import { getCommittedOffset } from '../protocol/coordinator.ts';
+import { findOwner, getCommittedOffset } from '../protocol/coordinator.ts';
 import { getCustomers, getPartition } from '../protocol/partitioner.ts';
 import { type Partition, RETRY_TOPIC } from '../protocol/records.ts';
 import { type Consumer, getGroup, getTopics } from '../queries.ts';
 import type { View } from '../types.ts';
 import { type Context, getConsumerHue, getRemovals, getShortName } from './consumerProps.ts';
-import { findHeld, findSoleHeir, getOwnership, type Ownership } from './ownership.ts';
+import { findHeld, findSoleHeir, formatTimeToExpiry, getOwnership, type Ownership } from './ownership.ts';
 import { createRecordMapper } from './photoProps.ts';
 
 /** `ports`: the left edge of each consumer, which its partitions share. */
@@ -89,6 +90,30 @@ function findBlocker(consumer: Consumer, partition: Partition, view: View): numb
   return next !== undefined && data.failures[next.itemId] !== undefined ? next.itemId : undefined;
 }
 
+/** Undefined for a lease that is being renewed and used. */
+function describeLease(partition: Partition, { kind, zombies }: Ownership, view: View): Note | undefined {
+  const group = getGroup(view);
+  const owner = findOwner(group, partition);
+  if (owner === undefined) return { labels: ['its lease is free', 'lease free', 'free'], tone: 'suspect' };
+  const [name, short] = [formatAddress(owner.address), getShortName(owner.address)];
+  const left = formatTimeToExpiry(owner, view);
+  if (left !== undefined) {
+    return { labels: [`lease of ${name} expires in ${left}`, `expires in ${left}`, left], tone: 'suspect' };
+  }
+  const zombie = zombies.find((address) => address !== owner.address);
+  if (zombie !== undefined) {
+    const labels = [
+      `lease: ${name}; ${formatAddress(zombie)} reads on`,
+      `${short}, and still ${getShortName(zombie)}`,
+      'two readers',
+    ];
+    return { labels, tone: 'failed' };
+  }
+  return kind === 'assigned'
+    ? { labels: [`lease: ${name}`, `lease: ${short}`, short], hue: getConsumerHue(owner.address) }
+    : undefined;
+}
+
 /** Who reads a partition, or why nobody does. */
 export function describeReader(partition: Partition, ownership: Ownership, context: Context): Note {
   const { view } = context;
@@ -102,6 +127,8 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
     if (process?.status === 'up') return 'has restarted';
     return process === undefined || process.stop === 'exited' ? 'has stopped' : 'crashed';
   };
+  const lease = usesLeases(view.parameters) ? describeLease(partition, ownership, view) : undefined;
+  if (lease !== undefined) return lease;
   switch (ownership.kind) {
     case 'read': {
       const {
@@ -122,7 +149,10 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
       const blocker = findBlocker(by, partition, view);
       if (blocker !== undefined)
         return alarm(`blocked: record ${blocker} has failed`, `blocked by record ${blocker}`, 'blocked');
-      return { labels: [`only ${name} reads it`, `read by ${name}`, name, short], hue: getConsumerHue(by.address) };
+      const labels = usesLeases(view.parameters)
+        ? [`lease: ${name}`, `lease: ${short}`]
+        : [`only ${name} reads it`, `read by ${name}`, name];
+      return { labels: [...labels, short], hue: getConsumerHue(by.address) };
     }
     case 'absent': {
       const end = `${formatAddress(ownership.address)} ${describeEnd(ownership.address)}`;

@@ -19,7 +19,7 @@ import type { WorkQueueDetection, WorkQueueEvidence, WorkQueueFailure, WorkQueue
 
 /* Jobs wait although nothing fails: the workers are too few, or can't get at them. */
 
-export const WAITS = ['open', 'timeInSystemP95Ms'] as const;
+export const WAITS = ['open', 'quietWaitMs', 'timeInSystemP95Ms'] as const;
 
 /** Jobs are a burst if they arrive in less than this share of the time that they need. */
 const BURST_SHARE = 0.1;

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import { formatMs } from '../../../failures/formulas.ts';
 import { formatCounted, formatShare } from '../../../format/format.ts';
@@ -104,9 +105,20 @@ function exceptOutages(run: WorkQueueEvidence, attempts: readonly WorkQueueAttem
   return attempts.filter((attempt) => !inOutage.has(attempt));
 }
 
+/** The attempts that the photo store refused because of its rate limit. */
+export const getRateLimitedAttempts = oncePerRun((run): ReadonlySet<WorkQueueAttempt> => {
+  const calls = run.all('callArrived', ({ data }) => data.isOverRate === true);
+  const callsByJob = group(calls, ({ data }) => data.itemId);
+  const isOverRate = ({ jobId, address, fromMs, toMs }: WorkQueueAttempt) =>
+    callsByJob
+      .get(jobId)
+      ?.some((call) => call.data.from === address && getEntryMs(call) >= fromMs && getEntryMs(call) <= toMs);
+  return new Set(withReason(run, REFUSED_REASON).filter(isOverRate));
+});
+
 /** The attempts that the photo store refused because it was full. */
 export const getThrottledAttempts = (run: WorkQueueEvidence): readonly WorkQueueAttempt[] =>
-  exceptOutages(run, withReason(run, REFUSED_REASON));
+  exceptOutages(run, withReason(run, REFUSED_REASON)).filter((attempt) => !getRateLimitedAttempts(run).has(attempt));
 
 /** The attempts that failed by chance, or because a message to a store got lost. */
 export function getTransientFailures(run: WorkQueueEvidence): readonly WorkQueueAttempt[] {

@@ -104,6 +104,21 @@ export const fixTexts = {
     name: 'Run no more workers than the dependency serves',
     price: 'Jobs wait in the queue instead. The limit must hold for all instances together, also when they scale out.',
   },
+  'dispatch-rate': {
+    name: 'Deliver no faster than the dependency allows',
+    price: 'Jobs wait in the queue instead. Every other caller of the dependency counts against its limit too.',
+    recipe: 'rate-limit',
+  },
+  'higher-dispatch-rate': {
+    name: 'Raise the dispatch rate',
+    price: 'Whatever the rate protects must be able to take the load.',
+    recipe: 'rate-limit',
+  },
+  'fair-queue': {
+    name: 'Use a fair queue',
+    price: 'Each job must name its tenant, and the import finishes later.',
+    recipe: 'fair-queue',
+  },
   'raise-quota': {
     name: 'Raise the dependency’s capacity',
     price: 'This works only if that limit is yours to raise, and the service behind it can take the load.',

@@ -103,10 +103,20 @@ export const generalTexts = {
     fixes: ['long-polling'],
     example: { untilMs: 45_000, parameters: { workers: 8, longPollMs: 0, pollIntervalMs: 15_000 } },
   },
+  'dispatch-rate-too-low': {
+    name: 'Dispatch rate too low',
+    symptoms: [
+      'Tasks pile up in Cloud Tasks, although the workers are idle',
+      'We added workers, but the queue drains no faster than its rate limit',
+      'Since we throttled the queue, its backlog keeps growing',
+    ],
+    fixes: ['higher-dispatch-rate'],
+    example: { untilMs: 30_000, parameters: { arrivalRatePerSecond: 1, dispatchRatePerSecond: 0.5 } },
+  },
   burst: {
     name: 'One burst delays everything behind it',
     symptoms: [
-      'A bulk import floods the queue, and urgent jobs wait behind it',
+      'After a spike of jobs, it takes long until the queue is empty again',
       'Password reset emails are late whenever the newsletter goes out',
       'The nightly batch enqueues thousands of jobs at once, and they take hours to drain',
     ],

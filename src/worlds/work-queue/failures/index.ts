@@ -1,5 +1,6 @@
 import { deadLetteredPoison, hungJob, jobTimeoutTooShort, poisonMessage, wholeBatchRetry } from './badJobs.ts';
 import { backlog, burst, fifoBottleneck, largeJobs, prefetchHoarding, queueing, slowPolling } from './capacity.ts';
+import { dispatchRateTooLow, noisyTenant, rateLimited } from './limits.ts';
 import { ackBeforeWork, deadLetterExpiry, queueDataLost, retentionExpiry, tooFewDeliveries } from './losses.ts';
 import {
   brokerOutage,
@@ -32,6 +33,8 @@ export const failures: readonly WorkQueueFailure[] = [
   backoffTooShort,
   thunderingHerd,
   throttled,
+  rateLimited,
+  noisyTenant,
   // After the failures that keep a job in the queue, which a longer retention would only hide.
   retentionExpiry,
   retriesOutlastVisibility,
@@ -49,6 +52,7 @@ export const failures: readonly WorkQueueFailure[] = [
   fifoBottleneck,
   backoffTooLong,
   slowPolling,
+  dispatchRateTooLow,
   burst,
   backlog,
   brokerOutage,

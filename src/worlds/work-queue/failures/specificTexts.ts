@@ -252,6 +252,30 @@ export const specificTexts = {
     fixes: ['jitter'],
     example: 'herd',
   },
+  'rate-limited': {
+    name: 'Rate limit exceeded',
+    symptoms: [
+      'After a bulk import, a third-party API answers 429 and jobs run out of attempts',
+      'We exceed a quota of requests per second, although few calls run in parallel',
+      'Cloud Tasks sends a burst of requests that overwhelms the target',
+      'Retries make the rate limit errors worse',
+    ],
+    errorTexts: [{ text: '429 Too Many Requests', source: 'RFC 6585, section 4' }],
+    settings: ['dispatchRatePerSecond', 'dispatchBurst'],
+    fixes: ['dispatch-rate'],
+    example: 'cloud-tasks-rate',
+  },
+  'noisy-tenant': {
+    name: 'Noisy tenant',
+    symptoms: [
+      'One customer’s bulk import delays the jobs of all other customers',
+      'A noisy neighbor fills our shared multi-tenant queue',
+      'A bulk import floods the queue, and urgent jobs wait behind it',
+    ],
+    settings: ['fairQueue'],
+    fixes: ['fair-queue'],
+    example: 'noisy-tenant',
+  },
   throttled: {
     name: 'More concurrency than the dependency allows',
     symptoms: [

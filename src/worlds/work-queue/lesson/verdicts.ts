@@ -234,6 +234,21 @@ const texts: Verdicts = {
     code: { vendor: 'Docker', say: 'The exec form, `ENTRYPOINT ["./worker"]`, or `exec` in the script' },
     recipe: 'graceful-shutdown',
   },
+  'cloud-tasks-rate': {
+    result: '{metric.lost} vs {metric.second.lost} lost',
+    tone: 'good',
+    concept: 'Rate limiting',
+    say: 'A **token bucket** lets the queue deliver no faster than the store allows, so jobs wait instead of failing. Now set the burst to `10`: refusals return.',
+    settings: { stack: 'cloud-tasks', names: ['dispatchRatePerSecond'] },
+    recipe: 'rate-limit',
+  },
+  'noisy-tenant': {
+    result: 'Wait cut to {metric.second.quietWaitMs}',
+    tone: 'good',
+    concept: 'Fair queuing',
+    say: 'A **fair queue** delivers the jobs of quiet tenants first, and the import gets every worker that is left. SQS must first notice the noisy tenant, which takes time.',
+    recipe: 'fair-queue',
+  },
   'defaults-sqs': {
     result: 'Job 1 delivered again',
     tone: 'bad',

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { ackFirst } from './ackFirst.ts';
 import { brokerDies } from './brokerDies.ts';
+import { cloudTasksRate, noisyTenant } from './bulkImports.ts';
 import { deadLetters } from './deadLetters.ts';
 import { defaultsPubSub, defaultsServiceBus, defaultsSqs } from './defaults.ts';
 import { deleteAfter } from './deleteAfter.ts';
@@ -40,6 +41,7 @@ export const library: readonly Scenario[] = [
   exponential,
   herd,
   herdWithJitter,
+  cloudTasksRate,
   poison,
   poisonWithLimit,
   deadLetters,
@@ -55,6 +57,7 @@ export const library: readonly Scenario[] = [
   defaultsSqs,
   defaultsServiceBus,
   defaultsPubSub,
+  noisyTenant,
   brokerDies,
   square2017,
   square2017OnCall,

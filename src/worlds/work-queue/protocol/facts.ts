@@ -36,7 +36,8 @@ export type DeadLetterFact = Readonly<
 >;
 
 export type PhotoStoreFact = Readonly<
-  | { kind: 'callArrived'; itemId: number; from: Address; serves: boolean }
+  /** `isOverRate`: it is refused because of the rate limit. */
+  | { kind: 'callArrived'; itemId: number; from: Address; serves: boolean; isOverRate?: true }
   | { kind: 'callRefused'; itemId: number; from: Address }
   | { kind: 'outageBegan' }
   | { kind: 'outageEnded' }

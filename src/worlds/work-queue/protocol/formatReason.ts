@@ -8,3 +8,5 @@ const LABELS = new Map([
 
 /** A failure's reason as users read it. The recorded strings are part of released traces, so they can't be reworded. */
 export const formatReason = (reason: string): string => LABELS.get(reason) ?? reason;
+
+export const formatCallRate = (perSecond: number): string => `${perSecond} ${perSecond === 1 ? 'call' : 'calls'}/s`;

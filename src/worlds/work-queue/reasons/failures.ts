@@ -20,6 +20,7 @@ import { findDelivery, traceDelivery } from './deliveries.ts';
 import { explainHandBack } from './handBacks.ts';
 import { explainOutage, findDeliveriesImpediments, findStoreImpediments, findWorkImpediments } from './impediments.ts';
 import { explainExpiryCause } from './leases.ts';
+import { describeRateLimit } from './limits.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';
 
 type Failure = Entry<'workFailed'>;
@@ -67,13 +68,14 @@ export function explainFailureCause(failure: Failure, run: WorkQueueHistory): Se
   }
 }
 
-/** The photo store refuses a call during an outage or when it is full. An outage also aborts the calls in progress. */
+/** The photo store refuses a call during an outage, over its rate limit, or when it is full. An outage also aborts the calls in progress. */
 function explainRefusal(failure: Failure, run: WorkQueueHistory): ExplanationSentence | undefined {
   const refusal = run.last('callRefused', ({ id, data }) => data.from === failure.address && id < failure.id);
   const call = run.last('callArrived', ({ id, data }) => data.from === failure.address && id < failure.id);
   if (call === undefined) return undefined;
   const outage = explainOutage(call.data.serves ? (refusal ?? failure) : call, run);
   if (outage !== undefined || call.data.serves) return outage;
+  if (call.data.isOverRate) return cite(describeRateLimit(run.setting('dependencyRatePerSecond', call.id)), call);
   const [workers, limit] = [run.setting('workers', call.id), run.setting('dependencyConcurrency', call.id)];
   return workers > limit
     ? cite(

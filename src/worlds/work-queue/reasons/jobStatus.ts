@@ -28,6 +28,7 @@ import { explainAwaitedBatch, explainReturnWithBatch, findBatchFailure } from '.
 import { findDelivery, findResultSource, traceDelivery } from './deliveries.ts';
 import { explainHandBack } from './handBacks.ts';
 import { findJobImpediments } from './impediments.ts';
+import { explainFirstWait, explainImportAhead } from './limits.ts';
 import { explainCutOff, findCutOff } from './stops.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';
 import { explainHeldJob, explainNoFreeWorker } from './workers.ts';
@@ -94,7 +95,8 @@ function explainDone(done: Entry<'effectApplied'>, run: WorkQueueHistory): Reaso
       stored,
       explainAwaitedBatch(itemId, run) ??
         (batch && explainReturnWithBatch(batch, itemId, run)[0]) ??
-        explainBufferedWait(done, run),
+        explainBufferedWait(done, run) ??
+        explainFirstWait(itemId, run),
     ],
   };
 }
@@ -240,10 +242,11 @@ function explainReady(message: QueueMessage, run: WorkQueueHistory): Sentences {
   const starvation = explainStarvation(itemId, run);
   if (starvation !== undefined) return starvation;
   // The queue may have a job twice; the first copy counts.
-  const ahead = getReadyMessages(getQueue(run)).findIndex(({ item }) => item.id === itemId);
+  const ready = getReadyMessages(run);
+  const ahead = ready.findIndex(({ item }) => item.id === itemId);
   const position =
     ahead > 0 ? cite(`${ahead === 1 ? 'One other job is' : `${ahead} other jobs are`} before it.`) : undefined;
-  return [...explainNoFreeWorker([itemId], run), position];
+  return [explainImportAhead(message, ready.slice(0, ahead), run), ...explainNoFreeWorker([itemId], run), position];
 }
 
 function explainFifoBlock(blockerId: number, run: WorkQueueHistory): Sentences {

@@ -21,6 +21,7 @@ import {
 import type { WorkQueue } from '../types.ts';
 import { findWorkImpediments } from './impediments.ts';
 import { explainJobStatus } from './jobStatus.ts';
+import { describeRateLimit } from './limits.ts';
 import { explainIgnoredSignal, explainStopping } from './stops.ts';
 import type { WorkQueueHistory } from './types.ts';
 import { explainHeldJob, explainNoFreeWorker } from './workers.ts';
@@ -87,7 +88,7 @@ function explainIdleWorker({ address, state }: WorkerProcess, run: WorkQueueHist
       cite('It asks again if no answer comes.'),
     ];
   const queue = getQueue(run);
-  const [next] = getReadyMessages(queue);
+  const [next] = getReadyMessages(run);
   if (next !== undefined && isPolling)
     return [
       cite(`${name} has asked for a job, but none can be delivered.`),
@@ -122,7 +123,7 @@ function explainUnansweredPoll(worker: Address, run: WorkQueueHistory): Explanat
 
 function explainBroker(run: WorkQueueHistory): Reason<WorkQueue> {
   const queue = getQueue(run);
-  const readyIds = [...new Set(getReadyMessages(queue).map(({ item }) => item.id))];
+  const readyIds = [...new Set(getReadyMessages(run).map(({ item }) => item.id))];
   const [nextId] = readyIds;
   if (nextId !== undefined) {
     const status = explainJobStatus(nextId, run);
@@ -188,5 +189,10 @@ function explainPhotoStore(
   const count = data?.serving.length ?? 0;
   const limit = run.setting('dependencyConcurrency');
   const text = `It serves ${count} ${count === 1 ? 'call' : 'calls'} now. It can serve ${limit} at the same time, and refuses any more.`;
-  return { kind: 'neutral', question: 'What does the photo store do?', sentences: [cite(text)] };
+  const rate = run.setting('dependencyRatePerSecond');
+  return {
+    kind: 'neutral',
+    question: 'What does the photo store do?',
+    sentences: [cite(text), rate > 0 ? cite(describeRateLimit(rate)) : undefined],
+  };
 }

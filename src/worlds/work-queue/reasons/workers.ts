@@ -8,6 +8,7 @@ import { BROKER, DEPENDENCY, RESULT_STORE } from '../../shared/addresses.ts';
 import { explainSlowdown, NOW, type Sentences } from '../../shared/faultExplanations.ts';
 import { explainUndelivered } from '../../shared/jobImpediments.ts';
 import { findAttemptStart, getHeldJob, getWorkers, type WorkerProcess } from '../runQueries.ts';
+import { explainNoToken } from './limits.ts';
 import type { WorkQueueHistory } from './types.ts';
 
 /** The process whose reply a worker waits for, by the worker's state. */
@@ -60,6 +61,7 @@ export function explainNoFreeWorker(waitingIds: readonly number[], run: WorkQueu
   const hasIdleWorker = busy.length + unavailable.length < workers.length;
   const isAnyAsking = (getProcess(run.recorded.end, BROKER)?.data?.waiters.length ?? 0) > 0;
   return [
+    explainNoToken(run),
     explainBusyWorkers(busy, workers.length, waitingIds, run),
     unavailable.length > 1 ? cite(summary, ...faults.flatMap(({ evidence }) => evidence)) : undefined,
     faults.at(-1),

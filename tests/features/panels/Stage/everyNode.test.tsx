@@ -60,7 +60,7 @@ const WORLDS: {
   'shared-state': {
     scenario: 'outbox',
     parameters: {},
-    offers: { producer: ['Send a record', ...FAULTS] },
+    offers: { producer: ['Upload a photo', ...FAULTS] },
     unseen: ['app'],
   },
 };

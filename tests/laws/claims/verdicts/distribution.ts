@@ -109,6 +109,7 @@ export const distributionOracles: InvariantOracles = {
           status === 'up' &&
           termination === undefined &&
           state !== 'preStop' &&
+          state !== 'starting' &&
           queue.length === 0 &&
           working === undefined &&
           number <= (truth.view.parameters.workers as number) &&
@@ -134,7 +135,9 @@ export const distributionOracles: InvariantOracles = {
       const message = data.message as { readonly kind: string; readonly isDone?: boolean };
       return kind === 'messageSent' && message.kind === 'answered' && !message.isDone;
     });
-    return errors.length > newEntries.filter(({ kind }) => kind === 'workFailed').length;
+    const isExplained = ({ kind, data }: (typeof newEntries)[number]) =>
+      kind === 'workFailed' || (kind === 'connectionFailed' && data.isUnhealthy);
+    return errors.length > newEntries.filter(isExplained).length;
   },
 
   openJobsBounded() {

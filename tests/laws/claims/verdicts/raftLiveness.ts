@@ -17,7 +17,17 @@ const REPAIRS = new Set(['started', 'restarted', 'healed', 'linkMended', 'parame
 const subsets = <T>(all: readonly T[]): readonly (readonly T[])[] =>
   Array.from({ length: 2 ** all.length }, (_, mask) => all.filter((_, bit) => (mask >> bit) % 2 === 1));
 
-/** Whether some healthy, fully connected servers form a majority in the configuration of one of them. */
+/** The last configuration that its own leader has committed. */
+const findCommitted = (truth: GroundTruth) =>
+  truth
+    .findEntries('configurationChanged')
+    .findLast(({ id, address, data }) =>
+      truth
+        .findEntries('committed', { address })
+        .some((commit) => commit.id > id && Number(commit.data.to) >= Number(data.index)),
+    )?.data as Server['configuration'] | undefined;
+
+/** Whether some healthy, fully connected servers are a majority in the configuration of one of them, and in the committed one. */
 function someoneCouldLead(truth: GroundTruth): boolean {
   const { view } = truth;
   if (view.parameters.messageLossProbability === 1) return false;
@@ -26,9 +36,11 @@ function someoneCouldLead(truth: GroundTruth): boolean {
     const { status, clock, slowFactor } = truth.process(address);
     return status === 'up' && heldWrites === undefined && clock.ratePpm === 1_000_000 && slowFactor === 1;
   });
+  const committed = findCommitted(truth);
   return subsets(healthy).some((subset) => {
     const names = subset.map(([address]) => address);
     return (
+      (committed === undefined || isMajority(committed, (voter) => names.includes(voter))) &&
       names.every((one) => names.every((other) => one === other || truth.areConnected(one, other))) &&
       subset.some(
         ([, { configuration }]) =>

@@ -47,7 +47,12 @@ function noJobLost(): InvariantOracle {
     for (const { id, slot = id } of [...photos, ...getStoredRows(truth, 'runs')]) saved.add(slot);
     const known = new Set([
       ...truth.jobs('effectApplied'),
-      ...[...photos.filter(({ status }) => status === 'new'), ...getStoredRows(truth, 'outbox')].map(({ id }) => id),
+      ...[
+        ...photos.filter(
+          ({ status }) => status === 'new' || (status === 'taken' && truth.view.parameters.claimTimeoutMs !== 0),
+        ),
+        ...getStoredRows(truth, 'outbox'),
+      ].map(({ id }) => id),
       ...getValues<{ itemId: number }>(getProcessDisk(truth, 'broker')?.jobs).map(({ itemId }) => itemId),
       ...truth.view.inFlight().map(({ message }) => ['sendJob', 'store'].includes(message.kind) && message.itemId),
       ...getHeldJobs(truth),

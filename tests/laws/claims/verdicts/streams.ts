@@ -7,8 +7,6 @@ import type { GroundTruth } from '../groundTruth.ts';
 import type { InvariantOracles } from './oracle.ts';
 import { getProcessDisk, isStoredTwice } from './processState.ts';
 
-const LONG_WAIT_MS = 15_000;
-
 const SILENT_KINDS = [
   'messageDelivered',
   'messageSent',
@@ -105,7 +103,9 @@ export const streamsOracles: InvariantOracles = {
     const follow = followPhotos();
     return (truth, news) => {
       const { oldestMs, isSure } = follow(truth, news);
-      return isSure ? Math.round((truth.nowMs - oldestMs) * 1_000) > LONG_WAIT_MS * 1_000 : undefined;
+      return isSure
+        ? Math.round((truth.nowMs - oldestMs) * 1_000) > Number(truth.view.parameters.maxWaitMs) * 1_000
+        : undefined;
     };
   },
 };

@@ -186,21 +186,16 @@ const failures: readonly Step[] = [
     slack: 'Skip it, and say: to a strict check, busy looks like crashed.',
     more: [
       {
-        label: 'And if the check restarts the worker?',
+        label: 'Restart loops, 503s, and Gmail',
         steps: [
           {
             kind: 'run',
             id: 'liveness-kills-busy',
-            title: 'A video and a liveness probe',
+            title: 'A video and liveness probes',
             preset: 'liveness-kills-busy',
             say: 'Here a worker that fails its checks is restarted, as by a liveness probe. There is a check every {healthCheckMs}. Job 2 is a video, which keeps its worker from answering for 9 seconds.',
             minutes: 3,
           },
-        ],
-      },
-      {
-        label: 'And with only one worker?',
-        steps: [
           {
             kind: 'run',
             id: 'no-ready-worker',
@@ -209,11 +204,6 @@ const failures: readonly Step[] = [
             say: 'Many services run a single replica. This load balancer behaves like HAProxy: it keeps no jobs for a worker that is out. Job 2 is a video, which blocks the checks for 9 seconds.',
             minutes: 3,
           },
-        ],
-      },
-      {
-        label: 'It happened to Gmail',
-        steps: [
           {
             kind: 'run',
             id: 'gmail',
@@ -314,7 +304,7 @@ const overload: readonly Step[] = [
             id: 'sticky-connections',
             title: 'Connections that stay open',
             preset: 'sticky-connections',
-            say: 'So far, the load balancer has picked a worker for each job. A Kubernetes Service picks one for each connection. Here {connections} connections carry all jobs, and one side renews them.',
+            say: 'So far, the load balancer has picked a worker for each job. A Kubernetes Service picks one for each connection. Here {connections} connections, the blue dots, carry all jobs, and one side renews them.',
             minutes: 3,
           },
         ],

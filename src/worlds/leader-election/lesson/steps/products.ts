@@ -138,7 +138,7 @@ Our own programs are in the [C# notes](#/csharp).`,
       title: 'Service Fabric',
       preset: 'hand-over',
       minutes: 1,
-      say: 'If a stateful service’s *primary* fails, the Failover Manager [promotes an active secondary](https://learn.microsoft.com/azure/service-fabric/service-fabric-concepts-reconfiguration). An upgrade swaps the roles cleanly. Writes need a [quorum](quorums) of [replicas](https://learn.microsoft.com/azure/service-fabric/service-fabric-availability-services), so leader and storage are one thing.',
+      say: 'If a stateful service’s *primary* fails, the Failover Manager [promotes an active secondary](https://learn.microsoft.com/azure/service-fabric/service-fabric-concepts-reconfiguration). An upgrade swaps the roles cleanly. Writes need a [quorum](quorums) of [replicas](https://learn.microsoft.com/azure/service-fabric/service-fabric-availability-services), so leader and storage are one thing. [Play a failover](#/play?s=service-fabric-failover).',
     },
   ],
 };

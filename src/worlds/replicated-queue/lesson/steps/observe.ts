@@ -27,6 +27,21 @@ export const observe: readonly Step[] = [
       'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask: no answer, or a wrong one, which would you rather have? Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then switch on “Everyone may break it” for two minutes.',
     slack: 'Leave out “Everyone may break it”.',
     sections: ['two-copies', 'kill-two-kill-three'],
+    more: [
+      {
+        label: 'Quorum loss in Service Fabric',
+        steps: [
+          {
+            kind: 'run',
+            id: 'service-fabric-failover',
+            title: 'Two Service Fabric failovers',
+            preset: 'service-fabric-failover',
+            say: 'A stateful service has three replicas. Service Fabric removes one that has failed, unless that leaves fewer than `MinReplicaSetSize`. It appoints the primary, whereas our servers vote.',
+            minutes: 3,
+          },
+        ],
+      },
+    ],
   },
   {
     kind: 'run',

@@ -37,8 +37,31 @@ export const observe: readonly Step[] = [
     misconception: 'A job that isn’t marked as done has had no effect.',
     minutes: 3,
     removedFields: { 'stuck-claim': 'A job was marked as taken an hour ago, and isn’t done. Can you safely reset it?' },
-    notes: 'One minute in pairs, then hear two answers. Workshops 1 and 3 show what happens when such claims expire.',
+    notes: 'One minute in pairs, then hear two answers.',
     slack: 'Read the answer aloud, without the discussion.',
+    more: [
+      {
+        label: 'Let the claims expire',
+        steps: [
+          {
+            kind: 'run',
+            id: 'orphaned-claim',
+            title: 'A crash with a claim',
+            preset: 'orphaned-claim',
+            say: 'The app that has claimed job 1 crashes during its work. On one side, the database makes a row new again once it has been taken for 5 seconds. In your system, a cleanup job does that.',
+            minutes: 3,
+          },
+          {
+            kind: 'run',
+            id: 'claim-too-short',
+            title: 'A job outlasts its claim',
+            preset: 'claim-too-short',
+            say: 'Now nothing crashes, but the job takes {processingMs}. The two sides differ only in their claim timeout.',
+            minutes: 3,
+          },
+        ],
+      },
+    ],
   },
   {
     kind: 'run',

@@ -59,6 +59,14 @@ With the sliders these settings work: commit in one transaction, dead letters or
             sections: ['assign'],
           },
           {
+            kind: 'run',
+            id: 'lease-stolen',
+            title: 'A second Kinesis consumer',
+            preset: 'lease-stolen',
+            say: 'Kinesis has no assignor. Each consumer takes its share of the **leases** in a store, also from others. This shows version 2 of its client library, KCL. A commit is called a **checkpoint**, and comes every {autoCommitMs}.',
+            minutes: 3,
+          },
+          {
             kind: 'code',
             id: 'assignor',
             title: 'Write the assignor',

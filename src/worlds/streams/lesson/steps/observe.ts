@@ -33,7 +33,7 @@ const commits: readonly Step[] = [
     goal: repeatThreeRecords,
     more: [
       {
-        label: 'Why not a shorter session timeout?',
+        label: 'Shorter timeouts, and Event Hubs',
         steps: [
           {
             kind: 'ask',
@@ -47,6 +47,14 @@ const commits: readonly Step[] = [
             misconception: 'A shorter timeout only makes recovery faster.',
             minutes: 3,
             notes: 'It is the timeout trade-off of Workshop 3. A consumer that stops cleanly tells the coordinator.',
+          },
+          {
+            kind: 'run',
+            id: 'defaults-event-hubs',
+            title: 'An Event Hubs processor crashes',
+            preset: 'defaults-event-hubs',
+            say: 'Event Hubs has no coordinator. Each consumer holds a **lease** on its partitions, in a store. In each cycle it renews them, and takes free ones. One side has the defaults of the .NET library.',
+            minutes: 3,
           },
         ],
       },

@@ -83,7 +83,7 @@ export const observe: readonly Step[] = [
     choice: breakUpAHerd,
     more: [
       {
-        label: 'How much jitter?',
+        label: 'How much jitter? And rate limits?',
         steps: [
           {
             kind: 'ask',
@@ -98,6 +98,14 @@ export const observe: readonly Step[] = [
             misconception: 'Jitter means adding a few percent.',
             notes:
               'Both runs have the same seed. One side effect: the average wait is only half as long, so the attempts are used up sooner. Allow one or two more.',
+          },
+          {
+            kind: 'run',
+            id: 'cloud-tasks-rate',
+            title: 'An import and a quota',
+            preset: 'cloud-tasks-rate',
+            say: 'Many services limit calls per second, and answer any more with **429 Too Many Requests**. On one side, the queue has a dispatch rate, as in Google Cloud Tasks: each delivery takes a token.',
+            minutes: 3,
           },
         ],
       },

@@ -15,6 +15,14 @@ const cloudDefaults: Detour = {
     },
     {
       kind: 'run',
+      id: 'noisy-tenant',
+      title: 'One tenant’s bulk import',
+      preset: 'noisy-tenant',
+      minutes: 3,
+      say: 'Many customers, or **tenants**, share one queue. One of them imports 30 jobs at once, drawn as plain cards. One side is a fair queue, which SQS offers if each message names its tenant.',
+    },
+    {
+      kind: 'run',
       id: 'defaults-service-bus',
       title: 'Azure Service Bus',
       preset: 'defaults-service-bus',

@@ -1,0 +1,48 @@
+import { greatest } from 'd3-array';
+import type { Fact } from '../../../scene/result/fact.ts';
+import { formatTenths } from '../../../scene/result/factText.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import { BROKER } from '../../shared/addresses.ts';
+import type { Entry } from '../types.ts';
+import type { Job } from './jobs.ts';
+
+/** In a run with a bulk import: whose jobs the workers did, and the longest wait of another tenant. */
+export function getTenantFacts(trace: readonly Entry[], jobs: readonly Job[], untilMicros: Micros): Fact[] {
+  const imported = new Set(
+    trace.flatMap(({ kind, data }) => (kind === 'itemCreated' && data.isBulk ? data.itemId : [])),
+  );
+  if (imported.size === 0) return [];
+  const work = jobs.flatMap(({ id, attempts }) =>
+    attempts.map(
+      ({ worker: process, fromMicros, toMicros = untilMicros }): Fact => ({
+        kind: 'tenantWork',
+        process,
+        fromMicros,
+        toMicros,
+        ...(imported.has(id)
+          ? { label: 'import', shortLabel: '', tone: 'waiting' }
+          : { label: 'other tenants', shortLabel: String(id), tone: 'working', shape: 'solid' }),
+      }),
+    ),
+  );
+  const waits = jobs.flatMap(({ id, events: [enqueued], attempts: [first] }) =>
+    enqueued === undefined || imported.has(id)
+      ? []
+      : { id, fromMicros: enqueued.atMicros, toMicros: first?.fromMicros ?? untilMicros },
+  );
+  const longest = greatest(waits, ({ fromMicros, toMicros }) => toMicros - fromMicros);
+  if (longest === undefined) return work;
+  const { id, ...period } = longest;
+  const time = formatTenths(period.toMicros - period.fromMicros);
+  return [
+    ...work,
+    {
+      ...period,
+      kind: 'quietWait',
+      process: BROKER,
+      label: `job ${id} waits ${time}`,
+      tone: 'failed',
+      shape: 'dashed',
+    },
+  ];
+}

@@ -1,0 +1,58 @@
+import { formatCounted } from '../../../format/format.ts';
+import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import { BROKER } from '../../shared/addresses.ts';
+import { isFair } from '../parameters.ts';
+import { formatCallRate } from '../protocol/formatReason.ts';
+import type { QueueMessage } from '../protocol/queueMessage.ts';
+import { countTokens, getDispatchLimit } from '../protocol/tokenBucket.ts';
+import { isAboutItem } from '../runQueries.ts';
+import type { WorkQueueHistory } from './types.ts';
+
+/* What the dispatch rate and a bulk import do to a job's wait. */
+
+const describeRate = (perSecond: number): string =>
+  `The queue delivers at most ${perSecond} ${perSecond === 1 ? 'job' : 'jobs'}/s`;
+
+export const describeRateLimit = (perSecond: number): string =>
+  `The photo store allows ${formatCallRate(perSecond)}, and answers any more with 429.`;
+
+export function explainNoToken({ recorded: { end } }: WorkQueueHistory): ExplanationSentence | undefined {
+  const limit = getDispatchLimit(end.parameters);
+  const isEmpty = limit !== undefined && countTokens(getProcess(end, BROKER)?.data?.bucket, limit, end.nowMicros) === 0;
+  return isEmpty ? cite(`${describeRate(limit.perSecond)}, and has no token now.`) : undefined;
+}
+
+/** `ahead`: the ready messages that will be delivered before a job. */
+export function explainImportAhead(
+  { item }: QueueMessage,
+  ahead: readonly QueueMessage[],
+  run: WorkQueueHistory,
+): ExplanationSentence | undefined {
+  if (item.isBulk)
+    return isFair(run.recorded.end.parameters)
+      ? cite('It is part of a bulk import, which a fair queue delivers last.')
+      : undefined;
+  const { length } = ahead.filter((message) => message.item.isBulk);
+  return length === 0 ? undefined : cite(`A bulk import has ${formatCounted(length, 'job')} ahead of it.`);
+}
+
+/** What held a job back until its first delivery. */
+export function explainFirstWait(itemId: number, run: WorkQueueHistory): ExplanationSentence | undefined {
+  const enqueued = run.first('itemEnqueued', isAboutItem(itemId));
+  const delivered = run.first('itemDelivered', isAboutItem(itemId));
+  if (enqueued === undefined || delivered === undefined || delivered.atMicros === enqueued.atMicros) return undefined;
+  const imported = new Set(run.all('itemCreated', ({ data }) => data.isBulk === true).map(({ data }) => data.itemId));
+  const ahead = run.all(
+    'itemDelivered',
+    ({ id, data }) => id > enqueued.id && id < delivered.id && imported.has(data.itemId),
+  );
+  const rate = run.setting('asRecorded', delivered.id) ? 0 : run.setting('dispatchRatePerSecond', delivered.id);
+  const reasons = [
+    ahead.length > 0 &&
+      !imported.has(itemId) &&
+      `It waited from {${enqueued.atMicros}} until {${delivered.atMicros}}, behind ${formatCounted(ahead.length, 'job')} of a bulk import.`,
+    rate > 0 && `${describeRate(rate)}.`,
+  ].filter(Boolean);
+  return reasons.length === 0 ? undefined : cite(reasons.join(' '), enqueued, delivered);
+}

@@ -59,6 +59,11 @@ async function measurePixels(url: string) {
   const [width, height] = [640, 360];
   const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d')!;
   context.drawImage(media, 0, 0, width, height);
+  // WebKit can fire `seeked` before it has the frame, and then draws nothing. A video's frame, even a black one, is opaque.
+  while (media instanceof HTMLVideoElement && context.getImageData(0, 0, 1, 1).data[3] === 0) {
+    await new Promise(requestAnimationFrame);
+    context.drawImage(media, 0, 0, width, height);
+  }
   const { data } = context.getImageData(0, 0, width, height);
   const fractions = { light: 0, dark: 0, colourful: 0 };
   for (let at = 0; at < data.length; at += 4) {
@@ -116,8 +121,16 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.click('[data-answers] button');
     await page.click('[data-primary]', /^Run it/);
     await page.click('[data-primary]', /^Kill the leader/);
-    await page.waitFor('[data-address="server-1"]', /crashed/);
-    await page.waitFor('[data-address]:not([data-address="server-1"])', /leads/);
+    await page.waitFor('[data-verdict]');
+    await page.waitFor('[aria-label="Result"] h2', /^S1 crashed\. S[2-5] was elected/);
+  });
+
+  test('at phone width, a learner meets a goal, and the Result view draws its evidence', async () => {
+    await page.resize(PHONE);
+    await page.goto(`${inject('pageUrl')}#/learn/04-consensus?step=retries`);
+    await page.click('button', /^Lose a reply/);
+    await page.waitFor('[data-verdict]', /Goal met/);
+    await page.waitFor('[aria-label="Result"] svg text', /^twice$/);
   });
 
   test('“Why?” explains a lost job', async () => {

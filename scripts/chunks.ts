@@ -41,7 +41,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'format/',
     'simulation/invariants/probability.ts',
     // A shape that only one world draws stays in that world's chunk.
-    ...['chevron', 'disc', 'floor', 'laneWorker', 'shelf', 'worker', 'writeTable'].map(
+    ...['chevron', 'disc', 'floor', 'laneWorker', 'service', 'shelf', 'worker', 'writeTable'].map(
       (name) => `scene/shapes/${name}.ts`,
     ),
     'narration/kernelSentences.ts',
@@ -71,6 +71,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ]),
   ),
   result: ['features/panels/Result/'],
+  why: ['app/playground/overlay/Why.tsx'],
   recipes: ['recipes/', 'features/recipes/RecipeView.tsx', 'app/pages/DotnetRecipes.tsx'],
   reference: [
     'curriculum/reference/',
@@ -83,6 +84,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   record: ['analysis/record.ts'],
   votes: ['features/live/votes/'],
   share: ['features/share/ShareDialog.tsx'],
+  authoring: ['features/authoring/authoringComponents.ts'],
   lessons: ['app/playground/lessonComponents.ts', 'features/authoring/lessons/'],
   ...Object.fromEntries(WORLD_IDS.map((id) => [`lesson-${id}`, [`worlds/${id}/lesson/workshop.ts`]])),
   takeaways: ['features/lessons/takeaways/'],

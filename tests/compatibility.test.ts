@@ -24,6 +24,7 @@ const OPTIONAL_STYLES: readonly RegExp[] = [
 /** The files that may use a feature which some browsers, or pages on plain HTTP, lack. Each copes without it. */
 const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
   'src/app/offline.ts': ['Navigator.serviceWorker'],
+  'src/app/pages/check/openFiles.ts': ['DataTransferItem.webkitGetAsEntry'],
   'src/app/SearchField.tsx': ['<input autocapitalize>'],
   'src/features/panels/Messages/useGestures.ts': ['wheel event'],
   'src/features/panels/Stage/useStagePointer.ts': ['Navigator.vibrate'],

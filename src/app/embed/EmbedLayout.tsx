@@ -16,7 +16,7 @@ import { hasBegun } from '../../state/runProgress.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
 import { ActionRow } from '../playground/overlay/ActionRow.tsx';
 import { Caption } from '../playground/overlay/Caption.tsx';
-import { Why } from '../playground/overlay/Why.tsx';
+import { Why } from '../playground/overlay/lazyWhy.ts';
 import type { PlaygroundLayoutProps } from '../playground/PlaygroundLayout.tsx';
 import { ComparisonView, STAGE_COMPONENTS } from '../playground/stageViews.ts';
 import { useFontScale } from '../playground/useFontScale.ts';

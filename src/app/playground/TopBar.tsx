@@ -1,6 +1,5 @@
 import { memo, type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { QuestionDialog } from '../../features/authoring/QuestionDialog.tsx';
 import { ScenarioByline } from '../../features/authoring/ScenarioByline.tsx';
 import { usePanelStore } from '../../features/lessons/panelStore.ts';
 import { useSecondSession } from '../../features/panels/useSecondSession.ts';
@@ -23,6 +22,7 @@ import {
   ShareIcon,
   VisuallyHidden,
 } from '../../ui/index.ts';
+import { QuestionDialog } from './lazyAuthoring.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 import type { StageViewState } from './StageContent.tsx';
 import styles from './TopBar.module.css';

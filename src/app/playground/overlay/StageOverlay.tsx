@@ -1,6 +1,5 @@
 import { memo, useEffect } from 'react';
 import { AddRemarkButton } from '../../../features/authoring/AddRemarkButton.tsx';
-import { RemarkEditor } from '../../../features/authoring/RemarkEditor.tsx';
 import { usePanelHasActions } from '../../../features/lessons/panelStore.ts';
 import { bottomRowRef, topRowRef } from '../../../features/panels/overlayRows.ts';
 import { stopEditingRemark, useRemarkTargets } from '../../../features/panels/remarkStore.ts';
@@ -9,6 +8,7 @@ import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { cx } from '../../../ui/index.ts';
+import { RemarkEditor } from '../lazyAuthoring.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { Caption } from './Caption.tsx';
 import styles from './StageOverlay.module.css';

@@ -44,7 +44,7 @@ const CHECKS: Record<string, Check> = {
   'shared-state': ({ count }, metric) => {
     expect(count('lostLike')).toBe(metric('lostUpdates'));
     expect(count('repeat')).toBe(metric('duplicates'));
-    expect(count('unsent', 'drop')).toBe(metric('forgotten'));
+    expect(count('unsent', 'drop', 'orphanedClaim')).toBe(metric('forgotten'));
   },
 };
 

@@ -19,6 +19,9 @@ const TOLD =
 
 const toNumber = (worker: Address): number => Number(worker.split('-')[1]);
 const getWorker = (who: string | undefined, context: AnswerContext): Address => parseAddresses(who!, context)[0]!;
+const isWorkingOn = ({ working, pods }: WorkerData, job: string | undefined): boolean =>
+  pods.length > 0 ? pods.some(({ id }) => id === Number(job)) : working?.id === (job && Number(job));
+
 const getAsked = ({ view, asked }: AnswerContext) => view.process(asked[0]!)!;
 
 const hadDuration = (name: string, span: string | undefined, context: AnswerContext): boolean =>
@@ -101,7 +104,7 @@ const readings: Vocabulary['readings'] = [
     'It stops when it has no job left, and is still working on {job}|It waits a moment for jobs',
     (context, { job }) =>
       /leaving|refusing/.test(getAsked(context).state) &&
-      getProcessState<WorkerData>(context.asked[0], context).working?.id === (job && Number(job)),
+      isWorkingOn(getProcessState<WorkerData>(context.asked[0], context), job),
   ),
   templateVerifier('Its grace period ends in {span}', (context, { span }) =>
     matchesDuration(span, getAsked(context).termination!.deadlineMicros! - context.view.nowMicros),

@@ -106,6 +106,11 @@ const jobs = [
     (context, groups) => has('rowCommitted', context, groups) && !has('jobQueued', context, { job: groups.job }),
   ),
   templateVerifier('{job} has no committed row', (context, groups) => !has('rowCommitted', context, groups)),
+  templateVerifier(
+    'The claim had no timeout until [{]{n}[}], so no app could take the job again',
+    ({ entries }, { n }) =>
+      entries.some(({ data, atMicros }) => data.name === 'claimTimeoutMs' && atMicros === Number(n)),
+  ),
   templateVerifier('No result was saved', (context) => !has('effectApplied', context)),
   templateVerifier('So it dropped the job|The inbox already had|The job’s row was no longer free', 'jobSkipped'),
   templateVerifier('It repeated its transaction after an error', 'programRestarted'),

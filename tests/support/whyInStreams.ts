@@ -391,6 +391,7 @@ const leases: readonly SentenceVerifier[] = [
   claim('A consumer renews and takes leases only every {seconds}', ({ seconds }, context) =>
     hadSetting('heartbeatMs', (ms) => ms === toMs(seconds), context),
   ),
+  fact(String.raw`here until \{(?<at>\d+)\}`, 'leasesFreed', ({ data }) => data.reason === 'expired'),
   claim(String.raw`A lease stays valid for (?<limit>[\d. a-z]+) after its last renewal`, ({ limit }, context) =>
     hadSetting('sessionTimeoutMs', (ms) => formatExactDuration(Number(ms)) === limit, context),
   ),
@@ -455,7 +456,8 @@ const present: readonly SentenceVerifier[] = [
   ),
   claim(
     'It reads {logs}',
-    ({ logs }, context) => String(getOwned(getConsumer(undefined, context))) === String(toPartitions(logs)),
+    ({ logs }, context) =>
+      String(getOwned(getConsumer(undefined, context)).toSorted()) === String(toPartitions(logs).toSorted()),
   ),
   claim('It has read all of {logs}', ({ logs }, context) =>
     toPartitions(logs).every(

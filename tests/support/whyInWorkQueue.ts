@@ -106,7 +106,10 @@ const readings: Vocabulary['readings'] = [
   templateVerifier('which failed and waits for the next attempt', (context) => getBroker(context).delayed === 1),
   templateVerifier('(?:One other job is|{n} other jobs are) before it', (context, { n = '1' }) => {
     const { readyQueue, messages } = getBroker(context);
-    return context.jobs.includes(messages.get([...readyQueue][Number(n)]!)!.item.id);
+    const { fairQueue, fifoGroups } = context.view.parameters;
+    const items = [...readyQueue].map((id) => messages.get(id)!.item);
+    if (fairQueue && fifoGroups === 0) items.sort((a, b) => Number(a.isBulk ?? false) - Number(b.isBulk ?? false));
+    return context.jobs.includes(items[Number(n)]!.id);
   }),
   templateVerifier(
     'The queue hides it for another {span}, (?:before the next attempt|then it can deliver it again)',
@@ -270,7 +273,10 @@ const readings: Vocabulary['readings'] = [
     '{who} dropped {job}, because the queue did not confirm that it had deleted it',
     'deliveryAbandoned',
   ),
-  templateVerifier('The disk of {who} was wiped, and {job} was stored only there', 'diskWiped'),
+  templateVerifier('The disk of {who} was wiped, and {job} was stored only there', (context, { who, job }) => {
+    const arrivals = findMatchingEntries(['itemEnqueued', 'letterArrived'], context, { who, job });
+    return findMatchingEntries('diskWiped', context, { who }).some((wipe) => arrivals.some(({ id }) => id < wipe.id));
+  }),
 
   // Duplicates.
   templateVerifier(

@@ -46,9 +46,9 @@ export const lostContactVerifiers: readonly SentenceVerifier[] = [
       ({ address }) => address === parseAddresses(who!, context)[0],
     ),
   ),
-  templateVerifier('The clock of {who} ran at {n}% speed, so [^.]+', (context, { who, n }) =>
+  templateVerifier('The clock of {who} ran at (?<percent>[\\d.]+)% speed, so [^.]+', (context, { who, percent }) =>
     findMatchingEntries('skewed', context, { who }).some(
-      ({ data }) => Math.round(Number(data.ratePpm) / 10_000) === Number(n),
+      ({ data }) => Math.abs(Number(data.ratePpm) / 10_000 - Number(percent)) <= 0.051,
     ),
   ),
   templateVerifier('A heartbeat is sent only every (?:second|{span})', (context, { span = '1 second' }) =>

@@ -1,6 +1,7 @@
 import type { WorldFacts } from '../../scene/result/fact.ts';
 import type { Address, TraceEntry } from '../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
+import { getOrphanedClaimFacts } from './facts/claims.ts';
 import { getJobFacts } from './facts/jobs.ts';
 import { getPeriodFacts } from './facts/periods.ts';
 import { getStatementFacts } from './facts/statements.ts';
@@ -32,13 +33,14 @@ export const facts: WorldFacts = {
       ...getStatementFacts(trace),
       ...getJobFacts(trace, task === 'schedule' ? 'collage' : 'thumbnail'),
       ...getPeriodFacts(trace, untilMicros),
+      ...getOrphanedClaimFacts(trace, untilMicros),
     ];
   },
   getProcessName: (address) => NAMES[address] ?? address.replace('-', ' '),
   processKinds: ['producer', 'web-app', 'app', 'database', 'relay', 'broker', 'worker', 'result-store'],
   spanMs: 10_000,
   defaultKinds: {
-    process: ['work', 'repeatedWork', 'lockWait', 'counter', 'send', 'resend', 'skip', 'claimExpiry'],
+    process: ['work', 'repeatedWork', 'lockWait', 'counter', 'send', 'resend', 'skip', 'claimExpiry', 'orphanedClaim'],
     job: [],
   },
 };

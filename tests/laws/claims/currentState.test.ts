@@ -15,7 +15,8 @@ import { arbitraryUserRun } from './userRuns.ts';
 /** After each user action, this many events are all checked. Otherwise only every tenth is. */
 const EVENTS_CHECKED_AFTER_ACTION = 60;
 
-const extractNumbers = (text: string): number[] => (text.match(/\d+(\.\d+)?/g) ?? []).map(Number);
+const extractNumbers = (text: string): number[] =>
+  (text.replace(/(?<=\d),(?=\d{3})/g, '').match(/\d+(\.\d+)?/g) ?? []).map(Number);
 
 /** Compares at the displayed precision: integers, or one decimal. */
 const matchesRounded = (displayed: number, expected: number): boolean =>

@@ -47,7 +47,11 @@ const getConsumer = (truth: GroundTruth, address: Address) =>
 /** Whether a member's process runs, and is past its start. */
 export const isWorkingMember = (truth: GroundTruth, { id, address, joinKey }: Member): boolean => {
   const consumer = getConsumer(truth, address);
-  const isReturning = consumer?.generation === undefined && consumer?.pendingJoin?.key !== joinKey;
+  // With leases, there are no generations, and each cycle sends a new request.
+  const isReturning =
+    truth.view.parameters.ownership === 'group' &&
+    consumer?.generation === undefined &&
+    consumer?.pendingJoin?.key !== joinKey;
   return truth.isUp(address) && consumer?.memberId === id && !isReturning;
 };
 

@@ -1,18 +1,16 @@
 import type fc from 'fast-check';
 import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/released.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../../support/userInteractions.ts';
+import { getLibrarySides } from './verdicts/eitherSide.ts';
 
 /** Runs are cut to this much playback (wall-clock) time. */
 const MAX_PLAYBACK_MS = 40_000;
 
-/** A world's library scenarios with random user actions added. */
+/** A world's library scenarios, or either side of one, with random user actions added. */
 export function arbitraryUserRun(world: World): fc.Arbitrary<Scenario> {
-  const presets = catalogue.presets
-    .filter((preset) => preset.world === world.id && preset.compare === undefined)
-    .map((preset) => {
-      const untilMs = Math.round(Math.min(preset.untilMs, (preset.opensAtMs ?? 0) + MAX_PLAYBACK_MS * preset.speed));
-      return { ...preset, untilMs, script: preset.script.filter(({ atMs }) => atMs <= untilMs) };
-    });
+  const presets = getLibrarySides(world).map((preset) => {
+    const untilMs = Math.round(Math.min(preset.untilMs, (preset.opensAtMs ?? 0) + MAX_PLAYBACK_MS * preset.speed));
+    return { ...preset, untilMs, script: preset.script.filter(({ atMs }) => atMs <= untilMs) };
+  });
   return arbitraryUserInteraction(presets).map((interaction) => playUserInteraction(interaction, world));
 }

@@ -39,6 +39,14 @@ it('a timeout that is set later frees an old claim at once', () => {
   expect(run.measures).toMatchObject({ completions: 1, forgotten: 0 });
 });
 
+it('Why? no longer says that a claim never expires once a timeout is set', () => {
+  const orphaned = loadCase('orphaned-claim');
+  const scenario = { ...orphaned, script: [...orphaned.script, setTimeoutAt(14_000, 5_000)] };
+  expect(askWhy(scenario, { kind: 'promise', id: 'noJobLost' }, 20_000).join(' ')).toContain(
+    'had no timeout until 14 s',
+  );
+});
+
 it('turning the timeout off leaves an orphaned job forgotten', () => {
   const run = play('shared-state', { ...ONE_JOB, claimTimeoutMs: 5_000 }, 30_000, [CRASH, setTimeoutAt(8_000, 0)]);
   expect(run.measures).toMatchObject({ claimsExpired: 0, forgotten: 1 });

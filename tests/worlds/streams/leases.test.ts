@@ -82,7 +82,11 @@ it.each([
     'eachJobTakesEffectOnce',
     /Consumer 2 took the lease of partition \d from consumer 1 .* consumer 2 began at offset/,
   ],
-  ['defaults-event-hubs', 'noLongWait', /Consumer 2 crashed at 35 s.* A lease stays valid for 2 min/],
+  [
+    'defaults-event-hubs',
+    'noLongWait',
+    /Consumer 2 crashed at 35 s.* A lease stays valid for 2 min.* until 2 min 30\.3 s\. Consumer 1 took .* in its cycle/,
+  ],
 ])('explains %s without Kafka’s words', (id, promise, expected) => {
   const scenario = loadCase(id);
   const answer = askWhy(scenario, { kind: 'promise', id: promise }, scenario.untilMs).join(' ');

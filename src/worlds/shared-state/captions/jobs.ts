@@ -86,7 +86,11 @@ export const jobRules = [
     maxCount: 3,
     priority: () => Priority.Key,
     format({ data: { itemId } }, run) {
-      const worker = getApps(run.view).find(({ status, data }) => status === 'up' && data?.variables.itemId === itemId);
+      const claim = run.last('rowCommitted', ({ data }) => data.itemId === itemId && data.row?.status === 'taken');
+      const worker = getApps(run.view).find(
+        ({ address, status, data }) =>
+          address === claim?.data.by && status === 'up' && data?.variables.itemId === itemId,
+      );
       const sequel = worker ? `, although ${run.name(worker.address)} still had it` : ', so another app could take it';
       return { text: `The claim on job ${itemId} expired${sequel}.`, about: aboutJob(itemId) };
     },

@@ -95,9 +95,14 @@ function describeAbandonedClaim({ id, data: { itemId } }: Entry<'jobLost'>, run:
   const { by } = claim.data;
   const wipes = findWipes(run, claim.id, id);
   if (wipes.length > 0) return [joinSentences(...wipes), ONLY_ON_DISK];
+  const timeout = run.first('parameterChanged', (entry) => entry.id > id && entry.data.name === 'claimTimeoutMs');
   return [
     describeAccesses(run, findAccesses(by, itemId, run, id).write),
     describeFaults(findAppFaults(by, run, findRequest(claim, run).id, id), run),
-    cite('No result was saved, but the claim stays. Unlike a lease, it never expires, so no app takes the job again.'),
+    timeout
+      ? cite(`The claim had no timeout until {${timeout.atMicros}}, so no app could take the job again.`, timeout)
+      : cite(
+          'No result was saved, but the claim stays. Unlike a lease, it never expires, so no app takes the job again.',
+        ),
   ];
 }

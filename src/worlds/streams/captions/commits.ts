@@ -105,13 +105,15 @@ function findLagMilestone(partition: Partition, { view }: StreamsCaptionContext)
   return [lag, lag - 1, lag - 2, lag - 3].find((count) => isMilestone(count, MIN_NOTABLE_LAG));
 }
 
-/** Empty while the owner is in doubt: during a rebalance, and while it is silent. */
+/** Empty while the owner is in doubt: during a rebalance, and while it or the coordinator is silent. */
 function describeOwner(partition: Partition, run: StreamsCaptionContext): string {
   const group = getGroup(run.view);
   const owner = findOwner(group, partition);
   if (owner === undefined) return ' It has no owner.';
   const isReading =
-    !group.isRebalancing && getOwnership(run.view, partition).kind === 'read' && run.isUp(owner.address);
+    !group.isRebalancing &&
+    getOwnership(run.view, partition).kind === 'read' &&
+    [owner.address, COORDINATOR].every((address) => run.isUp(address));
   return isReading ? ` Only ${run.name(owner.address)} may read it.` : '';
 }
 

@@ -18,6 +18,7 @@ export const groupPeriodsMetric: Metric<GroupPeriods, Streams> = {
   id: 'group-periods',
   entryKinds: [
     'crashed',
+    'diskWiped',
     'paused',
     'resumed',
     'memberJoined',

@@ -3,14 +3,15 @@ import type { GroundTruth } from '../groundTruth.ts';
 import type { InvariantOracles } from './oracle.ts';
 
 type Job = { readonly id: number; readonly attempt?: number };
-type Worker = { readonly queue: Iterable<Job>; readonly working: Job | undefined };
+type Worker = { readonly queue: Iterable<Job>; readonly working: Job | undefined; readonly pods?: readonly Job[] };
 
 const LONG_MICROS = 3_000_000;
 
 const workers = (truth: GroundTruth) =>
   truth.processesOfKind('worker').map(({ address, status, state, data, termination }) => {
-    const { queue, working } = (data ?? { queue: [] }) as Worker;
-    return { address, number: Number(address.split('-')[1]), status, state, queue: [...queue], working, termination };
+    const { queue, working, pods = [] } = (data ?? { queue: [] }) as Worker;
+    const running = working === undefined ? pods : [working];
+    return { address, number: Number(address.split('-')[1]), status, state, queue: [...queue], running, termination };
   });
 
 const getCopyKey = ({ id, attempt = 1 }: Job): string => `${id}, attempt ${attempt}`;
@@ -25,7 +26,7 @@ function copies(truth: GroundTruth): readonly Job[] {
   const dispatcher = truth.process('dispatcher').data as Record<'waiting' | 'outside', Iterable<Job>> | undefined;
   return [
     ...(dispatcher === undefined ? [] : [...dispatcher.waiting, ...dispatcher.outside]),
-    ...workers(truth).flatMap(({ queue, working }) => (working === undefined ? queue : [...queue, working])),
+    ...workers(truth).flatMap(({ queue, running }) => [...queue, ...running]),
     ...truth.view.inFlight().flatMap(({ message }) => carriedBy(message)),
   ];
 }
@@ -105,13 +106,13 @@ export const distributionOracles: InvariantOracles = {
       const all = workers(truth);
       const starting: readonly number[] = truth.memoryOrDisk('dispatcher')?.starting ?? [];
       const isIdle = all.some(
-        ({ number, status, state, queue, working, termination }) =>
+        ({ number, status, state, queue, running, termination }) =>
           status === 'up' &&
           termination === undefined &&
           state !== 'preStop' &&
           state !== 'starting' &&
           queue.length === 0 &&
-          working === undefined &&
+          running.length === 0 &&
           number <= (truth.view.parameters.workers as number) &&
           !(starting.includes(number) && state !== 'idle') &&
           !isBarred(number, truth),

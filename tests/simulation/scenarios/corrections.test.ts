@@ -121,6 +121,7 @@ const ENGINES: { readonly [file: string]: number } = {
   '1.1.0.json': 2,
   '1.2.0.json': 2,
   '1.3.0.json': 3,
+  '1.4.0.json': 4,
 };
 
 it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {

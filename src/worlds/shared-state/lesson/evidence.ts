@@ -16,11 +16,11 @@ const showWork = (title: string): Evidence => ({
   title,
 });
 
-const showClaims = (point: string, title: string): Evidence => ({
+const showClaims = (title: string): Evidence => ({
   form: 'lanes',
   rows: 'process',
   kinds: ['crash', 'down', 'work', 'repeatedWork', 'claimExpiry', 'orphanedClaim'],
-  point,
+  point: 'work',
   title,
 });
 
@@ -38,8 +38,8 @@ const doneUpload = showOrder('result', 'No job is done yet.', UPLOAD);
 export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'two-claim-one': repeatedClaim,
   'conditional-claim': singleClaim,
-  'orphaned-claim': showClaims('orphanedClaim', 'Only a claim that expires gets job 1 done.'),
-  'claim-too-short': showClaims('repeatedWork', 'The short claim expires, so both apps do the job.'),
+  'orphaned-claim': showClaims('Only a claim that expires gets job 1 done.'),
+  'claim-too-short': showClaims('The short claim expires, so both apps do the job.'),
   'lock-convoy': showWork('One app works, and the others wait for its lock.'),
   'skip-locked': { ...showWork('All apps work at the same time.'), before: 'lock-convoy' },
   'cron-times-three': showOrder('repeatedInsert', 'Each slot has one row.', ['check', 'runsInsert']),

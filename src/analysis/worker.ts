@@ -6,6 +6,7 @@ import { EventLimitError } from '../simulation/kernel/simulation.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import type { EventLimit } from '../simulation/scenarios/eventLimit.ts';
 import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
+import { withTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
 import { failureTextsByWorld } from '../worlds/failureTexts.ts';
 import { describeShrinkResult } from './descriptions.ts';
@@ -126,6 +127,10 @@ export function createWorkerHandler(
   post: (message: AnalysisResponse) => void,
 ) {
   let opened: { scenario: Scenario; world: World; hash: boolean } | undefined;
+  function getWorldOf(scenario: Scenario): World | undefined {
+    const world = getWorld(scenario.world);
+    return world && withTerms(world, scenario);
+  }
   return (message: AnalysisRequest): void => {
     try {
       if (message.kind === 'open') {
@@ -137,14 +142,14 @@ export function createWorkerHandler(
       }
       if (message.kind === 'narrate') {
         const { scenario, speed, isAuto, id } = message;
-        const world = getWorld(scenario.world);
+        const world = getWorldOf(scenario);
         if (world !== undefined)
           post({ kind: 'narrated', id, ...narrateWithinLimit(scenario, world, { speed, isAuto }) });
         return;
       }
       if (message.kind === 'explain') {
         const { scenario, question, side, stepsOnly, id } = message;
-        const world = getWorld(scenario.world);
+        const world = getWorldOf(scenario);
         let answer: Answer | undefined;
         for (answer of world === undefined ? [] : explain(scenario, world, question, side)) {
           if (stepsOnly) break;
@@ -156,14 +161,14 @@ export function createWorkerHandler(
       if (message.kind === 'fixes') {
         const { scenario, options, id } = message;
         let report: FixReport | undefined;
-        for (report of findFixes(summarizeRun(scenario, getWorld(scenario.world)!), options))
+        for (report of findFixes(summarizeRun(scenario, getWorldOf(scenario)!), options))
           post({ kind: 'fixes', id, report, examples: getExamples(report), isFinal: false });
         post({ kind: 'fixes', id, report, examples: getExamples(report), isFinal: true });
         return;
       }
       if (message.kind === 'vulnerabilities') {
         const { scenario, fault, id } = message;
-        const world = getWorld(scenario.world);
+        const world = getWorldOf(scenario);
         let strips: readonly VulnerabilityStripView[] = [];
         for (const report of world === undefined ? [] : findVulnerabilities(scenario, world, fault)) {
           strips = toStripViews(report.strips, world!);
@@ -174,7 +179,7 @@ export function createWorkerHandler(
       }
       if (message.kind === 'shrink') {
         const { scenario, side, promise, id } = message;
-        const world = getWorld(scenario.world);
+        const world = getWorldOf(scenario);
         const shrunk = world && shrink(getSideScenario(scenario, side), world, promise);
         post({
           kind: 'shrunk',
@@ -185,7 +190,7 @@ export function createWorkerHandler(
       }
       if (message.kind === 'fuzz') {
         const { scenario, promises, mix, seed, id } = message;
-        const world = getWorld(scenario.world);
+        const world = getWorldOf(scenario);
         const found = world && fuzzWithSeed(scenario, world, { promises, mix }, seed);
         const words = found && [found.violation.because, ...describeShrinkResult(found, world)];
         post({ kind: 'fuzzed', id, short: found && { scenario: found.scenario, words: words! } });

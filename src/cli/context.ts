@@ -9,6 +9,7 @@ import { getReplayOff } from '../simulation/scenarios/logReplay.ts';
 import { endingAt } from '../simulation/scenarios/scenario.ts';
 import { recheckScenario } from '../simulation/scenarios/schema.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
+import { withTerms } from '../simulation/scenarios/terms.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { describeUnusedSettings } from '../simulation/scenarios/unusedSettings.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
@@ -89,7 +90,7 @@ export async function loadScenarioOperand(
   if (!world.ok) return world;
   const unused = describeUnusedSettings(scenario.value, world.value);
   if (unused !== undefined) context.stderr.write(`${unused}\n`);
-  return accept({ scenario: scenario.value, world: world.value, link: link.value });
+  return accept({ scenario: scenario.value, world: withTerms(world.value, scenario.value), link: link.value });
 }
 
 function applyOverrides(scenario: Scenario, { args, catalogue }: CommandContext): Checked<Scenario> {

@@ -1,6 +1,7 @@
 import type { Simulation } from '../simulation/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros, TraceEntry } from '../simulation/kernel/types.ts';
+import { applyTerms } from '../simulation/scenarios/terms.ts';
 import { CaptionContext } from './captionContext.ts';
 import { type CaptionCandidate, type CaptionRule, MAX_DISPLAY_MS, Priority, type Sentence } from './captionRule.ts';
 import type { RecordedRun } from './runHistory.ts';
@@ -54,6 +55,8 @@ export function collectCandidates(
       lastOfferMs.set(rule, run.nowMs);
       return {
         ...sentence,
+        text: applyTerms(world, sentence.text),
+        ...(sentence.past !== undefined && { past: applyTerms(world, sentence.past) }),
         ruleId: rule.id,
         priority: isAction ? Priority.Action : priority,
         maxCount: rule.maxCount,

@@ -7,6 +7,7 @@ import type {
   TraceEntry,
   WorldTypes,
 } from '../simulation/kernel/types.ts';
+import { applyTerms } from '../simulation/scenarios/terms.ts';
 import { type Diagnosis, type Fix, formatDiagnosis, formatFailureName, formatFix } from './fix.ts';
 import { findSignal } from './plannedStops.ts';
 import { cite, type ExplanationSentence, type RecordedViolation, type RunHistory, type Silence } from './runHistory.ts';
@@ -99,8 +100,11 @@ export function answerFromTrace(
   const reason = findReason(about, atMicros, run, reasons);
   if (reason === undefined) return undefined;
   const { kind, question, sentences, entry } = reason;
-  const steps = toSteps(sentences).slice(0, MAX_STEPS);
-  return steps.length === 0 ? undefined : { entry, answer: { kind, question, steps } };
+  const { world } = run.recorded;
+  const steps = toSteps(sentences)
+    .slice(0, MAX_STEPS)
+    .map((step) => ({ ...step, text: applyTerms(world, step.text) }));
+  return steps.length === 0 ? undefined : { entry, answer: { kind, question: applyTerms(world, question), steps } };
 }
 
 function toSteps(reasons: Reason['sentences']): readonly Step[] {

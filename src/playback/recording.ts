@@ -4,6 +4,7 @@ import type { Fold, Micros } from '../simulation/kernel/types.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
+import { withTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
 import { clamp } from '../utils/math.ts';
 import { divergenceFold } from './divergence.ts';
@@ -36,6 +37,7 @@ export type RecordingOptions = {
 export class Recording {
   readonly side: SideName;
   readonly now: () => number;
+  /** In the terms of the current run. */
   world: World;
   opened: Scenario;
   current: EditableScenario;
@@ -45,7 +47,7 @@ export class Recording {
   constructor(private readonly options: RecordingOptions) {
     this.side = options.side ?? 'first';
     this.now = options.now ?? (() => performance.now());
-    this.world = options.world;
+    this.world = withTerms(options.world, options.scenario);
     this.opened = options.scenario;
     this.current = toEditableScenario(this.opened);
     this.history = this.createHistory(this.current.scenario);
@@ -104,7 +106,7 @@ export class Recording {
     if (isSameStart) {
       const fromMicros = findFirstScriptDifference(before.script, after.script);
       if (fromMicros !== undefined) this.history.branch(fromMicros, toKernelScript(after, this.world));
-    } else this.history = this.createHistory(next.scenario);
+    } else this.startHistory();
   }
 
   /** Loads a scenario of any world with a new history. */
@@ -116,7 +118,12 @@ export class Recording {
     }
     this.opened = scenario;
     this.current = state;
-    this.history = this.createHistory(state.scenario);
+    this.startHistory();
+  }
+
+  private startHistory(): void {
+    this.world = withTerms(this.world, this.current.scenario);
+    this.history = this.createHistory(this.current.scenario);
   }
 
   /** Discards the executed run but keeps the script. */

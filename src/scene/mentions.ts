@@ -58,7 +58,7 @@ function memoize<T>(compute: (key: string) => T): (key: string) => T {
 }
 
 /** Reads the names in a text. It needs no list of them, so a world's sentences and shapes only have to agree. */
-export function findMentions(text: string, world: Pick<World, 'processes' | 'jobNoun'>): Mentions {
+export function findMentions(text: string, world: Pick<World, 'processes' | 'jobNoun' | 'terms'>): Mentions {
   const lowerCase = text.toLowerCase();
   const getRanges = memoize((noun) => findRanges(lowerCase, noun));
   const includes = (ranges: readonly Range[], id: number) => ranges.some(([from, to]) => from <= id && id <= to);

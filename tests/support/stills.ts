@@ -5,12 +5,13 @@ import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import type { ResultInput, ResultRun } from '../../src/scene/result/drawResult.ts';
 import type { Evidence } from '../../src/scene/result/evidence.ts';
 import type { WorldFacts } from '../../src/scene/result/fact.ts';
-import { isFactEntry, readFacts } from '../../src/scene/result/readFacts.ts';
+import { isFactEntry, readFacts, withFactTerms } from '../../src/scene/result/readFacts.ts';
 import type { Command, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import type { JsonObject } from '../../src/simulation/scenarios/json.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
+import { withTerms } from '../../src/simulation/scenarios/terms.ts';
 import type { Scenario, StageAction } from '../../src/simulation/scenarios/types.ts';
 import type { VerdictRule } from '../../src/state/runProgress.ts';
 import { workshopLoaders } from '../../src/worlds/lessonLoaders.ts';
@@ -54,7 +55,8 @@ export function readRuns(facts: WorldFacts, scenario: Scenario, untilMicros: Mic
 }
 
 /** What the Result view gets at a run's verdict, and whether the run ended without one. */
-export function getStill(facts: WorldFacts, { scenario, evidence, rule }: Omit<StillSource, 'name'>) {
+export function getStill(worldFacts: WorldFacts, { scenario, evidence, rule }: Omit<StillSource, 'name'>) {
+  const facts = withFactTerms(worldFacts, withTerms(getWorld(scenario), scenario));
   const moment = playToVerdict(getWorld(scenario), scenario, rule);
   const runs = readRuns(facts, moment.scenario, moment.atMicros);
   if (evidence?.before !== undefined && runs.length === 1) {

@@ -4,6 +4,7 @@ import { describeCheckers } from '../../simulation/invariants/checker.ts';
 import type { Json, Parameters } from '../../simulation/kernel/types.ts';
 import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
 import { formatAmount, type Harm } from '../../simulation/scenarios/harm.ts';
+import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 import { capitalize, formatList } from '../../utils/text.ts';
 import { harmRulesByWorld } from '../../worlds/harms.ts';
@@ -36,11 +37,12 @@ export function describeTrial({ run: before, harm, focus }: Baseline, trial: Tri
   const stillViolated = describeCheckers(run.world, run.scenario.parameters).find(
     ({ id }) => harm.unit !== 'flag' && harm.invariantIds?.includes(id) && run.violatedIds.includes(id),
   );
-  return [
+  const sentences = [
     `${capitalize(gains.join(', '))}.`,
     ...(losses.length === 0 ? [] : [`But ${losses.join(', ')}.`]),
     ...(stillViolated === undefined ? [] : [`“${stillViolated.title}” is still violated.`]),
-  ].join(' ');
+  ];
+  return applyTerms(run.world, sentences.join(' '));
 }
 
 /** The kinds of useful work that have clearly grown (`sign` 1) or shrunk (-1). */

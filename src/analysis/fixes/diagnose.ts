@@ -5,6 +5,7 @@ import type { Diagnosis, Fix, RejectedFix } from '../../narration/fix.ts';
 import type { Parameters } from '../../simulation/kernel/types.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
+import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import { failuresByWorld } from '../../worlds/failures.ts';
 import { failureTextsByWorld } from '../../worlds/failureTexts.ts';
@@ -86,15 +87,18 @@ function examine({ known, whole, harm, focus, summary }: DiagnosisQuery) {
     world: world.id,
     failure: failureId ? { id: failureId, name: getFailureName(failureId, known) } : undefined,
     isOnlyPresent,
-    harm: summary,
-    cause: (match
-      ? [
-          match.cause,
-          ...(match.fault || shown.length === 0 ? [] : describeTriggerEvents(triggers, match.cause)),
-          ...(isOnlyPresent ? [ONLY_PRESENT] : []),
-        ]
-      : [...describeTriggers(triggers), NO_STANDARD_FIX]
-    ).join(' '),
+    harm: applyTerms(world, summary),
+    cause: applyTerms(
+      world,
+      (match
+        ? [
+            match.cause,
+            ...(match.fault || shown.length === 0 ? [] : describeTriggerEvents(triggers, match.cause)),
+            ...(isOnlyPresent ? [ONLY_PRESENT] : []),
+          ]
+        : [...describeTriggers(triggers), NO_STANDARD_FIX]
+      ).join(' '),
+    ),
     advice: shown.length === 0 ? match?.advice : undefined,
     fixes: shown.map((fix) => toFix(fix, baseline)),
     foldedFixes: working.filter((fix) => !shown.includes(fix)).map((fix) => toFix(fix, baseline)),

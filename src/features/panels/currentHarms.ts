@@ -4,6 +4,7 @@ import type { Subject } from '../../narration/why.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Band } from '../../simulation/metrics/metric.ts';
 import { formatAmount, type Harm, invariantHarm } from '../../simulation/scenarios/harm.ts';
+import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { MetricId } from '../../worlds/metricIds.ts';
 import { getBands } from './bands.ts';
 
@@ -82,7 +83,8 @@ export function findCurrentHarms(
     const violatedId = findViolatedId(harm);
     const about: Subject = violatedId === undefined ? { kind: 'run' } : { kind: 'promise', id: violatedId };
     const ongoing = ONGOING[harm.id];
-    if (ongoing?.describe === undefined) return { text: `${harm.summarize(amount)}.`, about, invariantId: violatedId };
+    if (ongoing?.describe === undefined)
+      return { text: `${applyTerms(world, harm.summarize(amount))}.`, about, invariantId: violatedId };
     const invariantId = violatedId ?? harm.invariantIds?.[0];
     const verdict = frame.invariants.find(({ id }) => id === invariantId)?.verdict;
     const detail = verdict?.kind === 'pending' ? verdict.because : undefined;

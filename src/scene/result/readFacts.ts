@@ -1,4 +1,6 @@
 import type { Micros, Parameters, TraceEntry } from '../../simulation/kernel/types.ts';
+import { applyTerms } from '../../simulation/scenarios/terms.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
 import type { Fact, WorldFacts } from './fact.ts';
 import { getFaultFacts, isFaultEntry } from './faultFacts.ts';
 
@@ -18,4 +20,19 @@ export function readFacts(
     ...getFaultFacts(trace, untilMicros, world.getProcessName),
     ...world.getFacts(trace, untilMicros, parameters),
   ].sort((a, b) => a.fromMicros - b.fromMicros);
+}
+
+/** The same facts, in the terms of a run's world. */
+export function withFactTerms(facts: WorldFacts, world: Pick<World, 'terms'>): WorldFacts {
+  if (world.terms === undefined) return facts;
+  return {
+    ...facts,
+    getProcessName: (address) => applyTerms(world, facts.getProcessName(address)),
+    getFacts: (...run) =>
+      facts.getFacts(...run).map((fact) => ({
+        ...fact,
+        label: applyTerms(world, fact.label),
+        ...(fact.sentence !== undefined && { sentence: applyTerms(world, fact.sentence) }),
+      })),
+  };
 }

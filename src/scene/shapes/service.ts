@@ -14,6 +14,8 @@ export type ServiceProps = {
   readonly isUnavailable: boolean;
 };
 
+const LINE_HEIGHT = 20;
+
 /** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
 export const serviceShape: Shape<ServiceProps> = {
   sizes: [
@@ -27,18 +29,21 @@ export const serviceShape: Shape<ServiceProps> = {
     const x = box.x + 12 * unit;
     const widthPx = box.width - 24 * unit;
     drawFrame(props, box, painter);
-    const titleY = box.y + 16 * unit;
-    // In a scaled-down scene, the font shrinks less than the box, so the title needs the padding too.
+    // In a scaled-down scene, the font shrinks less than the box. So the lines need the slots' room, and the title the padding.
+    const hasSlots = painter.minFontPx <= LINE_HEIGHT * unit;
+    const titleY = hasSlots ? box.y + 16 * unit : box.y + 0.3 * box.height;
+    const labelY = hasSlots ? titleY + LINE_HEIGHT * unit : box.y + 0.7 * box.height;
     if (painter.measureText(title, 0, true) > widthPx && painter.measureTightly(title) <= box.width)
       painter.text({ x: box.x + box.width / 2, y: titleY }, title, { isStrong: true, anchor: 'middle' });
     else painter.text({ x, y: titleY }, title, { px: 16 * unit, isStrong: true, widthPx });
-    painter.text({ x, y: box.y + 36 * unit }, label, {
+    painter.text({ x, y: labelY }, label, {
       px: 14 * unit,
       isStrong: true,
       tone: getTone(props) ?? 'soft',
       widthPx,
     });
-    drawSlots(props, { x, y: box.y + box.height - 19 * unit, width: widthPx, height: 10 * unit }, 16 * unit, painter);
+    if (hasSlots)
+      drawSlots(props, { x, y: box.y + box.height - 19 * unit, width: widthPx, height: 10 * unit }, 16 * unit, painter);
   },
 };
 

@@ -1,8 +1,11 @@
 import { capitalize, withArticle } from '../../utils/text.ts';
 import { getGroupName } from '../kernel/addresses.ts';
+import { applyTerms } from './terms.ts';
 import type { ProcessDescription, World } from './types.ts';
 
-type HasProcesses = { readonly processes: readonly Pick<ProcessDescription, 'kind' | 'label' | 'countParameter'>[] };
+type HasProcesses = Pick<World, 'terms'> & {
+  readonly processes: readonly Pick<ProcessDescription, 'kind' | 'label' | 'countParameter'>[];
+};
 
 export const getJobNoun = ({ jobNoun = 'job' }: Pick<World, 'jobNoun'>): string => jobNoun;
 
@@ -14,12 +17,13 @@ const TOKEN = /[A-Za-z][a-z]*(?:-[a-z]+)*(?:-[0-9]+|:[0-9]+)?/g;
  * already", "broker" → "the queue". JSON and links keep the raw addresses.
  */
 export function withDisplayNames(world: HasProcesses, text: string): string {
-  return text.replace(TOKEN, (token) => {
+  const named = text.replace(TOKEN, (token) => {
     const first = token.charAt(0);
     const name = getDisplayName(world, first.toLowerCase() + token.slice(1));
     if (name === undefined) return token;
     return first === first.toLowerCase() ? name : capitalize(name);
   });
+  return applyTerms(world, named);
 }
 
 /** Like `withDisplayNames`, but capitalised: "Worker 1", "The queue". */

@@ -204,6 +204,9 @@ export type ProcessDescription<W extends WorldTypes = WorldTypes> = {
   | { selectProcess(parameters: W['params']): Process | undefined }
 );
 
+/** Replacements for a world's nouns, in lower case and singular. Both words take "a", and an "s" in the plural. */
+export type Terms = Readonly<Record<string, string>>;
+
 /** What a world simulates, and what users can do to it. */
 type WorldModel<W extends WorldTypes> = {
   readonly id: string;
@@ -212,6 +215,10 @@ type WorldModel<W extends WorldTypes> = {
   readonly teaches: string;
   /** What users call a job in this world, if not "job". Its plural ends in "s". */
   readonly jobNoun?: string;
+  /** For parameters that make it a model of a system with other words. The result is a constant. */
+  getTerms?(parameters: W['params']): Terms | undefined;
+  /** Those of one run. Only `withTerms` sets them. */
+  readonly terms?: Terms;
   readonly parameters: readonly ParameterDescription[];
   /** False for a parameter that has no effect under these values. *What if* then lists it only in a search. */
   isParameterUsed?(name: string, parameters: W['params']): boolean;

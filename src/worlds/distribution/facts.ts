@@ -44,7 +44,7 @@ export const facts: WorldFacts = {
     ];
   },
   getProcessName: getName,
-  processKinds: ['clients', 'dispatcher', 'worker', 'node', ...Object.values(LANES)],
+  processKinds: ['clients', 'dispatcher', 'worker', ...Object.values(LANES)],
   spanMs: 16_000,
   defaultKinds: {
     process: ['work', 'video', 'failedWork', 'stopError', 'lostJob', 'takenOut', 'restart', 'usedCpus', 'pending'],

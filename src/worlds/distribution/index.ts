@@ -1,6 +1,6 @@
 import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
 import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
-import type { CommandDescription, World } from '../../simulation/scenarios/types.ts';
+import type { CommandDescription, Terms, World } from '../../simulation/scenarios/types.ts';
 import { createPlannedStopCommands } from '../shared/plannedStop.ts';
 import { distributionActions } from './actions.ts';
 import { formatDistributionHeadline } from './headlines.ts';
@@ -9,7 +9,7 @@ import { distributionKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
 import { distributionMetric } from './metrics/index.ts';
 import { notModelled } from './notModelled.ts';
-import { distributionParameters, getDispatchPolicy, isParameterUsed } from './parameters.ts';
+import { distributionParameters, getDispatchPolicy, hasNodes, isParameterUsed } from './parameters.ts';
 import { processes } from './processes.ts';
 import { getUnassignedJobs } from './protocol/index.ts';
 import type { DistributionCommand } from './protocol/messages.ts';
@@ -33,6 +33,8 @@ const commands: readonly (CommandDescription & Pick<DistributionCommand, 'do'>)[
   },
 ];
 
+const KUBERNETES_TERMS: Terms = { worker: 'node', job: 'pod', video: 'large pod', 'load balancer': 'scheduler' };
+
 /** Clients → dispatcher → workers, each with its own queue → album. */
 export const world: World<Distribution> = {
   id: 'distribution',
@@ -42,6 +44,7 @@ export const world: World<Distribution> = {
   // A preStop hook can come before the signal, so the label does not name it.
   commands: [...commands, ...createPlannedStopCommands('worker', 'Planned stop')],
   isParameterUsed,
+  getTerms: (parameters) => (hasNodes(parameters) ? KUBERNETES_TERMS : undefined),
   actions: distributionActions,
   roles: [
     { name: 'busy-worker', sentence: 'The first worker that has a job.' },

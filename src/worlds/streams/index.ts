@@ -2,7 +2,7 @@ import type { CommandOf, EntryKind } from '../../simulation/kernel/types.ts';
 import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
 import { forMs } from '../../simulation/scenarios/commands.ts';
 import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
-import type { CommandDescription, World } from '../../simulation/scenarios/types.ts';
+import type { CommandDescription, Terms, World } from '../../simulation/scenarios/types.ts';
 import { createPlannedStopCommands } from '../shared/plannedStop.ts';
 import { streamsActions } from './actions.ts';
 import { formatStreamsHeadline } from './headlines.ts';
@@ -13,7 +13,7 @@ import { groupPeriodsMetric } from './metrics/bands.ts';
 import { streamsMetric } from './metrics/index.ts';
 import { removalsMetric } from './metrics/removals.ts';
 import { notModelled } from './notModelled.ts';
-import { isParameterUsed, streamsParameters } from './parameters.ts';
+import { isParameterUsed, streamsParameters, usesLeases } from './parameters.ts';
 import { processes } from './processes.ts';
 import { describeStreamsEntry } from './sentences.ts';
 import type { Streams } from './types.ts';
@@ -52,6 +52,8 @@ const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandO
   { do: 'startAll', label: 'Start all', sentence: 'Each consumer that is down starts again.', fields: [] },
 ];
 
+const LEASE_TERMS: Terms = { coordinator: 'lease store' };
+
 /** Producer → partitioned log → consumer group → album. */
 export const world: World<Streams> = {
   id: 'streams',
@@ -60,6 +62,7 @@ export const world: World<Streams> = {
   jobNoun: 'record',
   parameters: withMayBreak(streamsParameters, MAY_BREAK),
   isParameterUsed,
+  getTerms: (parameters) => (usesLeases(parameters) ? LEASE_TERMS : undefined),
   commands: [...commands, ...createPlannedStopCommands('consumer')],
   actions: streamsActions,
   roles: [

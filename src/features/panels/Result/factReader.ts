@@ -2,7 +2,7 @@ import type { Session } from '../../../playback/session.ts';
 import { TraceReplay } from '../../../playback/traceReplay.ts';
 import type { ResultRun } from '../../../scene/result/drawResult.ts';
 import type { WorldFacts } from '../../../scene/result/fact.ts';
-import { isFactEntry, readFacts } from '../../../scene/result/readFacts.ts';
+import { isFactEntry, readFacts, withFactTerms } from '../../../scene/result/readFacts.ts';
 import type { TraceEntry } from '../../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 
@@ -13,23 +13,23 @@ import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 export type FactReader = (withinMs: number) => ResultRun | undefined;
 
 /** Each event is replayed once, so playing and scrubbing only cost reading the entries that were kept. */
-export function createFactReader(session: Session, world: WorldFacts): FactReader {
+export function createFactReader(session: Session, facts: WorldFacts): FactReader {
   const replay = new TraceReplay(session, () => {
     const entries: TraceEntry[] = [];
     const addEntry = (entry: TraceEntry) => {
-      if (isFactEntry(world, entry)) entries.push(entry);
+      if (isFactEntry(facts, entry)) entries.push(entry);
     };
     return { entries, addEntry };
   });
   return (withinMs) => {
-    const { scenario, side, viewMicros, frame } = session.getState();
+    const { world, scenario, side, viewMicros, frame } = session.getState();
     if (!replay.replayRange(0, viewMicros, withinMs)) return undefined;
     // The playhead may stand between two events with the same timestamp.
     const entries = replay.collectors().flatMap(({ entries }) => entries.filter(({ id }) => id <= frame.entryCount));
     const { parameters } = scenario.compare === undefined ? scenario : getSideScenario(scenario, side);
     return {
       ...(scenario.compare && { label: scenario.compare[side].label }),
-      facts: readFacts(world, entries, viewMicros, parameters),
+      facts: readFacts(withFactTerms(facts, world), entries, viewMicros, parameters),
       untilMicros: viewMicros,
     };
   };

@@ -3,6 +3,7 @@ import { createSession, type Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import type { ResultInput, ResultRun } from '../../../scene/result/drawResult.ts';
 import type { WorldFacts } from '../../../scene/result/fact.ts';
+import { withFactTerms } from '../../../scene/result/readFacts.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
 import { getQuestionPreset, hasBet } from '../../../state/bets.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
@@ -28,7 +29,7 @@ export function createResultSource(sides: readonly Session[], { facts, verdicts 
     const { evidence, isDecided } = findEvidence(state, verdicts);
     const before = runs.length === 1 ? getLoadedPreset(evidence?.before) : undefined;
     return {
-      world: facts,
+      world: withFactTerms(facts, state.world),
       evidence,
       isDecided,
       runs: before === undefined ? runs : [readBefore(state.world, before, facts), { ...runs[0]!, label: 'Now' }],

@@ -1,7 +1,6 @@
 import { formatCounted } from '../../../format/format.ts';
 import type { Fact } from '../../../scene/result/fact.ts';
 import { Periods } from '../../../scene/result/periods.ts';
-import { createAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { DISPATCHER, getCopyId } from '../protocol/index.ts';
 import type { AnyEntry } from '../types.ts';
@@ -19,7 +18,7 @@ export function getNodeFacts(trace: readonly AnyEntry[], untilMicros: Micros, no
     const free = Math.max(0, nodeCpus - cpus);
     periods.begin(address, atMicros, () => ({
       kind: 'usedCpus',
-      process: createAddress('node', parseAddress(address).number!),
+      process: address,
       label: free === 0 ? 'full' : `${free} free`,
       shortLabel: String(free),
       tone: free === 0 ? 'active' : 'working',

@@ -1,0 +1,69 @@
+import { describe, expect, test } from 'vitest';
+import { createWorkerHandler } from '../../src/analysis/worker.ts';
+import { createSession } from '../../src/playback/session.ts';
+import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
+import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
+import { applyTerms, withTerms } from '../../src/simulation/scenarios/terms.ts';
+import { getWorld } from '../../src/worlds/index.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+import { runCli } from '../support/runCli.ts';
+
+const getPreset = (id: string) => catalogue.presets.find(({ preset }) => preset === id)!;
+
+test.each([
+  ['Worker 2 has 3 jobs.', 'Node 2 has 3 pods.'],
+  ['The load balancer’s workers', 'The scheduler’s nodes'],
+  ['Change “Workers” and `job`.', 'Change “Workers” and `job`.'],
+  ['A coworker of worker-2 is jobless.', 'A coworker of worker-2 is jobless.'],
+])('terms reword “%s” as “%s”', (text, expected) => {
+  expect(applyTerms({ terms: { worker: 'node', job: 'pod', 'load balancer': 'scheduler' } }, text)).toBe(expected);
+});
+
+describe.each([
+  {
+    id: 'pending-pod',
+    target: 'worker-2',
+    says: /node 2 crashe/i,
+    never: /\b(?:worker \d|job \d|load balancer)/i,
+  },
+  { id: 'lease-stolen', target: 'coordinator', says: /the lease store crashe/i, never: /coordinator/i },
+])('after a crash in $id', ({ id, target, says, never }) => {
+  test.each([
+    ['the event log', ['tell']],
+    ['“Why?”', ['why', '--about', target, '--at', '14s']],
+  ])('%s uses the names of the picture', async (_, [command, ...options]) => {
+    const { stdout } = await runCli([command!, `#/play?s=${id}&do=crash:${target}@12000`, ...options]);
+    expect(stdout).toMatch(says);
+    // Counts and guarantees keep their titles, as settings do.
+    expect(stdout.split('\nCounts\n')[0]).not.toMatch(never);
+  });
+
+  test('the captions use the names of the picture', () => {
+    const preset = getSideScenario(getPreset(id), 'first');
+    const script = [...preset.script, { atMs: 12_000, do: 'crash', target }].toSorted((a, b) => a.atMs - b.atMs);
+    let text = '';
+    const handle = createWorkerHandler(getWorld, (response) => {
+      if (response.kind === 'narrated') text = response.captions.map((caption) => caption.text).join('\n');
+    });
+    handle({ kind: 'narrate', id: 1, scenario: { ...preset, script }, speed: 1, isAuto: true });
+    expect(text).toMatch(says);
+    expect(text).not.toMatch(never);
+  });
+});
+
+test('menus and buttons follow the setting that turns workers into nodes', () => {
+  const session = createSession({ world: getWorld('distribution')!, scenario: getPreset('pending-pod'), now: () => 0 });
+  const getLabels = () => {
+    const { world } = session.getState();
+    return [withDisplayNames(world, 'worker-2'), world.actions.find(({ id }) => id === 'kill-worker')!.label];
+  };
+  expect(getLabels()).toEqual(['node 2', 'Kill a node']);
+  session.getState().setParameter('nodeCpus', 0);
+  expect(getLabels()).toEqual(['worker 2', 'Kill a worker']);
+});
+
+test('a comparison of nodes with workers keeps the usual terms', () => {
+  const world = getWorld('distribution')!;
+  const compare = { first: { label: 'Nodes' }, second: { label: 'Workers', parameters: { nodeCpus: 0 } } };
+  expect(withTerms(world, { ...getPreset('pending-pod'), compare })).toBe(world);
+});

@@ -25,11 +25,14 @@ const noJobLost: Checker<JobTracker, SharedState> = {
   id: 'noJobLost',
   title: 'No saved job is left undone',
   sentence: 'A job with a committed row is done, free to claim, in the outbox, in the queue, or with a running app.',
-  verdict({ losses }) {
+  verdict({ losses, forgotten }) {
     if (losses.first === undefined) return { kind: 'kept' };
     const { atMicros, entryId, itemId, because } = losses.first;
     const others = losses.size === 1 ? '' : ` (the first of ${losses.size} so far)`;
-    return { kind: 'broken', atMicros, entryId, because: `Job ${itemId} will never be done: ${because}${others}.` };
+    const fate = forgotten.has(itemId)
+      ? `will never be done: ${because}`
+      : 'was left undone, and was freed or done only later';
+    return { kind: 'broken', atMicros, entryId, because: `Job ${itemId} ${fate}${others}.` };
   },
 };
 

@@ -100,7 +100,7 @@ export function describeSharedStateEntry(entry: AnyEntry, view?: WorldView): Sen
     case 'duplicateRecognised':
       return say('milestone', `the album already has ${job}, and ignores the result from ${name(data.by)}`);
     case 'jobLost':
-      return say('trouble', `${job} will never be done: ${data.because}`);
+      return say('trouble', `${job} is left undone: ${data.because}`);
     default:
       return describeKernelEntry(entry, view);
   }

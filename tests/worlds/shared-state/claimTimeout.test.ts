@@ -39,6 +39,20 @@ it('a timeout that is set later frees an old claim at once', () => {
   expect(run.measures).toMatchObject({ completions: 1, forgotten: 0 });
 });
 
+it('a job no longer counts as never done once its claim has expired', () => {
+  const getRun = (untilMs: number) =>
+    play(
+      'shared-state',
+      ONE_JOB,
+      untilMs,
+      [CRASH, setTimeoutAt(20_000, 5_000)].filter(({ atMs }) => atMs < untilMs),
+    );
+  expect(getRun(19_900).measures).toMatchObject({ completions: 0, forgotten: 1 });
+  const freed = getRun(20_500);
+  expect(freed.measures).toMatchObject({ completions: 0, forgotten: 0 });
+  expect(JSON.stringify(freed.promises)).toContain('Job 1 was left undone');
+});
+
 it('Why? no longer says that a claim never expires once a timeout is set', () => {
   const orphaned = loadCase('orphaned-claim');
   const scenario = { ...orphaned, script: [...orphaned.script, setTimeoutAt(14_000, 5_000)] };

@@ -32,7 +32,7 @@ export const sharedStateMetric: Metric<SharedStateTotals, SharedState> = {
   series: ({ buckets }) => getSeries(buckets),
   jobPlaces: getJobLocations,
   bands: ({ jobs }) =>
-    jobs.losses.toArray().map((loss) => ({ ...toLossBand(loss), words: `job ${loss.itemId} will never be done` })),
+    jobs.losses.toArray().map((loss) => ({ ...toLossBand(loss), words: `job ${loss.itemId} is left undone` })),
 };
 
 function getValues(totals: SharedStateTotals, nowMicros: Micros) {

@@ -12,7 +12,10 @@ import type { View } from '../types.ts';
 import type { DistributionTotals } from './totals.ts';
 
 /** Groups the jobs by location: in transit or waiting, in progress, lost, done. Copies of a job count once. */
-export function getDistributionJobPlaces(view: View, { tracker }: DistributionTotals): readonly JobLocation[] {
+export function getDistributionJobPlaces(
+  view: View,
+  { tracker, givenUp, counts }: DistributionTotals,
+): readonly JobLocation[] {
   const place = (title: string, rank: number, copies: readonly (readonly [number, Address | undefined])[]) => ({
     title,
     rank,
@@ -25,7 +28,7 @@ export function getDistributionJobPlaces(view: View, { tracker }: DistributionTo
   const endedBy = (how: 'failed' | 'refused') =>
     [...tracker.ended].flatMap(([id, end]) => (end === how ? [[id, undefined] as const] : []));
   const results = getProcess(view, RESULTS)?.data;
-  const awaited = getProcess(view, CLIENTS)?.data?.waiting ?? [];
+  const awaited = view.parameters.maxAttempts === 1 ? [] : (getProcess(view, CLIENTS)?.data?.waiting ?? []);
   const recent = new Set(results?.recent);
   const places = assignJobLocations(
     [
@@ -44,12 +47,21 @@ export function getDistributionJobPlaces(view: View, { tracker }: DistributionTo
       },
       { ...place('Failed', 0, endedBy('failed')), isRare: true },
       { ...place('Rejected', 0, endedBy('refused')), isRare: true },
+      { title: 'Given up by their client', rank: -2, jobs: givenUp.toArray().map((id) => ({ id })), isRare: true },
       lostJobs(
         tracker.lostCount,
         tracker.losses.map(({ itemId, because }) => ({ id: itemId, words: because })),
       ),
+      // The album has no disk.
+      {
+        title: 'Done, but gone in the album’s crash',
+        rank: 0,
+        jobs: [],
+        unnamed: counts.stored - (results?.stored ?? 0),
+        isRare: true,
+      },
     ],
-    (id) => recent.has(id) || results?.times.has(id) === true,
+    (id) => recent.has(id) || tracker.done.has(id),
   );
   const latest = [...recent].slice(-MAX_LISTED_JOBS).reverse();
   return [...places, { title: 'Done', count: results?.stored ?? 0, jobs: latest.map((id) => ({ id })) }];

@@ -288,6 +288,7 @@ export class Painter {
         anchor: 'middle',
         isNumber: true,
         tone: 'soft',
+        ...(job.isPlain && { widthPx: box.width }),
       });
     } else {
       if (isRedelivered)

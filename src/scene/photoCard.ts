@@ -49,6 +49,9 @@ export function drawPhotoCard(
   const text = String(job.id);
   const px = (text.length > 2 ? 14 : 16) * unit;
   const digits = painter.fontSize(px);
+  const [tabWidth, tabHeight] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
+  // The long ids of an import would run into each other on small cards.
+  const hasNumber = number !== undefined && !(job.isPlain && tabWidth > width);
   const drawSubject = (): void => {
     if (painter.isPlain || job.isPlain) return;
     for (const [tone, d] of getPhotoLayers(job.id)) painter.path(d, { fill: fill(tone) });
@@ -68,13 +71,12 @@ export function drawPhotoCard(
     else
       for (let offset = maxOffset; offset >= -maxOffset - 0.1; offset -= WIDTH)
         painter.group('subject', { transform: `translate(${Math.round(offset * 10) / 10} 0)` }, drawSubject);
-    if (number === undefined) return;
-    const [tabWidth, tabHeight] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
+    if (!hasNumber) return;
     const top = Math.round((HEIGHT / 2 - 1 - tabHeight) * 10) / 10;
     const d = `M${2 - width / 2} ${top}h${Math.round(tabWidth * 10) / 10}q2.5 0 2.5 2.5V14.9H${2 - width / 2}Z`;
     painter.path(d, { fill: PAPER });
   });
-  if (number === undefined) return;
+  if (!hasNumber) return;
   const at = { x: x - (width / 2 - 3.2) * unit, y: y + 15 * unit - digits * 0.37 };
   painter.text(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
 }

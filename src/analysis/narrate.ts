@@ -7,7 +7,7 @@ import { EventLimitError } from '../simulation/kernel/simulation.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import { MAX_CAPTIONED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
 import { uncapitalize } from '../utils/text.ts';
 import { captionRulesByWorld, findDifferencesByWorld } from '../worlds/narration.ts';
@@ -65,7 +65,7 @@ function collectFromComparison(scenario: Scenario, world: World, speed: number):
   };
   const [first, second] = [collect('first'), collect('second')];
   const name = (address: unknown) => withDisplayNames(world, String(address));
-  const differences = (findDifferencesByWorld[world.id]?.(first.run, second.run, name) ?? [])
+  const differences = (findDifferencesByWorld[world.id]?.(first.run, second.run, name, getJobNoun(world)) ?? [])
     .map(toDifferenceCandidate)
     .filter(({ atMs }) => atMs >= (scenario.opensAtMs ?? 0));
   return [...differences, ...mergeSides(first, second)];

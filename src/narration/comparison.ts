@@ -17,6 +17,7 @@ export type FindDifferences<W extends WorldTypes = WorldTypes> = (
   first: ComparedRun<W>,
   second: ComparedRun<W>,
   name: (address: unknown) => string,
+  jobNoun: string,
 ) => readonly Difference[];
 
 export const toDifferenceCandidate = ({ atMicros, text }: Difference): CaptionCandidate => ({

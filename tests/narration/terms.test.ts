@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createWorkerHandler } from '../../src/analysis/worker.ts';
 import { createSession } from '../../src/playback/session.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
 import { applyTerms, withTerms } from '../../src/simulation/scenarios/terms.ts';
 import { getWorld } from '../../src/worlds/index.ts';
@@ -39,7 +38,7 @@ describe.each([
   });
 
   test('the captions use the names of the picture', () => {
-    const preset = getSideScenario(getPreset(id), 'first');
+    const preset = getPreset(id);
     const script = [...preset.script, { atMs: 12_000, do: 'crash', target }].toSorted((a, b) => a.atMs - b.atMs);
     let text = '';
     const handle = createWorkerHandler(getWorld, (response) => {

@@ -204,7 +204,7 @@ export type ProcessDescription<W extends WorldTypes = WorldTypes> = {
   | { selectProcess(parameters: W['params']): Process | undefined }
 );
 
-/** Replacements for a world's nouns, in lower case and singular. Both words take "a", and an "s" in the plural. */
+/** Replacements for a world's nouns, in lower case and singular. Plurals end in "s", and articles are not adapted. */
 export type Terms = Readonly<Record<string, string>>;
 
 /** What a world simulates, and what users can do to it. */

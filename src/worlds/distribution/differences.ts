@@ -6,10 +6,10 @@ import type { AnyEntry, Distribution } from './types.ts';
 type ComparedDistributionRun = ComparedRun<Distribution>;
 
 /** Captions for the points where two compared runs diverge. */
-export const findDifferences: FindDifferences<Distribution> = (first, second, name) => [
-  ...findDifferentWorkers(first, second, name),
-  ...findDifferentRetry(first, second),
-  ...findDifferentRetry(second, first),
+export const findDifferences: FindDifferences<Distribution> = (first, second, name, jobNoun) => [
+  ...findDifferentWorkers(first, second, name, jobNoun),
+  ...findDifferentRetry(first, second, jobNoun),
+  ...findDifferentRetry(second, first, jobNoun),
   ...compareFailureCounts(first, second),
 ];
 
@@ -17,6 +17,7 @@ export const findDifferences: FindDifferences<Distribution> = (first, second, na
 function findDifferentRetry(
   givingUp: ComparedDistributionRun,
   retrying: ComparedDistributionRun,
+  jobNoun: string,
 ): readonly Difference[] {
   const giveUps = givingUp.entries.filter((entry) => entry.kind === 'clientGaveUp');
   const giveUpTimes = new Map(giveUps.map(({ data, atMicros }) => [data.itemId, atMicros]));
@@ -24,14 +25,14 @@ function findDifferentRetry(
     .filter((entry) => entry.kind === 'retryPlanned')
     .find(({ data, atMicros }) => giveUpTimes.get(data.itemId) === atMicros);
   if (retry === undefined) return [];
-  const text = `No answer for job ${retry.data.itemId}. ${capitalize(givingUp.label)}: its client gives up. ${capitalize(retrying.label)}: it retries.`;
+  const text = `No answer for ${jobNoun} ${retry.data.itemId}. ${capitalize(givingUp.label)}: its client gives up. ${capitalize(retrying.label)}: it retries.`;
   return [{ atMicros: retry.atMicros, text }];
 }
 
 const isDispatch = (entry: AnyEntry) => entry.kind === 'jobDispatched';
 
 /** The first job that different policies send to different workers, from the start and after each action. */
-const findDifferentWorkers: FindDifferences<Distribution> = (first, second, name) => {
+const findDifferentWorkers: FindDifferences<Distribution> = (first, second, name, jobNoun) => {
   const others = new Map(second.entries.filter(isDispatch).map((entry) => [entry.data.itemId, entry]));
   const differences: Difference[] = [];
   let isFirstSinceAction = true;
@@ -43,7 +44,7 @@ const findDifferentWorkers: FindDifferences<Distribution> = (first, second, name
     isFirstSinceAction = false;
     differences.push({
       atMicros: Math.max(entry.atMicros, other.atMicros),
-      text: `Job ${entry.data.itemId}: ${first.label} sent it to ${name(entry.data.to)}, ${second.label} to ${name(other.data.to)}.`,
+      text: `${capitalize(jobNoun)} ${entry.data.itemId}: ${first.label} sent it to ${name(entry.data.to)}, ${second.label} to ${name(other.data.to)}.`,
     });
   }
   return differences;

@@ -33,7 +33,13 @@ const commands: readonly (CommandDescription & Pick<DistributionCommand, 'do'>)[
   },
 ];
 
-const KUBERNETES_TERMS: Terms = { worker: 'node', job: 'pod', video: 'large pod', 'load balancer': 'scheduler' };
+const KUBERNETES_TERMS: Terms = {
+  worker: 'node',
+  job: 'pod',
+  video: 'large pod',
+  'load balancer': 'scheduler',
+  album: 'result store',
+};
 
 /** Clients → dispatcher → workers, each with its own queue → album. */
 export const world: World<Distribution> = {

@@ -21,10 +21,10 @@ export const ignoredDuplicates = <Id extends string>(id: Id): Harm<Id> =>
 
 export const deadLetters = <Id extends string>(id: Id): Harm<Id> => countedHarm(id, 3, 'dead letter', { unit: 'jobs' });
 
-export const backlog = <Id extends string>(id: Id, noun = 'job'): Harm<Id> =>
-  countedHarm(id, 3, `unfinished ${noun}`, {
+export const backlog = <Id extends string>(id: Id): Harm<Id> =>
+  countedHarm(id, 3, 'unfinished job', {
     unit: 'backlog',
-    summarize: (count) => `${formatCounted(count, noun)} ${count === 1 ? 'is' : 'are'} still not done`,
+    summarize: (count) => `${formatCounted(count, 'job')} ${count === 1 ? 'is' : 'are'} still not done`,
   });
 
 export const leaderChanges = <Id extends string>(id: Id, invariantIds: readonly string[] = []): Harm<Id> =>

@@ -1,7 +1,8 @@
 import type { HarmRules } from '../../failures/harmRules.ts';
+import { formatCounted } from '../../format/format.ts';
 import type { Parameters } from '../../simulation/kernel/types.ts';
 import { countedHarm, durationHarm } from '../../simulation/scenarios/harm.ts';
-import { backlog, deadLetters, duplicates, ignoredDuplicates, lostJobs } from '../shared/commonHarms.ts';
+import { deadLetters, duplicates, ignoredDuplicates, lostJobs } from '../shared/commonHarms.ts';
 import type { StreamsMetricId } from './metrics/index.ts';
 import { getRoundTripMs } from './parameters.ts';
 import { REQUEST_TIMEOUT_MS } from './protocol/constants.ts';
@@ -20,7 +21,11 @@ export const harmRules: HarmRules<Streams, StreamsMetricId> = {
     lostJobs('lost', 'record'),
     duplicates('duplicates'),
     deadLetters('deadLetters'),
-    backlog('lag', 'record'),
+    // The lag also counts records that are done, but not committed yet.
+    countedHarm('lag', 3, 'uncommitted record', {
+      unit: 'backlog',
+      summarize: (count) => `The lag is ${formatCounted(count, 'record')}`,
+    }),
     durationHarm(
       'longestWaitMs',
       2,

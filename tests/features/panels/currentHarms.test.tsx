@@ -88,7 +88,7 @@ it('keeps lost jobs from the moment of their loss, and asks about their guarante
 
 it.each([
   ['idempotent', 'worker', 'workers', /jobs are still not done/],
-  ['crash-before-commit', 'consumer', 'consumers', /records are still not done/],
+  ['crash-before-commit', 'consumer', 'consumers', /The lag is \d+ records/],
 ])('shows the backlog of %s until it is worked off', (id, kind, parameter, backlog) => {
   const session = createRun(id, 300_000, outage(kind, count(id, parameter), 1_000, 20_000));
   expect(getTextAt(session, 19_000)).toMatch(backlog);

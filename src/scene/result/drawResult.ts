@@ -51,11 +51,9 @@ export function drawResult({
   const sheet = new Sheet({ width: size.width / scale, height: size.height / scale }, scale);
   const evidence = authored ?? getDefaultEvidence(world, findWorst(runs.at(-1)!.facts) ?? findWorst(runs[0]!.facts));
   const selections = runs.map((run) => select(run, evidence, isDecided));
-  const last = selections.at(-1)!;
   const title = isDecided ? evidence.title : getNeutralTitle(evidence);
-  const headline = authored
-    ? (getHighlightedFocus(last)?.sentence ?? title)
-    : (getDefaultHeadline(selections, world) ?? title);
+  const headline =
+    (authored ? getAuthoredHeadline(selections, authored) : getDefaultHeadline(selections, world)) ?? title;
   const top = writeHeadline(sheet, headline);
   const box = { x: MARGIN, y: top, width: sheet.size.width - 2 * MARGIN, height: sheet.size.height - top - MARGIN / 2 };
   const input = { sheet, box, runs: selections, world, isDecided };
@@ -72,6 +70,14 @@ function drawForm(input: FormInput, evidence: Evidence): string[] {
 
 const getHighlightedFocus = ({ focus, highlighted }: Selection): Fact | undefined =>
   focus !== undefined && highlighted.has(focus) ? focus : undefined;
+
+/** The highlighted fact of the last run. In a comparison it is true of that side only, so it names the side. */
+function getAuthoredHeadline(runs: readonly Selection[], { before }: Evidence): string | undefined {
+  const last = runs.at(-1)!;
+  const sentence = getHighlightedFocus(last)?.sentence;
+  const isComparison = runs.length > 1 && before === undefined;
+  return sentence !== undefined && isComparison ? `${last.label}: ${sentence}` : sentence;
+}
 
 /** States the worst fact. With two runs, it would be unclear which of them it is about. */
 function getDefaultHeadline(runs: readonly Selection[], world: WorldFacts): string | undefined {

@@ -352,7 +352,7 @@ const readings: Vocabulary['readings'] = [
       getMessages(context).filter(({ item, state }) => item.isBulk && state === 'ready').length >= Number(n),
   ),
   templateVerifier(
-    String.raw`It waited from \{(?<from>\d+)\} until \{(?<to>\d+)\}, behind {n} jobs? of a bulk import`,
+    String.raw`It waited from \{(?<from>\d+)\} until \{(?<to>\d+)\}, behind {n} (?:jobs? of a bulk import|attempts? of a bulk import, retries included)`,
     ({ entries }, { from, to, n }) => {
       const imported = entries.flatMap(({ kind, data }) => (kind === 'itemCreated' && data.isBulk ? data.itemId : []));
       const times = entries.flatMap(({ kind, data, atMicros }) =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withParameter } from '../../../src/simulation/scenarios/compare.ts';
 import { askWhy } from '../../support/askWhy.ts';
 import { diagnose, loadCase } from '../../support/fixes.ts';
 import { play } from '../../support/play.ts';
@@ -84,5 +85,13 @@ describe('Why?', () => {
     [30_000, /behind 27 jobs of a bulk import/],
   ])('counts the imported jobs ahead of another tenant’s, at %i ms', (atMs, expected) => {
     expect(askWhy(loadCase('noisy-tenant'), { kind: 'job', id: 2 }, atMs).join(' ')).toMatch(expected);
+  });
+
+  it('doesn’t call an import’s retries jobs', () => {
+    const scenario = loadCase('s=cloud-tasks-rate&set=dispatchBurst:10');
+    const limited = withParameter(scenario, 'dispatchRatePerSecond', 2);
+    expect(askWhy(limited, { kind: 'job', id: 2 }, 30_000).join(' ')).toMatch(
+      /attempts of a bulk import, retries included/,
+    );
   });
 });

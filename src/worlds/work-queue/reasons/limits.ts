@@ -48,10 +48,14 @@ export function explainFirstWait(itemId: number, run: WorkQueueHistory): Explana
     ({ id, data }) => id > enqueued.id && id < delivered.id && imported.has(data.itemId),
   );
   const rate = run.setting('asRecorded', delivered.id) ? 0 : run.setting('dispatchRatePerSecond', delivered.id);
+  const hasRetries = ahead.some(({ data }) => data.receiveCount > 1);
+  const backlog = hasRetries
+    ? `${formatCounted(ahead.length, 'attempt')} of a bulk import, retries included`
+    : `${formatCounted(ahead.length, 'job')} of a bulk import`;
   const reasons = [
     ahead.length > 0 &&
       !imported.has(itemId) &&
-      `It waited from {${enqueued.atMicros}} until {${delivered.atMicros}}, behind ${formatCounted(ahead.length, 'job')} of a bulk import.`,
+      `It waited from {${enqueued.atMicros}} until {${delivered.atMicros}}, behind ${backlog}.`,
     rate > 0 && `${describeRate(rate)}.`,
   ].filter(Boolean);
   return reasons.length === 0 ? undefined : cite(reasons.join(' '), enqueued, delivered);

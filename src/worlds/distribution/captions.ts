@@ -128,12 +128,13 @@ export const captionRules: readonly CaptionRule[] = [
     format({ data: { itemId, attempt, cpus, free } }, run) {
       const total = sumBy(free, (room) => Math.max(0, room));
       const request = formatCounted(cpus, 'CPU');
-      const reason = total >= cpus ? `${total} were free, but not on one node` : 'no node had room';
+      // The scheduler counts requests, so a node that is cut off or down may look empty and still be full.
+      const reason = total >= cpus ? `${total} were free, but not on one node` : 'the scheduler found no room';
       const isPending = () => getDispatcher(run)?.open.get(toCopyId(itemId, attempt)) === 0;
       return {
         text: `Pod ${itemId} is Pending. It requests ${request}: ${reason}.`,
         holds: isPending,
-        past: `Pod ${itemId} was Pending, because no node had ${request} free.`,
+        past: `Pod ${itemId} was Pending, because the scheduler found no node with ${request} free.`,
       };
     },
   }),

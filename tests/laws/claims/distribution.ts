@@ -64,8 +64,9 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
   verifier('Pod # is Pending', (truth, pod) =>
     [...truth.memoryOrDisk('dispatcher').waiting].some(({ id }) => id === Number(pod)),
   ),
-  verifier(String.raw`Pod # (?:is Pending\. It requests|was Pending, because no node had) # CPU`, (truth, pod, cpus) =>
-    truth.has('podPending', { itemId: Number(pod), cpus: Number(cpus) }),
+  verifier(
+    String.raw`Pod # (?:is Pending\. It requests|was Pending, because the scheduler found no node with) # CPU`,
+    (truth, pod, cpus) => truth.has('podPending', { itemId: Number(pod), cpus: Number(cpus) }),
   ),
   verifier('Pod # is smaller, so it overtook pod #', (truth, small, large) => {
     const getCpus = (pod: string) => Number(truth.findEntries('itemCreated', { itemId: Number(pod) })[0]!.data.cpus);

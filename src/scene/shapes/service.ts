@@ -29,7 +29,7 @@ export const serviceShape: Shape<ServiceProps> = {
     const x = box.x + 12 * unit;
     const widthPx = box.width - 24 * unit;
     drawFrame(props, box, painter);
-    // In a scaled-down scene, the font shrinks less than the box. So the lines need the slots' room, and the title the padding.
+    // In a scaled-down scene, the font shrinks less than the box. The text then replaces the slots, and may use the padding.
     const hasSlots = painter.minFontPx <= LINE_HEIGHT * unit;
     const titleY = hasSlots ? box.y + 16 * unit : box.y + 0.3 * box.height;
     const labelY = hasSlots ? titleY + LINE_HEIGHT * unit : box.y + 0.7 * box.height;

@@ -39,7 +39,7 @@ export type Effect<D = unknown, M = Message, F = Fact, T = string, S = SetEffect
   | { readonly kind: 'persist'; readonly disk: D; readonly then: readonly Effect<D, M, F, T, S>[] }
   | { readonly kind: 'note'; readonly fact: F }
   | S
-  /** Has the platform stop an unhealthy process of the pool, and start it again. */
+  /** Asks the platform to restart an unhealthy process of the pool. */
   | { readonly kind: 'replace'; readonly target: Address }
   | { readonly kind: 'leave' };
 

@@ -15,7 +15,7 @@ import { getSideScenario, mergeScripts, withParameter } from '../../src/simulati
 import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { harmRulesByWorld } from '../../src/worlds/harms.ts';
+import { getHarmRules } from '../../src/worlds/harms.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -79,7 +79,7 @@ test.each(['pause', 'cut'] as const)(
   (fault) => {
     const scenario = getScenario('exponential');
     const world = getWorld(scenario.world)!;
-    const forMs = getFaultDurationMs(scenario, harmRulesByWorld[world.id]!);
+    const forMs = getFaultDurationMs(scenario, getHarmRules(world.id));
     const harms = getStrips(scenario, fault, 100).flatMap(({ address: target, periods }) =>
       periods.flatMap(({ fromMicros, toMicros, invariantId }) =>
         [0.1, 0.8].map((part) => {

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import FailuresPage from '../../src/app/pages/FailuresPage.tsx';
 import { parseRoute } from '../../src/app/route.ts';
-import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
+import { explanationsByWorld } from '../../src/worlds/explanations.ts';
 
 afterEach(() => {
   cleanup();
@@ -19,8 +19,13 @@ function open(fragment: string): void {
 test('the list links to every failure of the catalogue', () => {
   open('#/failures');
   const links = [...document.querySelectorAll('li > a')].map((link) => link.getAttribute('href'));
-  const all = Object.entries(failureTextsByWorld).flatMap(([world, { failures }]) =>
-    Object.keys(failures).map((id) => `#/failures/${world}/${id}`),
+  const all = Object.entries(explanationsByWorld).flatMap(
+    ([
+      world,
+      {
+        failureTexts: { failures },
+      },
+    ]) => Object.keys(failures).map((id) => `#/failures/${world}/${id}`),
   );
   expect(links.toSorted()).toEqual(all.toSorted());
 });

@@ -6,8 +6,8 @@ import { getStepIds } from '../../src/curriculum/step.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
 import { queryToLink } from '../../src/state/queryLink.ts';
-import { workshopLoaders } from '../../src/worlds/lessonLoaders.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { readReleases } from '../support/releasedNames.ts';
 
@@ -24,7 +24,7 @@ async function openLink(link: string): Promise<PlacedStep> {
   if (route.page !== 'lesson') throw new Error(`${link} opens no workshop`);
   const opened = parseLessonQuery(new URLSearchParams([...route.query, ['lesson', route.lesson]]))!;
   const { world } = lessons.find(({ id }) => id === opened.id)!;
-  return findLinkedStep(getLessonPath(await workshopLoaders[world]!()), opened);
+  return findLinkedStep(getLessonPath((await getLoaders(world).workshop()).workshop), opened);
 }
 
 const workshops = readReleases<Released>('released').flatMap(([file, release]) =>

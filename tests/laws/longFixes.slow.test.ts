@@ -4,9 +4,9 @@ import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { unlimitedJobsFrom } from '../../src/simulation/scenarios/preset.ts';
 import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { harmRulesByWorld } from '../../src/worlds/harms.ts';
+import { getHarmRules } from '../../src/worlds/harms.ts';
 import { getWorld } from '../../src/worlds/index.ts';
-import { verdictLoaders } from '../../src/worlds/lessonLoaders.ts';
+import { worldLoaders } from '../../src/worlds/loaders.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /*
@@ -100,7 +100,7 @@ function measure(preset: Scenario) {
   return { first: measureAfter(1), half: measureAfter(FACTOR / 2), last: measureAfter(FACTOR) };
 }
 
-const verdicts = await Promise.all(Object.values(verdictLoaders).map((load) => load()));
+const verdicts = await Promise.all(Object.values(worldLoaders).map(async ({ outcome }) => (await outcome()).verdicts));
 const fixIds = new Set(verdicts.flatMap((byPreset) => Object.values(byPreset).flatMap(({ fix }) => fix?.preset ?? [])));
 const fixes = catalogue.presets.filter(({ preset }) => fixIds.has(preset!));
 
@@ -111,7 +111,7 @@ it('covers every world, and lists exceptions only for fixes', () => {
 
 describe(`run ${FACTOR} times as long`, () => {
   it.each(fixes.map((preset) => [preset.preset!, preset] as const))('%s keeps up, without new harm', (id, preset) => {
-    const { harms, work } = harmRulesByWorld[preset.world]!;
+    const { harms, work } = getHarmRules(preset.world);
     const { first, half, last } = measure(preset);
     const getBacklog = BACKLOG_METRICS[preset.world]!;
     const grown = harms.filter(({ id, unit, getFloor }) => {

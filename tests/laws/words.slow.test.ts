@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { glossary } from '../../src/curriculum/glossary.ts';
 import { RECIPES } from '../../src/recipes/index.ts';
-import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
+import { explanationsByWorld } from '../../src/worlds/explanations.ts';
 import { TRANSIENT_REASON } from '../../src/worlds/shared/workItem.ts';
 import { collectProse, type SourceText } from '../support/prose.ts';
 
@@ -20,7 +20,8 @@ const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] =
 
 /** Symptoms and error texts are in the words of the people who search for them, and of other products. */
 const searchTexts = new Set(
-  Object.values(failureTextsByWorld)
+  Object.values(explanationsByWorld)
+    .map(({ failureTexts }) => failureTexts)
     .flatMap(({ failures }) => Object.values(failures))
     .flatMap(({ symptoms, errorTexts = [] }) => [
       ...symptoms,

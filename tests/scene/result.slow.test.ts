@@ -7,7 +7,7 @@ import type { Evidence } from '../../src/scene/result/evidence.ts';
 import type { Fact, WorldFacts } from '../../src/scene/result/fact.ts';
 import type { Mark } from '../../src/scene/scene.ts';
 import { formatAddress } from '../../src/simulation/kernel/addresses.ts';
-import { factLoaders } from '../../src/worlds/loaders.ts';
+import { worldLoaders } from '../../src/worlds/loaders.ts';
 import '../support/propertySeed.ts';
 import { addPresses, getStill, loadStillSources, readRuns, type Still } from '../support/stills.ts';
 
@@ -66,7 +66,7 @@ function expectPoint({ evidence, runs }: Still, drawing: ResultDrawing): void {
   ).toBe(true);
 }
 
-for (const worldId of Object.keys(factLoaders)) {
+for (const worldId of Object.keys(worldLoaders)) {
   const { facts, authored, goals } = await loadStillSources(worldId);
 
   describe(`the stills of ${worldId}`, () => {

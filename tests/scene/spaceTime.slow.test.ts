@@ -38,7 +38,7 @@ import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import { getWorld } from '../../src/worlds/index.ts';
-import { byWorld } from '../../src/worlds/order.ts';
+import { worldLoaders } from '../../src/worlds/loaders.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stages } from '../support/stages.ts';
 
@@ -173,8 +173,8 @@ type SegmentedRun = {
   readonly untilMicros: number;
 };
 
-const laneDescriptions = byWorld<LaneDescription>(
-  import.meta.glob('../../src/worlds/*/lanes.ts', { eager: true, import: 'lanes' }),
+const laneDescriptions: { readonly [world: string]: LaneDescription } = Object.fromEntries(
+  await Promise.all(Object.entries(worldLoaders).map(async ([id, { play }]) => [id, (await play()).lanes])),
 );
 const toLaneWorld = (world: SceneDescription): LaneWorld => ({ ...world, ...laneDescriptions[world.id]! });
 

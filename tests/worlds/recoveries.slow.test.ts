@@ -8,7 +8,7 @@ import { getCommands } from '../../src/simulation/scenarios/commands.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { createRecovery, isRecoveryOf } from '../../src/simulation/scenarios/recoveries.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { harmRulesByWorld } from '../../src/worlds/harms.ts';
+import { getHarmRules } from '../../src/worlds/harms.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -55,7 +55,7 @@ describe.each(worlds)('the faults of $id', (world) => {
       }),
     );
   const findFaults = (run: RecordedRun) =>
-    findScriptedFaults(new RunHistory(run), harmRulesByWorld[world.id]!.faultCommands);
+    findScriptedFaults(new RunHistory(run), getHarmRules(world.id).faultCommands);
 
   test.each(faults)('$do lasts until its declared recovery', (fault) => {
     const start = { atMs: FAULT_MS, ...fault };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { narrate } from '../../src/analysis/narrate.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { getWorld } from '../../src/worlds/index.ts';
-import { verdictLoaders } from '../../src/worlds/lessonLoaders.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
 import { getPreset, getTexts, runTo, SCREENS } from '../scene/support.ts';
 
 /* A run pauses at its verdict, so the headline, the caption and the picture of that moment must agree with it. */
@@ -40,7 +40,7 @@ it.each(['idempotent-consumer', 'one-transaction'])(
   '%s counts no duplicates under a headline with none',
   async (id) => {
     expect(openAtVerdict(id).getHeadline()).toContain('0 duplicates');
-    expect((await verdictLoaders.streams!())[id]!.result).not.toContain('as duplicate');
+    expect((await getLoaders('streams').outcome()).verdicts[id]!.result).not.toContain('as duplicate');
   },
 );
 

@@ -9,8 +9,8 @@ import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts
 import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
 import { createLink } from '../../../src/state/links.ts';
 import { useWorkshopPlaces } from '../../../src/state/workshopProgress.ts';
-import { workshopLoaders } from '../../../src/worlds/lessonLoaders.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
+import { getLoaders } from '../../../src/worlds/loaders.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { workshops } from '../../../src/worlds/workshops.prepared.ts';
 import { getPanel, getRun, heading, open, panel, press, pressPrimary, reload, setUpPlayer } from './player.tsx';
@@ -45,7 +45,7 @@ describe('a link to a step that names no scenario', () => {
   });
 
   it.each(lessons)('does so for every step of $id, whichever stage it names', async ({ id, world }) => {
-    for (const { step } of getLessonPath(await workshopLoaders[world]!()).all.values())
+    for (const { step } of getLessonPath((await getLoaders(world).workshop()).workshop).all.values())
       for (const linked of getStepIds(step)) {
         const query = new URLSearchParams({ lesson: id, stage: 'reflect', step: linked, t: '1' });
         expect(parseLessonQuery(query)?.defaultPreset, linked).toBe(step.preset);
@@ -146,7 +146,7 @@ describe('a step that doesn’t play its run', () => {
   });
 
   it('shows what the learner wrote beside the answer', async () => {
-    const { all } = getLessonPath(await workshopLoaders['work-queue']!());
+    const { all } = getLessonPath((await getLoaders('work-queue').workshop()).workshop);
     const { step } = [...all.values()].find(({ step }) => step.kind === 'ask' && step.field && step.answer)!;
     open(`${WORKSHOP}&step=${step.id}`);
     await userEvent.type(await panel().findByRole('textbox'), 'Twice');

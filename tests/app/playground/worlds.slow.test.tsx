@@ -23,13 +23,13 @@ vi.mock('../../../src/worlds/worldIndex.prepared.ts', async (original) => {
 vi.mock('../../../src/worlds/loaders.ts', async (original) => {
   const actual = await original<typeof import('../../../src/worlds/loaders.ts')>();
   const load = () => belfry.answers.shift()?.() ?? Promise.resolve(fakeCatalogue);
-  return {
-    ...actual,
-    catalogueLoaders: { ...actual.catalogueLoaders, belfry: load },
-    stageLoaders: { ...actual.stageLoaders, belfry: async () => ({}) },
-    harmRuleLoaders: { ...actual.harmRuleLoaders, belfry: async () => ({ harms: [] }) },
-    laneLoaders: { ...actual.laneLoaders, belfry: async () => ({}) },
-  };
+  Object.assign(actual.worldLoaders, {
+    belfry: {
+      play: async () => ({ catalogue: await load(), stage: {}, lanes: {} }),
+      outcome: async () => ({ harmRules: { harms: [] }, verdicts: {} }),
+    },
+  });
+  return actual;
 });
 
 const playground = (query: string) => <Playground query={new URLSearchParams(query)} />;

@@ -16,7 +16,7 @@ import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { failureTextsByWorld } from '../../../src/worlds/failureTexts.ts';
+import { explanationsByWorld } from '../../../src/worlds/explanations.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { createTestSession, preset, renderWithSession } from './testSession.tsx';
@@ -104,7 +104,12 @@ it('opens a valid comparison for a run whose script has a command without a targ
 });
 
 it('has the example of every failure in the failure’s own world, which is the only one that the page has loaded', () => {
-  for (const [world, { failures }] of Object.entries(failureTextsByWorld))
+  for (const [
+    world,
+    {
+      failureTexts: { failures },
+    },
+  ] of Object.entries(explanationsByWorld))
     for (const text of Object.values(failures)) expect(getExampleScenario(world, text, catalogue).world).toBe(world);
 });
 

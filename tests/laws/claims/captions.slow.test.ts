@@ -5,14 +5,14 @@ import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
 import { findSilentInstants } from '../../../src/narration/silentChanges.ts';
 import { msToMicros } from '../../../src/simulation/kernel/time.ts';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
+import { explanationsByWorld } from '../../../src/worlds/explanations.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
-import { captionRulesByWorld } from '../../../src/worlds/narration.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
 import { findFalseCaptions } from './findFalseCaptions.ts';
 import { arbitraryUserRun } from './userRuns.ts';
 
-describe.each(Object.keys(captionRulesByWorld))('under random actions in %s', (id) => {
+describe.each(Object.keys(explanationsByWorld))('under random actions in %s', (id) => {
   test('the caption on screen is true at every instant, and each action is answered at once', () => {
     const world = getWorld(id)!;
     fc.assert(

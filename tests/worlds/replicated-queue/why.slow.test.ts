@@ -6,7 +6,7 @@ import { formatSpan } from '../../../src/narration/wording.ts';
 import { msToMicros } from '../../../src/simulation/kernel/time.ts';
 import type { Parameters, TraceEntry } from '../../../src/simulation/kernel/types.ts';
 import type { RecordedRule } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/replicated-queue/catalogue.ts';
+import { catalogue } from '../../../src/worlds/replicated-queue/play.ts';
 
 const world = catalogue.worlds[0]!;
 

@@ -6,8 +6,8 @@ import { formatDiagnosis } from '../../../src/narration/fix.ts';
 import { RunHistory } from '../../../src/narration/runHistory.ts';
 import { type Answer, answerFromTrace, formatAnswer, type Subject } from '../../../src/narration/why.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { getExplanations } from '../../../src/worlds/explanations.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
-import { reasonsByWorld } from '../../../src/worlds/narration.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { getFixes } from '../../support/fixes.ts';
 import { runUpTo } from '../../support/whyParsing.ts';
@@ -138,7 +138,7 @@ describe.each(INCIDENTS)('$name', ({ name, scenario = load(name), says, failure,
       ...recorded.entries.filter(({ data }) => data.itemId === 1).map(({ id }): Subject => ({ kind: 'entry', id })),
     ];
     const answers = subjects.map(
-      (about) => answerFromTrace(toQuestion(scenario, about), history, reasonsByWorld[world.id]!)!.answer,
+      (about) => answerFromTrace(toQuestion(scenario, about), history, getExplanations(world.id).reasons)!.answer,
     );
     expect(answers.flatMap((answer) => findFalseClaims(answer, now))).toEqual([]);
   });

@@ -7,8 +7,8 @@ import { answerFromTrace, formatAnswer, type Subject } from '../../../src/narrat
 import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { reasonsByWorld } from '../../../src/worlds/narration.ts';
-import { catalogue } from '../../../src/worlds/streams/catalogue.ts';
+import { getExplanations } from '../../../src/worlds/explanations.ts';
+import { catalogue } from '../../../src/worlds/streams/play.ts';
 import { askWhy, createScenario } from '../../support/askWhy.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../../support/userInteractions.ts';
@@ -65,7 +65,7 @@ describe('a record that is processed twice', () => {
         answerFromTrace(
           { about: photo(id), atMicros: knownMicros, knownMicros },
           run,
-          reasonsByWorld.streams!,
+          getExplanations('streams').reasons,
         )?.answer.question.includes('be processed twice'),
       );
       expect(announced).toEqual(getRepeatedIds(scenario).sort((a, b) => a - b));
@@ -288,7 +288,7 @@ it('answers truly about the first and last entry of each kind, and about every r
     const [run, now] = [new RunHistory(recordRun(scenario, world)), runUpTo(scenario, world, atMicros)];
     const getKind = ({ kind, data }: TraceEntry) =>
       kind === 'messageSent' ? JSON.stringify(data.message).split(',')[0] : kind;
-    const noted = run.recorded.entries.filter(({ kind }) => kind in reasonsByWorld.streams!.entry);
+    const noted = run.recorded.entries.filter(({ kind }) => kind in getExplanations('streams').reasons.entry);
     const samples = [noted, noted.toReversed()].flatMap((entries) => [
       ...new Map(entries.map((entry) => [getKind(entry), entry.id])).values(),
     ]);
@@ -300,7 +300,11 @@ it('answers truly about the first and last entry of each kind, and about every r
         .map(({ data }) => photo(Number(data.itemId))),
     ];
     return subjects.flatMap((about) => {
-      const traced = answerFromTrace({ about, atMicros, knownMicros: atMicros }, run, reasonsByWorld.streams!);
+      const traced = answerFromTrace(
+        { about, atMicros, knownMicros: atMicros },
+        run,
+        getExplanations('streams').reasons,
+      );
       if (traced === undefined) return [`no answer about ${JSON.stringify(about)}`];
       // Without a reason of its own, an entry is explained in the log's words.
       return about.kind === 'entry' && traced.entry === undefined ? [] : findFalseClaims(traced.answer, now);

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { WorldStage } from '../../../../src/features/panels/Stage/WorldStage.tsx';
 import { parseAddress } from '../../../../src/simulation/kernel/addresses.ts';
 import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
-import { stageLoaders } from '../../../../src/worlds/loaders.ts';
+import { getLoaders } from '../../../../src/worlds/loaders.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
 import { mockStageSize } from './support.ts';
@@ -79,7 +79,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       script: [],
     });
     session.getState().seek(session.getState().untilMicros / 2);
-    renderWithSession(session, <WorldStage world={await stageLoaders[id]!()} />);
+    renderWithSession(session, <WorldStage world={(await getLoaders(id).play()).stage} />);
     const clickedKinds = new Set<string>();
     const buttons = screen.getAllByRole('button');
     for (const button of buttons) {

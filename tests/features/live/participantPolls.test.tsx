@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { GOAL_MET, getChoicePoll, getGoalPoll } from '../../../src/features/lessons/polls.ts';
 import { createParticipantClient } from '../../../src/features/live/participantClient.ts';
 import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
@@ -9,6 +9,7 @@ import {
   type SessionUpdate,
 } from '../../../src/live-protocol/messages.ts';
 import { createSession } from '../../../src/playback/session.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getLessonState } from '../../../src/state/lessonPosition.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
 import { doEachJobOnce } from '../../../src/worlds/replicated-queue/lesson/choices.ts';
@@ -19,6 +20,12 @@ const step = { kind: 'fix', id: 'retries', preset: 'at-least-once', title: '', m
 const world = getWorld('replicated-queue')!;
 const goal = getGoalPoll(step, duplicateAJob);
 const choice = getChoicePoll(step, doEachJobOnce);
+
+beforeEach(async () => {
+  // The client follows no run until its world has loaded.
+  await loadCatalogue(world.id);
+  history.replaceState(null, '', location.pathname);
+});
 
 let detach = () => {};
 afterEach(() => {

@@ -124,6 +124,19 @@ describe('run', () => {
     expect(await getStatus(1, '--fail-on-broken')).toBe(1);
     expect(await getStatus(0, '--fail-on-broken')).toBe(0);
   });
+
+  test.each([
+    { first: 1, second: 0, status: 1 },
+    { first: 0, second: 1, status: 1 },
+    { first: 0, second: 0, status: 0 },
+  ])('--fail-on-broken exits with $status if the sides crack $first and $second', async ({ first, second, status }) => {
+    const compare = {
+      first: { label: 'First', parameters: { crackProbability: first } },
+      second: { label: 'Second', parameters: { crackProbability: second } },
+    };
+    const stdin = JSON.stringify({ format: 1, preset: 'evening', compare });
+    expect(await sim(['run', '-', '--fail-on-broken'], { stdin })).toMatchObject({ status, stderr: '' });
+  });
 });
 
 describe('tell', () => {

@@ -1,22 +1,29 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { narrate } from '../../src/analysis/narrate.ts';
 import { startRun } from '../../src/analysis/run.ts';
 import { msToMicros } from '../../src/simulation/kernel/index.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/index.ts';
+import { WORLD_IDS } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /** Scenarios whose whole transcript is in a text file beside this test. */
 const TOLD = [
   ...['naive', 'two-grab-one', 'worker-dies', 'dead-letters'],
   ...['paused-zombie-fenced', 'kill-the-leader-scripted', 'figure-8', 'lost-reply'],
+  ...['liveness-kills-busy', 'commit-first', 'lose-a-like-scripted', 'bully'],
 ];
 
 /** `TELL=again` regenerates the files. Use it when a transcript should change, and review the diff. */
 const writes = process.env.TELL === 'again';
 
+const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
+
 function createTranscript(id: string): string {
-  const scenario = catalogue.presets.find((one) => one.preset === id)!;
+  const scenario = getSideScenario(getPreset(id), 'first');
   const world = getWorld(scenario.world)!;
   const entries: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
@@ -32,12 +39,39 @@ function createTranscript(id: string): string {
   return `${scenario.title}\n\n${lines.join('\n')}\n\n${promises.join('\n')}\n`;
 }
 
-describe.each(TOLD)('the transcript of %s', (id) => {
-  const file = new URL(`./${id}.txt`, import.meta.url);
+function listCaptions(scenario: Scenario): string {
+  const { captions } = narrate(scenario, getWorld(scenario.world)!);
+  return captions.map(({ atMs, text }) => `${(atMs / 1_000).toFixed(3).padStart(7)} s  ${text}\n`).join('');
+}
 
+function expectStored(name: string, told: string): void {
+  const file = new URL(`./${name}.txt`, import.meta.url);
+  if (writes) writeFileSync(file, told);
+  expect(told).toBe(readFileSync(file, 'utf8'));
+}
+
+describe.each(TOLD)('the transcript of %s', (id) => {
   it('is told as it was', () => {
-    const told = createTranscript(id);
-    if (writes) writeFileSync(file, told);
-    expect(told).toBe(readFileSync(file, 'utf8'));
+    expectStored(id, createTranscript(id));
+  });
+});
+
+it('every world has a stored transcript', () => {
+  expect(new Set(TOLD.map((id) => getPreset(id).world))).toEqual(new Set(WORLD_IDS));
+});
+
+describe('the captions of a suspected leader', () => {
+  const partitioned = getPreset('bully');
+
+  it('deny the crash if the leader is only cut off', () => {
+    const captions = listCaptions(partitioned);
+    expect(captions).toContain('suspects that coordinator 5 has crashed. It hasn’t.\n');
+    expectStored('bully.captions', captions);
+  });
+
+  it('don’t deny the crash if the leader did crash', () => {
+    const captions = listCaptions({ ...partitioned, script: [{ atMs: 4_000, do: 'crash', target: 'coordinator-5' }] });
+    expect(captions).toContain('suspects that coordinator 5 has crashed.\n');
+    expectStored('bully-crash.captions', captions);
   });
 });

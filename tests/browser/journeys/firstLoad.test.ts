@@ -1,52 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
+import type { Manifest } from 'vite';
 import { inject } from 'vitest';
-import { worldIndex } from '../../../src/worlds/worldIndex.ts';
+import { WORLD_IDS } from '../../../src/worlds/order.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
 import { expect, getPositionMicros, LAPTOP, newDevice, play, test, waitUntilPlayable } from '../../support/journey.ts';
 
 /*
  * Limits on the gzipped JavaScript and the requests needed before a page is usable. They are alarms against accidents, such as a
  * large dependency ending up in the first chunks, not targets to optimise for.
+ *
+ * The scripts are counted from the build's manifest, so the count doesn't depend on what has arrived at some moment. The browser
+ * then shows that the list is right: the page asks for each of these files, and works without any other.
  */
-const MAX_SCENARIO_LINK_BYTES = 350_000;
+const MAX_SINGLE_RUN_BYTES = 350_000;
+/** A comparison also loads its view, and `panels` for its chart. */
+const MAX_COMPARISON_BYTES = 370_000;
 const MAX_FRONT_PAGE_BYTES = 140_000;
 const MAX_REQUESTS = 15;
 
-/** The chunks that must suffice to play a link. All others load later. */
-const INITIAL_CHUNKS = [
-  ...['page', 'front', 'qr-code', 'playground', 'worlds-shared', 'ComparisonView', 'panels', 'rolldown-runtime'],
-  ...worldIndex.map(({ world }) => world),
-];
-const INITIAL_FILES = new RegExp(
-  String.raw`^(|index\.html|favicon\.svg|assets/(${INITIAL_CHUNKS.join('|')})-[\w-]{8}\.(js|css)|assets/[\w-]+\.woff2)$`,
-);
+const STATIC_FILES = /^(|index\.html|favicon\.svg|assets\/[\w-]+\.woff2)$/;
+/** What a page fetches in the background without waiting for it: workers, and the verdict that ends a run. */
+const BACKGROUND_FILES = /^assets\/(\w+Worker|verdicts?)-/;
 
-type Fetched = { readonly path: string; readonly bytes: number };
+const readBuilt = (path: string): Buffer => readFileSync(join(inject('pageFolder'), path));
 
-/** Serves and records only the initial files. Other requests stay pending. */
-async function allowOnlyInitialFiles(page: Page): Promise<Fetched[]> {
-  const fetched: Fetched[] = [];
-  await page.route('**/*', async (route) => {
-    const path = route.request().url().slice(inject('pageUrl').length).replace(/#.*/, '');
-    if (!INITIAL_FILES.test(path)) return;
-    const response = await route.fetch();
-    fetched.push({ path, bytes: gzipSync(await response.body()).length });
-    await route.fulfill({ response });
-  });
-  return fetched;
+/** The scripts and stylesheets of these chunks, and of all that they import statically. */
+function getChunkFiles(names: readonly string[]): readonly string[] {
+  const manifest: Manifest = JSON.parse(readBuilt('.vite/manifest.json').toString());
+  const chunks = new Set(
+    Object.values(manifest).filter(({ name = '', file }) => names.includes(name) && isScript(file)),
+  );
+  // The loop also visits the chunks that it adds.
+  for (const { imports = [] } of chunks) for (const key of imports) chunks.add(manifest[key]!);
+  return [...new Set([...chunks].flatMap(({ file, css = [] }) => [file, ...css]))];
 }
 
-const scriptBytes = (fetched: readonly Fetched[]) =>
-  fetched.filter(({ path }) => path.endsWith('.js')).reduce((sum, { bytes }) => sum + bytes, 0);
+const isScript = (path: string): boolean => path.endsWith('.js');
 
-/** Opens a URL with only the initial files. */
-async function visit(browser: Browser, fragment = ''): Promise<{ page: Page; fetched: readonly Fetched[] }> {
+function expectScriptsWithin(files: readonly string[], maxBytes: number): void {
+  const sizes = files.filter(isScript).map((path) => ({ path, bytes: gzipSync(readBuilt(path)).length }));
+  const totalBytes = sizes.reduce((sum, { bytes }) => sum + bytes, 0);
+  expect(totalBytes, sizes.map(({ path, bytes }) => `${bytes} ${path}`).join('\n')).toBeLessThanOrEqual(maxBytes);
+}
+
+type Visit = { readonly page: Page; readonly requested: ReadonlySet<string> };
+
+/** Opens a URL, and serves only `files` and the static files. Other requests stay pending. */
+async function visit(browser: Browser, files: readonly string[], fragment = ''): Promise<Visit> {
   const context = await newDevice(browser, LAPTOP);
   const page = await context.newPage();
-  const fetched = await allowOnlyInitialFiles(page);
+  const requested = new Set<string>();
+  await page.route('**/*', async (route) => {
+    const path = route.request().url().slice(inject('pageUrl').length).replace(/#.*/, '');
+    if (!BACKGROUND_FILES.test(path)) requested.add(path);
+    if (files.includes(path) || STATIC_FILES.test(path)) await route.continue();
+  });
   // The pending requests would block the load event forever.
   await page.goto(inject('pageUrl') + fragment, { waitUntil: 'commit' });
-  return { page, fetched };
+  return { page, requested };
+}
+
+async function expectRequests({ requested }: Visit, files: readonly string[]): Promise<void> {
+  await expect.poll(() => [...requested].filter((path) => !STATIC_FILES.test(path)).sort()).toEqual(files.toSorted());
+  expect(requested.size, [...requested].join('\n')).toBeLessThanOrEqual(MAX_REQUESTS);
 }
 
 /** Closes the page without waiting for pending requests. */
@@ -55,28 +74,40 @@ async function closePage(page: Page): Promise<void> {
   await page.context().close();
 }
 
-const formatFiles = (fetched: readonly Fetched[]) => fetched.map(({ path, bytes }) => `${bytes} ${path}`).join('\n');
+// The first single run and the first comparison of each world, except the game, which has its own page.
+const links = WORLD_IDS.flatMap((world) =>
+  [false, true].flatMap((isComparison) => {
+    const scenario = catalogue.presets.find(
+      ({ world: own, preset, compare }) =>
+        own === world && preset !== 'be-the-dispatcher' && (compare !== undefined) === isComparison,
+    );
+    return scenario === undefined ? [] : [{ world, preset: scenario.preset!, isComparison }];
+  }),
+);
 
-// The first scenario of each world, except the game, which has its own page.
-test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id !== 'be-the-dispatcher')!]))(
-  'a link into the world %s stays within the size and request budgets',
-  async ([world, preset], { browser }) => {
-    const { page, fetched } = await visit(browser, `#/play?s=${preset}`);
+test.for(links)(
+  'the link to $preset in the world $world stays within the size and request budgets',
+  async ({ world, preset, isComparison }, { browser }) => {
+    const files = getChunkFiles(['page', 'playground', world, ...(isComparison ? ['ComparisonView'] : [])]);
+    expectScriptsWithin(files, isComparison ? MAX_COMPARISON_BYTES : MAX_SINGLE_RUN_BYTES);
+    expect(WORLD_IDS.filter((id) => files.some((path) => path.startsWith(`assets/${id}-`)))).toEqual([world]);
+
+    const visited = await visit(browser, files, `#/play?s=${preset}`);
+    const { page } = visited;
     await waitUntilPlayable(page);
+    await expectRequests(visited, files);
     const opened = await getPositionMicros(page);
     await play(page);
     await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(opened);
-    expect(scriptBytes(fetched), formatFiles(fetched)).toBeLessThanOrEqual(MAX_SCENARIO_LINK_BYTES);
-    const worlds = worldIndex.filter((one) => fetched.some(({ path }) => path.startsWith(`assets/${one.world}-`)));
-    expect(worlds.map((one) => one.world)).toEqual([world]);
-    expect(fetched.length, formatFiles(fetched)).toBeLessThanOrEqual(MAX_REQUESTS);
     await closePage(page);
   },
 );
 
 test('the front page stays within its smaller budget', async ({ browser }) => {
-  const { page, fetched } = await visit(browser);
-  await page.getByRole('link', { name: /^Start/ }).waitFor();
-  expect(scriptBytes(fetched), formatFiles(fetched)).toBeLessThanOrEqual(MAX_FRONT_PAGE_BYTES);
-  await closePage(page);
+  const files = getChunkFiles(['page', 'front']);
+  expectScriptsWithin(files, MAX_FRONT_PAGE_BYTES);
+  const visited = await visit(browser, files);
+  await visited.page.getByRole('link', { name: /^Start/ }).waitFor();
+  await expectRequests(visited, files);
+  await closePage(visited.page);
 });

@@ -97,17 +97,34 @@ describe('a learner’s code in a worker', () => {
   }
   const endingWith = (sentence: string) => [{ kind: 'mistake', mistake: { sentence } }, { kind: 'over' }];
 
-  test('is terminated after two silent seconds, not counting loading time', () => {
+  const TIMED_OUT = [
+    { kind: 'mistake', mistake: { sentence: expect.stringMatching(/took too long.*try it again/), isTimeout: true } },
+    { kind: 'over' },
+  ];
+
+  test('times out after 30 silent seconds, not counting loading time', () => {
     const { events } = run('silent');
     vi.advanceTimersByTime(60_000);
     for (let heartbeat = 0; heartbeat < 3; heartbeat++) {
       workers[0]!.respond(0);
-      vi.advanceTimersByTime(1_500);
+      vi.advanceTimersByTime(29_500);
     }
     expect(events).toEqual([]);
-    vi.advanceTimersByTime(60_000);
-    expect(events).toEqual(endingWith('This never ends.'));
+    vi.advanceTimersByTime(500);
+    expect(events).toEqual(TIMED_OUT);
     expect(workers[0]!.isTerminated).toBe(true);
+  });
+
+  test('moves to a new worker if the previous code still blocks the old one', () => {
+    const stuck = run('blocked');
+    workers[0]!.respond(0);
+    stuck.cancel();
+    const { events } = run('blocked');
+    vi.advanceTimersByTime(2_000);
+    expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false]);
+    vi.advanceTimersByTime(60_000);
+    workers[1]!.respond(0, { event: { kind: 'over' } });
+    expect(events).toEqual([{ kind: 'over' }]);
   });
 
   test('ends with a mistake if the worker does not load', () => {

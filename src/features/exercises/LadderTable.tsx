@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import type { SweepLine } from '../../analysis/sweep.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { usePreset } from '../../state/useCatalogue.ts';
-import { formatDuration } from '../../ui/index.ts';
+import { Button, formatDuration } from '../../ui/index.ts';
 import type { MetricId } from '../../worlds/metricIds.ts';
 import { createCustomRuleScenario, createRungScenario, ladder } from '../../worlds/work-queue/lesson/ladder.ts';
 import { OpenScenarioButton } from '../lessons/parts/OpenScenarioButton.tsx';
@@ -74,7 +74,7 @@ export function LadderTable() {
           />
         ))}
         <SavedRuleRun exercise="after-failure" scenario={customScenario}>
-          {({ scenario, line, ruleError }) => (
+          {({ scenario, line, ruleError, retry }) => (
             <Row
               title="Your rule"
               sentence={
@@ -82,6 +82,7 @@ export function LadderTable() {
                   ? 'What you wrote in “Implement”, on the same jobs.'
                   : `It stopped: ${ruleError}`
               }
+              onRetry={retry}
               {...{ line, scenario, maxCount }}
             />
           )}
@@ -97,12 +98,14 @@ function Row({
   line,
   scenario,
   maxCount,
+  onRetry,
 }: {
   readonly title: string;
   readonly sentence: string;
   readonly line: SweepLine | undefined;
   readonly scenario: Scenario | undefined;
   readonly maxCount: number;
+  readonly onRetry?: (() => void) | undefined;
 }) {
   return (
     <tbody className={styles.rowGroup}>
@@ -117,6 +120,11 @@ function Row({
       <tr>
         <td colSpan={ladder.columns.length + 1} className={styles.rowDescription}>
           {`${sentence} `}
+          {onRetry && (
+            <Button size="small" onClick={onRetry}>
+              Try again
+            </Button>
+          )}
           {scenario && (
             <OpenScenarioButton size="small" scenario={scenario}>
               Open

@@ -14,6 +14,8 @@ export type SavedRuleOutcome = {
   readonly line?: SweepLine;
   /** The rule's error message. */
   readonly ruleError?: string;
+  /** Runs the rule again. Set only after a timeout. */
+  readonly retry?: () => void;
 };
 
 export type SavedRuleRunProps = {
@@ -28,12 +30,16 @@ export default function SavedRuleRun({ exercise: id, scenario, children }: Saved
   const exercise = exercises.find((one) => one.id === id)!;
   const { code } = useSavedRule(exercise);
   const [outcome, setOutcome] = useState<SavedRuleOutcome>({});
+  const [retryCount, setRetryCount] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a retry runs the same code again.
   useEffect(() => {
     if (code === undefined) return;
     let isCancelled = false;
     setOutcome({});
+    const retry = () => setRetryCount((count) => count + 1);
     const stop = runCode({ do: 'record', exercise: id, code, scenario }, (event) => {
-      if (event.kind === 'mistake') setOutcome({ ruleError: event.mistake.sentence });
+      if (event.kind === 'mistake')
+        setOutcome({ ruleError: event.mistake.sentence, ...(event.mistake.isTimeout && { retry }) });
       if (event.kind !== 'recorded') return;
       const recorded = { ...scenario, rule: event.rule, code };
       allowCode(code);
@@ -51,6 +57,6 @@ export default function SavedRuleRun({ exercise: id, scenario, children }: Saved
       isCancelled = true;
       stop();
     };
-  }, [id, code, scenario]);
+  }, [id, code, scenario, retryCount]);
   return code === undefined ? null : children(outcome);
 }

@@ -49,6 +49,8 @@ export function StressTest({
     setState({ broken: new Map(), isFinished: false });
     stop.current = runCode({ do: 'attack', exercise: exercise.id, code, runs: RUN_COUNT }, (event) => {
       if (event.kind === 'mistake') setState((previous) => previous && { ...previous, codeError: event.mistake });
+      // The counts of a run that timed out are incomplete, so the presenter doesn't get them.
+      if (event.kind === 'mistake' && event.mistake.isTimeout) last = undefined;
       if (event.kind === 'attacked') {
         last = event.attacked;
         setState(
@@ -70,7 +72,9 @@ export function StressTest({
   };
   const { runs = 0, held: totalPassed = 0, checks = [] } = state?.progress ?? {};
   const isRunning = state !== undefined && !state.isFinished;
-  const task = { label: STRESS_TEST_LABEL, isDisabled: isRunning, isDone: state?.isFinished === true, onPress: start };
+  // After a timeout, the step's button offers the stress test again.
+  const isDone = state?.isFinished === true && !state.codeError?.isTimeout;
+  const task = { label: STRESS_TEST_LABEL, isDisabled: isRunning, isDone, onPress: start };
   useStepTask(isStepTask ? task : undefined);
   return (
     <div className={styles.stressTest}>

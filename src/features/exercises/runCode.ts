@@ -1,8 +1,13 @@
 import type { FromCodeWorker, ToCodeWorker } from '../../grader/codeWorker.ts';
 import type { CodeEvent, CodeRequest } from '../../grader/messages.ts';
+import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { createWorkerClient, wrapWebWorker } from '../../ui/workerClient.ts';
 
-const LOAD_FAILED = 'The page could not load what runs your code.';
+const LOAD_FAILED: CodeError = { sentence: 'The page could not load what runs your code.' };
+const TIMED_OUT: CodeError = {
+  sentence: 'This run took too long, perhaps because your device is busy. You can try it again.',
+  isTimeout: true,
+};
 
 type Listener = (event: CodeEvent) => void;
 
@@ -12,12 +17,12 @@ type Runner = (request: CodeRequest, onEvent: Listener) => () => void;
 /** Runners by exercise. A new request replaces the runner's previous one. */
 const runners = new Map<string, Runner>();
 
-/**
- * The watchdog assumes an infinite loop after this many silent ticks. Counting ticks instead of time avoids false
- * alarms when the page is busy.
- */
-const MAX_SILENT_TICKS = 4;
+/** The watchdog counts ticks instead of time, so that it doesn't count the time for which the page itself is blocked. */
 const WATCHDOG_INTERVAL_MS = 500;
+/** 30 s. Silence doesn't prove an infinite loop, because a busy machine causes it too. Only the step limit does. */
+const MAX_SILENT_TICKS = 60;
+/** 2 s. A worker that doesn't take up a request is replaced. A false alarm costs only the time to load a new one. */
+const MAX_UNACKNOWLEDGED_TICKS = 4;
 
 /** Runs a learner's code in a worker. The last event is always `over`. Returns a cancel function. */
 export function runCode(request: CodeRequest, onEvent: Listener): () => void {
@@ -36,26 +41,43 @@ function createRunner(): Runner {
   );
   /** Stops listening to the running request. Undefined while the worker is idle. */
   let finishActive: (() => void) | undefined;
+  /** Whether the current worker has ever responded. The watchdog doesn't count its loading time. */
+  let isLoaded = false;
+
+  function terminateWorker(): void {
+    client.stop();
+    isLoaded = false;
+  }
 
   return (request, onEvent) => {
-    let watchdog: ReturnType<typeof setInterval> | undefined;
+    let isAcknowledged = false;
     let silentTicks = 0;
+    const send = () => client.request({ request }, onResponse, () => abort(LOAD_FAILED));
 
     function onResponse({ event }: FromCodeWorker): void {
+      isLoaded = true;
+      isAcknowledged = true;
       silentTicks = 0;
-      // Start the watchdog at the first message, so that loading time doesn't count.
-      watchdog ??= setInterval(() => {
-        if (++silentTicks >= MAX_SILENT_TICKS) abort('This never ends.');
-      }, WATCHDOG_INTERVAL_MS);
       if (event?.kind === 'over') finish();
       if (event !== undefined) onEvent(event);
     }
 
+    function onWatchdogTick(): void {
+      if (!isLoaded) return;
+      silentTicks++;
+      if (silentTicks >= MAX_SILENT_TICKS) abort(TIMED_OUT);
+      else if (!isAcknowledged && silentTicks >= MAX_UNACKNOWLEDGED_TICKS) {
+        // The worker may be stuck in the previous request's code, which this request is not to blame for.
+        terminateWorker();
+        unsubscribe = send();
+      }
+    }
+
     /** An engine stuck in one long step can't be interrupted, so the worker is terminated. */
-    function abort(sentence: string): void {
-      client.stop();
+    function abort(mistake: CodeError): void {
+      terminateWorker();
       finish();
-      onEvent({ kind: 'mistake', mistake: { sentence } });
+      onEvent({ kind: 'mistake', mistake });
       onEvent({ kind: 'over' });
     }
 
@@ -66,7 +88,8 @@ function createRunner(): Runner {
     }
 
     finishActive?.();
-    const unsubscribe = client.request({ request }, onResponse, () => abort(LOAD_FAILED));
+    let unsubscribe = send();
+    const watchdog = setInterval(onWatchdogTick, WATCHDOG_INTERVAL_MS);
     finishActive = finish;
     return () => {
       if (finishActive !== finish) return;
@@ -91,7 +114,7 @@ function runOnMainThread(request: CodeRequest, onEvent: Listener): () => void {
   };
   run().catch(() => {
     if (isCancelled) return;
-    onEvent({ kind: 'mistake', mistake: { sentence: LOAD_FAILED } });
+    onEvent({ kind: 'mistake', mistake: LOAD_FAILED });
     onEvent({ kind: 'over' });
   });
   return () => {

@@ -19,10 +19,16 @@ export type GradingState = {
   readonly isFinished: boolean;
 };
 
-/** Grades the code in every test case as it is edited. `onGraded` is called with each result. */
-export function useGrading(exercise: Exercise, code: string, onGraded: (graded: GradedTestCase) => void): GradingState {
+/** Grades the code in every test case as it is edited, and again at `retry`. `onGraded` is called with each result. */
+export function useGrading(
+  exercise: Exercise,
+  code: string,
+  onGraded: (graded: GradedTestCase) => void,
+): GradingState & { readonly retry: () => void } {
+  const [retryCount, setRetryCount] = useState(0);
   const [state, setState] = useState<GradingState>({ testCases: new Map(), isFinished: false });
   const reportGraded = useEffectEvent(onGraded);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a retry grades the same code again.
   useEffect(() => {
     let stop = () => {};
     setState((previous) => ({ ...previous, isFinished: false }));
@@ -54,8 +60,8 @@ export function useGrading(exercise: Exercise, code: string, onGraded: (graded: 
       clearTimeout(timer);
       stop();
     };
-  }, [exercise, code]);
-  return state;
+  }, [exercise, code, retryCount]);
+  return { ...state, retry: () => setRetryCount((count) => count + 1) };
 }
 
 /** Whether the current code passes every check. */

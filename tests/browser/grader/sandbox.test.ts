@@ -30,7 +30,7 @@ describe('the worker', () => {
       '{\n  const text = "a".repeat(3e7); for (let k = 0; k < 9e3; k++) text.indexOf("b");\n',
     );
     expect(await collectEvents(endless)).toEqual([
-      { kind: 'mistake', mistake: { sentence: 'This never ends.' } },
+      { kind: 'mistake', mistake: { sentence: expect.stringContaining('took too long'), isTimeout: true } },
       { kind: 'over' },
     ]);
     const news = await collectEvents(code);

@@ -68,11 +68,13 @@ test('the page stays responsive while uninterruptible code runs', async ({ open 
   await page.clock.runFor(1_000);
   await button(page, 'Hint').click();
   await page.getByText('How long is the store down?').waitFor();
-  expect(await errorMessage(page, 'This never ends.').count()).toBe(0);
+  expect(await errorMessage(page, 'This run took too long').count()).toBe(0);
   await expect
     .poll(async () => {
       await page.clock.runFor(1_000);
-      return errorMessage(page, 'This never ends.').count();
+      return errorMessage(page, 'This run took too long').count();
     })
     .toBe(1);
+  expect(await errorMessage(page, 'This never ends.').count()).toBe(0);
+  expect(await button(page, 'Try again').isEnabled()).toBe(true);
 });

@@ -22,6 +22,8 @@ export type FailureText<W extends WorldTypes = WorldTypes> = {
   readonly settings?: readonly (keyof W['params'] & string)[];
   /** The ids of all fixes that its detector may offer, for the reference page. */
   readonly fixes?: readonly string[];
+  /** By fix id: code that does the fix only for this failure. The reference page shows it under that fix. */
+  readonly recipes?: { readonly [fixId: string]: RecipeRef };
   /** The id of the library scenario that teaches it, or else a case of its own. */
   readonly example: string | FailureCase<W>;
 };

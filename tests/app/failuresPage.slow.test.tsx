@@ -41,6 +41,17 @@ test('a failure has its symptoms, error texts, fixes, code and scenario, also wi
   expect(fix).toHaveTextContent('CREATE TABLE runs');
 });
 
+test.each([
+  ['liveness-kills-busy', ['The code: Restart a worker that hangs, but not a busy one']],
+  ['probe-cascade', []],
+  ['no-ready-worker', []],
+])('on the page %s, more tolerant checks have the code %j', (id, titles) => {
+  open(`#/failures/distribution/${id}`);
+  const fix = screen.getByRole('heading', { name: 'Make the health checks more tolerant' }).parentElement!;
+  const folds = within(fix).queryAllByText(/^The code: /);
+  expect(folds.map(({ textContent }) => textContent)).toEqual(titles);
+});
+
 test.each(['streams/nosuch', 'nosuch', 'streams/lost-update', 'constructor/name'])(
   '%s opens the list, and says why',
   (path) => {

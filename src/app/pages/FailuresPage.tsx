@@ -80,7 +80,7 @@ function FailureList({ world: target, unknown }: { readonly world?: string; read
 
 function FailureEntry({ world, id, name, symptoms, errorTexts, link }: FailureIndexEntry) {
   const { failures, fixes: fixTexts } = failureDetails[world]!;
-  const { fixes, sources, concepts } = failures[id]!;
+  const { fixes, recipes, sources, concepts } = failures[id]!;
   useEffect(() => {
     // Later than the title of the route.
     const timer = setTimeout(() => {
@@ -140,7 +140,8 @@ function FailureEntry({ world, id, name, symptoms, errorTexts, link }: FailureIn
             : 'Which of them helps depends on your numbers. Watch it happen, and ask what would have saved it.'}
         </p>
         {fixes.map((fixId, index) => {
-          const { name: title, price, recipe } = fixTexts[fixId]!;
+          const { name: title, price, recipe: generalRecipe } = fixTexts[fixId]!;
+          const recipe = recipes[fixId] ?? generalRecipe;
           return (
             <div key={fixId} className={styles.fix}>
               <h3>{title}</h3>

@@ -60,7 +60,7 @@ readinessProbe:
   periodSeconds: 5
   timeoutSeconds: 3
   failureThreshold: 3`,
-        trap: 'The default timeout is 1 s, which a busy worker misses.',
+        trap: 'The default timeout is 1 s, which a busy worker misses. These values take a silent worker out after 13 s, and the defaults after 21 s. For longer jobs, raise the threshold.',
         details:
           'ALB’s interval is 5 to 300 s (default 30), its timeout 2 to 120 s, and its thresholds 2 to 10. YARP’s defaults are 15 s, 10 s and 2 failures.',
       },
@@ -108,21 +108,24 @@ livenessProbe:
       {
         stacks: TECH_STACKS,
         label: 'The configuration of kube-scheduler',
-        check: names('Kubernetes’ documentation'),
+        check: run('kube-scheduler 1.34.3, without RBAC'),
         language: 'yaml',
         code: `\
+# First try a PriorityClass or a node pool for the large pods.
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
+clientConnection:
+  kubeconfig: /etc/kubernetes/scheduler.conf # kubeadm's path; --config overrides --kubeconfig
 profiles:
-  - schedulerName: packing-scheduler
+  - schedulerName: default-scheduler
     pluginConfig:
       - name: NodeResourcesFit
         args:
           scoringStrategy:
             type: MostAllocated
             resources: [{ name: cpu, weight: 1 }, { name: memory, weight: 1 }]`,
-        note: 'A pod asks for this profile with `schedulerName: packing-scheduler`. If your managed cluster doesn’t let you configure its scheduler, run a second one.',
-        trap: 'The small pods must use it too, or they still fill every gap. Keep a service’s replicas apart with `topologySpreadConstraints`.',
+        note: 'This changes how all ordinary pods are placed. If your managed cluster doesn’t let you configure its scheduler, run a second one. That needs its own profile (`schedulerName: packing-scheduler`, also in its pods), `leaderElection: { resourceName: packing-scheduler }`, and RBAC for that lease.',
+        trap: 'With a second scheduler, the small pods must use it too, or they still fill every gap. Keep a service’s replicas apart with `topologySpreadConstraints`.',
       },
     ],
   },

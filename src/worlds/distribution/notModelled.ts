@@ -16,8 +16,8 @@ export const notModelled: World['notModelled'] = [
     seeAlso: [{ preset: 'pending-pod', label: 'One large pod' }],
   },
   {
-    what: 'There is one probe, and a restart begins at once.',
-    real: 'A pod can have a readiness probe and a liveness probe. Kubernetes delays repeated restarts (CrashLoopBackOff).',
+    what: 'There is one probe. Unless you set a grace period, a restart begins at once.',
+    real: 'A pod can have a readiness probe and a liveness probe. After a failed liveness probe, Kubernetes sends SIGTERM and waits for up to the pod’s grace period, 30 s by default. It also delays repeated restarts (CrashLoopBackOff).',
     seeAlso: [{ preset: 'liveness-kills-busy', label: 'A video and a liveness probe' }],
   },
   {

@@ -55,7 +55,6 @@ export const fixTexts = {
     name: 'Make the health checks more tolerant',
     price:
       'A crashed worker is noticed later. If you can, answer the checks outside the work queue, so that they don’t wait behind a job.',
-    recipe: 'health-check',
   },
   'liveness-probe': {
     name: 'Restart a worker that stays unhealthy',

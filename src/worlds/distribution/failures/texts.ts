@@ -132,6 +132,7 @@ export const failureTexts = {
       ],
       settings: ['unhealthyAfter', 'healthTimeoutMs'],
       fixes: ['tolerant-checks', 'readiness-only'],
+      recipes: { 'tolerant-checks': 'liveness-probe' },
       example: 'liveness-kills-busy',
     },
     'no-ready-worker': {

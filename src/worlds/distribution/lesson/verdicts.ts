@@ -61,8 +61,12 @@ const texts: Verdicts = {
     result: '{metric.restarts} vs {metric.second.restarts} restarts',
     tone: 'bad',
     concept: 'Restart loop',
-    say: 'To the probe, a busy worker looks like one that hangs. A restart doesn’t make the video shorter. Threshold × interval must outlast your longest job.',
-    settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthCheckMs'] },
+    say: 'A probe tolerates a stall of `(threshold − 1) × interval + timeout`, or `21 s` with Kubernetes’ defaults. The real fix is a probe that doesn’t wait behind the work.',
+    settings: { stack: 'kubernetes-service', names: ['unhealthyAfter'] },
+    code: {
+      vendor: 'Kubernetes',
+      say: 'A worker that finishes its work after SIGTERM gets `30 s` for that by default',
+    },
     recipe: 'liveness-probe',
   },
   'no-ready-worker': {
@@ -71,7 +75,6 @@ const texts: Verdicts = {
     concept: 'No healthy upstream',
     say: 'Taking a worker out helps only if another can take its jobs. With one replica, the check turned a delay into errors. Run two, or make the check tolerant.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter'] },
-    recipe: 'health-check',
   },
   'sticky-connections': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -123,7 +126,6 @@ const texts: Verdicts = {
     concept: 'Cascading failure',
     say: 'A busy worker answered late and was taken out. The others got its jobs, and answered late too. A higher threshold tolerates that, but detects a real crash later.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
-    recipe: 'health-check',
   },
   'more-than-they-can-do': {
     result: 'More jobs in time',
@@ -219,7 +221,6 @@ const texts: Verdicts = {
     concept: 'Cascading failure',
     say: 'There was enough capacity, but each busy worker that was taken out overloaded the rest. When many are overloaded at once, slow service is better than none.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
-    recipe: 'health-check',
   },
 };
 

@@ -70,14 +70,15 @@ export const livenessKillsBusy = distributionScenario('liveness-kills-busy', {
   actions: ['jobs', 'add-worker', 'kill-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { figure: 'restarts', min: 3 },
-  question: 'A video makes its worker miss 3 checks, and the client tries 3 times. What happens?',
+  question: 'Workers exit at once on SIGTERM. A video blocks 3 checks, and gets 3 tries. What happens?',
   answers: [
     { text: 'One restart, and then the second attempt succeeds.' },
     { text: 'Nothing: the restart waits for the video.' },
     {
       text: 'Three restarts, and the video is never done.',
       right: true,
-      because: 'The video blocks whichever worker has it. So each retry gets the next worker killed.',
+      because:
+        'To the probe, a busy worker looks like one that hangs. These workers don’t finish the video after SIGTERM, so each retry gets the next one killed.',
     },
   ],
   expects: [

@@ -26,7 +26,6 @@ export const fixTexts = {
   'more-attempts': {
     name: 'Allow more deliveries',
     price: 'A poison message wastes more attempts before it is set aside.',
-    recipe: 'dead-letter',
   },
   'idempotency-key': {
     name: 'Retry with an idempotency key',

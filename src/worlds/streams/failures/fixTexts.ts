@@ -73,7 +73,6 @@ export const fixTexts = {
   'shorter-lease': {
     name: 'Shorten the leases and their cycle',
     price: 'The lease store gets more requests, and a pause costs a consumer its leases sooner.',
-    recipe: 'partition-leases',
   },
   'renew-sooner': {
     name: 'Renew the leases three times within their expiry',
@@ -105,7 +104,6 @@ export const fixTexts = {
     name: 'Use the customer as the key',
     price:
       'A busy customer makes a hot partition. During the switch, old and new records of a customer are in different partitions.',
-    recipe: 'partitions',
   },
   'finer-key': {
     name: 'Use a finer key',

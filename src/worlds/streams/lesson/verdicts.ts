@@ -30,7 +30,6 @@ const texts: Verdicts = {
     concept: 'Lease expiry',
     say: 'A crashed processor keeps its leases until they expire. Another takes them in its next cycle. A shorter expiry recovers sooner, but a pause then costs the leases too.',
     settings: { stack: 'event-hubs', names: ['sessionTimeoutMs', 'heartbeatMs'] },
-    recipe: 'partition-leases',
   },
   'lease-stolen': {
     result: '{metric.duplicates} vs {metric.second.duplicates} duplicates',

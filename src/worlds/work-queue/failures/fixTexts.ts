@@ -98,7 +98,6 @@ export const fixTexts = {
   'more-attempts': {
     name: 'Allow more attempts',
     price: 'A poison message is tried more times too, and is noticed later.',
-    recipe: 'dead-letter',
   },
   'limit-concurrency': {
     name: 'Run no more workers than the dependency serves',

@@ -193,7 +193,7 @@ const failures: readonly Step[] = [
             id: 'liveness-kills-busy',
             title: 'A video and liveness probes',
             preset: 'liveness-kills-busy',
-            say: 'Here a worker that fails its checks is restarted, as by a liveness probe. There is a check every {healthCheckMs}. Job 2 is a video, which keeps its worker from answering for 9 seconds.',
+            say: 'Here a liveness probe restarts a worker that fails its checks, without a grace period. There is a check every {healthCheckMs}. Job 2 is a video, which keeps its worker from answering for 9 seconds.',
             minutes: 3,
           },
           {

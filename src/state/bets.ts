@@ -1,11 +1,10 @@
 import type { Scenario } from '../simulation/scenarios/types.ts';
+import { getAnswerKey } from './answerKeys.ts';
 import { getLoadedPreset } from './catalogues.ts';
 import { isRound } from './gameRound.ts';
 import type { PageLiveSession } from './liveSession.ts';
 import { differsFromBaseline } from './scenarioChanges.ts';
 import { readStored, writeStored } from './storage.ts';
-
-const STORAGE_KEY = 'lockstep.bet';
 
 const isIndex = (value: unknown): value is number => Number.isInteger(value) && (value as number) >= 0;
 
@@ -25,17 +24,24 @@ export function hasBet(opened: Scenario, scenario = opened): boolean {
   return opened.question !== undefined && !differsFromBaseline(getQuestionPreset(opened) ?? opened, scenario);
 }
 
+function getStorageKey(scenario: Scenario): string | undefined {
+  const preset = getQuestionPreset(scenario)?.preset;
+  return preset && getAnswerKey('bet', preset);
+}
+
 /**
  * The index of the answer that the user bet on. Bets are stored on this device, and only for questions from the library. A presenter
  * asks the participants and has no bet.
  */
 export function readBet(scenario: Scenario, live?: PageLiveSession): number | undefined {
   if (live?.role === 'presenter') return undefined;
-  return getQuestionPreset(scenario) && readStored(`${STORAGE_KEY}.${scenario.preset}`, isIndex);
+  const key = getStorageKey(scenario);
+  return key === undefined ? undefined : readStored(key, isIndex);
 }
 
 export function saveBet(scenario: Scenario, answer: number): void {
-  if (getQuestionPreset(scenario)) writeStored(`${STORAGE_KEY}.${scenario.preset}`, answer);
+  const key = getStorageKey(scenario);
+  if (key !== undefined) writeStored(key, answer);
 }
 
 /** Whether a run is waiting for the user: for a bet on its question, or for *Start* in a game round. */

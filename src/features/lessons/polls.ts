@@ -2,23 +2,24 @@ import { type Choice, getOptions } from '../../curriculum/choice.ts';
 import type { Goal } from '../../curriculum/goal.ts';
 import type { Step } from '../../curriculum/step.ts';
 import type { Poll } from '../../live-protocol/messages.ts';
+import { getQuestionId } from '../../state/answerKeys.ts';
 
 /** A goal's only answer. */
 export const GOAL_MET = 0;
 
-/** Step ids repeat across lessons, and a preset's name doesn't. Records store this key, so it must not change. */
-const getKey = (kind: Poll['kind'], { id, preset }: Step): string => `${kind} ${id} ${preset}`;
+/** Step ids repeat across lessons, and a preset's name doesn't. Records store this key, so it changes only with the question's meaning. */
+const getKey = (kind: Poll['kind'], stepId: string, questionId: string): string => `${kind} ${stepId} ${questionId}`;
 
 export const getGoalPoll = (step: Step, { say }: Goal): Poll => ({
   kind: 'goal',
-  key: getKey('goal', step),
+  key: getKey('goal', step.id, step.preset),
   question: say,
   options: [],
 });
 
 export const getChoicePoll = (step: Step, choice: Choice): Poll => ({
   kind: 'choice',
-  key: getKey('choice', step),
+  key: getKey('choice', step.id, getQuestionId('choice', step.preset)),
   question: choice.question,
   options: getOptions(choice).map(({ say, wrong }) => ({ text: say, ...(!wrong && { right: true }) })),
 });

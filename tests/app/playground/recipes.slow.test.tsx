@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { getPrimary, open, panel, press, pressPrimary, reload, setUpPlayer } from './player.tsx';
@@ -32,7 +32,7 @@ it('the C# tab doesn’t lead on until the learner’s rule passes', async () =>
   open('lesson=01-work-queues&step=rule');
   await userEvent.click(await panel().findByRole('radio', { name: 'C#' }));
   const passes = await panel().findByRole('checkbox', { name: 'My C# rule passes all checks' });
-  expect(getPrimary()).toHaveTextContent('Copy the command');
+  await waitFor(() => expect(getPrimary()).toHaveTextContent('Copy the command'));
   await userEvent.click(passes);
   expect(getPrimary()).toHaveTextContent('Next');
 });
@@ -56,6 +56,22 @@ describe('a workshop’s last page', () => {
     expect((await getSection('Your notes')).getByRole('blockquote').textContent).toBe(NOTE);
     expect(screen.queryByRole('img', { name: '' })).toBeNull();
     expect(getPrimary()).toHaveTextContent('Next: Workshop 2');
+  });
+
+  it('leaves out a bet on a question that has changed its meaning, and has one on the new question', async () => {
+    const getMistakes = async () => {
+      await getSection('The fixes');
+      return (await panel().findByRole('region', { name: 'Where you were wrong' })).textContent;
+    };
+    store('bet.worker-dies', 0);
+    // In 1.3.0, this was “After about 5 seconds.”
+    store('bet.herd', 0);
+    open('lesson=01-work-queues&step=recap');
+    expect(await getMistakes()).not.toContain('How do their retries arrive?');
+
+    store('bet.herd.2', 1);
+    reload();
+    expect(await getMistakes()).toContain('How do their retries arrive?You: More spread out with each retry.');
   });
 
   it('copies as Markdown, with the stack’s code, and the notes in a block that they can’t leave', async () => {

@@ -14,10 +14,14 @@ import { readReleases } from '../support/releasedNames.ts';
 /* Released links to a workshop's stages and steps. A step may get other text, another run or another place. */
 
 type LinksById = { readonly [id: string]: string };
-type Released = {
+type ReleasedWorkshop = {
+  readonly stages: LinksById;
   /** A step's link is the page's URL at that step, so it includes the run. */
-  readonly workshops?: { readonly [lesson: string]: { readonly stages: LinksById; readonly steps: LinksById } };
+  readonly steps: LinksById;
+  /** By step: the page's URLs after a goal was met, or an option of a choice was run. */
+  readonly attempts?: { readonly [step: string]: readonly string[] };
 };
+type Released = { readonly workshops?: { readonly [lesson: string]: ReleasedWorkshop } };
 
 async function openLink(link: string): Promise<PlacedStep> {
   const route = parseRoute(link);
@@ -31,7 +35,7 @@ const workshops = readReleases<Released>('released').flatMap(([file, release]) =
   Object.entries(release.workshops ?? {}).map(([lesson, links]) => [lesson, file, links] as const),
 );
 
-describe.each(workshops)('%s of %s', (lesson, _, { stages, steps }) => {
+describe.each(workshops)('%s of %s', (lesson, _, { stages, steps, attempts = {} }) => {
   test('every stage link opens that stage', async () => {
     for (const [id, link] of Object.entries(stages)) expect((await openLink(link)).stage, link).toBe(id);
   });
@@ -46,6 +50,13 @@ describe.each(workshops)('%s of %s', (lesson, _, { stages, steps }) => {
   test('the run in every step link opens', () => {
     for (const link of Object.values(steps))
       expect(readLink(queryToLink(parseRoute(link).query), catalogue), link).toMatchObject({ ok: true });
+  });
+
+  test.each(Object.entries(attempts))('the link of an attempt at %s opens its step and its run', async (id, links) => {
+    for (const link of links) {
+      expect(getStepIds((await openLink(link)).step)).toContain(id);
+      expect(readLink(queryToLink(parseRoute(link).query), catalogue), link).toMatchObject({ ok: true });
+    }
   });
 });
 

@@ -9,13 +9,17 @@ import { RecalledGuess } from '../../src/features/lessons/parts/Guess.tsx';
 import { joinLiveSession } from '../../src/features/live/join.tsx';
 import { createParticipantClient } from '../../src/features/live/participantClient.ts';
 import { restorePosition } from '../../src/features/live/presenterPosition.ts';
+import { getQuestionKey } from '../../src/features/live/questionKey.ts';
 import { openSessionLog } from '../../src/features/live/sessionLog.ts';
 import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
-import { listRecords } from '../../src/features/live/workshopRecord.ts';
+import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
+import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { getAnswerKey } from '../../src/state/answerKeys.ts';
 import { readBet } from '../../src/state/bets.ts';
 import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
+import { readChoice } from '../../src/state/choices.ts';
 import { readDrafts } from '../../src/state/drafts.ts';
 import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
@@ -51,6 +55,8 @@ const LOCAL_READERS: { readonly [name: string]: (id: string) => unknown } = {
   drafts: readDrafts,
   lessons: readLessons,
   bet: (id) => readBet(getLoadedPreset(id)!),
+  choice: readChoice,
+  stack: () => renderHook(useTechStack).result.current,
   chosen: (id) =>
     renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
   rule: (id) => renderHook(() => useSavedRule(exercises.find((exercise) => exercise.id === id)!)).result.current,
@@ -83,9 +89,11 @@ function expectToRejoinWithSecret(text: string): Promise<void> {
 }
 
 function expectPlayedRuns(text: string): void {
-  const { workshop, played, bets } = JSON.parse(text);
+  const { workshop, played, polls = [], bets } = JSON.parse(text);
   const runs = played.map((run: { ask: string }) => ({ ...run, bets: bets[run.ask] ?? [] }));
   expect(openSessionLog(workshop).runs()).toMatchObject(runs);
+  const answered = polls.map((poll: { key: string }) => ({ ...poll, counts: bets[poll.key] }));
+  expect(openSessionLog(workshop).polls()).toEqual(answered);
 }
 
 function expectSubmission(text: string): void {
@@ -130,6 +138,12 @@ const LIVE_CHECKS: { readonly [name: string]: Check } = {
 
 const isLiveEntry = ([key]: readonly [string, string]) => key.split('.')[1]! in LIVE_CHECKS;
 
+/** An answer to a question whose meaning has changed. `releasedQuestions.test.tsx` checks that it is kept, but not read. */
+function isRetiredAnswer([key]: readonly [string, string]): boolean {
+  const [, name, preset] = key.split('.');
+  return (name === 'bet' || name === 'choice') && getAnswerKey(name, preset!) !== key;
+}
+
 /** For each key of sessionStorage, a check that the app restores its text. */
 const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise<void> } = {
   'lockstep.steps': (text) => {
@@ -167,7 +181,8 @@ afterEach(() => {
 const releases = readReleases<Released>('released');
 
 describe.each(releases)('localStorage of %s', (_, { stored }) => {
-  test.each(Object.entries(stored).filter((entry) => !isLiveEntry(entry)))('%s loads completely', (key, text) => {
+  const entries = Object.entries(stored).filter((entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry));
+  test.each(entries)('%s loads completely', (key, text) => {
     localStorage.setItem(key, text);
     const [, name, id] = key.split('.');
     const expected = name === 'theme' ? text : JSON.parse(text);
@@ -181,6 +196,18 @@ describe.each(releases)('localStorage of %s', (_, { stored }) => {
     expect(readDrafts()).not.toEqual([]);
     for (const { link } of readDrafts()) expect(readLink(link, catalogue), link).toMatchObject({ ok: true });
   });
+});
+
+test('the record of a live session of 1.4.0 still counts its bets, met goals and votes', () => {
+  const [, { stored }] = releases.find(([file]) => file === '1.4.0.json')!;
+  for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
+  const { record } = listRecords()[0]!;
+  // A room's bet is stored under the text of its question, so this one can be dated.
+  expect(getRecordedRuns(record)[0]).toMatchObject({ ask: getQuestionKey(getLoadedPreset('herd')!), bets: [0, 1, 1] });
+  expect(getRecordedPolls(record)).toMatchObject([
+    { key: 'goal retries at-least-once', counts: [1] },
+    { key: 'choice idempotency-key exactly-once', counts: [0, 2] },
+  ]);
 });
 
 test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+import { listFields } from '../support/jsonFields.ts';
 import { findMissingNames, readReleases } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
@@ -13,6 +14,8 @@ type Linked = { readonly link: string | null };
 type Output = {
   readonly settings: object;
   readonly findings: readonly (Linked & { readonly id: string; readonly fixes: readonly Linked[] })[];
+  /** Since 1.4.0. */
+  readonly subjects?: readonly { readonly name: string; readonly stack: string; readonly settings: object }[];
   readonly warnings?: readonly string[];
   readonly refusals: readonly { readonly reason: string; readonly lines: readonly number[] }[];
 };
@@ -23,15 +26,7 @@ async function check({ line, input }: Released): Promise<Pick<Released, 'status'
   return { status, output: JSON.parse(stdout) };
 }
 
-/** Each field's path and type, such as `.findings[].id: string`. A null has no type of its own. */
-function listFields(value: unknown, path = ''): readonly string[] {
-  if (value === null) return [];
-  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => listFields(item, `${path}[]`))];
-  if (typeof value !== 'object') return [`${path}: ${typeof value}`];
-  return Object.entries(value).flatMap(([name, child]) => listFields(child, `${path}.${name}`));
-}
-
-/** The status now, where the released one was wrong. The changelog lists these kinds. */
+/** The status now, where that of 1.3.0 was wrong. The changelog lists these kinds. */
 function getCorrectedStatus({ status, output }: Released): number {
   // What the vendor rejects is a finding, and so is a key that the client ignores.
   return output.warnings?.length || output.refusals.some(({ reason }) => reason === 'lookalike') ? 1 : status;
@@ -39,15 +34,21 @@ function getCorrectedStatus({ status, output }: Released): number {
 
 const getFindingIds = ({ findings }: Output) => findings.map(({ id }) => id);
 
-describe.each(readReleases<readonly Released[]>('released/check-output'))('%s', (_, cases) => {
+describe.each(readReleases<readonly Released[]>('released/check-output'))('%s', (file, cases) => {
   test.each(cases.map((released) => [released.line, released] as const))('%s keeps its result', async (_, released) => {
     const { status, output } = await check(released);
     const { settings } = released.output;
     const refusals = released.output.refusals.filter(({ reason }) => reason !== 'lookalike');
-    expect(status).toBe(getCorrectedStatus(released));
+    expect(status).toBe(file === '1.3.0.json' ? getCorrectedStatus(released) : released.status);
     expect(findMissingNames(Object.keys(output), Object.keys(released.output))).toEqual([]);
     expect(findMissingNames(getFindingIds(output), getFindingIds(released.output))).toEqual([]);
     expect(output).toMatchObject({ settings, refusals: refusals.map(({ reason, lines }) => ({ reason, lines })) });
+  });
+
+  const withSubjects = cases.filter(({ output }) => output.subjects !== undefined);
+  test.each(withSubjects)('$line keeps its subjects', async (released) => {
+    const subjects = released.output.subjects!.map(({ name, stack, settings }) => ({ name, stack, settings }));
+    expect((await check(released)).output).toMatchObject({ subjects });
   });
 
   // Compared over all cases, because a corrected result may no longer need an optional field.

@@ -1,8 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getPrimary, open, panel, press, pressPrimary, reload, setUpPlayer } from './player.tsx';
 
+beforeAll(() => Promise.all(['work-queue', 'shared-state'].map(loadCatalogue)));
 setUpPlayer();
 
 const store = (key: string, value: unknown) => localStorage.setItem(`lockstep.${key}`, JSON.stringify(value));

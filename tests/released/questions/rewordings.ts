@@ -216,6 +216,12 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
     },
     { released: 'For ever: the leader is healthy.', current: 'Throughout: the leader is healthy.' },
   ],
+  'lockstep.bet.liveness-kills-busy': [
+    {
+      released: 'A video makes its worker miss 3 checks, and the client tries 3 times. What happens?',
+      current: 'Workers exit at once on SIGTERM. A video blocks 3 checks, and gets 3 tries. What happens?',
+    },
+  ],
   'lockstep.bet.lock-delay': [{ released: 'To let late writes finish.', current: 'To let writes in flight finish.' }],
   'lockstep.bet.lost-reply': [
     {

@@ -88,9 +88,15 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
   }
 
   const state = (): ReturnType<Playable['getState']> => {
-    const { playing, pendingSeekMicros, pause } = first.getState();
+    const { playing, pendingSeekMicros, pause, hasDesk } = first.getState();
     const { second } = store.getState();
-    return { playing, pendingSeekMicros: pendingSeekMicros ?? second?.getState().pendingSeekMicros, pause, advance };
+    return {
+      playing,
+      pendingSeekMicros: pendingSeekMicros ?? second?.getState().pendingSeekMicros,
+      hasDesk,
+      pause,
+      advance,
+    };
   };
 
   const playable: Playable = {

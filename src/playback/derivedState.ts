@@ -1,6 +1,6 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
-import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { type EditableScenario, getEntryMicros } from './editableScenario.ts';
 import { getMissedCommands, isIssuedByEntry, type MissedCommand } from './folds.ts';
 import { RunFrame } from './frame.ts';
@@ -34,6 +34,7 @@ export type DerivedState = Pick<
   | 'frontier'
   | 'series'
   | 'edited'
+  | 'hasDesk'
 >;
 
 /**
@@ -61,7 +62,7 @@ export class DerivedStateCache {
   /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
   compute(inputs: Inputs, forceRefresh: boolean): DerivedState {
     const { recording, viewMicros } = inputs;
-    const { world, opened, preset, current, side, history, untilMicros } = recording;
+    const { world, opened, preset, current, side, history, untilMicros, hasDesk } = recording;
     const before = this.last?.current === current ? this.last.state : undefined;
     if (before === undefined) {
       this.frame = undefined;
@@ -77,14 +78,15 @@ export class DerivedStateCache {
       scenario: current.scenario,
       marks: this.marks(current, frontier, before),
       disabledMarks: before?.disabledMarks ?? createDisabledMarks(current),
-      stops: before?.stops ?? getValidStops(current.scenario, preset),
+      stops: before?.stops ?? (hasDesk ? [] : getValidStops(current.scenario, preset)),
       viewMicros,
       frontierMicros: history.frontierMicros,
       untilMicros,
       frame: this.frame!,
       frontier,
       series: this.series(frontier, before, forceRefresh),
-      edited: before?.edited ?? !isSameScenario(opened, current.scenario),
+      edited: before?.edited ?? isEdited(opened, current),
+      hasDesk,
     };
     this.last = { state, current };
     return state;
@@ -119,6 +121,10 @@ export class DerivedStateCache {
     return createMarks(current, missed);
   }
 }
+
+/** A run under the desk grows by itself, so its length is no edit. */
+const isEdited = (opened: Scenario, { scenario, hasDesk }: EditableScenario): boolean =>
+  !isSameScenario(opened, hasDesk ? { ...scenario, untilMs: opened.untilMs } : scenario);
 
 function createFrame({ world, history }: Recording, runView: RunView): RunFrame {
   return new RunFrame(

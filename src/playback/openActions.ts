@@ -2,7 +2,6 @@ import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { type EditableScenario, toEditableScenario } from './editableScenario.ts';
 import { NO_STOP, type SessionCore } from './sessionCore.ts';
-import { toSpeedState } from './speed.ts';
 import type { SessionActions } from './types.ts';
 import { EMPTY_UNDO_HISTORY, type UndoHistory, type UndoStep } from './undoStack.ts';
 
@@ -37,9 +36,10 @@ export function createOpenActions(core: SessionCore): OpenActions {
     const previousRun = isOpening ? step.previousRun : recording.captureRun();
     if (isOpening) core.load(step.opened, step.state);
     else recording.switchTo(step.state);
+    const playing = recording.hasDesk && core.state.playing;
     core.seek(
       { toMicros: recording.clamp(step.atMicros) },
-      { previousRun, playing: false, notice: undefined, ...(isOpening && { selection: undefined, baseline: [] }) },
+      { previousRun, playing, notice: undefined, ...(isOpening && { selection: undefined, baseline: [] }) },
     );
   }
 
@@ -65,7 +65,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
       const scenario = given === recording.opened ? { ...given } : given;
       replaceScenario(
         scenario,
-        toEditableScenario(scenario),
+        recording.createInitialState(scenario, at?.hasDesk),
         at?.isUrlNavigation ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
       );
       lastCounterpart = undefined;
@@ -77,7 +77,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
         {
           ...NO_STOP,
           playing: false,
-          ...toSpeedState('auto', scenario),
+          ...core.getDefaultSpeedState(),
           baseline: [],
           previousRun: undefined,
           selection: undefined,
@@ -125,7 +125,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
           toMicros: recording.clamp(playhead.micros),
           frontierMicros: Math.min(previousRun.frontierMicros, recording.untilMicros),
         },
-        { previousRun: currentRun, notice: undefined, playing: false },
+        { previousRun: currentRun, notice: undefined, playing: recording.hasDesk && core.state.playing },
       );
     },
   };

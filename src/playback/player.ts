@@ -6,7 +6,7 @@ type MotionState = { readonly playing: boolean; readonly pendingSeekMicros: Micr
 
 /** What a player drives: a session, or two on one clock (`comparison.ts`). */
 export type Playable = {
-  getState(): MotionState & Pick<SessionActions, 'advance' | 'pause'>;
+  getState(): MotionState & Pick<SessionActions, 'advance' | 'pause'> & { readonly hasDesk?: boolean };
   setState(change: { readonly notice: string } & Partial<MotionState>): void;
   subscribe(listener: (state: MotionState, before: MotionState) => void): () => void;
 };
@@ -24,7 +24,7 @@ export type PlayerHost = {
 
 /** A longer gap between frames means that the tab was hidden or the machine suspended. The run does not catch up. */
 const MAX_FRAME_GAP_MS = 500;
-/** After an absence this long, the run pauses until the user presses Play. */
+/** After an absence this long, the run pauses until the user presses Play. One under the desk goes on where it was. */
 const AUTO_PAUSE_AFTER_MS = 10_000;
 
 export const PAUSED_WHILE_AWAY = 'Paused while you were away.';
@@ -61,9 +61,9 @@ export function createPlayer(session: Playable, host: PlayerHost = createBrowser
 
   function advanceFrame(gapMs: number, awayMs: number): void {
     // A seek resumes even after a long gap.
-    const { playing, pendingSeekMicros } = session.getState();
+    const { playing, pendingSeekMicros, hasDesk } = session.getState();
     if (pendingSeekMicros !== undefined || !playing) session.getState().advance(Math.min(gapMs, MAX_FRAME_GAP_MS));
-    else if (awayMs >= AUTO_PAUSE_AFTER_MS) {
+    else if (awayMs >= AUTO_PAUSE_AFTER_MS && !hasDesk) {
       session.getState().pause();
       session.setState({ notice: PAUSED_WHILE_AWAY });
     } else if (gapMs > 0 && gapMs <= MAX_FRAME_GAP_MS) session.getState().advance(gapMs);

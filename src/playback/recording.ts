@@ -3,6 +3,7 @@ import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Fold, Micros } from '../simulation/kernel/types.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
+import { isSandbox } from '../simulation/scenarios/sandbox.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import { withTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
@@ -15,6 +16,7 @@ import {
   toEditableScenario,
 } from './editableScenario.ts';
 import { playbackFolds } from './folds.ts';
+import { canHaveDesk, getExtendedUntilMs, toDeskState } from './freePlay.ts';
 import { History } from './history.ts';
 import type { CapturedRun } from './types.ts';
 
@@ -31,6 +33,8 @@ export type RecordingOptions = {
   readonly hash?: boolean;
   /** The side of a comparison; defaults to the first. The second side never plays on its own, it follows the first. */
   readonly side?: SideName;
+  /** Opens the scenario under the desk. A sandbox always is. */
+  readonly hasDesk?: boolean | undefined;
 };
 
 /** The current scenario and the history of its run. */
@@ -49,13 +53,31 @@ export class Recording {
     this.now = options.now ?? (() => performance.now());
     this.world = withTerms(options.world, options.scenario);
     this.opened = options.scenario;
-    this.current = toEditableScenario(this.opened);
+    this.current = this.createInitialState(this.opened, options.hasDesk);
     this.history = this.createHistory(this.current.scenario);
   }
 
   /** The unmodified preset of the opened scenario. */
   get preset(): Scenario | undefined {
     return this.options.getPreset?.(this.opened.preset);
+  }
+
+  get hasDesk(): boolean {
+    return this.current.hasDesk === true;
+  }
+
+  /** The edit state in which a scenario opens. */
+  createInitialState(scenario: Scenario, wantsDesk = false): EditableScenario {
+    const hasDesk = (wantsDesk || isSandbox(scenario)) && canHaveDesk(scenario);
+    return hasDesk ? toDeskState(scenario, this.options.getPreset?.(scenario.preset)) : toEditableScenario(scenario);
+  }
+
+  /** Under the desk, extends the run well beyond a time. */
+  extendBeyond(micros: Micros): void {
+    if (!this.hasDesk) return;
+    const { scenario } = this.current;
+    const untilMs = getExtendedUntilMs(scenario, micros);
+    if (untilMs > scenario.untilMs) this.current = { ...this.current, scenario: { ...scenario, untilMs } };
   }
 
   get untilMicros(): Micros {
@@ -97,7 +119,7 @@ export class Recording {
   switchTo(next: EditableScenario): void {
     const before = getSideScenario(this.current.scenario, this.side);
     const after = getSideScenario(next.scenario, this.side);
-    this.current = { scenario: next.scenario, own: next.own, off: next.off };
+    this.current = { scenario: next.scenario, own: next.own, off: next.off, hasDesk: next.hasDesk };
     const isSameStart =
       before.seed === after.seed &&
       before.rule === after.rule &&

@@ -6,8 +6,8 @@ import type { SessionActions } from './types.ts';
  * these handlers instead. Selecting, switching the view and `Session.follow` work as usual.
  */
 export type RemoteControl = {
-  /** Replaces `perform`. */
-  onPerform(command: Command): void;
+  /** Replaces `perform` and `performAll`. */
+  onPerform(commands: readonly Command[]): void;
   /** Replaces `setParameter`. */
   onSetParameter(name: string, value: Json): void;
   /** Replaces `play` and `extendRun`, which also run as a side effect of other user actions. */
@@ -37,7 +37,8 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
       if (!at?.isUrlNavigation) getRemote()?.onOpen();
       local.open(scenario, at);
     },
-    perform: guard(local.perform, (remote, [command]) => remote.onPerform(command)),
+    perform: guard(local.perform, (remote, [command]) => remote.onPerform([command])),
+    performAll: guard(local.performAll, (remote, [commands]) => remote.onPerform(commands)),
     setParameter: guard(local.setParameter, (remote, [name, value]) => remote.onSetParameter(name, value)),
     play: guard(local.play, (remote) => remote.onPlay()),
     extendRun: guard(local.extendRun, (remote) => remote.onPlay()),

@@ -35,12 +35,14 @@ export class SessionCore {
   readonly undoStack: UndoStack;
   readonly stopTracker = new StopTracker();
   readonly store: StoreApi<SessionState & SessionActions>;
+  /** How many allowances the loaded run had used when it began to play (`restart.ts`). */
+  initialAllowances: number | undefined;
 
   constructor(options: SessionOptions, createActions: (core: SessionCore) => SessionActions) {
     this.recording = new Recording(options);
     this.playhead = new Playhead(this.recording);
     this.undoStack = new UndoStack(options.steps);
-    const { openingMicros, opened } = this.recording;
+    const { openingMicros } = this.recording;
     this.playhead.pendingSeek = {
       toMicros: options.viewMicros === undefined ? openingMicros : this.recording.clamp(options.viewMicros),
       arrive: this.showStopAtPlayhead,
@@ -50,7 +52,8 @@ export class SessionCore {
       ...this.deriveState(true),
       playing: false,
       pausesAtPresetStops: true,
-      ...toSpeedState('auto', opened),
+      keepsScript: false,
+      ...this.getDefaultSpeedState(),
       slowMotion: undefined,
       baseline: [],
       previousRun: undefined,
@@ -79,6 +82,12 @@ export class SessionCore {
     const stop = findStopAt(this.state.stops, this.playhead.micros);
     if (stop !== undefined) this.showStop(stop);
   };
+
+  /** *Auto*, except under the desk, where a slowdown would make the controls feel slow. */
+  getDefaultSpeedState(): ReturnType<typeof toSpeedState> {
+    const { opened, hasDesk } = this.recording;
+    return toSpeedState(hasDesk ? opened.speed : 'auto', opened);
+  }
 
   get state(): SessionState {
     return this.store.getState();
@@ -109,6 +118,7 @@ export class SessionCore {
     this.recording.load(scenario, state);
     this.playhead.rewind();
     this.stopTracker.reset();
+    this.initialAllowances = undefined;
   }
 
   private deriveState(forceRefresh: boolean) {

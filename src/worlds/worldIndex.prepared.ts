@@ -1,4 +1,5 @@
 import { worlds } from './index.ts';
+import { outages } from './outages.ts';
 import { library } from './released.ts';
 
 /*
@@ -19,3 +20,5 @@ export const worldIndex: readonly IndexedWorld[] = worlds.map(({ id, title }) =>
   title,
   presets: library.flatMap(({ world, preset }) => (world === id && preset !== undefined ? [preset] : [])),
 }));
+
+export const outagePresets: readonly string[] = outages.map(({ preset }) => preset);

@@ -1,4 +1,5 @@
-import { worldIndex } from './worldIndex.prepared.ts';
+import { isSandboxPreset } from '../simulation/scenarios/sandbox.ts';
+import { outagePresets, worldIndex } from './worldIndex.prepared.ts';
 
 export { worldIndex };
 
@@ -6,10 +7,14 @@ export { worldIndex };
 export const IMPORTED_LOG_PRESET = 'your-queue';
 
 /**
- * Whether the page lists a preset. It hides the log import preset and the `-scripted` ones, in which a script performs
- * the user's actions for lessons, the CLI and tests.
+ * Whether the page lists a preset. It hides the sandboxes, the log import preset and the `-scripted` ones, in which a
+ * script performs the user's actions for lessons, the CLI and tests.
  */
-export const isListed = (preset = ''): boolean => !preset.endsWith('-scripted') && preset !== IMPORTED_LOG_PRESET;
+export const isListed = (preset = ''): boolean =>
+  !preset.endsWith('-scripted') && preset !== IMPORTED_LOG_PRESET && !isSandboxPreset(preset);
+
+/** Whether a preset models a real outage. */
+export const isOutage = (preset: string | undefined): boolean => outagePresets.some((id) => id === preset);
 
 /** The id of a preset's world, or undefined for an unknown preset. */
 export function getWorldIdOfPreset(preset: unknown): string | undefined {

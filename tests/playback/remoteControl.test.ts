@@ -29,7 +29,7 @@ describe('a remote-controlled session', () => {
     actions.setParameter('paceMs', 9);
     actions.play();
     actions.extendRun();
-    expect(remote.onPerform.mock.calls).toEqual([[CRASH]]);
+    expect(remote.onPerform.mock.calls).toEqual([[[CRASH]]]);
     expect(remote.onSetParameter.mock.calls).toEqual([['paceMs', 9]]);
     expect(remote.onPlay).toHaveBeenCalledTimes(2);
     expect(session.getState()).toBe(before);

@@ -356,7 +356,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       return session.getState();
     };
     return {
-      onPerform: (command) => (isGoalOpen() ? takeControl().perform(command) : request(command)),
+      onPerform: (commands) => (isGoalOpen() ? takeControl().performAll(commands) : commands.forEach(request)),
       onSetParameter: (parameter, value) =>
         isGoalOpen() ? takeControl().setParameter(parameter, value) : request({ do: 'set', parameter, value }),
       onPlay() {

@@ -1,0 +1,55 @@
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros, Parameters } from '../simulation/kernel/types.ts';
+import { DAY_MS } from '../simulation/scenarios/commands.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
+import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
+import { type EditableScenario, getEntryMicros, toEditableScenario, withActions } from './editableScenario.ts';
+import { withoutLaterFaults } from './takeover.ts';
+
+/* A run under the desk: it has no script that acts by itself, and it doesn't end. Durations are in viewing time. */
+
+const EXTENSION_MS = 60_000;
+/** The run is extended when this much of it is left. */
+const HORIZON_MS = 15_000;
+
+/** The parameters that limit a world's jobs or requests. 0 is no limit. */
+const JOB_LIMITS = ['itemCount', 'operationCount'];
+
+/** A comparison has two runs, and a rule's recorded decisions end with the run that they were recorded for. */
+export const canHaveDesk = ({ compare, rule }: Scenario): boolean => compare === undefined && rule === undefined;
+
+/** The simulated time that passes in some viewing time, at the scenario's own speed. */
+export const viewingToMicros = ({ speed }: Pick<Scenario, 'speed'>, viewingMs: number): Micros =>
+  Math.round(msToMicros(viewingMs) * speed);
+
+/** The run's end, extended by whole minutes until it is well beyond `micros`. */
+export function getExtendedUntilMs(scenario: Scenario, micros: Micros): number {
+  const missing = micros + viewingToMicros(scenario, HORIZON_MS) - msToMicros(scenario.untilMs);
+  if (missing <= 0) return scenario.untilMs;
+  const stepMicros = viewingToMicros(scenario, EXTENSION_MS);
+  return Math.min(DAY_MS, Math.ceil(scenario.untilMs + microsToMs(Math.ceil(missing / stepMicros) * stepMicros)));
+}
+
+/** The edit state of a run under the desk. Every entry that its preset lacks is the user's, also in a link. */
+export function toDeskState(scenario: Scenario, preset: Scenario | undefined): EditableScenario {
+  const scripted = new Set(preset?.script.map(sortedJson));
+  const own = scenario.script.map((entry) => !scripted.has(sortedJson(entry)) && !liftsJobLimit(entry));
+  return { scenario, own, off: [], hasDesk: true };
+}
+
+/** Such an entry belongs to the scenario, so that an action before it doesn't drop it. */
+const liftsJobLimit = ({ parameter, value }: ScenarioEntry): boolean =>
+  JOB_LIMITS.some((name) => name === parameter) && value === 0;
+
+/**
+ * The scenario that *Keep playing* opens: the same run up to `atMicros`, and then no fault or setting that the user
+ * doesn't cause, and no limit to the jobs. `parameters` are those in force at that moment.
+ */
+export function toFreePlay(scenario: Scenario, world: World, atMicros: Micros, parameters: Parameters): Scenario {
+  const calm = withoutLaterFaults(toEditableScenario(scenario), atMicros, world).scenario;
+  const script = calm.script.filter((entry) => entry.do !== 'set' || getEntryMicros(entry) <= atMicros);
+  const extended = toEditableScenario({ ...calm, script, untilMs: getExtendedUntilMs(calm, atMicros) });
+  const limits = JOB_LIMITS.filter((name) => Number(parameters[name]) > 0);
+  const liftings = limits.map((name) => ({ do: 'set', parameter: name, value: 0 }));
+  return withActions(extended, atMicros + 1, liftings).scenario;
+}

@@ -1,0 +1,100 @@
+import type { Subject } from '../../narration/why.ts';
+import type {
+  Address,
+  CommandOf,
+  Json,
+  ParamName,
+  ProcessKind,
+  TraceEntry,
+  WorldTypes,
+  WorldView,
+} from '../../simulation/kernel/types.ts';
+
+/**
+ * The controls and meters with which a world is played freely. `Name` and `Kind` are type parameters of their own, so
+ * that one world's desk fits the general type.
+ */
+export type Desk<
+  W extends WorldTypes = WorldTypes,
+  MetricId extends string = string,
+  Name extends string = ParamName<W>,
+  Kind extends string = ProcessKind<W>,
+> = {
+  /** The ids of the world's stage actions that are buttons under *Break it*. */
+  readonly buttons: readonly string[];
+  readonly sliders: readonly DeskSlider<W, Name>[];
+  readonly switches: readonly DeskSwitch<Name>[];
+  readonly meters: readonly [DeskMeter<MetricId>, DeskMeter<MetricId>, DeskMeter<MetricId>];
+  /** The status line names the first of these that applies. Intended effects come after all others. */
+  readonly alarms: readonly DeskAlarm<W, MetricId>[];
+  /** The kinds of process that stand for the outside world. Only Inspect and the menu apply to them. */
+  readonly externalKinds: readonly Kind[];
+  /** The kinds of process whose jobs a click lists. Their `JobLocation`s have an `address`. */
+  readonly queueKinds?: readonly Kind[];
+  readonly dares: readonly [string, string, string];
+};
+
+export type SliderState = {
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+};
+
+export type DeskSlider<W extends WorldTypes = WorldTypes, Name extends string = ParamName<W>> = {
+  readonly id: string;
+  readonly label: string;
+  /** The parameter that it sets, if any. The slider is hidden in a run that doesn't use it. */
+  readonly parameter?: Name;
+  /** Undefined if the run lacks what the slider acts on. */
+  read(view: WorldView<W>): SliderState | undefined;
+  format(value: number, view: WorldView<W>): string;
+  /** Undefined if there is nothing to do. */
+  command(value: number, view: WorldView<W>): CommandOf<W> | undefined;
+  /** The processes that the picture marks while the slider is dragged to this value. */
+  preview?(value: number, view: WorldView<W>): readonly Address[];
+};
+
+export type DeskSwitch<Name extends string = string> = {
+  readonly id: string;
+  readonly label: string;
+  /** The harm that it is for. It follows the word "for". */
+  readonly against: string;
+  /** In the order in which they are switched on. They are switched off in reverse. */
+  readonly values: { readonly [Parameter in Name]?: readonly [off: Json, on: Json] };
+};
+
+export type DeskMeter<MetricId extends string = string> = {
+  readonly label: string;
+  readonly metricId: MetricId;
+  /** A `total` only rises, so its line shows its recent rise. A `level` is drawn as it is. */
+  readonly kind: 'total' | 'level';
+};
+
+/** When a metric counts as harm. */
+export type AlarmCondition<W extends WorldTypes = WorldTypes> =
+  /** It rose in the last five seconds of viewing. */
+  | { readonly kind: 'rising' }
+  | { readonly kind: 'zero' }
+  | {
+      readonly kind: 'atLeast';
+      readonly threshold: number;
+      /** Replaces the threshold outside the sandbox, if that suits only the sandbox. */
+      getFloor?(parameters: W['params']): number;
+    };
+
+/** A sentence of the status line. */
+export type DeskAlarm<W extends WorldTypes = WorldTypes, MetricId extends string = string> = {
+  readonly metricId: MetricId;
+  readonly when: AlarmCondition<W>;
+  /** A further condition. */
+  applies?(view: WorldView<W>): boolean;
+  /** It is a fix's intended effect, such as a dead letter, and is shown in the text colour. */
+  readonly isIntended?: true;
+  /** The metric's value is no harm in itself, so its meter keeps the text colour. */
+  readonly isMeterNeutral?: true;
+  /** `amount` is the recent rise of a total, or else the level. */
+  describe(amount: number, view: WorldView<W>): string;
+  /** What *Why?* asks about. `recent` is the trace of the last five seconds of viewing, oldest first. */
+  findSubject(recent: readonly TraceEntry<W>[], view: WorldView<W>): Subject;
+};

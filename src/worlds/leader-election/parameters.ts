@@ -210,7 +210,7 @@ const definitions = [
     leaderStopsAtDeadline: on(
       'Step down at the deadline',
       'A leader that can’t renew its lease steps down at the renew deadline. Off: it carries on, and there may be two leaders.',
-      { unsafe: { false: 'the leader doesn’t step down at its deadline' } },
+      { hearers: ['coordinator'], unsafe: { false: 'the leader doesn’t step down at its deadline' } },
     ),
     storageRemembersToken: on(
       'Fencing token on disk',

@@ -53,3 +53,23 @@ it('starting all is missed while no consumer is down', () => {
   const run = new WorldRun(world, {}, [{ atMs: 1_000, do: 'startAll' }]).runUntil(2_000);
   expect(run.facts('commandMissed')).toMatchObject([{ reason: 'no consumer is down' }]);
 });
+
+it('poisoning the next record blocks its partition, and no other', () => {
+  const run = new WorldRun(world, { onFailure: 'block' });
+  press(run, 'poison-next', 5_100);
+  const next = run
+    .runUntil(20_000)
+    .facts('itemCreated')
+    .find(({ atMs }) => atMs > 5_100)!;
+  const failures = run.facts('workFailed');
+  expect(new Set(failures.map(({ itemId }) => itemId))).toEqual(new Set([next.itemId]));
+  const flowing = run.facts('workStarted').filter(({ atMs, itemId }) => atMs > 15_000 && itemId !== next.itemId);
+  expect(flowing).not.toEqual([]);
+  expect(flowing.map(({ partition }) => partition)).not.toContain(failures[0]!.partition);
+});
+
+it('each press poisons another record, and the list stays within its limit of 50', () => {
+  const run = new WorldRun(world);
+  for (let count = 1; count <= 51; count++) press(run, 'poison-next', count);
+  expect(new Set(run.runUntil(52).simulation.view.parameters.poisonItems as number[]).size).toBe(50);
+});

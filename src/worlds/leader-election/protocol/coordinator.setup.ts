@@ -4,7 +4,7 @@ import { type MachineProcess, machineProcess } from '../../../simulation/machine
 import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import * as roles from './coordinator.actions.ts';
 import * as heartbeats from './heartbeats.actions.ts';
-import { expireRequest, mustStepDown } from './requests.ts';
+import { expireRequest, mustStepDown, mustStepDownLate } from './requests.ts';
 import * as rounds from './rounds.actions.ts';
 import type { CoordinatorSpec } from './specs.ts';
 import type { Coordinator, EndOfLeadership } from './types.ts';
@@ -53,6 +53,7 @@ export const coordinatorSetup = setup({
 export const lockClientSetup = coordinatorSetup.extend({
   guards: {
     mustStepDown: on('timer.deadline').guard(mustStepDown),
+    mustStepDownLate: on('parameterChanged').guard(mustStepDownLate),
     isCheckFailed: on('checked').guard(rounds.isCheckFailed),
   },
   actions: {
@@ -107,6 +108,13 @@ export const LOCK_HOLDER_TRANSITIONS = {
     actions: ['expireRequest', 'stepDownAtDeadline'],
     description: 'can’t renew in time',
     meta: { showIf: (params) => params.leaderStopsAtDeadline },
+  },
+  parameterChanged: {
+    guard: 'mustStepDownLate',
+    target: 'steppedDown',
+    actions: 'stepDownAtDeadline',
+    description: 'is past its deadline',
+    meta: { isRare: true },
   },
   checked: [
     {

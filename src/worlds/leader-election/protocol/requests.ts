@@ -1,7 +1,7 @@
 import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
 import type { EventOf } from '../../../simulation/machines/typedMachine.ts';
 import { LOCK_SERVICE } from './addresses.ts';
-import { cancelTimer, type Effect, type Env, type Result, send, startTimer } from './coordinator.ts';
+import { cancelTimer, type Effect, type Env, type Event, type Result, send, startTimer } from './coordinator.ts';
 import type { LeaseGrant, LockRequest, RequestId } from './messages.ts';
 import type { CoordinatorSpec } from './specs.ts';
 import { getLeaseTiming } from './timing.ts';
@@ -93,9 +93,18 @@ export function forgetLease(coordinator: Coordinator, effects: Effect[]): Coordi
  * At the deadline of the last request that extended its lease, a leader steps down, even if the lock service still counts the
  * lease as valid (client-go stops at `RenewDeadline`). A learner's rule replaces the deadline.
  */
-export function mustStepDown({ renewedBy, lease }: Coordinator, event: DeadlineEvent): boolean {
+export function mustStepDown(coordinator: Coordinator, event: DeadlineEvent): boolean {
+  return coordinator.renewedBy === getRequestNumber(event) && obeysDeadline(coordinator, event.env);
+}
+
+/** A leader has no `renewedBy` only if it has ignored its deadline. It steps down as soon as the setting tells it to. */
+export function mustStepDownLate(coordinator: Coordinator, { env }: Event): boolean {
+  return coordinator.renewedBy === undefined && obeysDeadline(coordinator, env);
+}
+
+function obeysDeadline({ lease }: Coordinator, { parameters }: Env): boolean {
   const hasRule = lease !== undefined;
-  return renewedBy === getRequestNumber(event) && event.env.parameters.leaderStopsAtDeadline && !hasRule;
+  return parameters.leaderStopsAtDeadline && !hasRule;
 }
 
 /** The request's deadline has passed, so a reply would now come too late. */

@@ -10,10 +10,10 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
 import { DATABASE, WEB_APP, WORKER } from '../protocol/constants.ts';
-import { type Line, PROGRAMS, selectProgram } from '../protocol/programs.ts';
-import { getApps } from '../queries.ts';
+import { type Line, PROGRAMS } from '../protocol/programs.ts';
+import { getApp, getApps } from '../queries.ts';
 import type { SharedState, View } from '../types.ts';
-import { getAppProps } from './appProps.ts';
+import { getAppProps, getSnapshot } from './appProps.ts';
 import { type Context, PRODUCER } from './context.ts';
 import { getDatabaseProps, getTableNames } from './databaseProps.ts';
 import { type FloorPlan, getFloorPlan, isTooSmall } from './floorPlan.ts';
@@ -24,16 +24,19 @@ type Link = readonly [Address, Address];
 const PRODUCER_SIZE = { width: 60, height: 54, label: 26, gap: 24 };
 const MIN_ALBUM = { width: 150, rowHeight: 46, gridHeight: 104 };
 
-const getLines = (app: Address, view: View): readonly Line[] => PROGRAMS[selectProgram(app, view.parameters)].lines;
+/** An app keeps its program until the end of a pass, although the settings may have changed. */
+const getLines = (app: Address, context: Context): readonly Line[] =>
+  PROGRAMS[getSnapshot(getApp(context.view, app)!, context).data.program].lines;
 
 const getStore = ({ kind }: Line): Address => (kind === 'sql' ? DATABASE : kind === 'work' ? RESULT_STORE : BROKER);
 
 const getUploadTarget = ({ parameters }: View): Address => (parameters.task === 'upload' ? WEB_APP : DATABASE);
 
 /** Each app is linked to the stores that its program uses. */
-export function getLinks({ view }: Context): Link[] {
+export function getLinks(context: Context): Link[] {
+  const { view } = context;
   const links = getApps(view).flatMap(({ address }) =>
-    [...new Set(getLines(address, view).map(getStore))].map((store): Link => [address, store]),
+    [...new Set(getLines(address, context).map(getStore))].map((store): Link => [address, store]),
   );
   return [[PRODUCER, getUploadTarget(view)] as const, ...links].filter((link) =>
     link.every((end) => view.process(end)),
@@ -53,7 +56,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   const stores = [DATABASE, BROKER, RESULT_STORE].filter((address) => view.process(address));
   const subject = apps.indexOf(view.parameters.inbox ? WORKER : WEB_APP);
   const needs = {
-    programs: apps.length === 0 ? [1] : apps.map((app) => getLines(app, view).length),
+    programs: apps.length === 0 ? [1] : apps.map((app) => getLines(app, context).length),
     subject: subject < 0 ? undefined : subject,
     tables: getTableNames(view.parameters).length,
     sideStores: Math.max(0, stores.length - 1),

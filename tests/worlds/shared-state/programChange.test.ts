@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { world } from '../../../src/worlds/shared-state/index.ts';
+import type { AppData } from '../../../src/worlds/shared-state/protocol/app.ts';
+import { WorldRun } from '../../support/worldRun.ts';
+
+const setClaimingAt = (atMs: number, value: string) => ({ atMs, do: 'set', parameter: 'claiming', value });
+
+it.each(['conditional', 'forUpdate', 'skipLocked'])('changing to %s during the run ends the duplicates', (claiming) => {
+  const run = new WorldRun(world, { apps: 3 }, [setClaimingAt(20_000, claiming)]);
+  const duplicates = run.runUntil(25_000).metric('duplicates');
+  expect(duplicates).toBeGreaterThan(0);
+  expect(run.runUntil(60_000).metric('duplicates')).toBe(duplicates);
+  expect(run.metric('completions')).toBeGreaterThanOrEqual(10);
+});
+
+it('an app finishes its job with the old program', () => {
+  const run = new WorldRun(world, { apps: 1, claiming: 'forUpdate', itemCount: 1 });
+  while (run.process('app-1').state !== 'working') run.runUntil(run.simulation.nowMicros / 1_000 + 100);
+  const { nowMicros } = run.simulation;
+  run.simulation.schedule({
+    atMicros: nowMicros + 1,
+    command: { do: 'set', parameter: 'claiming', value: 'conditional' },
+  });
+  const getProgram = () => (run.process('app-1').data as AppData).program;
+  run.runUntil(nowMicros / 1_000 + 1_000);
+  expect(getProgram()).toBe('claim.forUpdate');
+  run.runUntil(30_000);
+  expect(getProgram()).toBe('claim.conditional');
+  expect(['completions', 'duplicates', 'unfinished'].map((id) => run.metric(id))).toEqual([1, 0, 0]);
+});

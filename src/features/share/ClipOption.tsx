@@ -52,6 +52,7 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
         scenario,
         getPreset: getLoadedPreset,
         viewMicros: getClipStartMicros(snapshot),
+        hasDesk: snapshot.hasDesk,
         showsResult: getShownView(snapshot) === 'result',
       };
       const renderer = await createClipRenderer(clipSource, size, true);

@@ -1,6 +1,7 @@
 import { round1 } from '../../utils/math.ts';
 import { CARD, type Painter } from '../painter.ts';
 import { centredBox, type Point } from '../parts/box.ts';
+import { getLastPage } from '../parts/paging.ts';
 import { selectShown } from '../parts/selectShown.ts';
 import { drawPhotoCard } from '../photoCard.ts';
 import type { JobAppearance } from '../scene.ts';
@@ -11,6 +12,8 @@ export type FloorProps = {
   readonly jobs: readonly JobAppearance[];
   /** The total, which may exceed `jobs.length`. */
   readonly count: number;
+  /** When it is full, it clears and fills again. `jobs` are then the latest, in the order of their loss. */
+  readonly isPaged?: boolean | undefined;
   /** Ids of jobs that are still falling. Their slots are reserved but left empty. */
   readonly falling: readonly number[];
   /** The label shown while there are lost jobs. */
@@ -29,7 +32,7 @@ export const floor: Shape<FloorProps> = {
   // An empty floor occupies only its label, so a question card may cover the rest.
   getOccupiedBox: ({ jobs }, box, unit) =>
     jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
-  draw({ jobs, count, falling, label, emptyText }, { box }, painter) {
+  draw({ jobs, count, isPaged, falling, label, emptyText }, { box }, painter) {
     const { unit } = painter;
     const y = box.y + box.height - 24 * unit;
     const step = (CARD.width + 14) * unit;
@@ -38,20 +41,17 @@ export const floor: Shape<FloorProps> = {
     painter.path(`M${round1(box.x)} ${round1(y)}H${round1(box.x + box.width)}`, line);
     // Always keep the first lost job visible: it is the one that users look for.
     const photoSlots = count <= slots ? slots : Math.max(1, slots - 1);
-    const shown = selectShown(jobs, photoSlots, (job) => painter.getRank(job) + (job === jobs[0] ? 0.5 : 0), true);
+    const getRank = (job: JobAppearance) => painter.getRank(job) + (job === jobs[0] ? 0.5 : 0);
+    const shown = isPaged ? getLastPage(jobs, count, slots) : selectShown(jobs, photoSlots, getRank, true);
+    const hidden = count - shown.length;
+    const isCountFirst = isPaged && hidden > 0;
     const getSlot = (i: number): Point => ({
       x: box.x + (CARD.width / 2 + 8) * unit + i * step,
       y: y - (CARD.height / 2 + 2) * unit,
     });
-    if (count > shown.length)
-      painter.text(getSlot(shown.length), `+${count - shown.length}`, {
-        px: 16 * unit,
-        anchor: 'middle',
-        isStrong: true,
-        tone: 'failed',
-      });
+    if (hidden > 0) painter.overflowCount(hidden, getSlot(isCountFirst ? 0 : shown.length), { tone: 'failed' });
     shown.forEach((job, i) => {
-      const at = getSlot(i);
+      const at = getSlot(isCountFirst ? i + 1 : i);
       painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * unit, CARD.height * unit) });
       if (!falling.includes(job.id)) drawTornPhoto(job, at, painter);
     });

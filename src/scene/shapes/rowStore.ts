@@ -1,6 +1,7 @@
 import { clamp } from '../../utils/math.ts';
 import type { Painter } from '../painter.ts';
 import { type Box, inflate } from '../parts/box.ts';
+import { getLastPage } from '../parts/paging.ts';
 import { selectShown } from '../parts/selectShown.ts';
 import type { JobAppearance } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
@@ -20,8 +21,14 @@ import {
 /** A table that is cut short keeps the rows of the highest `rank`, from 0 to 1, and among equals the last. */
 export type RowAppearance = Label & Readonly<{ job: JobAppearance; rank: number; isUncommitted?: boolean }>;
 
-/** `count` is the total, which may exceed `rows.length`. */
-export type TableAppearance = Readonly<{ name?: string; rows: readonly RowAppearance[]; count: number }>;
+export type TableAppearance = Readonly<{
+  name?: string;
+  rows: readonly RowAppearance[];
+  /** The total, which may exceed `rows.length`. */
+  count: number;
+  /** When it is full, it clears and fills again, whatever the rows' ranks. */
+  isPaged?: boolean | undefined;
+}>;
 
 export type RowStoreProps = Readonly<{
   title: string;
@@ -79,7 +86,7 @@ function drawTables(tables: readonly TableAppearance[], box: Box, painter: Paint
   for (const [i, table] of tables.entries()) drawTable(table, boxes[i]!, painter);
 }
 
-function drawTable({ name, rows, count }: TableAppearance, box: Box, painter: Painter): void {
+function drawTable({ name, rows, count, isPaged }: TableAppearance, box: Box, painter: Painter): void {
   const { unit } = painter;
   const px = painter.fontSize();
   const isNameAbove = box.height >= 3.2 * px;
@@ -90,7 +97,9 @@ function drawTable({ name, rows, count }: TableAppearance, box: Box, painter: Pa
     Math.floor(body.height / (ROW_HEIGHT.usual * px)),
   );
   const slots = stackLines(body, capacity, ROW_HEIGHT.min * px, ROW_HEIGHT.max * px);
-  const shown = selectShown(rows, slots.length, ({ job, rank }) => painter.getRank(job) + rank, true);
+  const shown = isPaged
+    ? getLastPage(rows, count, slots.length)
+    : selectShown(rows, slots.length, ({ job, rank }) => painter.getRank(job) + rank, true);
   const hidden = count - shown.length;
   const more: Label = { texts: hidden > 0 ? [`+${hidden} more`, `+${hidden}`] : [], tone: 'soft' };
   if (name !== undefined) {
@@ -102,8 +111,10 @@ function drawTable({ name, rows, count }: TableAppearance, box: Box, painter: Pa
     );
     if (isNameAbove) drawLabel(more, rest, painter, { anchor: 'end' });
   }
+  const isCountFirst = isPaged && hidden > 0 && slots.length > 0;
+  if (isCountFirst) drawLabel(more, slots[0]!, painter, { anchor: 'middle' });
   for (const [i, row] of shown.entries()) {
-    const rowBox = inflate(slots[i]!, -unit);
+    const rowBox = inflate(slots[isCountFirst ? i + 1 : i]!, -unit);
     painter.box(rowBox, getRowStyle(row, unit, row.isUncommitted), 5);
     const rest = drawLabel(row, drawRowCard(row.job, trimBox(rowBox, 3 * unit, 4 * unit), painter), painter);
     if (name !== undefined && !isNameAbove) drawLabel(more, rest, painter, { anchor: 'end' });

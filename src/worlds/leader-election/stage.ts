@@ -1,6 +1,12 @@
 import { getTermHue } from '../../scene/parts/hue.ts';
 import type { MessageAppearance } from '../../scene/scene.ts';
-import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../scene/sceneDescription.ts';
+import {
+  type Audience,
+  group,
+  type NodeDescription,
+  type SceneContext,
+  type SceneDescription,
+} from '../../scene/sceneDescription.ts';
 import { type DiscProps, disc } from '../../scene/shapes/disc.ts';
 import { type LockProps, lock } from '../../scene/shapes/lock.ts';
 import { album, board, type ShelfProps } from '../../scene/shapes/shelf.ts';
@@ -16,8 +22,10 @@ import { getStoreName, hasPlainJobs } from '../shared/plainJobs.ts';
 import {
   describeProcessStatus,
   describeReachability,
+  formatAlbumJobs,
   formatJobIds,
   getAddressesOfKind,
+  getAlbumContents,
   getDisplayName,
   getStoredReplyFace,
   getTimerProgress,
@@ -29,6 +37,8 @@ import type { Token } from './protocol/messages.ts';
 import { isJudgedByService } from './protocol/timing.ts';
 import type { LedgerLine } from './protocol/types.ts';
 import type { LeaderElection, View } from './types.ts';
+
+type Context = SceneContext<LeaderElection>;
 
 /**
  * A ledger line with its display status. `stale`: accepted after a newer leader's write. `highest`: the highest token
@@ -78,7 +88,7 @@ export const stage: SceneDescription<LeaderElection> = {
           ),
         ],
       },
-      { dropOrder: 1, groups: [group(album, [RESULT_STORE], (_, { view }) => getAlbumProps(view))] },
+      { dropOrder: 1, groups: [group(album, [RESULT_STORE], (_, context: Context) => getAlbumProps(context))] },
     ];
   },
 
@@ -111,7 +121,7 @@ export const stage: SceneDescription<LeaderElection> = {
 
   hasPlainJobs,
 
-  getMessageAppearance(message, _from, view, isIntroduced): MessageAppearance {
+  getMessageAppearance(message, _from, view, audience): MessageAppearance {
     const hue = 'token' in message ? getTermHue(message.token) : undefined;
     switch (message.kind) {
       case 'submit':
@@ -121,7 +131,7 @@ export const stage: SceneDescription<LeaderElection> = {
           form: 'card',
           job: { id: message.jobId },
           hue,
-          ...(showsTokens({ view, isIntroduced }) && { label: String(message.token) }),
+          ...(showsTokens({ ...audience, view }) && { label: String(message.token) }),
         };
       case 'written':
         // An accepted write shows up in the ledger. A refused one travels back as a card.
@@ -154,9 +164,10 @@ export const stage: SceneDescription<LeaderElection> = {
   describeSide: (members, { view }) =>
     describeReachability(members, view, { kind: 'coordinator', needs: STORAGE, can: 'assign jobs' }),
 
-  describeNode(address, { view }) {
+  describeNode(address, context) {
+    const { view } = context;
     const process = view.process(address)!;
-    const { state, ...more } = describeProcess(process, view);
+    const { state, ...more } = describeProcess(process, context);
     // A coordinator that is down may have been shut down cleanly, so don't call it crashed.
     const isDown = process.kind === 'coordinator' && process.status === 'crashed';
     return {
@@ -167,8 +178,9 @@ export const stage: SceneDescription<LeaderElection> = {
   },
 };
 
-/** Tokens appear once the scenario's text has introduced them, or storage has refused a write. */
-function showsTokens({ view, isIntroduced }: Pick<SceneContext<LeaderElection>, 'view' | 'isIntroduced'>): boolean {
+/** Tokens appear once the scenario's text has introduced them, the desk has switched them on, or storage has refused a write. */
+function showsTokens({ view, hasDesk, isIntroduced }: Audience & Pick<Context, 'view'>): boolean {
+  if (hasDesk && view.parameters.storageChecksTokens) return true;
   if (isIntroduced === undefined || isIntroduced('fencing') || isIntroduced('token')) return true;
   return getDataOrDisk(getProcess(view, STORAGE))?.ledger.some(({ accepted }) => !accepted) ?? false;
 }
@@ -183,15 +195,14 @@ function getBoardProps(view: View): ShelfProps {
   return { title: 'to assign', jobs, count: waiting.length, emptyText: 'none' };
 }
 
-function getAlbumProps(view: View): ShelfProps {
-  const jobs = [...(getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.values() ?? [])]
-    .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
-    .toSorted((a, b) => a.id - b.id);
+function getAlbumProps(context: Context): ShelfProps {
+  const { jobs, count, isPaged } = getAlbumContents(context);
   return {
-    title: getStoreName(view),
-    label: String(jobs.length),
+    title: getStoreName(context.view),
+    label: String(count),
     jobs: jobs.slice(0, MAX_SHOWN_JOBS),
-    count: jobs.length,
+    count,
+    isPaged,
   };
 }
 
@@ -324,8 +335,8 @@ function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerPro
   };
 }
 
-function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit<NodeDescription, 'name'> {
-  const { address } = process;
+function describeProcess(process: ProcessView<LeaderElection>, context: Context): Omit<NodeDescription, 'name'> {
+  const { view } = context;
   switch (process.kind) {
     case 'coordinator': {
       const { label: labels, number } = getCoordinatorProps(process);
@@ -342,10 +353,12 @@ function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit
         ? { state: labels, holds: '' }
         : { state: labels, holds: `job ${job.id}`, jobId: job.id };
     }
+    case 'result-store':
+      return { state: `${getAlbumContents(context).count} done`, holds: formatAlbumJobs(context) };
     default: {
-      const { jobs, count = 0 } = address === BROKER ? getBoardProps(view) : getAlbumProps(view);
+      const { jobs, count = 0 } = getBoardProps(view);
       const ids = jobs.map(({ id }) => id);
-      return { state: address === BROKER ? `${count} to assign` : `${count} done`, holds: formatJobIds(ids, count) };
+      return { state: `${count} to assign`, holds: formatJobIds(ids, count) };
     }
   }
 }

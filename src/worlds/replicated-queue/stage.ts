@@ -1,7 +1,13 @@
 import { formatCounted } from '../../format/format.ts';
 import { getTermHue } from '../../scene/parts/hue.ts';
 import type { MessageAppearance } from '../../scene/scene.ts';
-import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../scene/sceneDescription.ts';
+import {
+  type Audience,
+  group,
+  type NodeDescription,
+  type SceneContext,
+  type SceneDescription,
+} from '../../scene/sceneDescription.ts';
 import { type ChevronProps, client } from '../../scene/shapes/chevron.ts';
 import { type DiscProps, disc } from '../../scene/shapes/disc.ts';
 import { type LogRow, type LogsProps, logs } from '../../scene/shapes/logs.ts';
@@ -290,10 +296,7 @@ function getVotes({ status, state, data }: ServerProcess): DiscProps['votes'] {
 const diskHangs = ({ status, data }: ServerProcess): boolean => status !== 'crashed' && data?.heldWrites !== undefined;
 
 /** Gets no view, because a label shows only what its server knows. */
-function getStatusLabel(
-  process: ServerProcess,
-  { isIntroduced }: Pick<Moment, 'isIntroduced'>,
-): string | readonly string[] {
+function getStatusLabel(process: ServerProcess, { hasDesk, isIntroduced }: Audience): string | readonly string[] {
   const { address, status, state, data } = process;
   if (status === 'crashed') return 'crashed';
   if (status === 'paused') return 'paused';
@@ -303,7 +306,7 @@ function getStatusLabel(
     const { has, needs } = getVotes(process) ?? { has: 1, needs: 1 };
     return `${has} of ${needs} ${needs === 1 ? 'vote' : 'votes'}`;
   }
-  if (state === 'preCandidate') return isIntroduced?.('pre-vote') ? 'pre-vote' : 'timed out';
+  if (state === 'preCandidate') return hasDesk || isIntroduced?.('pre-vote') ? 'pre-vote' : 'timed out';
   const membership = data && getMembershipLabel(address, data.configuration);
   if (membership !== undefined) return membership;
   const { leaderId } = data ?? {};

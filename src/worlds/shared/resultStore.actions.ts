@@ -8,6 +8,7 @@ import { getCustomerPhotoName } from './workItem.ts';
 type Result = ResultOf<ResultStoreSpec>;
 
 const MAX_RECENT_ROWS = 12;
+const MAX_LATEST_IDS = 60;
 
 export function boot(_: ResultStoreData, { disk }: EventOf<ResultStoreSpec, 'boot'>): Result {
   return { data: disk ?? EMPTY_RESULT_STORE };
@@ -49,6 +50,7 @@ export function applyResult(
   const disk: ResultStoreData = {
     ledger: store.ledger.set(itemId, row),
     recent: [...store.recent.filter((other) => other.itemId !== itemId), row].slice(-MAX_RECENT_ROWS),
+    latestIds: previous === undefined ? [...store.latestIds, itemId].slice(-MAX_LATEST_IDS) : store.latestIds,
     effects: store.effects + (isIgnored ? 0 : 1),
     recognised: store.recognised + (isIgnored ? 1 : 0),
     saved: decision?.do === 'save' ? [...store.saved, decision.key] : store.saved,

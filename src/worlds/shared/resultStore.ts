@@ -28,6 +28,8 @@ export type ResultStoreData = {
   readonly ledger: PersistentMap<number, LedgerRow>;
   /** The latest rows that changed, the newest last. The page shows them. */
   readonly recent: readonly LedgerRow[];
+  /** The latest jobs to get their first result, the newest last. A paged album shows them. */
+  readonly latestIds: readonly number[];
   readonly effects: number;
   readonly recognised: number;
   /** The keys under which a learner's rule saved results; empty in a run without one. */
@@ -41,6 +43,7 @@ export type ResultStoreData = {
 export const EMPTY_RESULT_STORE: ResultStoreData = {
   ledger: emptyMap(),
   recent: [],
+  latestIds: [],
   effects: 0,
   recognised: 0,
   saved: [],

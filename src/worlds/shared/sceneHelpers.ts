@@ -2,7 +2,7 @@ import { getStatusLabel } from '../../scene/faults.ts';
 import type { GaugeSpan } from '../../scene/painter.ts';
 import { getItemHue } from '../../scene/parts/hue.ts';
 import type { JobAppearance, MessageAppearance } from '../../scene/scene.ts';
-import type { SideLabel, SideStatus } from '../../scene/sceneDescription.ts';
+import type { SceneContext, SideLabel, SideStatus } from '../../scene/sceneDescription.ts';
 import { formatAddress, parseAddress } from '../../simulation/kernel/addresses.ts';
 import { areConnected } from '../../simulation/kernel/network.ts';
 import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
@@ -10,7 +10,7 @@ import type { Address, ProcessView, RunningTimer, WorldView } from '../../simula
 import { capitalize } from '../../utils/text.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { StoreReply } from './messages.ts';
-import type { ResultStoreData } from './resultStore.ts';
+import { EMPTY_RESULT_STORE, type LedgerRow, type ResultStoreData } from './resultStore.ts';
 import type { JobsWorld } from './world.ts';
 
 /** The addresses of all processes of a kind. */
@@ -78,18 +78,30 @@ export function getStoredReplyFace({ itemId: id }: StoreReply, view: WorldView<J
   return { form: 'dot', hue: getItemHue(id), isHollow: true, isMinor: true };
 }
 
+const toResultJob = ({ itemId, times }: LedgerRow): JobAppearance => ({
+  id: itemId,
+  ...(times > 1 && { deliveries: times }),
+});
+
 /** Cached by ledger, which changes far less often than the scene. */
 const resultCache = new WeakMap<ResultStoreData['ledger'], readonly JobAppearance[]>();
 
-/** The jobs in the album, by id. */
-export function getResultJobs(view: WorldView<JobsWorld>): readonly JobAppearance[] {
-  const { ledger } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? {};
-  if (ledger === undefined) return [];
-  const jobs =
-    resultCache.get(ledger) ??
-    [...ledger.values()]
-      .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
-      .toSorted((a, b) => a.id - b.id);
+/** The album's jobs and their total. These are all jobs by id, or under the desk the latest ones as they arrived. */
+export function getAlbumContents({ view, hasDesk }: Pick<SceneContext<JobsWorld>, 'view' | 'hasDesk'>) {
+  const { ledger, latestIds } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? EMPTY_RESULT_STORE;
+  if (hasDesk) return { jobs: latestIds.map((id) => toResultJob(ledger.get(id)!)), count: ledger.size, isPaged: true };
+  const jobs = resultCache.get(ledger) ?? [...ledger.values()].map(toResultJob).sort((a, b) => a.id - b.id);
   resultCache.set(ledger, jobs);
-  return jobs;
+  return { jobs, count: ledger.size, isPaged: false };
+}
+
+/** Lists the album's jobs for a node's description. Under the desk it lists the newest first. */
+export function formatAlbumJobs(context: Pick<SceneContext<JobsWorld>, 'view' | 'hasDesk'>, noun?: string): string {
+  const { jobs, count, isPaged } = getAlbumContents(context);
+  const listed = isPaged ? jobs.slice(-MAX_DESCRIBED_JOBS).reverse() : jobs.slice(0, MAX_DESCRIBED_JOBS);
+  return formatJobIds(
+    listed.map(({ id }) => id),
+    count,
+    noun,
+  );
 }

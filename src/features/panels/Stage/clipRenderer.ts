@@ -11,7 +11,7 @@ import { type ClipPane, createClipPane } from './clipPane.ts';
 import { createStyleResolver } from './styleResolver.ts';
 
 /** The run to record, and the time at which to start. */
-export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros'> & {
+export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros' | 'hasDesk'> & {
   /** Draws the Result view instead of the picture. */
   readonly showsResult?: boolean;
 };

@@ -2,7 +2,13 @@ import { formatCounted } from '../../../format/format.ts';
 import type { NodeDescription } from '../../../scene/sceneDescription.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
-import { describeProcessStatus, formatJobIds, getDisplayName, getResultJobs } from '../../shared/sceneHelpers.ts';
+import {
+  describeProcessStatus,
+  formatAlbumJobs,
+  formatJobIds,
+  getAlbumContents,
+  getDisplayName,
+} from '../../shared/sceneHelpers.ts';
 import { DATABASE } from '../protocol/constants.ts';
 import { getAppProps } from './appProps.ts';
 import { type Context, PRODUCER } from './context.ts';
@@ -32,10 +38,8 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
       const ids = rows.map(({ job }) => job.id);
       return describe('Queue', formatCounted(count, 'job'), formatJobIds(ids, count));
     }
-    case RESULT_STORE: {
-      const ids = getResultJobs(context.view).map(({ id }) => id);
-      return describe('Album', formatCounted(ids.length, 'result'), formatJobIds(ids));
-    }
+    case RESULT_STORE:
+      return describe('Album', formatCounted(getAlbumContents(context).count, 'result'), formatAlbumJobs(context));
     default: {
       const { status, lines, job } = getAppProps(address, context);
       const current = lines.find(({ state }) => state === 'current');

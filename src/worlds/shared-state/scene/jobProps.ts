@@ -4,7 +4,7 @@ import type { RowAppearance, RowStoreProps } from '../../../scene/shapes/rowStor
 import type { ShelfProps } from '../../../scene/shapes/shelf.ts';
 import * as sorted from '../../../simulation/kernel/sortedMap.ts';
 import { hasResult } from '../../shared/doneJobs.ts';
-import { getResultJobs, MAX_SHOWN_JOBS } from '../../shared/sceneHelpers.ts';
+import { getAlbumContents, MAX_SHOWN_JOBS } from '../../shared/sceneHelpers.ts';
 import { WORKER } from '../protocol/constants.ts';
 import type { QueuedJob } from '../protocol/queue.ts';
 import { getApp, getQueue } from '../queries.ts';
@@ -34,28 +34,29 @@ export function getQueueProps({ view }: Context): RowStoreProps {
 export function getAlbumProps(context: Context): ShelfProps & { readonly label: string; readonly count: number } {
   const { counts, jobs } = getTotals(context);
   const { duplicates, duplicatesIgnored } = counts;
-  const all = getResultJobs(context.view);
+  const { jobs: results, count, isPaged } = getAlbumContents(context);
   const ignored: ShelfProps['note'] =
     duplicatesIgnored > 0 ? { labels: [`${duplicatesIgnored} ignored`], tone: 'delayed' } : undefined;
   return {
     title: 'album',
-    label: `${all.length} of ${jobs.saved}`,
-    jobs: all.slice(-MAX_SHOWN_JOBS).map((job) => (job.deliveries ? { ...job, frame: 'duplicate' } : job)),
-    count: all.length,
+    label: `${count} of ${jobs.saved}`,
+    jobs: results.slice(-MAX_SHOWN_JOBS).map((job) => (job.deliveries ? { ...job, frame: 'duplicate' } : job)),
+    count,
     expected: jobs.saved,
     keepsLatest: true,
+    isPaged,
     note: duplicates > 0 ? { labels: [formatCounted(duplicates, 'duplicate')], tone: 'duplicate' } : ignored,
   };
 }
 
 /** The album as a list, where it has no room for a grid. */
 export function getAlbumListProps(context: Context): RowStoreProps {
-  const { title, label, count, jobs } = getAlbumProps(context);
+  const { title, label, count, jobs, isPaged } = getAlbumProps(context);
   const rows = jobs.map(
     ({ id, deliveries }): RowAppearance =>
       deliveries
         ? { job: { id }, texts: [`done ${deliveries} times`, `×${deliveries}`], tone: 'duplicate', rank: 1 }
         : { job: { id }, texts: ['done'], tone: 'soft', rank: 0 },
   );
-  return { title, summary: { texts: [label, `${count}`], tone: 'soft' }, tables: [{ rows, count }] };
+  return { title, summary: { texts: [label, `${count}`], tone: 'soft' }, tables: [{ rows, count, isPaged }] };
 }

@@ -6,7 +6,13 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
 import { getSourceName, getStoreName } from '../../shared/plainJobs.ts';
-import { describeProcessStatus, formatJobIds, getDisplayName, getResultJobs } from '../../shared/sceneHelpers.ts';
+import {
+  describeProcessStatus,
+  formatAlbumJobs,
+  formatJobIds,
+  getAlbumContents,
+  getDisplayName,
+} from '../../shared/sceneHelpers.ts';
 import { usesLeases } from '../parameters.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import { getCommittedOffset } from '../protocol/coordinator.ts';
@@ -72,19 +78,14 @@ function describeAlbum(context: Context): NodeDescription {
   const { view } = context;
   const { tracker } = getTotals(context);
   const { again, doomed } = getForecast(view, tracker);
-  const jobs = getResultJobs(view);
   const parts = [
-    describeProcessStatus(view.process(RESULT_STORE)!, formatCounted(jobs.length, 'record')),
+    describeProcessStatus(view.process(RESULT_STORE)!, formatCounted(getAlbumContents(context).count, 'record')),
     again.size > 0 &&
       `${formatRecords(again)} will ${ignoresRepeats(view) ? 'come again, and be ignored' : 'be processed again'}`,
     doomed.size > 0 && `${formatRecords(doomed)} will be lost`,
     tracker.lost.size > 0 && `${tracker.lost.size} lost`,
   ];
-  const holds = formatJobIds(
-    jobs.slice(0, 8).map(({ id }) => id),
-    jobs.length,
-    'record',
-  );
+  const holds = formatAlbumJobs(context, 'record');
   return { name: capitalize(getStoreName(view)), state: parts.filter(Boolean).join(', '), holds };
 }
 

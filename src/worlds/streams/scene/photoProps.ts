@@ -7,7 +7,7 @@ import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLoo
 import { RESULT_STORE } from '../../shared/addresses.ts';
 import { getStoreName } from '../../shared/plainJobs.ts';
 import { EMPTY_RESULT_STORE } from '../../shared/resultStore.ts';
-import { getResultJobs, MAX_SHOWN_JOBS } from '../../shared/sceneHelpers.ts';
+import { getAlbumContents, MAX_SHOWN_JOBS } from '../../shared/sceneHelpers.ts';
 import { type StreamsTotals, streamsTotals } from '../metrics/totals.ts';
 import { getCurrentRecord } from '../protocol/consumer.ts';
 import { getCommittedOffset } from '../protocol/coordinator.ts';
@@ -71,10 +71,10 @@ export function getAlbumProps(context: Context): ShelfProps {
   const { view } = context;
   const { counts, tracker } = getTotals(context);
   const { again } = getForecast(view, tracker);
-  const all = getResultJobs(view);
+  const { jobs: results, count, isPaged } = getAlbumContents(context);
   const tone = ignoresRepeats(view) ? 'delayed' : 'duplicate';
-  const jobs = all
-    .filter(({ id }, i) => i >= all.length - MAX_SHOWN_JOBS || again.has(id))
+  const jobs = results
+    .filter(({ id }, i) => i >= results.length - MAX_SHOWN_JOBS || again.has(id))
     .slice(-2 * MAX_SHOWN_JOBS)
     .map((job): JobAppearance => (again.has(job.id) ? { ...job, frame: tone, isTicked: true } : job));
   const notes: readonly (readonly [count: number, ShelfProps['note']])[] = [
@@ -96,22 +96,25 @@ export function getAlbumProps(context: Context): ShelfProps {
   ];
   return {
     title: getStoreName(context.view),
-    label: `${all.length} of ${counts.arrivals}`,
+    label: `${count} of ${counts.arrivals}`,
     jobs,
-    count: all.length,
+    count,
     expected: counts.arrivals,
     keepsLatest: true,
-    note: notes.find(([count]) => count > 0)?.[1],
+    isPaged,
+    note: notes.find(([amount]) => amount > 0)?.[1],
   };
 }
 
-export function getDeadLetterProps({ view }: Context): ShelfProps {
+export function getDeadLetterProps({ view, hasDesk }: Context): ShelfProps {
   const { deadLetters } = getTopics(view);
+  const start = hasDesk ? Math.max(0, deadLetters.size - MAX_SHOWN_JOBS) : 0;
   return {
     title: 'dead letters',
     shortTitle: 'DLQ',
-    jobs: deadLetters.slice(0, MAX_SHOWN_JOBS).map(({ itemId }) => ({ id: itemId, isPoison: true })),
+    jobs: deadLetters.slice(start, start + MAX_SHOWN_JOBS).map(({ itemId }) => ({ id: itemId, isPoison: true })),
     count: deadLetters.size,
+    isPaged: hasDesk,
     emptyText: 'none',
     ...(deadLetters.size > 0 && { tone: 'failed' }),
   };
@@ -120,6 +123,7 @@ export function getDeadLetterProps({ view }: Context): ShelfProps {
 export function getFloorProps(context: Context): FloorProps {
   const { lost } = getTotals(context).tracker;
   const ids = [...lost.values()].map(({ itemId }) => itemId).sort((a, b) => a - b);
-  const jobs = ids.slice(0, MAX_SHOWN_JOBS).map((id) => ({ id }));
-  return { jobs, count: lost.size, falling: [], label: `${lost.size} lost`, emptyText: 'nothing lost' };
+  const isPaged = context.hasDesk;
+  const jobs = (isPaged ? ids.slice(-MAX_SHOWN_JOBS) : ids.slice(0, MAX_SHOWN_JOBS)).map((id) => ({ id }));
+  return { jobs, count: lost.size, isPaged, falling: [], label: `${lost.size} lost`, emptyText: 'nothing lost' };
 }

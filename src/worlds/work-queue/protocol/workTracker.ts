@@ -51,7 +51,7 @@ export type WorkTracker = {
   readonly counts: { readonly [status in WorkStatus]: number };
   readonly losses: readonly Loss[];
   readonly lostCount: number;
-  /** The latest losses, the newest last. The stage shows them falling. */
+  /** The latest losses, the newest last. The stage shows them falling, and on a paged floor. */
   readonly recentLosses: readonly Loss[];
   /** Expired dead letters whose arrival the broker has not yet seen acknowledged. */
   readonly thrownAway: readonly number[];
@@ -59,7 +59,7 @@ export type WorkTracker = {
 
 /** This many losses are kept with their reasons. The others are only counted. */
 const MAX_LOSSES = 200;
-const MAX_RECENT_LOSSES = 8;
+const MAX_RECENT_LOSSES = 60;
 
 /** The kinds of entry that can move a job or lose it. */
 export const TRACKED_KINDS = [

@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import type { SceneObject } from '../../src/scene/scene.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { createViewport, getPreset, getTexts, runTo } from './support.ts';
+
+const LAPTOP = createViewport(1_020, 445);
+const PHONE = { ...createViewport(390, 330), isPhone: true, isUpright: true };
+
+const POISON_ITEMS = Array.from({ length: 300 }, (_, i) => 2 * i + 2);
+const ALL_FAIL = { failureProbability: 1, arrivalRatePerSecond: 3 };
+
+/** Each list, with parameters that make it grow. Retries finish jobs out of order. */
+const LISTS: readonly (readonly [id: string, key: string, Scenario['parameters'], hasPhoneForm: boolean])[] = [
+  ['sandbox-queue', 'result-store', { failureProbability: 0.3, maxAttempts: 5 }, true],
+  ['sandbox-queue', 'floor', ALL_FAIL, true],
+  ['sandbox-queue', 'dead-letter-queue', { ...ALL_FAIL, maxReceiveCount: 1, maxAttempts: 5 }, true],
+  ['sandbox-balancer', 'results', {}, true],
+  ['sandbox-leader', 'result-store', {}, false],
+  ['sandbox-stream', 'result-store', {}, true],
+  ['sandbox-stream', 'dead-letters', { onFailure: 'deadLetter', poisonItems: POISON_ITEMS }, false],
+  ['sandbox-database', 'result-store', { arrivalRatePerSecond: 1, apps: 2 }, true],
+];
+
+/** Late enough for more than 200 lost jobs, which is all that the work queue's tracker keeps. */
+const [FROM_MS, UNTIL_MS, STEP_MS] = [100_000, 200_000, 100];
+
+const countEarlier = ({ marks }: SceneObject): number =>
+  Number.parseInt(getTexts(marks).find((text) => text.startsWith('+')) ?? '0', 10);
+
+describe.each(LISTS)('under the desk of %s, %s', (id, key, parameters, hasPhoneForm) => {
+  it.each(hasPhoneForm ? [LAPTOP, PHONE] : [LAPTOP])('clears and fills again, $size.width wide', (viewport) => {
+    const sandbox = getPreset(id);
+    const { run, draw } = runTo(
+      { ...sandbox, untilMs: UNTIL_MS, parameters: { ...sandbox.parameters, ...parameters } },
+      0,
+    );
+    const look = (atMs: number): SceneObject => {
+      run.runUntil(msToMicros(atMs));
+      const { nodes, staticObjects } = draw(viewport, false, { hasDesk: true }).scene;
+      return [...nodes, ...staticObjects].find((object) => object.key === key)!;
+    };
+    const first = look(FROM_MS);
+    const seen = new Set(first.cards.map(({ jobId }) => jobId));
+    let before = first;
+    let clearings = 0;
+    for (let atMs = FROM_MS; atMs <= UNTIL_MS; atMs += STEP_MS) {
+      const now = look(atMs);
+      const stayed = now.cards.filter(({ jobId }) => before.cards.some((card) => card.jobId === jobId));
+      if (stayed.length === 0) clearings++;
+      else expect(stayed).toEqual(before.cards);
+      for (const { jobId } of now.cards) seen.add(jobId);
+      before = now;
+    }
+    expect(clearings).toBeGreaterThan(1);
+    // Every job was counted, and was in the picture unless its page was turned within one step.
+    const added = countEarlier(before) + before.cards.length - countEarlier(first);
+    expect(seen.size).toBeLessThanOrEqual(added);
+    expect(seen.size).toBeGreaterThan(0.8 * added);
+  });
+});
+
+it('counts every result of a paged album, and keeps the first ones without a desk', () => {
+  const { draw } = runTo({ ...getPreset('sandbox-queue'), untilMs: UNTIL_MS }, UNTIL_MS);
+  const getAlbum = (hasDesk: boolean) =>
+    draw(LAPTOP, false, { hasDesk }).scene.nodes.find(({ address }) => address === 'result-store')!;
+  const [paged, plain] = [getAlbum(true), getAlbum(false)];
+  expect(plain.cards[0]!.jobId).toBe(1);
+  expect(paged.state).toBe(plain.state);
+  expect(`${countEarlier(paged) + paged.cards.length} results`).toBe(plain.state);
+});

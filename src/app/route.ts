@@ -1,3 +1,5 @@
+import { SANDBOXES } from '../worlds/sandboxes.ts';
+
 /** Routes are in the URL fragment, so that the site works from any folder of any static host. */
 export type Route =
   | { readonly page: 'front'; readonly query: URLSearchParams }
@@ -82,6 +84,7 @@ function toSearch(values: { readonly [key: string]: string }): string {
 /** The hrefs of the site's pages. */
 export const to = {
   front: '#/',
+  playground: `#/play?s=${SANDBOXES['replicated-queue'].preset}`,
   play: (preset: string) => `#/play?s=${encodeURIComponent(preset)}`,
   lesson: (lesson: string, stage = '', step = '') =>
     `#/learn/${encodeURIComponent(lesson)}${toSearch({ stage, step })}`,

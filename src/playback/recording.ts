@@ -33,7 +33,7 @@ export type RecordingOptions = {
   readonly hash?: boolean;
   /** The side of a comparison; defaults to the first. The second side never plays on its own, it follows the first. */
   readonly side?: SideName;
-  /** Opens the scenario under the desk. A sandbox always is. */
+  /** Whether the scenario opens under the desk. By default, only a sandbox does. */
   readonly hasDesk?: boolean | undefined;
 };
 
@@ -67,8 +67,8 @@ export class Recording {
   }
 
   /** The edit state in which a scenario opens. */
-  createInitialState(scenario: Scenario, wantsDesk = false): EditableScenario {
-    const hasDesk = (wantsDesk || isSandbox(scenario)) && canHaveDesk(scenario);
+  createInitialState(scenario: Scenario, wantsDesk = isSandbox(scenario)): EditableScenario {
+    const hasDesk = wantsDesk && canHaveDesk(scenario);
     return hasDesk ? toDeskState(scenario, this.options.getPreset?.(scenario.preset)) : toEditableScenario(scenario);
   }
 

@@ -1,6 +1,6 @@
 import { TRUE_RATE_PPM } from '../simulation/kernel/clock.ts';
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Address, Command, ProcessView, Rule } from '../simulation/kernel/types.ts';
+import type { Address, Command, Micros, ProcessView, Rule } from '../simulation/kernel/types.ts';
 import { DAY_MS, HOUR_MS, hasEffect } from '../simulation/scenarios/commands.ts';
 import { MAX_CAPTIONED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { createRecovery } from '../simulation/scenarios/recoveries.ts';
@@ -74,22 +74,24 @@ function getProcessFaults(process: ProcessView, state: RunState): readonly Comma
   const { address: target, status, slowFactor, clock } = process;
   if (status === 'crashed') return [{ do: 'crash', target }];
   const faults: Command[] = [];
-  if (slowFactor !== 1) faults.push({ do: 'slow', target, factor: slowFactor, ...getRemainder('slow', target, state) });
+  if (slowFactor !== 1) faults.push({ do: 'slow', target, factor: slowFactor, ...getSlowdownRemainder(target, state) });
   if (clock.ratePpm !== TRUE_RATE_PPM) faults.push({ do: 'skew', target, ratePpm: clock.ratePpm });
   else if (clock.readingMicros !== clock.anchorMicros) {
     const offsetMs = clamp(microsToMs(clock.readingMicros - clock.anchorMicros), -HOUR_MS, HOUR_MS);
     faults.push({ do: 'skew', target, offsetMs });
   }
-  if (status === 'paused') faults.push({ do: 'pause', target, ...getRemainder('pause', target, state) });
+  if (status === 'paused') faults.push({ do: 'pause', target, ...toRemainder(process.pausedUntilMicros, state) });
   return faults;
 }
 
-/** What is left of a fault that ends by itself. */
-function getRemainder(verb: string, address: Address, state: RunState): { readonly forMs?: number } {
-  const entry = getExecutedEntries(state).findLast((other) => other.do === verb && other.target === address);
-  if (typeof entry?.forMs !== 'number') return {};
-  return { forMs: Math.max(1, Math.ceil(entry.atMs + entry.forMs - microsToMs(state.viewMicros))) };
+/** What is left of a slowdown that ends by itself. */
+function getSlowdownRemainder(address: Address, state: RunState): { readonly forMs?: number } {
+  const entry = getExecutedEntries(state).findLast((other) => other.do === 'slow' && other.target === address);
+  return toRemainder(typeof entry?.forMs === 'number' ? msToMicros(entry.atMs + entry.forMs) : undefined, state);
 }
+
+const toRemainder = (endMicros: Micros | undefined, { viewMicros }: RunState) =>
+  endMicros === undefined ? {} : { forMs: Math.max(1, Math.ceil(microsToMs(endMicros - viewMicros))) };
 
 /** The script up to the playhead, with addresses in place of roles. */
 function getExecutedEntries({ scenario, frame, viewMicros }: RunState): Scenario['script'] {

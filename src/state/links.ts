@@ -24,3 +24,7 @@ export function toLessonLink(link: string, lesson: string | undefined, stage?: s
   const place = `${stage ? `stage=${stage}&` : ''}${step ? `step=${encodeURIComponent(step)}&` : ''}`;
   return `#/learn/${lesson}?${place}${query}`;
 }
+
+/** A link to a sandbox, whose world need not be loaded. */
+export const toSandboxLink = (preset: string, theme: string | undefined): string =>
+  `#/play?s=${preset}${theme ? `&theme=${theme}` : ''}`;

@@ -10,6 +10,9 @@ export type PanelId = (typeof OPTIONAL_PANEL_IDS | typeof COMMON_PANEL_IDS)[numb
 /** A link may name the lesson editor as its panel, in any world. */
 export const EDITOR_PANEL_ID = 'editor';
 
+/** A link with this panel opens its run under the desk. */
+export const DESK_PANEL_ID = 'desk';
+
 /** The panels that a world offers, its own first. */
 export function getPanelIds(world: World): readonly PanelId[] {
   return [...OPTIONAL_PANEL_IDS.filter((id) => world.panels.includes(id)), ...COMMON_PANEL_IDS];

@@ -52,6 +52,8 @@ export type SliderProps = {
   readonly Field?: ComponentType<NumberFieldProps>;
   /** Compact layout for a toolbar: label, value and a short track in one row, with no number field. */
   readonly inline?: true;
+  /** Dense layout for a control that is dragged a lot: label and value directly above a thick track. */
+  readonly wide?: true;
 };
 
 /**
@@ -78,6 +80,7 @@ export function Slider({
   changed,
   Field,
   inline,
+  wide,
 }: SliderProps) {
   const id = useId();
   const range: Range = { min, max, step, scale };
@@ -96,7 +99,8 @@ export function Slider({
     const started = startValue.current;
     startValue.current = undefined;
     setDraft(undefined);
-    if (latest.current !== started) onCommit?.(latest.current);
+    // The value may have followed `onChange`, and then a return to the start is a change too.
+    if (latest.current !== started || latest.current !== value) onCommit?.(latest.current);
   };
   const commitRef = useRef(commit);
   commitRef.current = commit;
@@ -187,7 +191,7 @@ export function Slider({
     );
   }
   return (
-    <div className={cx(styles.slider, disabled && styles.disabled)}>
+    <div className={cx(styles.slider, wide && styles.wide, disabled && styles.disabled)}>
       <div className={styles.head}>
         <label className={styles.label} htmlFor={id}>
           {label}

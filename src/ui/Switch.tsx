@@ -2,7 +2,7 @@ import { type ReactNode, useId } from 'react';
 import styles from './Switch.module.css';
 
 export type SwitchProps = {
-  readonly label: string;
+  readonly label: ReactNode;
   /** Shown under the label. */
   readonly subtitle?: ReactNode;
   readonly checked: boolean;

@@ -1,4 +1,6 @@
 import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
+import { Pane, usePaneAddress } from '../../features/desk/Pane.tsx';
+import { Tools, UndoButton } from '../../features/desk/Tools.tsx';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
 import { bottomRowRef } from '../../features/panels/overlayRows.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
@@ -14,6 +16,7 @@ import { createLink } from '../../state/links.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
+import { useResumeAfterAnswer } from '../playground/desk/useResumeAfterAnswer.ts';
 import { ActionRow } from '../playground/overlay/ActionRow.tsx';
 import { Caption } from '../playground/overlay/Caption.tsx';
 import { Why } from '../playground/overlay/lazyWhy.ts';
@@ -41,13 +44,15 @@ const NO_OP_COMMANDS = {
 
 const neverRevealAnswers = () => false;
 
-/** Layout of an iframe embed: actions, stage, caption and timeline. It persists nothing. */
+/** Layout of an iframe embed: actions or the desk's tools, stage, caption and timeline. It persists nothing. */
 export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   const unit = useFontScale();
   const isNarrow = useMediaQuery('(max-width: 46rem)');
   const isShort = useMediaQuery('(max-height: 22rem)');
   const isSmall = isNarrow || isShort;
   const whyQuery = useWhyQuery();
+  const hasDesk = useSession((state) => state.hasDesk);
+  const paneAddress = usePaneAddress();
   const comparison = getComparison(session);
   const second = useSecondSession(session);
   const [selectedSide, setSelectedSide] = useState<SideName>('first');
@@ -66,6 +71,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   }, [comparison]);
 
   useKeyboardShortcuts(session, NO_OP_COMMANDS);
+  useResumeAfterAnswer(session);
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(
@@ -97,6 +103,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
               />
             )}
           </PanelBoundary>
+          {paneAddress !== undefined && <Pane address={paneAddress} className={styles.pane} />}
           <div className={styles.layer}>
             <div ref={bottomRowRef} className={styles.caption}>
               {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
@@ -112,7 +119,14 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
           </div>
         </div>
         <div className={cx(styles.actions, isSmall && styles.small)}>
-          <ActionRow place={isSmall ? 'bottom' : 'stage'} />
+          {hasDesk ? (
+            <>
+              <Tools />
+              <UndoButton />
+            </>
+          ) : (
+            <ActionRow place={isSmall ? 'bottom' : 'stage'} />
+          )}
         </div>
         <div className={styles.transport}>
           <PanelBoundary name="the transport">

@@ -87,6 +87,7 @@ export function ExploreButton({
  */
 export function Drawers({ isPhone, opened, onOpen, sessions, panelsHeader, slot }: DrawersProps) {
   const world = useSession((state) => state.world);
+  const hasDesk = useSession((state) => state.hasDesk);
   const isViolated = useIsViolated(sessions);
   const sheet = useRef<HTMLDivElement>(null);
   const [isExpanded, setExpanded] = useState(false);
@@ -145,7 +146,7 @@ export function Drawers({ isPhone, opened, onOpen, sessions, panelsHeader, slot 
     <div
       ref={sheet}
       className={isPhone ? cx(styles.sheet, isExpanded && styles.expanded) : styles.sidebar}
-      hidden={isPhone && !current}
+      hidden={(isPhone || hasDesk) && !current}
     >
       <nav ref={rail} className={styles.rail} aria-label="Drawers">
         {drawers.map(({ id, label, icon }) => {
@@ -163,7 +164,7 @@ export function Drawers({ isPhone, opened, onOpen, sessions, panelsHeader, slot 
               }}
             >
               {ICONS[icon]}
-              {label}
+              {id === 'lesson' && hasDesk ? 'Controls' : label}
             </button>
           );
         })}

@@ -10,10 +10,12 @@ import {
   useState,
 } from 'react';
 import { SessionContext } from '../../features/panels/useSession.ts';
+import { canHaveDesk } from '../../playback/freePlay.ts';
 import { afterSeek, createSession, type Session } from '../../playback/session.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
@@ -22,12 +24,14 @@ import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { isUnanswered } from '../../state/bets.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
 import { getHistoryEntryId, getSavedViewMs } from '../../state/historyEntries.ts';
+import { getLessonState } from '../../state/lessonPosition.ts';
 import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
 import { toLessonLink } from '../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import { getMissingSelectionNotice } from '../../state/missingSelection.ts';
 import { openLink } from '../../state/openLink.ts';
+import { DESK_PANEL_ID } from '../../state/panelIds.ts';
 import { queryToLink } from '../../state/queryLink.ts';
 import { loadUndoHistory } from '../../state/undoStorage.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
@@ -86,13 +90,21 @@ function PlaygroundContent({
   // Within one history entry, URL changes come from the playground itself and need no reopening.
   const opening = entry === visit?.entry ? undefined : openLink(text);
   if (opening?.ok !== undefined)
-    setVisit({ text, entry, lesson, opened: withPendingLongRun(opening), viewMicros: getInitialViewMicros(opening) });
+    setVisit({
+      text,
+      entry,
+      lesson,
+      opened: withPendingLongRun(opening),
+      viewMicros: getInitialViewMicros(opening),
+      hasDesk: opensDesk(withPendingLongRun(opening), lesson),
+    });
   const urlContext = useRef<UrlContext>({ entry, lesson, displayOptions: {} });
 
   const opened = visit?.opened;
   // The link opens, but it has keys that this version ignores, or was made by another version.
   useUpdateForLink(opened?.ok && opened.value.notice !== undefined ? visit?.text : undefined);
   const viewMicros = visit?.viewMicros;
+  const hasDesk = visit?.hasDesk;
   const activeSession = useMemo(() => {
     if (!opened?.ok) return undefined;
     const { scenario } = opened.value;
@@ -101,6 +113,7 @@ function PlaygroundContent({
     session.current ??= createSession({
       world,
       scenario,
+      hasDesk,
       worldOf: getLoadedWorld,
       getPreset: getLoadedPreset,
       viewMicros,
@@ -108,7 +121,7 @@ function PlaygroundContent({
       hash: live !== undefined,
     });
     return session.current;
-  }, [opened, viewMicros, session, live]);
+  }, [opened, viewMicros, hasDesk, session, live]);
 
   const { isFollowing } = useFollowing();
   // For a participant who follows the presenter, the link names only the run. The presenter sends the view separately.
@@ -120,22 +133,23 @@ function PlaygroundContent({
     if (!visit?.opened.ok || activeSession === undefined) return;
     longRuns.clearPending();
     const { scenario, view } = visit.opened.value;
-    const { viewMicros } = visit;
+    const { viewMicros, hasDesk } = visit;
     const state = activeSession.getState();
     const steps = activeSession.steps();
     // Steps may share a run, so Back, Forward and links reopen it for its phases to start again. A participant's run is the wall's.
     const isOtherStep =
       visit.lesson !== undefined && visit.entry !== urlContext.current.entry && live?.role !== 'participant';
     // A link to the current scenario may still point to a different time.
-    if (isOtherStep || !isSameScenario(state.scenario, scenario)) {
+    if (isOtherStep || hasDesk !== state.hasDesk || !isSameScenario(state.scenario, scenario)) {
       try {
-        state.open(scenario, { viewMicros, isUrlNavigation: true });
+        state.open(scenario, { viewMicros, hasDesk, isUrlNavigation: true });
       } catch (error) {
         // Restore the previous run as the user left it.
         const { world, scenario: before } = state;
         session.current = createSession({
           world,
           scenario: before,
+          hasDesk: state.hasDesk,
           worldOf: getLoadedWorld,
           getPreset: getLoadedPreset,
           viewMicros: state.viewMicros,
@@ -149,7 +163,8 @@ function PlaygroundContent({
     const { theme, ui } = view;
     urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui } };
     showView(activeSession, view.stageView);
-    if (autoplayRequest.take() && !isUnanswered(scenario, live)) activeSession.getState().play();
+    const isAsked = autoplayRequest.take() && !isUnanswered(scenario, live);
+    if (isAsked || (hasDesk && playsOnOpening(view))) activeSession.getState().play();
     const { selection } = view;
     if (selection === undefined) return;
     // Wait for the seek to finish: the selected item may not exist before then.
@@ -208,7 +223,19 @@ type Visit = {
   readonly opened: Checked<OpenedLink>;
   /** The initial playback time. Undefined if neither the link nor the history entry has one. */
   readonly viewMicros: Micros | undefined;
+  readonly hasDesk: boolean;
 };
+
+/** A lesson keeps its panel, also if one of its steps plays a sandbox. */
+function opensDesk(opened: Checked<OpenedLink>, lesson: OpenLesson | undefined): boolean {
+  if (!opened.ok || lesson !== undefined || getLessonState().step !== undefined) return false;
+  const { scenario, view } = opened.value;
+  return (isSandbox(scenario) || view.panel === DESK_PANEL_ID) && canHaveDesk(scenario);
+}
+
+/** A playground is already running, unless its link names a moment or the user prefers reduced motion. */
+const playsOnOpening = ({ viewMs }: OpenedLink['view']): boolean =>
+  viewMs === undefined && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
 
 const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
   opened.ok ? accept({ ...opened.value, scenario: longRuns.getPending() ?? opened.value.scenario }) : opened;

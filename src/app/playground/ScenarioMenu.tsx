@@ -20,7 +20,9 @@ import { areSingleKeysEnabled, setSingleKeysEnabled } from './useKeyboardShortcu
 export type ScenarioMenuProps = {
   readonly menu: Omit<MenuProps, 'items'>;
   readonly onOpen: (scenario: Scenario) => void;
-  readonly onEditQuestion: () => void;
+  /** Absent under the desk, where a run has neither a question nor remarks. */
+  readonly onEditQuestion?: () => void;
+  readonly firstItems?: MenuProps['items'];
 };
 
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
@@ -36,7 +38,7 @@ function openEditor(): void {
 }
 
 /** Lists the world's other scenarios, paired ones first, and rarely used commands. */
-export function ScenarioMenu({ menu, onOpen, onEditQuestion }: ScenarioMenuProps) {
+export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: ScenarioMenuProps) {
   const session = useSessionStore();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
@@ -58,7 +60,8 @@ export function ScenarioMenu({ menu, onOpen, onEditQuestion }: ScenarioMenuProps
   });
   const repository = getRepositoryLinks();
   const items: MenuProps['items'] = [
-    ...(scenario.compare === undefined && !isRound(scenario) && !isFollowing
+    ...firstItems,
+    ...(onEditQuestion !== undefined && scenario.compare === undefined && !isRound(scenario) && !isFollowing
       ? [
           {
             id: 'remark',

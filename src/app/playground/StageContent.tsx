@@ -66,16 +66,18 @@ export function StageContent({ mode, hasCaption, view, secondSession, selectedSi
   const isPhone = useIsPhone();
   const fontScale = useFontScale();
   const isGame = mode === 'game';
+  // The desk's tools have a row of their own.
+  const hasActionRow = !useSession((state) => state.hasDesk) && !isPhone;
   const bottomPx = (hasCaption ? CAPTION_HEIGHT_PX : 0) + (useIsVoteRun() && !isPhone ? VOTE_CARD_HEIGHT_PX : 0);
   const insets = useMemo(
     () =>
       isGame
         ? NO_INSETS
         : {
-            top: isPhone ? 0 : ACTIONS_HEIGHT_PX * fontScale,
+            top: hasActionRow ? ACTIONS_HEIGHT_PX * fontScale : 0,
             bottom: bottomPx * fontScale,
           },
-    [isGame, isPhone, fontScale, bottomPx],
+    [isGame, hasActionRow, fontScale, bottomPx],
   );
   if (secondSession !== undefined && view.current === 'picture')
     return (

@@ -1,3 +1,4 @@
+import { askAboutStatus } from '../../features/desk/askAboutStatus.ts';
 import { tapNthNode } from '../../features/panels/actions.ts';
 import { isEditingRemark } from '../../features/panels/remarkStore.ts';
 import { matchShortcut } from '../../features/panels/shortcuts.ts';
@@ -46,7 +47,10 @@ export function handleShortcut(
   }
   if (id === 'kill' ? commands.isGame : commands.isTimed) return;
   if (id === 'why') {
-    const about = getDefaultWhySubject(session);
+    // Under the desk, an old violation is no reason to ask.
+    const { hasDesk, selection } = session.getState();
+    if (hasDesk && askAboutStatus(session)) return;
+    const about = hasDesk && selection === undefined ? undefined : getDefaultWhySubject(session);
     if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });
     else askWhy(session, about);
     return;

@@ -1,10 +1,9 @@
 import type { ComponentType } from 'react';
+import { secondaryViews } from '../../features/panels/lazyViews.ts';
 import { Stage } from '../../features/panels/Stage/index.ts';
 import type { StatesProps } from '../../features/panels/States/States.tsx';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
-import { lazyComponent, lazyExport, lazyModule } from '../../ui/index.ts';
-
-const secondaryViews = lazyModule(() => import('../../features/panels/secondaryViews.ts'));
+import { lazyComponent, lazyExport } from '../../ui/index.ts';
 
 export const ComparisonView = lazyComponent('both stages', () => import('./compare/ComparisonView.tsx'));
 

@@ -19,6 +19,7 @@ type ModeState = {
 export function useMode(isSheetOpen: boolean): ModeState {
   const { isFollowing } = useFollowing();
   const scenario = useSession((state) => state.opened);
+  const hasDesk = useSession((state) => state.hasDesk);
   const [dismissedScenario, setDismissedScenario] = useState<Scenario>();
   const session = useSessionStore();
   const dismiss = useCallback(() => setDismissedScenario(session.getState().opened), [session]);
@@ -27,7 +28,7 @@ export function useMode(isSheetOpen: boolean): ModeState {
 
   function getMode(): Mode {
     if (isFollowing) return 'following';
-    if (isDismissed) return 'explore';
+    if (isDismissed || hasDesk) return 'explore';
     if (isRound(scenario) && !isSheetOpen) return 'game';
     return isOnCall(scenario) ? 'onCall' : 'explore';
   }

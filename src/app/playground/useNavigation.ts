@@ -1,8 +1,10 @@
 import { type RefObject, useMemo } from 'react';
 import type { StageId } from '../../curriculum/lesson.ts';
+import { toFreePlay } from '../../playback/freePlay.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isUnanswered } from '../../state/bets.ts';
@@ -15,10 +17,13 @@ import {
   setLessonState,
 } from '../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../state/lessonQuery.ts';
-import { createLink, createVerifiedLink, toLessonLink } from '../../state/links.ts';
+import { createLink, createVerifiedLink, toLessonLink, toSandboxLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
+import { DESK_PANEL_ID } from '../../state/panelIds.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
+import { getForWorld } from '../../worlds/order.ts';
+import { SANDBOXES } from '../../worlds/sandboxes.ts';
 
 export type RunToOpen = {
   readonly scenario: Scenario;
@@ -52,7 +57,8 @@ export function useNavigation(
       const fragment = createLink(scenario, { theme, stageView });
       if (fragment === undefined) return;
       const { lesson: custom, step } = getLessonState();
-      session.getState().open(scenario, { viewMicros, stageView });
+      const isInLesson = lesson !== undefined || step !== undefined;
+      session.getState().open(scenario, { viewMicros, stageView, hasDesk: isSandbox(scenario) && !isInLesson });
       if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
       pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, step?.id ?? lesson?.step), {
         lesson: custom,
@@ -70,7 +76,7 @@ export function useNavigation(
       const { scenario, viewMicros, stageView } = run;
       const fragment = createVerifiedLink(scenario, { theme, stageView });
       // A copy, so that opening the same run again starts its phases again.
-      session.getState().open({ ...scenario }, { viewMicros, stageView, isUrlNavigation: true });
+      session.getState().open({ ...scenario }, { viewMicros, stageView, hasDesk: false, isUrlNavigation: true });
       if ('key' in owner && fragment === undefined) {
         longRuns.open(scenario);
         setLessonState({ lesson: owner, step });
@@ -78,10 +84,24 @@ export function useNavigation(
       else pushEntry(toLessonLink(fragment!, owner.id, owner.stage, step.id), { step });
     }
 
+    /** Opens the desk on the run at the moment in view. It leaves a lesson, and Back returns to the verdict. */
+    function keepPlaying(): void {
+      const { scenario, world, viewMicros, frame, open, play } = session.getState();
+      const free = toFreePlay(scenario, world, viewMicros, frame.view.parameters);
+      const fragment = createVerifiedLink(free, { theme, panel: DESK_PANEL_ID });
+      open(free, { viewMicros, hasDesk: true, isUrlNavigation: true });
+      play();
+      if (fragment !== undefined) pushEntry(fragment, {});
+    }
+
+    function openSandbox(): void {
+      location.hash = toSandboxLink(getForWorld(SANDBOXES, session.getState().world.id).preset, theme);
+    }
+
     function openLesson(id: string): void {
       location.hash = `#/learn/${id}${theme ? `?theme=${theme}` : ''}`;
     }
 
-    return { openScenario, openStep, openLesson };
+    return { openScenario, openStep, keepPlaying, openSandbox, openLesson };
   }, [session, lesson, theme, live, urlContext]);
 }

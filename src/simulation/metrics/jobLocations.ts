@@ -56,14 +56,18 @@ export function assignJobLocations(
       location,
       location.jobs.filter(({ id }) => !taken.has(id) && !isDone(id) && taken.add(id)),
     );
-  return locations.flatMap((location): readonly JobLocation[] => {
-    const { title, actions, unnamed = 0, isRare } = location;
-    const jobs = assigned.get(location)!;
-    const count = jobs.length + unnamed;
-    if (isRare && count === 0) return [];
-    return [{ title, count, jobs: jobs.slice(0, MAX_LISTED_JOBS), ...(actions && { actions }) }];
+  return locations.flatMap((candidates) => {
+    const location = toJobLocation({ ...candidates, jobs: assigned.get(candidates)! });
+    return candidates.isRare && location.count === 0 ? [] : [location];
   });
 }
+
+export const toJobLocation = ({ title, jobs, actions, unnamed = 0 }: LocationCandidates): JobLocation => ({
+  title,
+  count: jobs.length + unnamed,
+  jobs: jobs.slice(0, MAX_LISTED_JOBS),
+  ...(actions && { actions }),
+});
 
 /** The lost jobs, newest first. `jobs` may list fewer than `count`. */
 export const lostJobs = (count: number, jobs: readonly ListedJob[]): LocationCandidates => ({

@@ -9,6 +9,7 @@ import type {
   WorldTypes,
   WorldView,
 } from '../../simulation/kernel/types.ts';
+import type { JobLocation } from '../../simulation/metrics/jobLocations.ts';
 
 /**
  * The controls and meters with which a world is played freely. `Name` and `Kind` are type parameters of their own, so
@@ -29,8 +30,11 @@ export type Desk<
   readonly alarms: readonly DeskAlarm<W, MetricId>[];
   /** The kinds of process that stand for the outside world. Only Inspect and the menu apply to them. */
   readonly externalKinds: readonly Kind[];
-  /** The kinds of process whose jobs a click lists. Their `JobLocation`s have an `address`. */
-  readonly queueKinds?: readonly Kind[];
+  /** The kinds of process whose jobs a click lists, and what such a process holds. */
+  readonly queues?: {
+    readonly kinds: readonly Kind[];
+    list(address: Address, view: WorldView<W>): readonly JobLocation[];
+  };
   readonly dares: readonly [string, string, string];
 };
 

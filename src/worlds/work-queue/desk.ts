@@ -3,6 +3,7 @@ import type { Desk } from '../shared/desk.ts';
 import { aboutRun, backlogAlarm, duplicateAlarm, lossAlarm, RISING } from '../shared/deskAlarms.ts';
 import { formatPercent, jobTimeSlider, loadSlider, lossSlider, parameterSlider } from '../shared/deskControls.ts';
 import type { WorkQueueMetricId } from './metrics/index.ts';
+import { listQueue } from './metrics/jobPlaces.ts';
 import type { WorkQueue } from './types.ts';
 
 export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
@@ -41,7 +42,7 @@ export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
     },
   ],
   externalKinds: ['producer', 'result-store'],
-  queueKinds: ['broker', 'dead-letter-queue'],
+  queues: { kinds: ['broker', 'dead-letter-queue'], list: listQueue },
   dares: [
     'Lose a job without killing anything. Then stop the losses.',
     'Get a job done twice, although nothing fails.',

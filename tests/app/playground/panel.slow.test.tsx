@@ -355,6 +355,8 @@ describe('the way on', () => {
   const navigation: Navigation = {
     openScenario: ignore,
     openStep: ignore,
+    keepPlaying: ignore,
+    openSandbox: ignore,
     openLesson: ignore,
     dismissGame: ignore,
     resumeGame: ignore,

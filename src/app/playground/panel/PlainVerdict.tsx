@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
 import { BetResult } from './BetResult.tsx';
 import { CurrentHarms } from './CurrentHarms.tsx';
+import { KeepPlayingLink } from './KeepPlayingLink.tsx';
 import styles from './text.module.css';
 import { Badge, QuestionLinks, useViolations } from './verdictParts.tsx';
 
@@ -59,7 +60,10 @@ export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVe
           </div>
         }
       />
-      <div className={styles.links}>{links}</div>
+      <div className={styles.links}>
+        <KeepPlayingLink />
+        {links}
+      </div>
     </>
   );
 }

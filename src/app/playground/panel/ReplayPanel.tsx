@@ -9,6 +9,7 @@ import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { cx } from '../../../ui/index.ts';
 import { to } from '../../route.ts';
 import { CurrentHarmRow, CurrentHarms } from './CurrentHarms.tsx';
+import { KeepPlayingLink } from './KeepPlayingLink.tsx';
 import { PanelRecipe } from './PanelRecipe.tsx';
 import styles from './text.module.css';
 import { usePlaybackAction } from './usePlaybackAction.tsx';
@@ -81,7 +82,10 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
           </p>
         )}
       </div>
-      <div className={styles.links}>{hasFailed && <QuestionLinks />}</div>
+      <div className={styles.links}>
+        {hasFailed && <QuestionLinks />}
+        <KeepPlayingLink />
+      </div>
       {!hasFailed && <PanelRecipe reference={verdict.recipe} isFolded />}
     </>
   );

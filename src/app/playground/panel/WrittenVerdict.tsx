@@ -11,6 +11,7 @@ import { isStep } from '../../../simulation/scenarios/stageActions.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
+import { KeepPlayingLink } from './KeepPlayingLink.tsx';
 import { PanelLink } from './PanelLink.tsx';
 import { PanelRecipe } from './PanelRecipe.tsx';
 import { RealOutage } from './RealOutage.tsx';
@@ -84,6 +85,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
       <RealOutage preset={scenario.preset} />
       <div className={styles.links}>
         <QuestionLinks isHarmless={isHarmless} />
+        <KeepPlayingLink />
         {links}
       </div>
       {fix && !after && !hidesFix && (

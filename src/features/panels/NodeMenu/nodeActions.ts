@@ -13,7 +13,7 @@ export type NodeAction = {
 /** Rare or cluster-wide commands, which are listed last. */
 const LISTED_LAST = ['terminate', 'hangDisk', 'freeDisk', 'elect', 'transfer', 'addServer', 'removeServer'];
 
-const SLOW_FACTOR = 4;
+export const SLOW_FACTOR = 4;
 /** The rate of "Redrive slowly", in dead letters per second. */
 const REDRIVE_PER_SECOND = 1;
 

@@ -9,6 +9,8 @@ export type StageNodeProps = {
   readonly node: SceneNode;
   /** The UI scale: 1 for ordinary text, more for a projector. */
   readonly unit: number;
+  /** What the desk's tool does to it. Without one, the node opens its menu. */
+  readonly verb: string | undefined;
   /** Whether this node is the stage's tab stop. */
   readonly isTabStop: boolean;
   readonly isSelected: boolean;
@@ -23,11 +25,11 @@ export type StageNodeProps = {
 };
 
 /**
- * A node on the stage: a button that opens the node's menu. Its accessible name repeats its visible text in reading
+ * A node on the stage: a button that opens the node's menu, or applies the desk's tool. Its accessible name repeats its visible text in reading
  * order.
  */
 export const StageNode = memo(function StageNode(props: StageNodeProps) {
-  const { node, unit, isTabStop, isSelected, isCutOff, isHighlighted, onPress, onKey, onFocus } = props;
+  const { node, unit, verb, isTabStop, isSelected, isCutOff, isHighlighted, onPress, onKey, onFocus } = props;
   const { address, box, body, isRound, name, state } = node;
   const outset = 4 * unit;
   return (
@@ -35,7 +37,7 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
     <g
       role="button"
       tabIndex={isTabStop ? 0 : -1}
-      aria-haspopup="menu"
+      aria-haspopup={verb === undefined ? 'menu' : undefined}
       data-address={address}
       className={cx(styles.node, isHighlighted && styles.highlighted)}
       onKeyDown={(event) => onKey(event, address)}
@@ -50,7 +52,11 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
       }}
     >
       {/* The accessible name, as invisible text. An `aria-label` would have to start with the visible text ("S1"). */}
-      <text className={styles.name} x={body.x} y={body.y + body.height / 2}>{`${name}, ${state}`}</text>
+      <text
+        className={styles.name}
+        x={body.x}
+        y={body.y + body.height / 2}
+      >{`${name}, ${state}${verb === undefined ? '' : `. ${verb}`}`}</text>
       <rect
         className={cx(styles.hit, isSelected && styles.selected)}
         x={box.x - outset}

@@ -10,11 +10,12 @@ const ARROWS: { readonly [key: string]: Direction } = {
   ArrowDown: 'down',
 };
 
-/** Roving tabindex for the stage: it is one tab stop, arrow keys move between nodes, and Enter opens a node's menu. */
+/** Roving tabindex for the stage: it is one tab stop, arrow keys move between nodes, Enter acts on one, and Shift+F10 opens its menu. */
 export function useNodeNavigation(
   controller: SceneController,
   svg: RefObject<SVGSVGElement | null>,
   activate: (address: Address) => void,
+  openMenu: (target: { readonly kind: 'node'; readonly address: Address }) => void,
 ) {
   const [focused, setTabStop] = useState<Address>();
   const { nodes } = controller.store.getState();
@@ -27,7 +28,11 @@ export function useNodeNavigation(
       if (event.key === ' ' && event.currentTarget.matches('[data-by-mouse]')) return;
       const currentNodes = controller.store.getState().nodes;
       const direction = ARROWS[event.key];
-      if (event.key === 'Enter' || event.key === ' ') activate(address);
+      if (event.key === 'Enter' || event.key === ' ') {
+        // A key that is held would kill and restart a process in turn.
+        if (!event.repeat) activate(address);
+      } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))
+        openMenu({ kind: 'node', address });
       else if (direction !== undefined || event.key === 'Home' || event.key === 'End') {
         const next =
           direction !== undefined
@@ -38,7 +43,7 @@ export function useNodeNavigation(
       event.preventDefault();
       event.stopPropagation();
     },
-    [controller, svg, activate],
+    [controller, svg, activate, openMenu],
   );
   return { tabStop, setTabStop, onKey };
 }

@@ -16,9 +16,10 @@ type ChartProps = {
   readonly model: ChartModel;
   readonly layout: Layout;
   readonly scale: number;
-  readonly selectedArrowId: string | undefined;
-  readonly selectedArrowRef: Ref<HTMLButtonElement>;
-  readonly onArrowClick: (arrow: ChartArrow) => void;
+  readonly selectedArrowId?: string | undefined;
+  readonly selectedArrowRef?: Ref<HTMLButtonElement>;
+  /** Without it, the arrows can't be selected. */
+  readonly onArrowClick?: (arrow: ChartArrow) => void;
 };
 
 const toStyle = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top: y, width, height });
@@ -63,7 +64,10 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
 
   return (
     <div className={styles.frame} style={{ width: width * scale, height: height * scale }}>
-      <div className={cx(styles.chart, styles[direction])} style={{ width, height, scale }}>
+      <div
+        className={cx(styles.chart, styles[direction], !onArrowClick && styles.readOnly)}
+        style={{ width, height, scale }}
+      >
         {layout.parents.map(({ label, labelX, ...box }) => (
           <div key={label} className={styles.parent} style={toStyle(box)} aria-hidden="true">
             <span className={styles.parentName} style={{ left: labelX }}>
@@ -82,7 +86,7 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
                 <path d={line} className={styles.line} />
                 <path d={head} className={styles.head} />
                 {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for pointers; the label is the button. */}
-                <path d={line} className={styles.hitArea} onClick={() => onArrowClick(arrow)} />
+                <path d={line} className={styles.hitArea} onClick={() => onArrowClick?.(arrow)} />
               </g>
             );
           })}
@@ -110,11 +114,12 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
             key={arrow.id}
             ref={arrow.id === selectedArrowId ? selectedArrowRef : undefined}
             type="button"
-            aria-pressed={arrow.id === selectedArrowId}
+            aria-pressed={onArrowClick && arrow.id === selectedArrowId}
             aria-label={`${model.getArrowName(arrow)}: ${causes.join(' or ')}. ${describeCount(count, isCurrent)}`}
             className={cx(styles.label, styles[label.anchor], label.isVertical && styles.vertical, className)}
             style={{ left: label.at[0], top: label.at[1], maxInlineSize: label.maxLength }}
-            onClick={() => onArrowClick(arrow)}
+            disabled={onArrowClick === undefined}
+            onClick={() => onArrowClick?.(arrow)}
           >
             <span className={styles.text}>
               <span className={cx(direction === 'row' && !isBadgeBelow && styles.backdrop)}>

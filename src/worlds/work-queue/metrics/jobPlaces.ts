@@ -1,6 +1,6 @@
 import { formatTimes } from '../../../format/inWords.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { WorldView } from '../../../simulation/kernel/types.ts';
+import type { Address, WorldView } from '../../../simulation/kernel/types.ts';
 import {
   assignJobLocations,
   type JobLocation,
@@ -8,6 +8,7 @@ import {
   type LocationCandidates,
   lostJobs,
   MAX_LISTED_JOBS,
+  toJobLocation,
 } from '../../../simulation/metrics/jobLocations.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { doneJobs, hasResult } from '../../shared/doneJobs.ts';
@@ -23,17 +24,7 @@ export function getWorkQueueJobPlaces(
   { tracker }: WorkQueueTotals,
 ): readonly JobLocation[] {
   const queue = getDataOrDisk(getProcess(view, BROKER));
-  const messages = queue === undefined ? [] : [...queue.messages.values()];
-  const ready = [...(queue?.readyQueue ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
-  const hidden = (state: QueueMessage['state']): readonly ListedJob[] =>
-    messages
-      .filter((message) => message.state === state)
-      .sort((a, b) => a.visibleMicros - b.visibleMicros || a.messageId - b.messageId)
-      .map((message) => ({
-        ...toListedJob(message),
-        ...(state === 'inFlight' && { who: message.holder }),
-        backMicros: message.visibleMicros,
-      }));
+  const [waiting, inFlight, delayed] = getQueuePlaces(queue);
   const lost = tracker.losses.map(({ itemId, because }) => ({ id: itemId, words: because }));
   // Fallback for unfinished jobs: a message carries them, or their producer will resubmit them.
   const open = [...tracker.open.keys()].sort((a, b) => a - b).map((id) => ({ id }));
@@ -46,10 +37,10 @@ export function getWorkQueueJobPlaces(
   const places: readonly LocationCandidates[] = [
     { title: 'Not accepted yet', rank: -1, jobs: getResubmittedJobs(view), isRare: true },
     { title: 'On the way', rank: 0, jobs: open, isRare: true },
-    { title: 'Waiting', rank: 3, jobs: ready.map(toListedJob) },
-    { title: 'In flight', rank: 5, jobs: hidden('inFlight') },
+    waiting,
+    inFlight,
     { title: 'Only with a worker', rank: 5, jobs: deletedBeforeWork(view), isRare: true },
-    { title: 'Delayed', rank: 4, jobs: hidden('delayed') },
+    delayed,
     ...deadLetterPlaces,
     lostJobs(tracker.lostCount, lost),
     {
@@ -62,6 +53,31 @@ export function getWorkQueueJobPlaces(
   ];
   const doneDeadLetters = deadLetterPlaces.flatMap(({ jobs }) => jobs).filter(({ id }) => isDone(id));
   return [...assignJobLocations(places, isDone), ...splitDoneJobs(doneJobs(view), doneDeadLetters)];
+}
+
+/** Everything that the queue or the dead-letter queue holds, also the copies of jobs that are done. */
+export function listQueue(address: Address, view: WorldView<WorkQueue>): readonly JobLocation[] {
+  const queue = getDataOrDisk(getProcess(view, BROKER));
+  return (address === BROKER ? getQueuePlaces(queue) : getDeadLetterPlaces(view, queue)).map(toJobLocation);
+}
+
+function getQueuePlaces(queue: BrokerDisk | undefined) {
+  const messages = queue === undefined ? [] : [...queue.messages.values()];
+  const ready = [...(queue?.readyQueue ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
+  const hidden = (state: QueueMessage['state']): readonly ListedJob[] =>
+    messages
+      .filter((message) => message.state === state)
+      .sort((a, b) => a.visibleMicros - b.visibleMicros || a.messageId - b.messageId)
+      .map((message) => ({
+        ...toListedJob(message),
+        ...(state === 'inFlight' && { who: message.holder }),
+        backMicros: message.visibleMicros,
+      }));
+  return [
+    { title: 'Waiting', rank: 3, jobs: ready.map(toListedJob) },
+    { title: 'In flight', rank: 5, jobs: hidden('inFlight') },
+    { title: 'Delayed', rank: 4, jobs: hidden('delayed') },
+  ] as const;
 }
 
 /** Lists apart the jobs that are done and are dead letters all the same, such as the good jobs of a failed batch. */

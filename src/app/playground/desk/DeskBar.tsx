@@ -1,0 +1,140 @@
+import { memo, type ReactNode } from 'react';
+import { setOpenDrawer } from '../../../features/panels/drawerStore.ts';
+import { useSession } from '../../../features/panels/useSession.ts';
+import { closeWhy } from '../../../features/panels/whyStore.ts';
+import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { toSandboxLink } from '../../../state/links.ts';
+import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
+import {
+  Button,
+  ChevronDownIcon,
+  FullScreenIcon,
+  IconButton,
+  MenuButton,
+  type MenuProps,
+  MoreIcon,
+  ShareIcon,
+  VisuallyHidden,
+} from '../../../ui/index.ts';
+import { inWorldOrder } from '../../../worlds/order.ts';
+import { SANDBOXES } from '../../../worlds/sandboxes.ts';
+import { ScenarioMenu } from '../ScenarioMenu.tsx';
+import barStyles from '../TopBar.module.css';
+import styles from './DeskBar.module.css';
+import { useDeskCommands } from './useDeskCommands.ts';
+
+type DeskBarProps = {
+  readonly isPhone: boolean;
+  readonly siteMenu: ReactNode;
+  /** The link's theme, which the tabs keep. */
+  readonly theme: string | undefined;
+  readonly onOpen: (scenario: Scenario) => void;
+  readonly onShare: () => void;
+  readonly onFullscreen: () => void;
+};
+
+function openSettings(): void {
+  closeWhy();
+  setOpenDrawer({ drawer: 'what-if' });
+}
+
+/** The top bar under the desk: a tab for each playground, or the name of the scenario that the user keeps playing. */
+export const DeskBar = memo(function DeskBar({
+  isPhone,
+  siteMenu,
+  theme,
+  onOpen,
+  onShare,
+  onFullscreen,
+}: DeskBarProps) {
+  const live = useLiveSession();
+  const opened = useSession((state) => state.opened);
+  const phoneItems = usePhoneItems();
+  return (
+    <header className={barStyles.bar}>
+      {siteMenu}
+      {isSandbox(opened) ? (
+        <Tabs current={opened} theme={theme} isPhone={isPhone} />
+      ) : (
+        <h1 className={styles.title}>{opened.title}</h1>
+      )}
+      <div className={styles.tools}>
+        {live && <live.Badge />}
+        {!isPhone && (
+          <Button kind="plain" onClick={openSettings}>
+            All settings
+          </Button>
+        )}
+        <MenuButton
+          kind="plain"
+          label="More"
+          hideLabel
+          icon={<MoreIcon size={20} />}
+          menu={(menu) => <ScenarioMenu menu={menu} onOpen={onOpen} firstItems={isPhone ? phoneItems : []} />}
+        />
+        {isPhone ? (
+          <IconButton label="Share" icon={<ShareIcon size={20} />} onClick={onShare} />
+        ) : (
+          <>
+            <Button icon={<ShareIcon />} aria-keyshortcuts="S" title="Share (S)" onClick={onShare}>
+              Share
+            </Button>
+            <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={onFullscreen} />
+          </>
+        )}
+      </div>
+    </header>
+  );
+});
+
+/** What a larger screen has as buttons. */
+function usePhoneItems(): MenuProps['items'] {
+  const { isFollowing } = useFollowing();
+  const { showsMachine, toggleMachine, showsMessages, toggleMessages, startAgain } = useDeskCommands();
+  return [
+    { id: 'settings', label: 'All settings', onSelect: openSettings },
+    { id: 'machine', label: 'State machine', checked: showsMachine, onSelect: toggleMachine },
+    { id: 'messages', label: 'Messages', checked: showsMessages, onSelect: toggleMessages },
+    ...(isFollowing ? [] : [{ id: 'again', label: 'Start again', onSelect: startAgain }]),
+    'line',
+  ];
+}
+
+type TabsProps = Pick<DeskBarProps, 'theme' | 'isPhone'> & { readonly current: Scenario };
+
+/** Where the tabs don't fit, the style sheet shows the select instead. */
+function Tabs({ current, theme, isPhone }: TabsProps) {
+  const sandboxes = inWorldOrder(SANDBOXES);
+  const toHash = (preset: string) => toSandboxLink(preset, theme);
+  return (
+    <>
+      <VisuallyHidden>
+        <h1>{current.title}</h1>
+      </VisuallyHidden>
+      {!isPhone && (
+        <nav className={styles.tabs} aria-label="Playgrounds">
+          {sandboxes.map(({ preset, name }) => (
+            <a key={preset} href={toHash(preset)} aria-current={preset === current.preset ? 'page' : undefined}>
+              {name}
+            </a>
+          ))}
+        </nav>
+      )}
+      <span className={styles.select}>
+        <select
+          aria-label="Playground"
+          value={current.preset}
+          onChange={({ target }) => location.assign(toHash(target.value))}
+        >
+          {sandboxes.map(({ preset, name }) => (
+            <option key={preset} value={preset}>
+              {name}
+            </option>
+          ))}
+        </select>
+        <ChevronDownIcon size={16} />
+      </span>
+    </>
+  );
+}

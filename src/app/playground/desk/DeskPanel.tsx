@@ -1,0 +1,90 @@
+import { type ReactNode, useId } from 'react';
+import { BreakButtons, BreakSliders, FixSwitches } from '../../../features/desk/Controls.tsx';
+import { Meters } from '../../../features/desk/Meters.tsx';
+import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
+import { useSession } from '../../../features/panels/useSession.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { Button, ChevronLeftIcon, cx } from '../../../ui/index.ts';
+import styles from './DeskPanel.module.css';
+import { PhoneDesk } from './PhoneDesk.tsx';
+
+type DeskPanelProps = {
+  readonly isPhone: boolean;
+  /** Takes the controls' place: a drawer, the answer to *Why?*, or the fixes. */
+  readonly cover: ReactNode;
+  readonly isCovered: boolean;
+  readonly onUncover: () => void;
+  /** Covers a phone's controls. */
+  readonly pane: ReactNode;
+  /** A phone's timeline, or the bar of a participant who follows. */
+  readonly transport: ReactNode;
+};
+
+/** The desk: *Break it*, *Fix it* and the meters. */
+export function DeskPanel({ isPhone, cover, isCovered, onUncover, pane, transport }: DeskPanelProps) {
+  const worldId = useSession((state) => state.world.id);
+  return (
+    <section className={cx(styles.panel, isPhone && styles.phone)} aria-label="Controls">
+      <div
+        key={worldId}
+        className={styles.desk}
+        inert={isCovered || Boolean(pane)}
+        tabIndex={-1}
+        data-panel-content={isCovered ? undefined : ''}
+      >
+        <PanelBoundary name="the controls">
+          {isPhone ? <PhoneDesk transport={transport} /> : <WideDesk />}
+        </PanelBoundary>
+      </div>
+      {!isCovered && pane && <div className={styles.over}>{pane}</div>}
+      <div className={styles.over} hidden={!isCovered}>
+        <div className={styles.cover} hidden={!isCovered} tabIndex={-1} data-panel-content="">
+          {cover}
+        </div>
+        {!isPhone && (
+          <Button className={styles.back} icon={<ChevronLeftIcon />} onClick={onUncover}>
+            Back to the controls
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function WideDesk() {
+  return (
+    <>
+      <div className={styles.groups}>
+        <Group title="Break it" buttons={<BreakButtons />}>
+          <BreakSliders />
+        </Group>
+        <Group title="Fix it">
+          <FixSwitches />
+        </Group>
+      </div>
+      <Meters />
+    </>
+  );
+}
+
+function Group({
+  title,
+  buttons,
+  children,
+}: {
+  readonly title: string;
+  readonly buttons?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const id = useId();
+  const { canAct } = useFollowing();
+  return (
+    <fieldset className={styles.group} aria-labelledby={id} disabled={!canAct}>
+      <div className={styles.head}>
+        <h2 id={id}>{title}</h2>
+        {buttons}
+      </div>
+      {children}
+    </fieldset>
+  );
+}

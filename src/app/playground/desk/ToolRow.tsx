@@ -1,0 +1,48 @@
+import { memo } from 'react';
+import { Hint } from '../../../features/desk/Hint.tsx';
+import { RedoButton, Tools, UndoButton } from '../../../features/desk/Tools.tsx';
+import { useSession } from '../../../features/panels/useSession.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { Button, IconButton, MessagesIcon, RestartIcon, StatesIcon } from '../../../ui/index.ts';
+import styles from './ToolRow.module.css';
+import { useDeskCommands } from './useDeskCommands.ts';
+
+/** The row above a laptop's picture. It spans the pane too, so its buttons stay in place when that opens. */
+export const ToolRow = memo(function ToolRow() {
+  const { isFollowing } = useFollowing();
+  const worldId = useSession((state) => state.world.id);
+  const { showsMachine, toggleMachine, showsMessages, toggleMessages, startAgain } = useDeskCommands();
+  return (
+    <div className={styles.area}>
+      <div className={styles.row}>
+        <Tools />
+        <div className={styles.hint}>
+          <Hint key={worldId} />
+        </div>
+        <div className={styles.commands}>
+          <UndoButton />
+          <RedoButton />
+          {!isFollowing && <IconButton label="Start again" icon={<RestartIcon />} onClick={startAgain} />}
+          <Button
+            className={styles.view}
+            title="State machine"
+            icon={<StatesIcon />}
+            pressed={showsMachine}
+            onClick={toggleMachine}
+          >
+            State machine
+          </Button>
+          <Button
+            className={styles.view}
+            title="Messages"
+            icon={<MessagesIcon />}
+            pressed={showsMessages}
+            onClick={toggleMessages}
+          >
+            Messages
+          </Button>
+        </div>
+      </div>
+    </div>
+  );
+});

@@ -1,0 +1,74 @@
+import { useEffect, useRef } from 'react';
+import { getLoadedPreset } from '../../state/catalogues.ts';
+import { cx, Slider } from '../../ui/index.ts';
+import type { DeskSlider } from '../../worlds/shared/desk.ts';
+import { setCutPreview } from '../panels/cutPreviewStore.ts';
+import { isShallowEqual, useSession, useSessionStore } from '../panels/useSession.ts';
+import styles from './Controls.module.css';
+import { readSlider } from './controls.ts';
+
+/** A slider acts on release, or when it has rested for this long. */
+const DEBOUNCE_MS = 300;
+
+export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
+  const session = useSessionStore();
+  // The text can change while the value stays, as "none" does when a link is cut.
+  const { state } = useSession(
+    ({ world, frame: { view } }) => {
+      const current = readSlider(slider, world, view);
+      return { state: current, text: current && slider.format(current.value, view) };
+    },
+    (a, b) => a.text === b.text && isShallowEqual(a.state ?? {}, b.state ?? {}),
+  );
+  const initial = useSession(
+    ({ opened }) => (getLoadedPreset(opened.preset) ?? opened).parameters[slider.parameter ?? ''],
+  );
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  /** Whether this drag has acted already. All its actions are one undo step. */
+  const hasActed = useRef(false);
+  useEffect(
+    () => () => {
+      clearTimeout(timer.current);
+      setCutPreview();
+    },
+    [],
+  );
+  if (state === undefined) return null;
+
+  const getView = () => session.getState().frame.view;
+  function act(value: number): void {
+    clearTimeout(timer.current);
+    setCutPreview();
+    const command = value === slider.read(getView())?.value ? undefined : slider.command(value, getView());
+    if (command === undefined) return;
+    session.getState().performAll([command], { continuesGesture: hasActed.current });
+    hasActed.current = true;
+  }
+  const startGesture = () => {
+    hasActed.current = false;
+  };
+  const isRaised = state.value > (typeof initial === 'number' ? initial : state.min);
+  return (
+    <div
+      className={cx(styles.slider, isRaised && styles.raised)}
+      onPointerDownCapture={startGesture}
+      onKeyDownCapture={({ repeat }) => repeat || startGesture()}
+    >
+      <Slider
+        {...state}
+        wide
+        label={slider.label}
+        format={(value) => slider.format(value, getView())}
+        onChange={(value) => {
+          setCutPreview(value === state.value ? undefined : slider.preview?.(value, getView()));
+          clearTimeout(timer.current);
+          timer.current = setTimeout(() => act(value), DEBOUNCE_MS);
+        }}
+        onCommit={(value) => {
+          act(value);
+          startGesture();
+        }}
+      />
+    </div>
+  );
+}

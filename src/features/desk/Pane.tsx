@@ -1,0 +1,102 @@
+import type { ReactNode } from 'react';
+import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
+import { withDisplayNames } from '../../simulation/scenarios/names.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+import {
+  BoltIcon,
+  Button,
+  CloseIcon,
+  cx,
+  IconButton,
+  lazyExport,
+  RestartProcessIcon,
+  useEscape,
+} from '../../ui/index.ts';
+import { sumBy } from '../../utils/math.ts';
+import { capitalize } from '../../utils/text.ts';
+import { secondaryViews } from '../panels/lazyViews.ts';
+import { PanelBoundary } from '../panels/PanelBoundary.tsx';
+import { QueueList, useQueueContents } from '../panels/parts/QueueList.tsx';
+import { useFrame, useSession, useSessionStore } from '../panels/useSession.ts';
+import styles from './Pane.module.css';
+
+const StatesColumn = lazyExport('the state machine', secondaryViews, (views) => views.StatesColumn);
+
+/** The process that the pane shows: the selected one, beside the picture. */
+export const usePaneAddress = (): Address | undefined =>
+  useSession(({ hasDesk, selection, stageView }) =>
+    hasDesk && stageView === 'picture' && selection?.kind === 'address' ? selection.id : undefined,
+  );
+
+type PaneProps = {
+  readonly address: Address;
+  readonly className?: string | undefined;
+  /** Further buttons in its head. */
+  readonly tools?: ReactNode;
+};
+
+/** The selected queue's jobs, or the selected process's state machine. */
+export function Pane({ address, className, tools }: PaneProps) {
+  const session = useSessionStore();
+  const name = useSession(({ world }) => withDisplayNames(world, address));
+  const process = useFrame().view.process(address);
+  const contents = useQueueContents(address);
+  const close = () => session.getState().select(undefined);
+  useEscape(close);
+  const title = capitalize(name.replace(/^the /, ''));
+  return (
+    <aside className={cx(styles.pane, className)} aria-label={contents ? title : `State machine of ${name}`}>
+      <header className={styles.head}>
+        <h2>{title}</h2>
+        <span>{contents && sumBy(contents, ({ count }) => count)}</span>
+        {tools}
+        <IconButton label="Close" size="small" icon={<CloseIcon />} onClick={close} />
+      </header>
+      <PanelBoundary name="the pane">
+        {contents && process ? (
+          <>
+            {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll a list without buttons. */}
+            <div className={styles.list} tabIndex={0}>
+              <QueueList contents={contents} />
+            </div>
+            <KillButton process={process} name={name} />
+          </>
+        ) : (
+          <Machine process={process} />
+        )}
+      </PanelBoundary>
+    </aside>
+  );
+}
+
+function Machine({ process }: { readonly process: ProcessView | undefined }) {
+  const machine = getMachineProcess(process)?.machine;
+  if (process === undefined) return <p className={styles.note}>It doesn’t exist at this moment.</p>;
+  if (machine === undefined || !hasStatechart(machine))
+    return <p className={styles.note}>It never changes its state, so there is no state machine to show.</p>;
+  return (
+    <div className={styles.machine}>
+      <StatesColumn />
+    </div>
+  );
+}
+
+/** A click on a queue opens its list, so the list has the Kill button. */
+function KillButton({ process, name }: { readonly process: ProcessView; readonly name: string }) {
+  const session = useSessionStore();
+  const { canAct } = useFollowing();
+  const isCrashed = process.status === 'crashed';
+  return (
+    <Button
+      size="small"
+      kind={isCrashed ? 'quiet' : 'danger'}
+      className={styles.kill}
+      icon={isCrashed ? <RestartProcessIcon /> : <BoltIcon />}
+      disabled={!canAct}
+      onClick={() => session.getState().perform({ do: isCrashed ? 'restart' : 'crash', target: process.address })}
+    >
+      {`${isCrashed ? 'Restart' : 'Kill'} ${name}`}
+    </Button>
+  );
+}

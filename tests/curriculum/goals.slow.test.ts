@@ -3,6 +3,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
 import { getGoalScenario } from '../../src/features/lessons/stepRun.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
+import { isFault } from '../../src/playback/takeover.ts';
+import type { Command } from '../../src/simulation/kernel/types.ts';
 import { getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
 import { exportScenario, isSameScenario } from '../../src/simulation/scenarios/scenario.ts';
 import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
@@ -67,6 +69,12 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
   it('has one or two controls, and a solution', () => {
     expect([1, 2]).toContain(start.actions?.length);
     expect(solutions).not.toEqual({});
+  });
+
+  it('has no scripted fault if its controls cause one, so that taking over could change nothing', () => {
+    const hasFault = (commands: readonly Command[]) => commands.some((command) => isFault(command, world));
+    const later = start.script.filter(({ atMs }) => atMs > (start.opensAtMs ?? 0));
+    expect([hasFault(later), hasFault(goal.commands as readonly Command[])]).toContain(false);
   });
 
   it('keeps its start in a link and in a file', () => {

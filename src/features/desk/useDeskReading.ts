@@ -1,5 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { Session } from '../../playback/session.ts';
+import type { Frame } from '../../playback/types.ts';
 import { getDesk } from '../../state/worldModules.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { createDeskReader, type DeskReading } from './meters.ts';
@@ -16,8 +17,9 @@ export function useDeskReading(): DeskReading {
 function createSnapshotGetter(session: Session, worldId: string): () => DeskReading {
   const read = createDeskReader(session, getDesk(worldId));
   const toKey = ({ meters, status }: DeskReading) => JSON.stringify([meters, status?.text]);
-  let { frame } = session.getState();
-  let reading = read();
+  let frame: Frame | undefined;
+  // A slow device opens a run over several frames, and what it passes on the way, such as the first election, is no harm.
+  let reading: DeskReading = { ...read(), status: undefined };
   let key = toKey(reading);
   return () => {
     const state = session.getState();

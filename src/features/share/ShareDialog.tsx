@@ -3,7 +3,7 @@ import { formatCounted } from '../../format/format.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
-import { type LinkView, linkClass } from '../../simulation/scenarios/linkFormat.ts';
+import { type LinkView, linkClass, MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
 import { withRemovedFields } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
@@ -112,6 +112,22 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
     setStatus('The download has started.');
   };
 
+  const downloadButton = (
+    <Button icon={<DownloadIcon />} onClick={download}>
+      Download the file
+    </Button>
+  );
+  if (link.length > MAX_LINK_LENGTH)
+    return (
+      <section className={styles.part}>
+        <p>This run no longer fits into a link. The file has all of it: drop it on this page to open it.</p>
+        <div className={styles.more}>
+          {downloadButton}
+          <StatusLine>{status}</StatusLine>
+        </div>
+      </section>
+    );
+
   return (
     <div className={isQrCodeShown ? styles.large : styles.parts}>
       {isQrCodeShown && <LinkQrCode url={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
@@ -152,6 +168,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
           {(isQrCodeShown || kind === 'long' || kind === 'file') && (
             <LinkLengthMeter kind={kind} characters={url.length} />
           )}
+          {kind === 'file' && downloadButton}
           <StatusLine>{status}</StatusLine>
         </div>
         <StaleRemarks session={session} onNavigate={onClose} />

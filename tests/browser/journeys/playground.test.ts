@@ -1,0 +1,326 @@
+import type { BrowserContextOptions, Page } from 'playwright';
+import { describe } from 'vitest';
+import { readLink } from '../../../src/simulation/scenarios/link.ts';
+import { inWorldOrder } from '../../../src/worlds/order.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { SANDBOXES } from '../../../src/worlds/sandboxes.ts';
+import {
+  button,
+  CRASHED_LABEL,
+  expect,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  getPositionMicros,
+  getShareLink,
+  LAPTOP,
+  menuItem,
+  node,
+  type OpenPage,
+  PHONE,
+  PROJECTOR,
+  scrubTo,
+  test,
+  waitForSeek,
+} from '../../support/journey.ts';
+
+type Point = { readonly x: number; readonly y: number };
+
+/** Opens a playground, and waits until it has reached its opening moment. An earlier click would act before that. */
+async function openPlaying(open: OpenPage, query: string, device: BrowserContextOptions): Promise<Page> {
+  const { page } = await open(`#/play?s=${query}`, device);
+  await expectPlaying(page);
+  await expect.poll(() => page.locator('[aria-busy="true"]').count()).toBe(0);
+  return page;
+}
+
+const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
+const status = (page: Page) => page.locator('[data-status]');
+const slider = (page: Page, name: string) => controls(page).getByRole('slider', { name });
+const fix = (page: Page, name: string) => controls(page).getByRole('switch', { name });
+const tool = (page: Page, name: string) => page.getByRole('radiogroup').getByText(name, { exact: true });
+const expectPlaying = (page: Page) => button(page, 'Pause').waitFor();
+
+/** The commands in the page's address, as their values without the time: `crash:worker-1`. */
+function getActions(page: Page): readonly string[] {
+  const link = readLink(page.url(), catalogue);
+  if (!link.ok) throw new Error(link.problem.sentence);
+  return link.value.scenario.script.map(({ atMs: _, ...command }) => Object.values(command).join(':'));
+}
+const expectActions = (page: Page, actions: readonly unknown[]) => expect.poll(() => getActions(page)).toEqual(actions);
+
+/** The middle of a process’s box. */
+async function getCentre(page: Page, address: string): Promise<Point> {
+  const box = (await node(page, address).locator('> rect').first().boundingBox())!;
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+/** A point on the link between a worker and the album. */
+async function getAlbumLink(page: Page, address: string): Promise<Point> {
+  const [worker, album] = await Promise.all(
+    [address, 'result-store'].map((name) => node(page, name).locator('> rect').first().boundingBox()),
+  );
+  const isBelow = album!.y > worker!.y + worker!.height && album!.x < worker!.x;
+  const centre = await getCentre(page, address);
+  return isBelow
+    ? { x: centre.x, y: (worker!.y + worker!.height + 3 * album!.y) / 4 }
+    : { x: worker!.x + worker!.width + 12, y: centre.y };
+}
+
+async function swipeByTouch(page: Page, from: Point, to: Point, holdMs = 0): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
+  await page.waitForTimeout(holdMs);
+  for (let step = 1; step <= 8 && to !== from; step++) {
+    const point = { x: from.x + ((to.x - from.x) * step) / 8, y: from.y + ((to.y - from.y) * step) / 8 };
+    await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [point] });
+  }
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+const INPUTS = [
+  { input: 'mouse', device: LAPTOP, press: (page: Page, address: string) => node(page, address).click() },
+  { input: 'touch', device: PHONE, press: (page: Page, address: string) => node(page, address).tap() },
+  { input: 'keyboard', device: LAPTOP, press: (page: Page, address: string) => node(page, address).press('Enter') },
+];
+
+describe.each(INPUTS)('by $input', ({ input, device, press }) => {
+  test('each tool acts on a process, a second press takes it back, and the run plays on', async ({ open }) => {
+    const page = await openPlaying(open, 'sandbox-queue', device);
+    await node(page, 'worker-1', /Kill$/).waitFor();
+    await press(page, 'worker-1');
+    await node(page, 'worker-1', /crashed.*Restart$/).waitFor();
+    await tool(page, 'Freeze').click();
+    await press(page, 'worker-1');
+    await press(page, 'worker-2');
+    await node(page, 'worker-2', /Resume$/).waitFor();
+    await tool(page, 'Slow').click();
+    for (let count = 0; count < 3; count++) await press(page, 'worker-2');
+    await tool(page, 'Kill').click();
+    await press(page, 'result-store');
+    if (input === 'keyboard') await page.keyboard.press('Escape');
+    await expectActions(page, [
+      'crash:worker-1',
+      'restart:worker-1',
+      'pause:worker-2',
+      'resume:worker-2',
+      'slow:worker-2:4',
+      'slow:worker-2:1',
+    ]);
+    await tool(page, 'Inspect').click();
+    await press(page, 'worker-3');
+    const pane = page.getByRole('complementary', { name: 'State machine of worker 3' });
+    await pane.getByRole('group').first().waitFor();
+    await expect.poll(() => page.url()).toContain('sel=worker-3');
+    await pane.getByRole('button', { name: 'Close' }).click();
+    await expectPlaying(page);
+  });
+
+  test('the dead-letter queue lists its jobs, and Redrive sends one back', async ({ open }) => {
+    const page = await openPlaying(open, 'sandbox-queue&set=maxReceiveCount:5,failureProbability:1', device);
+    await press(page, 'dead-letter-queue');
+    const pane = page.getByRole('complementary', { name: 'Dead-letter queue' });
+    await pane.getByRole('listitem').filter({ hasText: 'A transient failure' }).first().waitFor();
+    await pane.getByRole('button', { name: 'Redrive job 1', exact: true }).click();
+    await press(page, 'broker');
+    await button(page, 'Kill the queue').click();
+    await expectActions(page, ['redrive:1', 'crash:broker']);
+    await button(page, 'Close').click();
+    await expectPlaying(page);
+  });
+
+  test('the full menu opens, cuts a link, and doesn’t pause the run', async ({ open }) => {
+    const page = await openPlaying(open, 'sandbox-queue', device);
+    await node(page, 'worker-1').waitFor();
+    const centre = await getCentre(page, 'worker-1');
+    if (input === 'mouse') await node(page, 'worker-1').click({ button: 'right' });
+    else if (input === 'touch') await swipeByTouch(page, centre, centre, 900);
+    else await node(page, 'worker-1').press('Shift+F10');
+    await menuItem(page, /^Cut the link/).waitFor();
+    await expectPlaying(page);
+    for (const name of [/^Cut the link/, /^To the queue/, /^Both ways/]) await menuItem(page, name).click();
+    await expectActions(page, ['cut:worker-1:broker']);
+  });
+});
+
+test('a mouse is told what a click does, cuts and restores a link, and a swipe is one undo step', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
+  await node(page, 'worker-2').hover();
+  await page.getByText('Kill worker 2', { exact: true }).waitFor();
+  const link = await getAlbumLink(page, 'worker-2');
+  await page.mouse.click(link.x, link.y);
+  await page.getByText('Restore this link').waitFor();
+  await page.mouse.click(link.x, link.y);
+  const toggled = [expect.stringMatching(/^cut:worker-2/), expect.stringMatching(/^mend:worker-2/)];
+  await expectActions(page, toggled);
+
+  const [top, bottom] = [await getAlbumLink(page, 'worker-1'), await getAlbumLink(page, 'worker-4')];
+  await page.mouse.move(top.x, top.y - 20);
+  await page.mouse.down();
+  await page.mouse.move(bottom.x, bottom.y + 20, { steps: 6 });
+  await page.mouse.up();
+  await expectActions(page, [...toggled, ...[1, 2, 3, 4].map((n) => expect.stringMatching(`^cut:worker-${n}`))]);
+  await button(page, 'Undo').click();
+  await expectActions(page, toggled);
+  await expectPlaying(page);
+});
+
+test('a finger that misses a process hits it and not its link, and a swipe cuts links', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-queue', PHONE);
+  await node(page, 'worker-2').waitFor();
+  const box = (await node(page, 'worker-2').locator('> rect').first().boundingBox())!;
+  await page.touchscreen.tap(box.x + box.width / 2, box.y - 10);
+  await expectActions(page, ['crash:worker-2']);
+  const [left, right] = [await getAlbumLink(page, 'worker-3'), await getAlbumLink(page, 'worker-4')];
+  await swipeByTouch(page, { ...left, x: left.x - 15 }, { ...right, x: right.x + 15 });
+  await expectActions(page, [
+    'crash:worker-2',
+    expect.stringMatching(/^cut:worker-3/),
+    expect.stringMatching(/^cut:worker-4/),
+  ]);
+});
+
+test('the status line names a harm, Why? asks about it and then resumes, and a switch ends it', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
+  await status(page).getByText('No harm right now.').waitFor();
+  await slider(page, 'Failure rate').press('End');
+  await status(page)
+    .getByText(/just lost/)
+    .waitFor();
+  await controls(page).getByRole('button', { name: 'Why?' }).click();
+  await page.getByRole('heading', { name: /^Why was job \d+ lost/ }).waitFor();
+  await button(page, 'Play').waitFor();
+  await page.keyboard.press('Escape');
+  await expectPlaying(page);
+  await fix(page, 'Dead-letter queue').click();
+  await status(page)
+    .getByText(/dead-letter/)
+    .waitFor();
+});
+
+test('a drag that rests acts before its release, and is one undo step', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-raft', LAPTOP);
+  const { x, y, width, height } = (await slider(page, 'Message loss').boundingBox())!;
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  await expectActions(page, [expect.stringMatching(/messageLoss.*0\.3$/)]);
+  await page.mouse.move(x + width, y + height / 2);
+  await page.mouse.up();
+  await expectActions(page, [expect.any(String), expect.stringMatching(/messageLoss.*0\.6$/)]);
+  await button(page, 'Undo').click();
+  await expectActions(page, []);
+  expect(await slider(page, 'Message loss').inputValue()).toBe('0');
+});
+
+test('Share opens the same moment with the same desk, paused, and rewinding moves the controls back', async ({
+  open,
+}) => {
+  const page = await openPlaying(open, 'sandbox-raft', LAPTOP);
+  await fix(page, 'Pre-vote').click();
+  await slider(page, 'Network partition').fill('2');
+  await status(page)
+    .getByText(/still thinks that it leads, but can’t commit/)
+    .waitFor();
+  await button(page, 'State machine').click();
+  await button(page, 'Pause').click();
+  const link = await getShareLink(page);
+
+  const { page: other } = await open(link, LAPTOP);
+  await waitForSeek(other);
+  await button(other, 'Play').waitFor();
+  await other.getByRole('complementary', { name: /^State machine/ }).waitFor();
+  expect(await getPositionMicros(other)).toBe(await getPositionMicros(page));
+  expect(await controls(other).getByRole('definition').evaluateAll(toMarkup)).toEqual(
+    await controls(page).getByRole('definition').evaluateAll(toMarkup),
+  );
+  expect(await status(other).innerText()).toBe(await status(page).innerText());
+  expect(await fix(other, 'Pre-vote').isChecked()).toBe(true);
+  await scrubTo(other, 800);
+  expect([await fix(other, 'Pre-vote').isChecked(), await slider(other, 'Network partition').inputValue()]).toEqual([
+    false,
+    '0',
+  ]);
+});
+
+const toMarkup = (elements: readonly Element[]) => elements.map(({ innerHTML }) => innerHTML);
+
+test('reduced motion opens it paused, and a phone then shows the timeline in place of the controls', async ({
+  open,
+}) => {
+  const { page } = await open('#/play?s=sandbox-raft', { ...PHONE, reducedMotion: 'reduce' });
+  await expect.poll(() => getPositionMicros(page)).toBe(800_000);
+  expect(await slider(page, 'Message loss').isVisible()).toBe(false);
+  await button(page, 'Play').tap();
+  await slider(page, 'Message loss').waitFor();
+  await page.getByRole('tab', { name: 'Try' }).tap();
+  await page.getByText('Kill as many servers as you can').waitFor();
+});
+
+test('Keep playing opens the desk on a verdict’s run, also after a reload, and Back returns', async ({ open }) => {
+  const { page } = await open('#/play?s=naive', LAPTOP);
+  await button(page, 'Run it without a bet').click();
+  await button(page, 'Skip to the result').click();
+  await button(page, 'Keep playing').waitFor();
+  const verdictMicros = await getPositionMicros(page);
+  const title = await page.getByRole('heading', { level: 1 }).innerText();
+  await button(page, 'Keep playing').click();
+  await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(verdictMicros);
+  expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe(title);
+  await node(page, 'worker-1').click();
+  await expect.poll(() => page.url()).toMatch(/crash:worker-1.*p=desk/);
+  await page.reload();
+  await node(page, 'worker-1', CRASHED_LABEL).waitFor();
+  await slider(page, 'Failure rate').waitFor();
+  await page.goBack();
+  await page.getByRole('region', { name: 'Lesson' }).waitFor();
+});
+
+test('an embed has the tools, takes taps, and leaves a swipe to the page around it', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-queue&ui=stage', PHONE);
+  await tool(page, 'Freeze').tap();
+  expect(await controls(page).count()).toBe(0);
+  expect(await node(page, 'worker-1').evaluate((element) => getComputedStyle(element.parentElement!).touchAction)).toBe(
+    'manipulation',
+  );
+  const [left, right] = [await getAlbumLink(page, 'worker-3'), await getAlbumLink(page, 'worker-4')];
+  await swipeByTouch(page, { ...left, x: left.x - 15 }, { ...right, x: right.x + 15 });
+  expect(await button(page, 'Undo').getAttribute('aria-disabled')).toBe('true');
+  await node(page, 'worker-1').tap();
+  await node(page, 'worker-1', /Resume$/).waitFor();
+});
+
+/** The elements of the desk that scroll, or whose content is cut off. */
+const findOverflows = (page: Page) =>
+  controls(page).evaluate((panel) =>
+    [panel, ...panel.querySelectorAll('div, fieldset, section, button, label, dt, p')]
+      .filter((element) => element.clientWidth > 1 && element.checkVisibility())
+      .filter(
+        (element) =>
+          element.scrollWidth > element.clientWidth + 1 ||
+          element.getBoundingClientRect().bottom > innerHeight + 1 ||
+          (getComputedStyle(element).overflowY !== 'visible' && element.scrollHeight > element.clientHeight + 1),
+      )
+      .map((element) => element.textContent),
+  );
+
+describe.each([
+  { name: 'laptop', device: LAPTOP, theme: 'light' },
+  { name: 'projector', device: PROJECTOR, theme: 'projector' },
+  { name: 'phone', device: PHONE, theme: 'dark' },
+])('on a $name', ({ name, device, theme }) => {
+  test('every desk fits without scrolling, and is accessible', async ({ open }) => {
+    const { page } = await open(`#/play?s=sandbox-raft&theme=${theme}`, device);
+    for (const sandbox of inWorldOrder(SANDBOXES)) {
+      if (name === 'phone') await page.getByRole('combobox', { name: 'Playground' }).selectOption(sandbox.preset);
+      else await page.getByRole('navigation', { name: 'Playgrounds' }).getByText(sandbox.name).click();
+      await page.getByRole('heading', { name: `Playground: ${sandbox.name}` }).waitFor();
+      await expectPlaying(page);
+      expect(page.url()).toContain(`theme=${theme}`);
+      for (const tab of name === 'phone' ? ['Break it', 'Fix it', 'Try'] : [undefined]) {
+        if (tab !== undefined) await page.getByRole('tab', { name: tab }).tap();
+        expect(await findOverflows(page), `${sandbox.name} ${tab}`).toEqual([]);
+      }
+      expect(await getHorizontalOverflow(page)).toBe(0);
+      expect(await findAccessibilityViolations(page), sandbox.name).toEqual([]);
+    }
+  });
+});

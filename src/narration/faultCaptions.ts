@@ -186,7 +186,10 @@ const environmentRules: readonly CaptionRule[] = [
     maxCount: MAX_RANDOM_FAULTS,
     priority: () => Priority.Normal,
     format(_, run, batch) {
-      const cuts = run.all('linkCut', (cut) => batch.some(({ data }) => data.id === cut.data.id));
+      // Rule ids are reused, so only the latest cut with an id is the one that ended.
+      const cuts = batch.flatMap(
+        (mend) => run.last('linkCut', ({ id, data }) => id < mend.id && data.id === mend.data.id) ?? [],
+      );
       const holds = () => cuts.every(({ data }) => run.isConnected(data.from, data.to));
       if (cuts.length === 0) return undefined;
       return {

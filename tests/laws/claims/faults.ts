@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/simulation/kernel/types.ts';
+import type { Address, TraceEntry } from '../../../src/simulation/kernel/types.ts';
 import {
   type CaptionVerifier,
   DURATION,
@@ -28,6 +28,18 @@ const everyPair = (from: string, to: string, check: (a: Address, b: Address) => 
   parseProcesses(from).every((a) => parseProcesses(to).every((b) => check(a, b)));
 
 /** Verifiers for the captions that all worlds share. */
+/** For each instant at which cut links were restored, their cuts. A later cut may reuse a rule's id. */
+function getMendedCuts(truth: GroundTruth): readonly (readonly TraceEntry[])[] {
+  const mends = truth.findEntries('linkMended');
+  return [...new Set(mends.map(({ atMicros }) => atMicros))]
+    .map((instant) =>
+      mends
+        .filter(({ atMicros }) => atMicros === instant)
+        .flatMap((mend) => truth.findEntries('linkCut', { id: mend.data.id }).findLast(({ id }) => id < mend.id) ?? []),
+    )
+    .filter(({ length }) => length > 0);
+}
+
 export const faultVerifiers: readonly CaptionVerifier[] = [
   verifier(String.raw`@(?:, the leader,)? crash(?:es)?\.`, haveStatus('crashed')),
   verifier(String.raw`(?<!that )@ crashed\.`, haveEntry('crashed')),
@@ -71,10 +83,17 @@ export const faultVerifiers: readonly CaptionVerifier[] = [
   verifier('is whole again', (truth) => !hasRule(truth, 'partition') && !hasRule(truth, 'cut')),
   verifier('a link is still cut', (truth) => !hasRule(truth, 'partition') && hasRule(truth, 'cut')),
   verifier('The partition ended', (truth) => truth.has('healed')),
-  verifier('links? works? again', (truth) =>
-    truth.findEntries('linkCut').some(({ data }) => truth.areConnected(String(data.from), String(data.to))),
+  verifier('(links?) works? again', (truth, noun) =>
+    getMendedCuts(truth).some(
+      (cuts) =>
+        cuts.length > 1 === (noun === 'links') &&
+        cuts.every(({ data }) => truth.areConnected(String(data.from), String(data.to))),
+    ),
   ),
-  verifier('links? (?:was|were) fixed', (truth) => truth.has('linkMended')),
+  verifier('A cut link was fixed', (truth) => getMendedCuts(truth).some(({ length }) => length === 1)),
+  verifier('# cut links were fixed', (truth, count) =>
+    getMendedCuts(truth).some(({ length }) => length === Number(count)),
+  ),
   verifier('The clock of @ runs at #%', (truth, who, percent) => {
     const { ratePpm = 1_000_000 } = truth.findEntries('skewed', { address: parseProcess(who) }).at(-1)!.data;
     return Math.round(Number(ratePpm) / 10_000) === Number(percent);

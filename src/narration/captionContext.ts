@@ -3,12 +3,16 @@ import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { sumBy } from '../utils/math.ts';
 import { capitalize } from '../utils/text.ts';
 import { EntryIndex } from './entryIndex.ts';
-import { RunEvents } from './runEvents.ts';
+import { type EventsBookmark, RunEvents } from './runEvents.ts';
 import { formatProcesses } from './wording.ts';
 
 class JobEntries<W extends WorldTypes> extends EntryIndex<W> {
   override add(entry: TraceEntry): void {
     super.add(entry);
+  }
+
+  override truncateAfter(lastId: number): readonly TraceEntry[] {
+    return super.truncateAfter(lastId);
   }
 }
 
@@ -30,6 +34,13 @@ export class CaptionContext<W extends WorldTypes = WorldTypes> extends RunEvents
     if (itemId === undefined) return;
     if (!this.entriesByJob.has(itemId)) this.entriesByJob.set(itemId, new JobEntries());
     this.entriesByJob.get(itemId)!.add(entry);
+  }
+
+  override rewind(bookmark: EventsBookmark<W>): readonly TraceEntry[] {
+    const removed = super.rewind(bookmark);
+    for (const itemId of new Set(removed.map(({ data }) => data.itemId)))
+      this.entriesByJob.get(itemId)?.truncateAfter(bookmark.lastId);
+    return removed;
   }
 
   /** One job's entries. Searching the whole trace for each job would take quadratic time. */

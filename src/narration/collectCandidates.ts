@@ -13,21 +13,33 @@ const THROTTLE_MS = 400;
 type Draft = Sentence & Pick<CaptionCandidate, 'ruleId' | 'priority' | 'maxCount' | 'violationMicros'>;
 type Match = { readonly entry: TraceEntry; readonly priority: Priority };
 
+export type CollectOptions = {
+  /** For a recording that begins in the middle of a run: the entries before it. The recording's are added to it. */
+  readonly run?: CaptionContext;
+  /** The first instant. Earlier entries of the recording are offered only to persistent rules. */
+  readonly fromMicros?: Micros;
+  /** The instants whose changes of settings get no caption. */
+  readonly silentTimes?: ReadonlySet<Micros>;
+};
+
 /**
- * Replays a recorded run instant by instant in a fresh `simulation`, and returns every sentence that the rules offer,
- * with the time for which it stays true.
+ * Replays a recorded run instant by instant in a `simulation` that stands at the recording's start, and returns every
+ * sentence that the rules offer, with the time for which it stays true.
  */
 export function collectCandidates(
   recorded: RecordedRun,
   simulation: Simulation,
   rules: readonly CaptionRule[],
   speed: number,
+  options: CollectOptions = {},
 ): readonly CaptionCandidate[] {
   const { scenario, world, entries, broken } = recorded;
-  const run = new CaptionContext(scenario, world, simulation.view);
-  const opensAtMicros = msToMicros(scenario.opensAtMs ?? 0);
+  const {
+    run = new CaptionContext(scenario, world, simulation.view),
+    fromMicros = msToMicros(scenario.opensAtMs ?? 0),
+    silentTimes = findSilentInstants(recorded),
+  } = options;
   const scriptedTimes = new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)));
-  const silentTimes = findSilentInstants(recorded);
   const rulesByKind = new Map<string, CaptionRule[]>();
   for (const rule of rules) for (const kind of rule.on) rulesByKind.set(kind, [...(rulesByKind.get(kind) ?? []), rule]);
   const isViolation = ({ id, causeId, atMicros }: TraceEntry) =>
@@ -38,7 +50,7 @@ export function collectCandidates(
     const matchesByRule = new Map<CaptionRule, Match[]>();
     for (const entry of batch)
       for (const rule of rulesByKind.get(entry.kind) ?? []) {
-        if (entry.atMicros < opensAtMicros && !rule.isPersistent) continue;
+        if (entry.atMicros < fromMicros && !rule.isPersistent) continue;
         const priority = rule.priority(entry, run);
         if (priority === undefined) continue;
         const match = { entry, priority: isViolation(entry) ? Priority.Violation : priority };
@@ -79,7 +91,7 @@ export function collectCandidates(
 
       drafts.push({ text, holds: run.untilNext('commandGiven'), ruleId: 'action', priority: Priority.Action });
     }
-    if (nowMicros === opensAtMicros && scenario.watch !== undefined)
+    if (nowMicros === fromMicros && scenario.watch !== undefined)
       drafts.unshift({
         text: scenario.watch,
         holds: run.untilNext('commandGiven'),
@@ -93,7 +105,7 @@ export function collectCandidates(
   let open: { readonly index: number; readonly holds: () => boolean }[] = [];
   let position = 0;
   const untilMicros = msToMicros(scenario.untilMs);
-  for (let nowMicros = opensAtMicros; nowMicros <= untilMicros; ) {
+  for (let nowMicros = fromMicros; nowMicros <= untilMicros; ) {
     simulation.runUntil(nowMicros);
     const from = position;
     while (position < entries.length && entries[position]!.atMicros <= nowMicros) run.addEntry(entries[position++]!);

@@ -12,6 +12,11 @@ export class EntryIndex<W extends WorldTypes = WorldTypes> {
     else list.push(entry);
   }
 
+  /** Removes the entries after an id, and returns them. */
+  protected truncateAfter(lastId: number): readonly TraceEntry[] {
+    return [...this.byKind.values()].flatMap((list) => list.splice(list.findLastIndex(({ id }) => id <= lastId) + 1));
+  }
+
   /** The entries of a kind, oldest first. */
   all<Kind extends EntryKind<W>>(kind: Kind, where?: Predicate<EntryOf<W, Kind>>): readonly EntryOf<W, Kind>[] {
     const list = (this.byKind.get(kind) ?? []) as EntryOf<W, Kind>[];

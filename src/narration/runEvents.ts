@@ -13,13 +13,20 @@ const TRIGGERS: ReadonlySet<string> = new Set([
 ]);
 const MAX_RECENT_TRIGGERS = 32;
 
+/** A position to which `RunEvents` can rewind. */
+export type EventsBookmark<W extends WorldTypes = WorldTypes> = Pick<RunEvents<W>, 'nowMs' | 'parameters' | 'rules'> & {
+  readonly lastId: number;
+  readonly recentTriggers: readonly TraceEntry<W>[];
+};
+
 /** The run so far, indexed by entry kind. It holds nothing later than `nowMs`. */
 export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   nowMs = 0;
   parameters: W['params'];
   /** The current network rules, mirroring the kernel's. */
   rules: readonly Rule[] = [];
-  private readonly recentTriggers: TraceEntry<W>[] = [];
+  private lastId = 0;
+  private recentTriggers: TraceEntry<W>[] = [];
   private readonly triggerByEntryId = new Map<number, TraceEntry<W>>();
 
   constructor(
@@ -33,6 +40,7 @@ export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
   /** Adds the next trace entry. */
   addEntry(entry: TraceEntry<W>): void {
     this.nowMs = getEntryMs(entry);
+    this.lastId = entry.id;
     if (isKind(entry, 'parameterChanged'))
       this.parameters = { ...this.parameters, [entry.data.name]: entry.data.value };
     this.rules = rulesAfter(this.rules, entry);
@@ -44,6 +52,23 @@ export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     const trigger = this.recentTriggers.findLast(({ id }) => id === entry.causeId);
     if (trigger !== undefined) this.triggerByEntryId.set(entry.id, trigger);
     this.add(entry);
+  }
+
+  bookmark(): EventsBookmark<W> {
+    const { nowMs, parameters, rules, lastId } = this;
+    return { nowMs, parameters, rules, lastId, recentTriggers: [...this.recentTriggers] };
+  }
+
+  /** Removes the entries that were added since the bookmark, and returns the indexed ones. */
+  rewind(bookmark: EventsBookmark<W>): readonly TraceEntry[] {
+    this.nowMs = bookmark.nowMs;
+    this.parameters = bookmark.parameters;
+    this.rules = bookmark.rules;
+    this.lastId = bookmark.lastId;
+    this.recentTriggers = [...bookmark.recentTriggers];
+    const removed = this.truncateAfter(bookmark.lastId);
+    for (const { id } of removed) this.triggerByEntryId.delete(id);
+    return removed;
   }
 
   /** The message or timer that caused this entry. */

@@ -2,7 +2,7 @@ import { type CaptionCandidate, MAX_DISPLAY_MS, Priority } from './captionRule.t
 import type { Caption, Narration, NarrationOptions, Slowdown } from './types.ts';
 
 // Durations are in wall-clock time.
-const MIN_DISPLAY_MS = 1_500;
+export const MIN_DISPLAY_MS = 1_500;
 /** Anything shorter is a flash. A key sentence may replace the answer to an action after this time. */
 const MIN_GLANCE_MS = 500;
 const MAX_DELAY_MS = 300;

@@ -1,6 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros, TraceEntry } from '../simulation/kernel/types.ts';
 import { getStageActions } from '../simulation/scenarios/stageActions.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { RecordedRun } from './runHistory.ts';
 
 /**
@@ -19,7 +20,7 @@ export function findSilentInstants({ scenario, world, entries }: RecordedRun): R
       ({ name, appliesToNew }) =>
         name === change.data.name && !appliesToNew && world.describeEntry(change)?.isLabelAndValue,
     );
-  const otherActions = new Set(scenario.script.filter((one) => one.do !== 'set').map(({ atMs }) => msToMicros(atMs)));
+  const otherActions = findOtherActionTimes(scenario);
   const changes = entries.filter(({ kind, address }) => kind === 'parameterChanged' && address === 'script');
   const isSilent = (atMicros: Micros) => {
     const together = changes.filter((change) => change.atMicros === atMicros);
@@ -27,3 +28,12 @@ export function findSilentInstants({ scenario, world, entries }: RecordedRun): R
   };
   return new Set(changes.map(({ atMicros }) => atMicros).filter(isSilent));
 }
+
+/** Under the desk, every setting is changed with a control that shows its value, so no such change gets a caption. */
+export function findSettingInstants(scenario: Scenario): ReadonlySet<Micros> {
+  const otherActions = findOtherActionTimes(scenario);
+  return new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)).filter((atMicros) => !otherActions.has(atMicros)));
+}
+
+const findOtherActionTimes = ({ script }: Scenario): ReadonlySet<Micros> =>
+  new Set(script.filter((entry) => entry.do !== 'set').map(({ atMs }) => msToMicros(atMs)));

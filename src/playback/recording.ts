@@ -3,18 +3,14 @@ import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Fold, Micros } from '../simulation/kernel/types.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
+import { findFirstScriptDifference, haveSameStart } from '../simulation/scenarios/runDifference.ts';
 import { isSandbox } from '../simulation/scenarios/sandbox.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import { withTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
 import { clamp } from '../utils/math.ts';
 import { divergenceFold } from './divergence.ts';
-import {
-  type EditableScenario,
-  findFirstScriptDifference,
-  getEntryMicros,
-  toEditableScenario,
-} from './editableScenario.ts';
+import { type EditableScenario, getEntryMicros, toEditableScenario } from './editableScenario.ts';
 import { playbackFolds } from './folds.ts';
 import { canHaveDesk, getExtendedUntilMs, toDeskState } from './freePlay.ts';
 import { History } from './history.ts';
@@ -120,12 +116,7 @@ export class Recording {
     const before = getSideScenario(this.current.scenario, this.side);
     const after = getSideScenario(next.scenario, this.side);
     this.current = { scenario: next.scenario, own: next.own, off: next.off, hasDesk: next.hasDesk };
-    const isSameStart =
-      before.seed === after.seed &&
-      before.rule === after.rule &&
-      JSON.stringify(before.parameters) === JSON.stringify(after.parameters) &&
-      JSON.stringify(before.start) === JSON.stringify(after.start);
-    if (isSameStart) {
+    if (haveSameStart(before, after)) {
       const fromMicros = findFirstScriptDifference(before.script, after.script);
       if (fromMicros !== undefined) this.history.branch(fromMicros, toKernelScript(after, this.world));
     } else this.startHistory();

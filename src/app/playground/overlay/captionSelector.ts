@@ -101,8 +101,12 @@ function toLine({ frame }: SessionState, caption: Caption): CaptionLine {
   };
 }
 
-/** Confirms the user's action without waiting for the narration, which can take seconds on a long run. */
+/**
+ * Confirms the user's action without waiting for the narration, which can take seconds on a long run. Under the desk
+ * the narration is prompt, and this sentence would only repeat the control.
+ */
 function describeAction(state: SessionState): CaptionLine | undefined {
+  if (state.hasDesk) return undefined;
   const mark = state.marks.findLast(({ own, atMicros }) => own && atMicros <= state.viewMicros);
   if (mark === undefined || mark.missed || !isRecent(state, mark.atMicros, ACTION_MS)) return undefined;
   const { atMicros, command } = mark;

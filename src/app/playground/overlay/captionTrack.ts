@@ -1,12 +1,11 @@
-import { requestAnalysis } from '../../../features/panels/analysisClient.ts';
 import type { Caption, Narration, NarrationOptions } from '../../../narration/types.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
-import { checkForNewVersion, NewVersionError } from '../../../ui/index.ts';
-import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
+import { requestCaptions } from './requestCaptions.ts';
 
 type Narrate = (scenario: Scenario, world: World, options: NarrationOptions) => Narration;
 
@@ -23,6 +22,12 @@ const PREFETCH_DELAY_MS = 800;
 
 const isSameRequest = (a: NarrationRequest | undefined, b: NarrationRequest): boolean =>
   a?.scenario === b.scenario && a.speed === b.speed && a.isAutoSpeed === b.isAutoSpeed;
+
+/** The latest caption that has begun, unless it has ended. */
+export function findCaptionAt(captions: readonly Caption[], micros: Micros): Caption | undefined {
+  const last = captions.findLast(({ atMs }) => msToMicros(atMs) <= micros);
+  return last !== undefined && micros < msToMicros(last.untilMs) ? last : undefined;
+}
 
 /**
  * The current run's captions, computed in advance by a worker, and again after an edit or a change of speed. It passes
@@ -41,8 +46,7 @@ export class CaptionTrack {
     if (hasBegun(state)) this.refresh();
     else if (!isSameRequest(this.loaded?.request, state)) this.schedulePrefetch();
     if (this.loaded?.request.scenario !== state.scenario) return undefined;
-    const last = this.loaded.captions.findLast(({ atMs }) => msToMicros(atMs) <= state.viewMicros);
-    return last !== undefined && state.viewMicros < msToMicros(last.untilMs) ? last : undefined;
+    return findCaptionAt(this.loaded.captions, state.viewMicros);
   }
 
   close(): void {
@@ -56,7 +60,9 @@ export class CaptionTrack {
   }
 
   private refresh(): void {
-    const { world, scenario, speed, isAutoSpeed } = this.session.getState();
+    const { world, scenario, speed, isAutoSpeed, hasDesk } = this.session.getState();
+    // The desk may have opened since the prefetch was scheduled.
+    if (hasDesk) return;
     const request = { scenario, speed, isAutoSpeed };
     if (this.cancel !== undefined || isSameRequest(this.loaded?.request, request)) return;
     if (typeof Worker !== 'undefined') this.requestFromWorker();
@@ -65,27 +71,17 @@ export class CaptionTrack {
   }
 
   private requestFromWorker(): void {
-    let unsubscribe = () => {};
-    const narrate = () =>
-      new Promise<[NarrationRequest, Narration]>((resolve, reject) => {
-        // A retry narrates the run as it is by then.
+    this.cancel = requestCaptions(
+      () => {
         const { scenario, speed, isAutoSpeed } = this.session.getState();
-        unsubscribe = requestAnalysis({ kind: 'narrate', scenario, speed, isAuto: isAutoSpeed }, (message) => {
-          unsubscribe();
-          if (message.kind === 'narrated') return resolve([{ scenario, speed, isAutoSpeed }, message]);
-          checkForNewVersion().then((isOutdated) =>
-            reject(isOutdated ? new NewVersionError() : new Error('The run could not be narrated.')),
-          );
-        });
-      });
-    const stop = retryWithBackoff(narrate, ([request, narration]) => {
-      this.cancel = undefined;
-      this.accept(request, narration);
-    });
-    this.cancel = () => {
-      stop();
-      unsubscribe();
-    };
+        return { kind: 'narrate', scenario, speed, isAuto: isAutoSpeed };
+      },
+      'narrated',
+      ({ scenario, speed, isAuto }, narration) => {
+        this.cancel = undefined;
+        this.accept({ scenario, speed, isAutoSpeed: isAuto }, narration);
+      },
+    );
   }
 
   private accept(request: NarrationRequest, { captions, slowdowns }: Narration): void {

@@ -1,0 +1,65 @@
+import fc from 'fast-check';
+import { getButtons, getSwitchCommands, readSlider, readSwitch } from '../../../src/features/desk/controls.ts';
+import { createSession, type Session } from '../../../src/playback/session.ts';
+import type { Command, WorldView } from '../../../src/simulation/kernel/types.ts';
+import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import type { World } from '../../../src/simulation/scenarios/types.ts';
+import { getLoaders } from '../../../src/worlds/loaders.ts';
+import type { Desk } from '../../../src/worlds/shared/desk.ts';
+
+/** A gesture after some viewing time. The numbers, from 0 to 1, choose among the gestures that are possible by then. */
+export type DeskStep = { readonly afterMs: number; readonly kind: number; readonly choice: number };
+
+const share = fc.integer({ min: 0, max: 999 }).map((thousandths) => thousandths / 1_000);
+
+export const arbitraryDeskSteps: fc.Arbitrary<readonly DeskStep[]> = fc.array(
+  fc.noBias(fc.record({ afterMs: fc.integer({ min: 50, max: 6_000 }), kind: share, choice: share })),
+  { minLength: 10, maxLength: 25 },
+);
+
+/** The possible gestures, in a list for each kind. */
+function listGestures(desk: Desk, world: World, view: WorldView): readonly (readonly (readonly Command[])[])[] {
+  const processes = view.addresses().map((address) => view.process(address)!);
+  const inside = processes.filter(({ kind }) => !desk.externalKinds.includes(kind));
+  const running = inside.filter(({ status }) => status === 'up');
+  const sliders = desk.sliders.flatMap((slider) => {
+    const { min = 0, max = -1, step = 1 } = readSlider(slider, world, view) ?? {};
+    const values = Array.from({ length: Math.floor((max - min) / step) + 1 }, (_, index) => min + index * step);
+    return values.map((value) => [slider.command(Number(value.toFixed(3)), view) ?? []].flat());
+  });
+  return [
+    sliders,
+    desk.switches.map((fix) => getSwitchCommands(fix, !readSwitch(fix, world, view))),
+    getButtons(desk, world).map((button) => [button.command(view) ?? []].flat()),
+    running.flatMap(({ address: target, slowFactor }) => [
+      [{ do: 'crash', target }],
+      [{ do: 'pause', target }],
+      [{ do: 'slow', target, factor: slowFactor === 1 ? 4 : 1 }],
+    ]),
+    inside.flatMap(({ address: target, status }) =>
+      status === 'up' ? [] : [[{ do: status === 'paused' ? 'resume' : 'restart', target }]],
+    ),
+    view.inFlight().map(({ from, to }) => [{ do: 'cut', from, to }]),
+    view.rules().flatMap((rule) => (rule.kind === 'cut' ? [[{ do: 'mend', from: rule.from, to: rule.to }]] : [])),
+  ];
+}
+
+const pick = <Item>(items: readonly Item[], choice: number): Item => items[Math.floor(choice * items.length)]!;
+
+/** Returns a function that opens a world's sandbox, and plays these steps in it. */
+export async function loadDeskPlayer(worldId: string): Promise<(steps: readonly DeskStep[]) => Session> {
+  const { catalogue, desk } = await getLoaders(worldId).play();
+  const sandbox = catalogue.presets.find(isSandbox)!;
+  return (steps) => {
+    // The clock stands still, so that no time budget runs out.
+    const session = createSession({ world: catalogue.worlds[0]!, scenario: sandbox, now: () => 0 });
+    session.getState().play();
+    for (const { afterMs, kind, choice } of steps) {
+      session.getState().advance(afterMs);
+      const { world, frame, performAll } = session.getState();
+      const kinds = listGestures(desk, world, frame.view).filter((gestures) => gestures.length > 0);
+      performAll(pick(pick(kinds, kind), choice));
+    }
+    return session;
+  };
+}

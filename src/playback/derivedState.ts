@@ -32,15 +32,11 @@ export type DerivedState = Pick<
   | 'untilMicros'
   | 'frame'
   | 'frontier'
-  | 'series'
   | 'edited'
   | 'hasDesk'
 >;
 
-/**
- * While playing, chart series refresh at most this often and time-dependent metrics at least this often (wall time).
- */
-const SERIES_INTERVAL_MS = 100;
+/** While playing, time-dependent metrics refresh at least this often (wall time). */
 const METRICS_INTERVAL_MS = 250;
 
 /** Computes a session's derived state, preserving the identity of unchanged values. */
@@ -48,15 +44,14 @@ export class DerivedStateCache {
   private last: { readonly state: DerivedState; readonly current: EditableScenario } | undefined;
   private frame: RunFrame | undefined;
   private frontier: RunFrame | undefined;
-  private seriesFrame: RunFrame | undefined;
   private missed: readonly MissedCommand[] | undefined;
+  /** Unchanged marks keep their identity, so that an action renders only its own. */
+  private readonly markByEntry = new WeakMap<ScenarioEntry, TimelineMark>();
   private metricsAgeMs = 0;
-  private seriesAgeMs = 0;
 
-  /** Adds wall time that elapsed while playing to the refresh timers. */
+  /** Adds wall time that elapsed while playing to the refresh timer. */
   addElapsed(wallMs: number): void {
     this.metricsAgeMs += wallMs;
-    this.seriesAgeMs += wallMs;
   }
 
   /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
@@ -67,7 +62,6 @@ export class DerivedStateCache {
     if (before === undefined) {
       this.frame = undefined;
       this.frontier = undefined;
-      this.seriesFrame = undefined;
       this.missed = undefined;
     }
     const frontier = this.updateFrames(inputs, forceRefresh);
@@ -84,7 +78,6 @@ export class DerivedStateCache {
       untilMicros,
       frame: this.frame!,
       frontier,
-      series: this.series(frontier, before, forceRefresh),
       edited: before?.edited ?? isEdited(opened, current),
       hasDesk,
     };
@@ -106,19 +99,21 @@ export class DerivedStateCache {
     return frontier;
   }
 
-  private series(frontier: RunFrame, before: DerivedState | undefined, forceRefresh: boolean): SessionState['series'] {
-    if (before !== undefined && !forceRefresh && this.seriesAgeMs < SERIES_INTERVAL_MS) return before.series;
-    this.seriesAgeMs = 0;
-    if (before !== undefined && this.seriesFrame === frontier) return before.series;
-    this.seriesFrame = frontier;
-    return frontier.series();
-  }
-
   private marks(current: EditableScenario, frontier: Frame, before: DerivedState | undefined): readonly TimelineMark[] {
     const missed = getMissedCommands(frontier);
     if (before !== undefined && missed === this.missed) return before.marks;
     this.missed = missed;
-    return createMarks(current, missed);
+    const missedTimes = new Set(missed.map(({ atMicros }) => atMicros));
+    return current.scenario.script.map((entry, index) => {
+      const own = current.own[index] === true;
+      const isMissed =
+        missedTimes.has(getEntryMicros(entry)) && missed.some((issued) => isIssuedByEntry(entry, issued));
+      const cached = this.markByEntry.get(entry);
+      if (cached?.index === index && cached.own === own && cached.missed === isMissed) return cached;
+      const mark = { ...toTimedCommand(entry), index, own, missed: isMissed };
+      this.markByEntry.set(entry, mark);
+      return mark;
+    });
   }
 }
 
@@ -132,15 +127,6 @@ function createFrame({ world, history }: Recording, runView: RunView): RunFrame 
     world,
     history.folds.map(({ id }) => id),
   );
-}
-
-function createMarks({ scenario, own }: EditableScenario, missed: readonly MissedCommand[]): readonly TimelineMark[] {
-  return scenario.script.map((entry, index) => ({
-    ...toTimedCommand(entry),
-    index,
-    own: own[index] === true,
-    missed: missed.some((one) => isIssuedByEntry(entry, one)),
-  }));
 }
 
 const createDisabledMarks = ({ off }: EditableScenario): readonly DisabledMark[] =>

@@ -1,7 +1,7 @@
 import type { Verdict } from '../simulation/invariants/checker.ts';
 import { describeCheckers } from '../simulation/invariants/checker.ts';
 import type { Micros, WorldView } from '../simulation/kernel/types.ts';
-import type { MetricValue, Series } from '../simulation/metrics/metric.ts';
+import type { MetricValue } from '../simulation/metrics/metric.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import type { MetricId } from '../worlds/metricIds.ts';
@@ -9,7 +9,7 @@ import type { RunView } from './history.ts';
 import type { Frame, InvariantStatus } from './types.ts';
 
 /**
- * A `Frame` backed by a `RunView`. Fold states are immutable and captured immediately; metrics and verdicts are
+ * A `Frame` backed by a `RunView`. Fold states are immutable and captured immediately; metrics, verdicts and series are
  * computed lazily. `view` reads from the live simulation, so it is only valid while the session shows this frame.
  */
 export class RunFrame implements Frame {
@@ -20,6 +20,7 @@ export class RunFrame implements Frame {
   private readonly states: ReadonlyMap<string, unknown>;
   private cachedMetrics: ReadonlyMap<MetricId, MetricValue> | undefined;
   private cachedInvariants: readonly InvariantStatus[] | undefined;
+  private cachedSeries: ReturnType<Frame['series']> | undefined;
 
   constructor(
     readonly runView: RunView,
@@ -60,9 +61,9 @@ export class RunFrame implements Frame {
     return this.states.get(id) as S;
   }
 
-  /** The chart series up to this frame's time. */
-  series(): readonly (Series & { readonly chart: string })[] {
-    return this.world.metrics.flatMap((metric) => metric.series?.(this.states.get(metric.id)) ?? []);
+  series(): ReturnType<Frame['series']> {
+    this.cachedSeries ??= this.world.metrics.flatMap((metric) => metric.series?.(this.states.get(metric.id)) ?? []);
+    return this.cachedSeries;
   }
 }
 

@@ -89,7 +89,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
 
     openCounterpart(scenario) {
       const { opened, current } = recording;
-      const baseline = playhead.deriveState(true).series;
+      const baseline = playhead.deriveState(true).frontier.series();
       const { micros } = playhead;
       const isKnown = lastCounterpart !== undefined && isSameScenario(lastCounterpart.opened, scenario);
       replaceScenario(

@@ -1,4 +1,5 @@
 import type { Session, UndoHistory } from '../playback/session.ts';
+import type { UndoStep } from '../playback/undoStack.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
@@ -10,10 +11,47 @@ import type { Scenario, World } from '../simulation/scenarios/types.ts';
 
 const STORAGE_KEY = 'lockstep.steps';
 
-type SavedHistory = { readonly scenario: Scenario; readonly steps: UndoHistory };
+type Script = Scenario['script'];
+
+/** A script as the first `sharedCount` entries of the previous step's, and then `rest`. */
+type ScriptDelta = { readonly sharedCount: number; readonly rest: Script };
+
+/** Steps that earlier releases saved have their whole script, and no `delta`. */
+type SavedStep = UndoStep & { readonly delta?: ScriptDelta };
+
+type SavedHistory = {
+  readonly scenario: Scenario;
+  readonly steps: { readonly undone: readonly SavedStep[]; readonly redone: readonly SavedStep[] };
+};
+
+const withScript = (step: UndoStep, script: Script): UndoStep => ({
+  ...step,
+  state: { ...step.state, scenario: { ...step.state.scenario, script } },
+});
+
+/** Successive steps share nearly all of their scripts, and fifty copies of a long one would fill the storage. */
+const encodeSteps = (steps: readonly UndoStep[]): readonly SavedStep[] =>
+  steps.map((step, index) => {
+    const { script } = step.state.scenario;
+    const previous = steps[index - 1]?.state.scenario.script ?? [];
+    const firstChange = script.findIndex((entry, position) => entry !== previous[position]);
+    const sharedCount = firstChange < 0 ? script.length : firstChange;
+    return { ...withScript(step, []), delta: { sharedCount, rest: script.slice(sharedCount) } };
+  });
+
+function decodeSteps(saved: readonly SavedStep[]): readonly UndoStep[] {
+  let script: Script = [];
+  return saved.map(({ delta, ...step }) => {
+    if (delta === undefined) return step;
+    script = [...script.slice(0, delta.sharedCount), ...delta.rest];
+    return withScript(step, script);
+  });
+}
 
 export function saveUndoHistory(session: Session): void {
-  const saved: SavedHistory = { scenario: session.getState().scenario, steps: session.steps() };
+  const { undone, redone } = session.steps();
+  const steps = { undone: encodeSteps(undone), redone: encodeSteps(redone) };
+  const saved: SavedHistory = { scenario: session.getState().scenario, steps };
   try {
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify(saved));
   } catch {
@@ -26,9 +64,10 @@ export function loadUndoHistory(world: World, scenario: Scenario): UndoHistory |
   try {
     const saved: SavedHistory | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
     if (saved === null || !isSameScenario(saved.scenario, scenario)) return undefined;
-    const { undone, redone } = saved.steps;
+    const undone = decodeSteps(saved.steps.undone);
+    const redone = decodeSteps(saved.steps.redone);
     const isValid = [...undone, ...redone].every(({ state }) => checkChange(world, state.scenario).ok);
-    return isValid ? saved.steps : undefined;
+    return isValid ? { undone, redone } : undefined;
   } catch {
     return undefined;
   }

@@ -179,6 +179,18 @@ describe('the undo history', () => {
     expect(loadUndoHistory(world, opened)).toBeUndefined();
   });
 
+  it('stores each action about once, and restores every step', () => {
+    const session = startSync();
+    for (let workers = 1; workers <= 30; workers++) session.getState().setParameter('workers', 10 + workers);
+    for (let n = 0; n < 5; n++) session.getState().undo();
+    vi.advanceTimersByTime(500);
+    const { world, scenario } = session.getState();
+    expect(session.steps().undone).toHaveLength(25);
+    expect(loadUndoHistory(world, scenario)).toEqual(session.steps());
+    // Once in the current scenario, and once in each list.
+    expect(sessionStorage.getItem('lockstep.steps')!.match(/"value":11\b/g)).toHaveLength(3);
+  });
+
   it('is discarded if corrupt', () => {
     const session = startSync();
     session.getState().perform(CRASH);

@@ -31,6 +31,8 @@ export const isLeadershipBand = ({ kind }: Band): boolean => LEADERSHIP_KINDS.ha
 const isFullHeight = (band: Band): boolean =>
   isLeadershipBand(band) || band.kind === 'unnoticed' || band.kind === 'rebalance';
 
+const isInstant = ({ fromMicros, toMicros }: Band): boolean => fromMicros === toMicros;
+
 /** Positions a run's bands. Open-ended bands extend to `frontierMicros`, the time simulated so far. */
 export function layoutTimelineBands(
   bands: readonly Band[],
@@ -38,21 +40,32 @@ export function layoutTimelineBands(
   untilMicros: Micros,
 ): TimelineBands {
   const toFraction = (micros: Micros): number => Math.min(1, micros / Math.max(1, untilMicros));
-  const marks = bands.filter(({ fromMicros, toMicros }) => fromMicros === toMicros);
-  const placeBands = (subset: readonly Band[], covers: readonly Band[], getLane: (band: Band) => number = () => 0) =>
-    subset.flatMap((band, k): readonly PlacedBand[] => {
+  function placeBands(subset: readonly Band[], getLane: (band: Band) => number = () => 0): readonly PlacedBand[] {
+    return subset.flatMap((band) => {
       const from = toFraction(band.fromMicros);
       const to = toFraction(band.toMicros ?? frontierMicros);
-      const next = covers.slice(k + 1).map(({ fromMicros }) => toFraction(fromMicros));
-      const labelEnd = Math.min(to, ...next);
-      return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, labelEnd, lane: getLane(band) }] : [];
+      return to > from || isInstant(band) ? [{ band, from, to, labelEnd: to, lane: getLane(band) }] : [];
     });
-  const leaders = bands.filter((band) => isFullHeight(band) && !marks.includes(band));
-  const faultBands = bands.filter((band) => !isFullHeight(band) && !marks.includes(band));
+  }
+  const spans = bands.filter((band) => !isInstant(band));
+  const leaders = spans.filter(isFullHeight);
+  // Later leader bands are drawn on top, so a label ends where the earliest of them starts.
+  const coveredFrom = new Map<Band, number>();
+  let earliest = 1;
+  for (const band of leaders.toReversed()) {
+    coveredFrom.set(band, earliest);
+    earliest = Math.min(earliest, toFraction(band.fromMicros));
+  }
   return {
-    leaders: placeBands(leaders, leaders),
-    problems: placeBands(faultBands, [], createLaneAllocator()),
-    marks: placeBands(marks, []),
+    leaders: placeBands(leaders).map((placed) => ({
+      ...placed,
+      labelEnd: Math.min(placed.to, coveredFrom.get(placed.band)!),
+    })),
+    problems: placeBands(
+      spans.filter((band) => !isFullHeight(band)),
+      createLaneAllocator(),
+    ),
+    marks: placeBands(bands.filter(isInstant)),
   };
 }
 

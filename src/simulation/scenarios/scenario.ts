@@ -23,7 +23,7 @@ function toKernelEntry({ atMs, ...command }: Scenario['script'][number]): Script
 
 /** Deep equality of two scenarios. */
 export function isSameScenario(a: Scenario, b: Scenario): boolean {
-  return a === b || sortedJson(a) === sortedJson(b);
+  return a === b || (a.script.length === b.script.length && sortedJson(a) === sortedJson(b));
 }
 
 /** Keys that are left out of the diff, because the link carries them in `s` and `r`. */

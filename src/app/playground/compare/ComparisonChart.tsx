@@ -25,7 +25,7 @@ export function ComparisonChart({ second }: { readonly second: Session }) {
 
 /** The series of the headline metric, or the world's first series if that metric has none. */
 function useHeadlineSeries(): ChartSeries | undefined {
-  const series = useSession((state) => state.series);
+  const series = useSession((state) => state.frontier.series());
   const world = useSession((state) => state.world);
   const headline = useSession((state) => state.scenario.headline) ?? '';
   const ids = useMemo(() => getHeadlineMetricIds(world, headline), [world, headline]);

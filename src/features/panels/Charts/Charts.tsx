@@ -15,7 +15,7 @@ const HEIGHT = 7;
 
 /** The Charts panel: metrics over simulated time, with a cursor at the playhead. */
 export function Charts() {
-  const series = useSession((state) => state.series);
+  const series = useSession((state) => state.frontier.series());
   const baseline = useSession((state) => state.baseline);
   const titles = useMemo(() => [...new Set(series.map(({ chart }) => chart))], [series]);
   const isEmpty = series.every(({ values }) => values.length === 0) && baseline.length === 0;

@@ -145,7 +145,7 @@ export function benchKernel(): void {
 }
 
 /** The heap's size after a full garbage collection. */
-function getHeapBytes(): number {
+export function getHeapBytes(): number {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
   return process.memoryUsage().heapUsed;

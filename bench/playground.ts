@@ -1,0 +1,153 @@
+import { cpus } from 'node:os';
+import process from 'node:process';
+import { setImmediate } from 'node:timers/promises';
+import { WindowNarrator } from '../src/analysis/windowNarrator.ts';
+import { createDeskReader } from '../src/features/desk/meters.ts';
+import { getBands } from '../src/features/panels/bands.ts';
+import { createSceneController } from '../src/features/panels/Stage/sceneController.ts';
+import { getCaptionWindows } from '../src/narration/captionWindow.ts';
+import { createSession } from '../src/playback/session.ts';
+import { layoutTimelineBands } from '../src/scene/charts/timelineBands.ts';
+import { linkTo } from '../src/simulation/scenarios/linkPacking.ts';
+import { isSandbox } from '../src/simulation/scenarios/sandbox.ts';
+import { saveUndoHistory } from '../src/state/undoStorage.ts';
+import { getLoaders } from '../src/worlds/loaders.ts';
+import { WORLD_IDS } from '../src/worlds/order.ts';
+import { getHeapBytes } from './kernel.ts';
+import { createRoutine } from './playgroundUser.ts';
+
+/* What an action, a frame and the memory cost as a playground grows older. docs/performance.md has the method. */
+
+const MEASURED_MINUTES = [1, 10, 30];
+/** The memory is read again just before the second, third and fourth restart. */
+const LATER_MINUTES = [60, 90, 120];
+const WARM_UP_MINUTES = 3;
+const FRAMES_PER_MINUTE = 3_600;
+/** The other minutes are played in fewer, longer frames. */
+const FRAMES_PER_SKIPPED_MINUTE = 60;
+/** The page throttles the desk and the timeline to ten updates a second. */
+const FRAMES_PER_PANEL_UPDATE = 6;
+const VIEWPORT = { size: { width: 1_000, height: 480 }, unit: 1, insets: { top: 0, bottom: 48 } };
+
+/** Mean CPU milliseconds. */
+type Costs = { action: number; saving: number; captions: number; frame: number };
+
+function readCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
+}
+
+function measureCpuMs(work: () => void): number {
+  const startMs = readCpuMs();
+  work();
+  return readCpuMs() - startMs;
+}
+
+/** A playing sandbox, with what the page and its worker compute for it. */
+async function openPlayground(worldId: string) {
+  const { catalogue, stage, desk } = await getLoaders(worldId).play();
+  const sandbox = catalogue.presets.find(isSandbox)!;
+  const session = createSession({ world: catalogue.worlds[0]!, scenario: sandbox, getPreset: () => sandbox });
+  const { world, play, advance, performAll } = session.getState();
+  const finishSeek = () => {
+    while (session.getState().pendingSeekMicros !== undefined) advance(0);
+  };
+  finishSeek();
+  play();
+  const routine = createRoutine(desk, world, session.getState().frame.view);
+  const scene = createSceneController(session, stage, VIEWPORT);
+  scene.setShapesOnCanvasGetter(() => true);
+  const readDesk = createDeskReader(session, desk);
+  let narrator = new WindowNarrator(sandbox, world);
+
+  function updatePanels() {
+    const { frame, frontier, frontierMicros, untilMicros } = session.getState();
+    return [readDesk(), frame.invariants, layoutTimelineBands(getBands(world, frontier), frontierMicros, untilMicros)];
+  }
+
+  function save(): void {
+    // One link for the URL, and one with the time for the draft.
+    for (const view of [{}, { viewMs: 0 }]) linkTo(session.getState().scenario, view, catalogue);
+    saveUndoHistory(session);
+  }
+
+  function narrate(): void {
+    const { speed, viewMicros } = session.getState();
+    const scenario = structuredClone(session.getState().scenario);
+    if (!narrator.canNarrate(scenario)) narrator = new WindowNarrator(scenario, world);
+    const [window] = getCaptionWindows(scenario, speed, viewMicros);
+    while (narrator.narrate(scenario, window!) === undefined);
+  }
+
+  function playFrames(count: number, frameMs: number): void {
+    for (let frame = 0; frame < count; frame++) {
+      advance(frameMs, Number.POSITIVE_INFINITY);
+      finishSeek();
+      scene.renew();
+      session.getState().frame.metrics;
+      if (frame % FRAMES_PER_PANEL_UPDATE === 0) updatePanels();
+    }
+  }
+
+  function playMinute(isMeasured: boolean): Costs {
+    const framesPerGesture = Math.round((isMeasured ? FRAMES_PER_MINUTE : FRAMES_PER_SKIPPED_MINUTE) / routine.length);
+    const frameCount = framesPerGesture * routine.length;
+    // A millisecond less than a minute, so that rounding can't bring the restart forward.
+    const frameMs = 59_999 / frameCount;
+    const costs: Costs = { action: 0, saving: 0, captions: 0, frame: 0 };
+    for (const gesture of routine) {
+      const act = () => {
+        performAll(gesture(session.getState().frame.view));
+        finishSeek();
+        scene.renew();
+        updatePanels();
+      };
+      costs.action += measureCpuMs(act) / routine.length;
+      if (isMeasured) costs.saving += measureCpuMs(save) / routine.length;
+      if (isMeasured || gesture === routine.at(-1)) costs.captions += measureCpuMs(narrate) / routine.length;
+      costs.frame += measureCpuMs(() => playFrames(framesPerGesture, frameMs)) / frameCount;
+    }
+    return costs;
+  }
+
+  return { id: sandbox.preset!, session, playMinute };
+}
+
+async function warmUp(worldId: string): Promise<void> {
+  const playground = await openPlayground(worldId);
+  for (let minute = 0; minute < WARM_UP_MINUTES; minute++) playground.playMinute(true);
+}
+
+async function benchWorld(worldId: string, lastMinute: number): Promise<void> {
+  await warmUp(worldId);
+  // Until the next task, the stack still holds the warm-up's run.
+  await setImmediate();
+  const baseBytes = getHeapBytes();
+  const { id, session, playMinute } = await openPlayground(worldId);
+  const costs: Costs[] = [];
+  const megabytes: number[] = [];
+  let entryCount = 0;
+  for (let minute = 1; minute <= lastMinute; minute++) {
+    const isMeasured = MEASURED_MINUTES.includes(minute);
+    const cost = playMinute(isMeasured);
+    if (isMeasured) costs.push(cost);
+    if (isMeasured) entryCount = session.getState().scenario.script.length;
+    if (isMeasured || LATER_MINUTES.includes(minute)) megabytes.push((getHeapBytes() - baseBytes) / 1e6);
+  }
+  const list = (key: keyof Costs, digits: number) => costs.map((cost) => cost[key].toFixed(digits)).join(', ');
+  const memory = megabytes.map((value) => value.toFixed(0)).join(', ');
+  const cells = [id, entryCount, list('action', 1), list('saving', 1), list('captions', 0), list('frame', 2), memory];
+  console.log(`| ${cells.join(' | ')} |`);
+}
+
+/** Arguments: the ids of some worlds (all by default), and `--no-restarts` to stop after 30 minutes. */
+export async function main(argv: readonly string[]): Promise<void> {
+  // Node has no storage. Serialising is measured, and the browser's write is not.
+  Object.assign(globalThis, { sessionStorage: { setItem() {} } });
+  const chosen = WORLD_IDS.filter((id) => argv.includes(id));
+  const minutes = [...MEASURED_MINUTES, ...(argv.includes('--no-restarts') ? [] : LATER_MINUTES)];
+  console.log(`${cpus()[0]?.model ?? 'unknown processor'} · ${cpus().length} cores · Node ${process.version}`);
+  console.log(`CPU ms in minutes ${MEASURED_MINUTES.join(', ')}; MB after minutes ${minutes.join(', ')}\n`);
+  console.log('| Playground | Script entries | Action | Saving | Captions | Frame | Memory |');
+  for (const worldId of chosen.length > 0 ? chosen : WORLD_IDS) await benchWorld(worldId, minutes.at(-1)!);
+}

@@ -1,0 +1,34 @@
+import { getSwitchCommands } from '../src/features/desk/controls.ts';
+import type { Command, WorldView } from '../src/simulation/kernel/types.ts';
+import type { World } from '../src/simulation/scenarios/types.ts';
+import type { Desk, DeskSlider } from '../src/worlds/shared/desk.ts';
+
+/** The commands of one click or drag, at the moment in view. */
+export type Gesture = (view: WorldView) => readonly Command[];
+
+/**
+ * A user's minute at the desk. Each slider goes halfway to its end and back, each switch on and off, and a process is
+ * killed and restarted. Every minute is the same, so that its costs can be compared.
+ */
+export function createRoutine(desk: Desk, world: World, initial: WorldView): readonly Gesture[] {
+  const mainKind = world.processes.find(({ isMain }) => isMain)!.kind;
+  const target = initial.addresses().find((address) => initial.process(address)!.kind === mainKind)!;
+  const faults: readonly (readonly [begin: Gesture, end: Gesture])[] = [
+    ...desk.sliders.map((slider) => {
+      const { value, max, step } = slider.read(initial)!;
+      const halfway = value + step * Math.ceil((max - value) / step / 2);
+      return [drag(slider, Number(halfway.toFixed(3))), drag(slider, value)] as const;
+    }),
+    [() => [{ do: 'crash', target }], () => [{ do: 'restart', target }]],
+  ];
+  return faults.flatMap(([begin, end], index) => {
+    const fix = desk.switches[index];
+    if (fix === undefined) return [begin, end];
+    return [begin, () => getSwitchCommands(fix, true), end, () => getSwitchCommands(fix, false)];
+  });
+}
+
+const drag =
+  (slider: DeskSlider, value: number): Gesture =>
+  (view) =>
+    [slider.command(value, view) ?? []].flat();

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { narrate } from '../../src/analysis/narrate.ts';
 import { world } from '../../src/worlds/work-queue/index.ts';
-import { sandbox } from '../../src/worlds/work-queue/library/sandbox.ts';
+import { catalogue } from '../../src/worlds/released.ts';
 
 test('restoring a link speaks of one link, also after an earlier cut', () => {
+  const sandbox = catalogue.presets.find(({ preset }) => preset === 'sandbox-queue')!;
   const script = ['worker-1', 'worker-2'].flatMap((to, index) => [
     { atMs: 10_000 + 10_000 * index, do: 'cut', from: 'broker', to },
     { atMs: 15_000 + 10_000 * index, do: 'mend', from: 'broker', to },

@@ -11,8 +11,12 @@ import type { FaultAppearance, Mark, Style, Version } from './scene.ts';
  * fault's name unless the shape's own label has it. A grace period runs down along its tag's border.
  */
 
-/** What a tag must stay inside, what it should not cover, and the marks of cut links, which it must not hide. */
-export type Surroundings = { readonly bounds: Box; readonly obstacles: readonly Box[]; readonly cuts?: readonly Box[] };
+/** What a tag must stay inside, what it should not cover, and what it must not hide: labels and the marks of cut links. */
+export type Surroundings = {
+  readonly bounds: Box;
+  readonly obstacles: readonly Box[];
+  readonly keepClear: readonly Box[];
+};
 
 type Outline = { readonly body: Box; readonly isRound?: boolean; readonly hasBorderGauge: boolean };
 
@@ -27,7 +31,7 @@ const COUNTDOWN_WIDTH = 3.5;
 export function drawFaults(
   faults: readonly FaultAppearance[],
   { body, isRound, hasBorderGauge }: Outline,
-  { bounds, obstacles, cuts = [] }: Surroundings,
+  { bounds, obstacles, keepClear }: Surroundings,
   painter: Painter,
 ): void {
   const texts = painter.marks.filter(({ tag }) => tag === 'text');
@@ -43,7 +47,7 @@ export function drawFaults(
     return badge;
   });
   const readable = [
-    ...cuts,
+    ...keepClear,
     ...badges,
     ...painter.reservedBoxes,
     ...texts.map(getTextBox),
@@ -70,6 +74,8 @@ export function drawFaults(
       tags,
       ({ box }) => getCoveredArea(box, taken) + HIDING_COST * getCoveredArea(box, readable),
     );
+    // In a crowded picture, a badge is enough for all but the most severe fault.
+    if (fault !== faults[0] && !fault.countdown && getCoveredArea(box, [...obstacles, ...readable]) > 0) continue;
     drawTag(fault, label, box, painter);
     readable.push(box);
   }
@@ -89,7 +95,7 @@ function getTagLabels({ labels, countdown }: FaultAppearance, isNamed: boolean):
 export function drawVersion(
   { number, isOutdated }: Version,
   { body, hasBorderGauge }: Outline,
-  { bounds, obstacles, cuts = [] }: Surroundings,
+  { bounds, obstacles, keepClear }: Surroundings,
   painter: Painter,
 ): void {
   const label = `v${number}`;
@@ -104,7 +110,7 @@ export function drawVersion(
     { x: right - width, y: body.y },
   ].map((corner) => moveInside({ ...corner, width, height }, bounds));
   const texts = painter.marks.filter(({ tag }) => tag === 'text').map(getTextBox);
-  const readable = [...cuts, ...texts, ...painter.cardBounds.map(({ box }) => box)];
+  const readable = [...keepClear, ...texts, ...painter.cardBounds.map(({ box }) => box)];
   const taken = [...obstacles, body, ...(hasBorderGauge ? getBorder(body, GAUGE_WIDTH * painter.unit) : [])];
   const box = findCheapest(
     places,
@@ -145,7 +151,7 @@ export function drawOffstageFaults(
   }
 }
 
-/** In order of preference: after the badges, in the body's middle, on its edges, outside it, inside it, and beside it. */
+/** In order of preference: after the badges, in the body's middle, on its edges, outside it, inside it, beside it, above its badges, and below its name. */
 function getTagPositions(tag: Box, body: Box, badge: Box): Box[] {
   const { x, y } = getCentre(body);
   const [bottom, half] = [body.y + body.height, tag.height / 2];
@@ -158,6 +164,8 @@ function getTagPositions(tag: Box, body: Box, badge: Box): Box[] {
     { x: body.x + body.width + tag.width / 2, y: body.y },
     { x: body.x - tag.width / 2, y },
     { x: body.x + body.width + tag.width / 2, y },
+    { x, y: badge.y - half },
+    { x, y: bottom + 3 * half },
   ]
     .filter((at, i) => i > 0 || at.x + tag.width / 2 <= body.x + body.width)
     .map((at) => centredBox(at, tag.width, tag.height));

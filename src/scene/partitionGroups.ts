@@ -90,6 +90,14 @@ export function splitPipeline(
   });
 }
 
+/** The line at the bottom of a partition group that its label may fill. */
+export const getPartitionLabelBox = ({ x, y, width, height }: Box, unit: number): Box => ({
+  x: x + 14 * unit,
+  y: y + height - 28 * unit,
+  width: width - 20 * unit,
+  height: 20 * unit,
+});
+
 /** The area available to a partition group's members. */
 export function getPartitionGroupInterior({ x, y, width, height }: Box, unit: number): Box {
   const pad = PARTITION_GROUP.pad * unit;

@@ -1,6 +1,8 @@
+import { round1 } from '../utils/math.ts';
 import type { Box, Point } from './parts/box.ts';
 import { getItemHue, lightDark, themedColour } from './parts/hue.ts';
 import { getPhotoLayers, PHOTO, type PhotoTone } from './parts/photo.ts';
+import { estimateNumberWidth } from './parts/text.ts';
 import type { JobAppearance, Style, Tone } from './scene.ts';
 
 /** The part of `Painter` that a card needs. The painter itself draws cards, so this file can't import it. */
@@ -11,7 +13,11 @@ type CardPainter = {
   path(d: string, style: Style): void;
   box(box: Box, style: Style, corner: number): void;
   group(name: string, attributes: Style, draw: () => void): void;
-  text(at: Point, text: string, options: { px: number; isNumber: boolean; isStrong: boolean; tone?: Tone }): void;
+  condensedNumber(
+    at: Point,
+    text: string,
+    options: { px: number; widthPx: number; isStrong: boolean; tone?: Tone },
+  ): void;
 };
 
 const PAPER = lightDark('#fff', '#1d232d');
@@ -32,26 +38,18 @@ type PhotoCardOptions = {
   readonly unit: number;
   /** The paper's outline. */
   readonly edge: Style;
-  /** Omit for the lower photo of a stack, whose number is hidden. */
-  readonly number?: { readonly tone?: Tone };
 };
 
-/** Draws a job as a printed photo of its file name's subject, with the job number at the bottom left. */
+/** Draws a job as a printed photo of its file name's subject. `drawCardNumber` adds its number. */
 export function drawPhotoCard(
   job: JobAppearance,
   { x, y }: Point,
   painter: CardPainter,
-  { unit, edge, number }: PhotoCardOptions,
+  { unit, edge }: PhotoCardOptions,
 ): void {
   const hue = getItemHue(job.id);
   const fill = (tone: keyof typeof TONES) => themedColour(...TONES[tone], hue);
   const width = WIDTH * (job.width ?? 1);
-  const text = String(job.id);
-  const px = (text.length > 2 ? 14 : 16) * unit;
-  const digits = painter.fontSize(px);
-  const [tabWidth, tabHeight] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
-  // The long ids of an import would run into each other on small cards.
-  const hasNumber = number !== undefined && !(job.isPlain && tabWidth > width);
   const drawSubject = (): void => {
     if (painter.isPlain || job.isPlain) return;
     for (const [tone, d] of getPhotoLayers(job.id)) painter.path(d, { fill: fill(tone) });
@@ -71,12 +69,32 @@ export function drawPhotoCard(
     else
       for (let offset = maxOffset; offset >= -maxOffset - 0.1; offset -= WIDTH)
         painter.group('subject', { transform: `translate(${Math.round(offset * 10) / 10} 0)` }, drawSubject);
-    if (!hasNumber) return;
-    const top = Math.round((HEIGHT / 2 - 1 - tabHeight) * 10) / 10;
-    const d = `M${2 - width / 2} ${top}h${Math.round(tabWidth * 10) / 10}q2.5 0 2.5 2.5V14.9H${2 - width / 2}Z`;
-    painter.path(d, { fill: PAPER });
   });
-  if (!hasNumber) return;
-  const at = { x: x - (width / 2 - 3.2) * unit, y: y + 15 * unit - digits * 0.37 };
-  painter.text(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
+}
+
+/** The number's distance from the card's left side, in layout units. */
+const NUMBER_INSET = 3.2;
+
+/** Draws the job's number on a tab at the bottom left of a photo that is centred on the origin. */
+export function drawCardNumber(
+  job: JobAppearance,
+  painter: CardPainter,
+  { unit, tone }: { readonly unit: number; readonly tone?: Tone },
+): void {
+  const width = WIDTH * (job.width ?? 1) * unit;
+  const text = String(job.id);
+  const px = (text.length > 2 ? 14 : 16) * unit;
+  const fontPx = painter.fontSize(px);
+  const naturalWidth = estimateNumberWidth(text, fontPx);
+  // The long ids of an import are left out where they don't fit.
+  if (job.isPlain && naturalWidth + 2 * unit > width) return;
+  const widthPx = Math.min(naturalWidth, width - (NUMBER_INSET + 2) * unit);
+  const corner = 2.5 * unit;
+  const left = 2 * unit - width / 2;
+  const right = Math.min(left + widthPx + 2 * unit + corner, -left);
+  const top = (HEIGHT / 2 - 5.5) * unit - 0.74 * fontPx;
+  const [x0, x1, x2, y0, y1, y2] = [left, right - corner, right, top, top + corner, 14.9 * unit].map(round1);
+  painter.path(`M${x0} ${y0}H${x1}Q${x2} ${y0} ${x2} ${y1}V${y2}H${x0}Z`, { fill: PAPER });
+  const at = { x: NUMBER_INSET * unit - width / 2, y: 15 * unit - fontPx * 0.37 };
+  painter.condensedNumber(at, text, { px, widthPx, isStrong: true, tone });
 }

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { SceneObject } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { createViewport, getPreset, getTexts, runTo } from './support.ts';
+import { DESK_SCREENS } from './deskCases.ts';
+import { getPreset, getTexts, runTo } from './support.ts';
 
-const LAPTOP = createViewport(1_020, 445);
-const PHONE = { ...createViewport(390, 330), isPhone: true, isUpright: true };
+const { laptop: LAPTOP, phone: PHONE } = DESK_SCREENS;
 
 const POISON_ITEMS = Array.from({ length: 300 }, (_, i) => 2 * i + 2);
 const ALL_FAIL = { failureProbability: 1, arrivalRatePerSecond: 3 };

@@ -32,7 +32,11 @@ export const consumerGroup: Shape<ConsumerGroupProps> = {
           : { stroke: `var(--state-${tone})`, strokeWidth: 2.4 * unit };
       painter.box({ ...box, height: box.height + framePx }, { ...painter.outline(style), fill: 'none' }, 10);
     } else if (painter.fault !== undefined)
-      painter.box(box, painter.outline({ fill: 'none', strokeWidth: 1.5 * unit }), 6);
+      painter.box(
+        { ...box, x: box.x - 12 * unit, width: box.width + 16 * unit },
+        painter.outline({ fill: 'none', strokeWidth: 1.5 * unit }),
+        6,
+      );
     const padding = (framePx === undefined ? 0 : 13) * unit;
     const [x, anchor] =
       framePx === undefined ? ([box.x + box.width, 'end'] as const) : ([box.x + padding, 'start'] as const);

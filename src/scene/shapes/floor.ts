@@ -3,7 +3,7 @@ import { CARD, type Painter } from '../painter.ts';
 import { centredBox, type Point } from '../parts/box.ts';
 import { getLastPage } from '../parts/paging.ts';
 import { selectShown } from '../parts/selectShown.ts';
-import { drawPhotoCard } from '../photoCard.ts';
+import { drawCardNumber, drawPhotoCard } from '../photoCard.ts';
 import type { JobAppearance } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 
@@ -81,7 +81,7 @@ export function drawTornPhoto(job: JobAppearance, { x, y }: Point, painter: Pain
     { className: 'torn', transform: `translate(${round1(x)} ${round1(y)}) rotate(${tiltDegrees})` },
     scale,
     () => {
-      drawPhotoCard({ id: job.id }, { x: 0, y: 0 }, painter, { unit, edge: style, number: { tone: 'failed' } });
+      drawPhotoCard({ id: job.id }, { x: 0, y: 0 }, painter, { unit, edge: style });
       painter.path(`${edge(0)}${back}Z`, {
         fill: 'var(--surface)',
         stroke: 'var(--surface)',
@@ -90,6 +90,7 @@ export function drawTornPhoto(job: JobAppearance, { x, y }: Point, painter: Pain
       const line = { fill: 'none', ...style, strokeWidth: round1(1.3 * unit) };
       painter.path(edge(0), line);
       painter.path(edge(TEAR_GAP), line);
+      drawCardNumber({ id: job.id }, painter, { unit, tone: 'failed' });
     },
   );
 }

@@ -225,8 +225,7 @@ function drawRecords({ start, committed, end, records }: PartitionProps, grid: G
       drawTornPhoto(record.job, at, painter, scale);
     } else painter.card(record.job, at, { scale });
   }
-  if (end > last)
-    painter.text(getSlot(grid, last), `+${end - last}`, { px: 16 * unit, anchor: 'middle', isStrong: true });
+  if (end > last) painter.overflowCount(end - last, getSlot(grid, last), { scale, px: 16 * unit, tone: undefined });
 }
 
 function drawOffsets({ committed, records }: PartitionProps, grid: Grid, painter: Painter): void {

@@ -13,6 +13,7 @@ import {
   stackLines,
   trimBox,
   trimTop,
+  withRoomForNumber,
 } from './rowParts.ts';
 
 export type AccessAppearance = Label &
@@ -90,7 +91,8 @@ function drawValueAbove(row: RowDetail, box: Box, painter: Painter): Box {
 function drawValue({ job, value, notes }: RowDetail, box: Box, painter: Painter): void {
   const px = painter.fontSize();
   const head = { ...box, height: clamp(box.height - 3 * px, 1.5 * px, 2.8 * px) };
-  if (job) painter.card(job, getCentre(head), { scale: Math.min(1, (head.height / painter.unit - 5) / CARD.height) });
+  const scale = Math.min(1, (head.height / painter.unit - 5) / CARD.height);
+  if (job) painter.card(withRoomForNumber(job, scale, painter), getCentre(head), { scale });
   else {
     const fittingPx = (0.95 * px * box.width) / painter.measureTightly(value.texts[0]!);
     drawLabel(value, head, painter, { anchor: 'middle', px: Math.min(0.75 * head.height, fittingPx) });

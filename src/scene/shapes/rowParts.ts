@@ -15,6 +15,8 @@ export type Colour = Readonly<{ tone?: Tone | undefined; hue?: number | undefine
 export type Label = Colour & { readonly texts: readonly string[] };
 
 export const ROW_GAP = 6;
+/** The space at both sides of a card's number, in the card's units. */
+const NUMBER_MARGINS = 6;
 const ROUNDING_PX = 0.5;
 /** A card leaves the rest of a narrow row to its label. */
 const MAX_CARD_SHARE = 0.4;
@@ -69,15 +71,22 @@ export function drawLabel(
   return anchor === 'end' ? trimBox(box, 0, used) : trimBox(box, used);
 }
 
+/** Widens a small card that its number would not fit on. */
+export function withRoomForNumber(job: JobAppearance, scale: number, painter: Painter): JobAppearance {
+  const unit = painter.unit * scale;
+  const width = (estimateNumberWidth(String(job.id), painter.fontSize()) / unit + NUMBER_MARGINS) / CARD.width;
+  return width > 1 ? { ...job, width: Math.ceil(width * 20) / 20 } : job;
+}
+
 /** Draws a job's card, scaled to the row's height. */
 export function drawRowCard(job: JobAppearance, box: Box, painter: Painter, anchor: 'start' | 'end' = 'start'): Box {
   const { unit } = painter;
   const scale = Math.min(1, (box.height / unit - 3) / CARD.height, (MAX_CARD_SHARE * box.width) / unit / CARD.width);
   const cardWidth = CARD.width * scale * unit;
-  // A long number reaches beyond a small card.
-  const width = Math.max(cardWidth, estimateNumberWidth(String(job.id), painter.fontSize()) + 3 * unit);
+  const wideJob = withRoomForNumber(job, scale, painter);
+  const width = cardWidth * (wideJob.width ?? 1);
   const x = anchor === 'start' ? box.x : box.x + box.width - width;
-  painter.card(job, { x: x + cardWidth / 2, y: getCentre(box).y }, { scale });
+  painter.card(wideJob, { x: x + width / 2, y: getCentre(box).y }, { scale });
   return anchor === 'start' ? trimBox(box, width + ROW_GAP * unit) : trimBox(box, 0, width + ROW_GAP * unit);
 }
 

@@ -55,15 +55,20 @@ export const stage: SceneDescription<LeaderElection> = {
   aliases: { [BROKER]: ['job list'] },
   lostMessageVisibleMicros: 400_000,
 
-  bands({ view }) {
+  bands({ view, hasDesk }) {
     const coordinators = getAddressesOfKind(view, 'coordinator');
     return [
-      { dropOrder: 2, groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))] },
+      {
+        // Under the desk, the album goes before the job list, which a user may want to kill.
+        dropOrder: hasDesk ? 1 : 2,
+        groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))],
+      },
       {
         groups: [
-          group(disc, coordinators, (address, context) =>
-            getCoordinatorProps(getProcess(context.view, 'coordinator', address)!, showsTokens(context)),
-          ),
+          group(disc, coordinators, (address, context: Context) => ({
+            ...getCoordinatorProps(getProcess(context.view, 'coordinator', address)!, showsTokens(context)),
+            isJobBesideRing: context.hasDesk,
+          })),
         ],
       },
       {
@@ -88,7 +93,10 @@ export const stage: SceneDescription<LeaderElection> = {
           ),
         ],
       },
-      { dropOrder: 1, groups: [group(album, [RESULT_STORE], (_, context: Context) => getAlbumProps(context))] },
+      {
+        dropOrder: hasDesk ? 2 : 1,
+        groups: [group(album, [RESULT_STORE], (_, context: Context) => getAlbumProps(context))],
+      },
     ];
   },
 
@@ -162,7 +170,7 @@ export const stage: SceneDescription<LeaderElection> = {
   },
 
   describeSide: (members, { view }) =>
-    describeReachability(members, view, { kind: 'coordinator', needs: STORAGE, can: 'assign jobs' }),
+    describeReachability(members, view, { kind: 'coordinator', needs: STORAGE, can: ['assign jobs', 'assign'] }),
 
   describeNode(address, context) {
     const { view } = context;

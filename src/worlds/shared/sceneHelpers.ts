@@ -48,19 +48,19 @@ export function formatJobIds(ids: readonly number[], count = ids.length, noun = 
   return `${noun}s ${ids.slice(0, MAX_DESCRIBED_JOBS).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
-/** Labels a side of a partition: "2 of 5: no quorum", or "2 of 3 are up: no quorum" if some are down. */
-export function describePartitionSide(side: SideStatus, kind: string, ability: string): SideLabel {
+/** Labels a side of a partition: "2 of 5: no quorum", or "2 of 3 are up: no quorum" if some are down. `abilities` are alternatives, longest first. */
+export function describePartitionSide(side: SideStatus, kind: string, ...abilities: string[]): SideLabel {
   const { all, here: sideMembers, up } = side;
   if (sideMembers === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
   const who = up < sideMembers ? `${up} of ${sideMembers} ${up === 1 ? 'is' : 'are'} up` : `${sideMembers} of ${all}`;
-  return { ...side, words: [`${who}: ${ability}`, ability] };
+  return { ...side, words: [`${who}: ${abilities[0]}`, ...abilities] };
 }
 
 /** Labels a side of a partition whose processes must reach the process `needs`: "2 of 4: can’t get jobs". */
 export function describeReachability(
   members: readonly Address[],
   view: WorldView,
-  { kind, needs, can }: { readonly kind: string; readonly needs: Address; readonly can: string },
+  { kind, needs, can }: { readonly kind: string; readonly needs: Address; readonly can: readonly string[] },
 ): SideLabel {
   const all = getAddressesOfKind(view, kind);
   const sideMembers = all.filter((address) => members.includes(address));
@@ -68,7 +68,7 @@ export function describeReachability(
   const canProgress =
     view.process(needs)?.status === 'up' && up.some((address) => areConnected(view.rules(), address, needs));
   const side = { all: all.length, here: sideMembers.length, up: up.length, canProgress };
-  return describePartitionSide(side, kind, `${canProgress ? 'can' : 'can’t'} ${can}`);
+  return describePartitionSide(side, kind, ...can.map((ability) => `${canProgress ? 'can' : 'can’t'} ${ability}`));
 }
 
 /** The appearance of the result store's reply: a hollow card with a count for an ignored duplicate, otherwise a dot. */

@@ -41,6 +41,8 @@ const COLUMNS = [
 ] as const;
 
 const GAP = 8;
+/** Room beside the consumers on a phone, so that a cut link to the group or the album can be seen and tapped. */
+const RAIL_WIDTH = 10;
 const ALBUM_ROW_HEIGHT = 48;
 const SIDE_SHELF_HEIGHT = 80;
 const MIN_ROW_HEIGHT = 22;
@@ -87,7 +89,9 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     widths.album > 0
       ? { boxes: getShelfColumn(allShelves.length, area, widths.album * unit, unit), height: area.height }
       : getShelfRow(allShelves.length, area, neededHeight * unit, unit);
-  const groupX = area.x + area.width - (widths.album + widths.edge + widths.group) * unit;
+  const hasFrame = widths !== COLUMNS[4];
+  const railWidth = context.hasDesk && !hasFrame ? RAIL_WIDTH * unit : 0;
+  const groupX = area.x + area.width - (widths.album + widths.edge + widths.group) * unit - railWidth;
   // A shelf without room for its photos is a tally below the group, as long as the consumers keep their room.
   const tallyRoom = Math.floor((height / unit - (addresses.length + 0.8) * MIN_ROW_HEIGHT) / TALLY_STEP);
   const tallies = allShelves.slice(boxes.length, boxes.length + Math.max(0, tallyRoom));
@@ -106,7 +110,6 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   ];
   const topicX = area.x + (widths.producer + widths.inlet) * unit;
   const topicBox = { x: topicX, y: area.y, width: groupX - widths.outlet * unit - topicX, height };
-  const hasFrame = widths !== COLUMNS[4];
   const { heading, members } = placeMembers(addresses, frame, hasFrame, unit);
   const ports = new Map(members.map(({ address, body }) => [address, getPort(body, topicBox, unit)]));
   const inletPx = widths.producer > 0 ? widths.inlet * unit : undefined;
@@ -118,7 +121,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
         unit,
       );
   const albumBox = shelves[0]?.placements[0]?.box;
-  const rail = frame.x + frame.width + (hasFrame ? -6 : 0) * unit;
+  const rail = frame.x + frame.width + (hasFrame ? -6 * unit : railWidth / 2);
   return {
     groups: [
       ...(inletPx === undefined ? [] : [placeProducer(area, widths.producer, unit)]),

@@ -55,7 +55,7 @@ export function getGroupProps(view: View): Omit<ConsumerGroupProps, 'framePx'> {
     return of([`expiry ${formatExactDuration(view.parameters.sessionTimeoutMs)}`], undefined);
   }
   const shown = isRebalancing ? `${number} → ${number + 1}` : number;
-  const generation = [`generation ${shown}`, `gen. ${shown}`];
+  const generation = [`generation ${shown}`, `gen. ${shown}`, `gen. ${number}`];
   const of = (state: readonly string[], tone: Tone) => ({
     title: GROUP_TITLE,
     state,

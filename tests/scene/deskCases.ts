@@ -1,0 +1,123 @@
+import { getDrawnLinks } from '../../src/scene/cuts.ts';
+import type { Address, WorldView } from '../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
+import type { Desk } from '../../src/worlds/shared/desk.ts';
+import { stages } from '../support/stages.ts';
+import type { Screen } from './layoutProblems.ts';
+import { createViewport, getPreset, runTo } from './support.ts';
+
+export const SANDBOXES = ['queue', 'balancer', 'leader', 'raft', 'stream', 'database'].map((name) => `sandbox-${name}`);
+
+const WALL_UNIT = 1.22;
+
+/** The space that the desk leaves for the picture. */
+export const DESK_SCREENS = {
+  laptop: { ...createViewport(1_020, 445), leastPx: 14, discPx: 64 },
+  'beside the pane': { ...createViewport(720, 445), leastPx: 12, discPx: 50 },
+  '1280 × 720': { ...createViewport(935, 515), leastPx: 14, discPx: 64 },
+  projector: { ...createViewport(935, 515), unit: WALL_UNIT, leastPx: 12 * WALL_UNIT, discPx: 60 },
+  phone: { ...createViewport(390, 330), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
+} as const satisfies { readonly [name: string]: Screen };
+
+/** A sandbox with a script, and the moments at which to look at it. */
+export type DeskCase = { readonly name: string; readonly scenario: Scenario; readonly momentsMs: readonly number[] };
+
+type Command = object;
+
+const getSwitchCommands = ({ switches }: Desk): Command[] =>
+  switches.flatMap(({ values }) =>
+    Object.entries(values).map(([parameter, positions]) => ({ do: 'set', parameter, value: positions![1] })),
+  );
+
+/** Each slider's command for its maximum. A partition has one for each size. */
+function getSliderCommands({ sliders }: Desk, view: WorldView) {
+  return sliders.flatMap((slider) => {
+    const { max } = slider.read(view)!;
+    const isPartition = slider.preview !== undefined;
+    const values = isPartition ? Array.from({ length: max }, (_, i) => i + 1) : [max];
+    return values.map((value) => ({
+      name: `${slider.label} ${value}`,
+      isPartition,
+      command: slider.command(value, view)!,
+    }));
+  });
+}
+
+type Link = readonly [Address, Address];
+type FaultAndRecovery = readonly [readonly Command[], readonly Command[]];
+
+function cutAndMend(links: readonly Link[]): FaultAndRecovery {
+  const forLinks = (action: string) => links.map(([from, to]) => ({ do: action, from, to, bothWays: true }));
+  return [forLinks('cut'), forLinks('mend')];
+}
+
+/** Each process is slowed, frozen, killed and isolated in turn. Then all drawn links are cut. */
+function getFaults(scenario: Scenario, atMs: number): FaultAndRecovery[] {
+  const { run, draw } = runTo(scenario, atMs);
+  const stage = stages[scenario.world]!;
+  const { layout } = draw(DESK_SCREENS.laptop, false, { hasDesk: true });
+  const drawn = getDrawnLinks(layout, []).map(({ from, to }): Link => [from, to]);
+  const links = [
+    ...drawn,
+    ...stage.links({ view: run.view, fold: (id) => run.foldState(id) as never }),
+    ...(stage.hiddenLinks?.(run.view) ?? []),
+  ];
+  // A process that a small picture leaves out can't be clicked there.
+  const { nodes } = draw(DESK_SCREENS.phone, false, { hasDesk: true }).scene;
+  return [
+    ...nodes.flatMap(({ address: target }): FaultAndRecovery[] => [
+      [[{ do: 'slow', target, factor: 4 }], []],
+      [
+        [{ do: 'pause', target }],
+        [
+          { do: 'resume', target },
+          { do: 'slow', target, factor: 1 },
+        ],
+      ],
+      [[{ do: 'crash', target }], [{ do: 'restart', target }]],
+      cutAndMend(links.filter((ends) => ends.includes(target))),
+    ]),
+    cutAndMend(drawn),
+  ];
+}
+
+/** A sandbox with each control at its extreme and with every fault, after one minute of viewing and after 29. */
+export async function getDeskCases(id: string): Promise<DeskCase[]> {
+  const sandbox = getPreset(id);
+  const { desk } = await getLoaders(sandbox.world).play();
+  const secondMs = 1_000 * Number(sandbox.speed);
+  const opensAtMs = sandbox.opensAtMs!;
+  const at = (atMs: number, commands: readonly Command[]) => commands.map((command) => ({ ...command, atMs }));
+  const withScript = (script: readonly object[]) => ({ ...sandbox, untilMs: 3_600 * secondMs, script }) as Scenario;
+
+  function createCase(name: string, commands: readonly Command[], minutes: number, later: readonly Command[] = []) {
+    const startMs = minutes * 60 * secondMs;
+    const setup = [...at(opensAtMs, commands), ...at(startMs - 40 * secondMs, later)];
+    const faults = getFaults(withScript(at(opensAtMs, commands)), opensAtMs + secondMs);
+    const getStartMs = (i: number) => startMs + (1 + 5 * i) * secondMs;
+    const script = faults.flatMap(([fault, recovery], i) => [
+      ...at(getStartMs(i), fault),
+      ...at(getStartMs(i) + 4.5 * secondMs, recovery),
+    ]);
+    return {
+      name: `${name}, minute ${minutes}`,
+      scenario: withScript([...setup, ...script]),
+      momentsMs: [startMs, ...faults.map((_, i) => getStartMs(i) + 4 * secondMs)],
+    };
+  }
+
+  const sliders = getSliderCommands(desk, runTo(sandbox, opensAtMs).run.view);
+  const maxima = sliders.filter(({ isPartition }) => !isPartition).map(({ command }) => command);
+  const switches = getSwitchCommands(desk);
+  const fullLoad = sliders.filter(({ name }) => name.startsWith('Load')).map(({ command }) => command);
+  return [
+    createCase('untouched', [], 1),
+    ...sliders.map(({ name, command }) => createCase(name, [command], 1)),
+    createCase('all controls', [...maxima, ...switches], 1),
+    createCase('untouched', [], 29),
+    createCase('all controls', [...maxima, ...switches], 29),
+    ...sliders.map(({ name, command }) => createCase(name, fullLoad, 29, [command])),
+    createCase('all switches', [...fullLoad, ...switches], 29),
+  ];
+}

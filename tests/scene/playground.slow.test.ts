@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
+import { DESK_SCREENS, getDeskCases, SANDBOXES } from './deskCases.ts';
+import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
+import { getPreset, getTexts, runTo } from './support.ts';
+
+const CASES = await Promise.all(SANDBOXES.map(async (id) => [id, await getDeskCases(id)] as const));
+
+describe.each(CASES)('%s', (_, cases) => {
+  it.each(cases)('cuts nothing off: $name', ({ scenario, momentsMs }) => {
+    const { run, draw } = runTo(scenario, 0);
+    const problems = momentsMs.flatMap((atMs) => {
+      run.runUntil(msToMicros(atMs));
+      return Object.entries(DESK_SCREENS).flatMap(([name, screen]) => {
+        const { scene, layout } = draw(screen, false, { hasDesk: true });
+        const found = [
+          ...findLayoutProblems(scene, layout, run.view, screen),
+          ...findCutOffText(scene, layout),
+          ...findHiddenCuts(scene, layout, run.view),
+        ];
+        return found.map((problem) => `${name} at ${atMs} ms: ${problem}`);
+      });
+    });
+    expect(problems).toEqual([]);
+  });
+});
+
+/** The processes that are not external and are still left out. The dead-letter queue appears with its switch. */
+const LEFT_OUT = ['sandbox-queue: dead-letter-queue', 'sandbox-leader: broker on the phone'];
+
+it('draws every process that a click can kill, and marks it when it is crashed, paused or slow', async () => {
+  const leftOut: string[] = [];
+  const faults = [
+    [{ do: 'crash' }, 'fault crashed'],
+    [{ do: 'pause' }, 'fault paused'],
+    [{ do: 'slow', factor: 4 }, 'fault slow'],
+  ] as const;
+  for (const id of SANDBOXES) {
+    const sandbox = getPreset(id);
+    const atMs = sandbox.opensAtMs!;
+    const { externalKinds } = (await getLoaders(sandbox.world).play()).desk;
+    const { run, draw } = runTo(sandbox, atMs);
+    const screens = Object.entries(DESK_SCREENS);
+    for (const target of run.view.addresses()) {
+      if (externalKinds.includes(run.view.process(target)!.kind)) continue;
+      const drawn = screens.filter(([, screen]) =>
+        draw(screen, false, { hasDesk: true }).layout.placements.has(target),
+      );
+      const missing = screens.filter((screen) => !drawn.includes(screen)).map(([name]) => ` on the ${name}`);
+      leftOut.push(...(drawn.length === 0 ? [''] : missing).map((where) => `${id}: ${target}${where}`));
+      for (const [command, badge] of faults) {
+        const faulty = runTo({ ...sandbox, script: [{ atMs, target, ...command }] }, atMs + 1);
+        for (const [name, screen] of drawn) {
+          const { nodes } = faulty.draw(screen, false, { hasDesk: true }).scene;
+          const keys = nodes.find(({ address }) => address === target)!.marks.map(({ key }) => key);
+          expect(keys, `${id}, ${target}, ${name}`).toContain(badge);
+        }
+      }
+    }
+  }
+  expect(leftOut).toEqual(LEFT_OUT);
+});
+
+it('counts all the jobs that wait for a worker, however many', () => {
+  const script = [{ atMs: 0, do: 'slow', target: 'worker-3', factor: 100 }];
+  const { draw } = runTo({ ...getPreset('sandbox-balancer'), untilMs: 200_000, script }, 200_000);
+  const { nodes } = draw(DESK_SCREENS.laptop, false, { hasDesk: true }).scene;
+  const { marks, cards, state } = nodes.find(({ address }) => address === 'worker-3')!;
+  const waiting = Number(/(\d+) waiting/.exec(state)![1]);
+  expect(waiting).toBeGreaterThan(100);
+  // One card is the job that it works on.
+  expect(getTexts(marks)).toContain(`+${waiting - (cards.length - 1)}`);
+});

@@ -115,7 +115,7 @@ describe('under random faults', () => {
   it.each(seeds)('run %i: the tracker reports the same losses as the oracle, at the same times', (seed) => {
     const { run, searcher: oracle } = runWithOracle(createChaosScenario(seed, { wipeDisks: seed % 4 === 0 }));
     const tracker = run.simulation.foldState<WorkTracker>('noJobLost');
-    const reported = tracker.losses.map(({ itemId, atMicros }) => ({ itemId, atMs: atMicros / 1_000 }));
+    const reported = tracker.losses.toArray().map(({ itemId, atMicros }) => ({ itemId, atMs: atMicros / 1_000 }));
     expect(sortLosses(reported)).toEqual(sortLosses(oracle.losses));
     expect(run.verdict('noJobLost').kind).toBe(oracle.losses.length > 0 ? 'broken' : 'kept');
     for (const invariantId of ['conservation', 'queueBounded'])

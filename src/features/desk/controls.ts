@@ -21,11 +21,12 @@ export function readSlider(slider: DeskSlider, world: World, view: WorldView): S
 const getValuePairs = ({ values }: DeskSwitch) =>
   Object.entries(values).map(([parameter, pair]) => ({ parameter, off: pair![0], on: pair![1] }));
 
-/** Whether a switch is on. Undefined if it is hidden: its parameters are unused, or one has a third value. */
+/** Whether a switch is on. Undefined if it is hidden: it doesn't apply, or a parameter has a third value. */
 export function readSwitch(fix: DeskSwitch, world: World, view: WorldView): boolean | undefined {
   const pairs = getValuePairs(fix);
   const hasThirdValue = pairs.some(({ parameter, off, on }) => ![off, on].includes(view.parameters[parameter]!));
-  if (hasThirdValue || !isUsed(world, view, pairs[0]!.parameter)) return undefined;
+  const applies = isUsed(world, view, pairs[0]!.parameter) && (fix.appliesTo?.(view.parameters) ?? true);
+  if (hasThirdValue || !applies) return undefined;
   return pairs.every(({ parameter, on }) => view.parameters[parameter] === on);
 }
 

@@ -1,39 +1,111 @@
 import { formatCounted } from '../../format/format.ts';
+import type { Subject } from '../../narration/why.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
 import { countedWere } from '../../simulation/scenarios/harm.ts';
-import type { Desk } from '../shared/desk.ts';
-import { aboutRun, backlogAlarm, lossAlarm, RISING } from '../shared/deskAlarms.ts';
+import type { Desk, DeskAlarm, DeskMoment, DeskSlider } from '../shared/desk.ts';
+import {
+  aboutJob,
+  aboutLatest,
+  aboutOldestJob,
+  aboutProcess,
+  backlogOf,
+  countedAre,
+  lossAlarm,
+  outageAlarm,
+  RISING,
+} from '../shared/deskAlarms.ts';
 import { loadSlider } from '../shared/deskControls.ts';
+import { harmRules } from './harms.ts';
 import type { DistributionMetricId } from './metrics/index.ts';
-import type { Distribution } from './types.ts';
+import { type DistributionTotals, distributionTotals } from './metrics/totals.ts';
+import { hasNodes } from './parameters.ts';
+import { getWorkerNumber } from './protocol/addresses.ts';
+import { toJobId } from './protocol/job.ts';
+import type { Distribution, View } from './types.ts';
+
+type Moment = DeskMoment<Distribution>;
+
+/** The numbers of the workers that the sliders affect first. They differ, so that the two faults can be told apart. */
+const FIRST_SLOW_WORKER = 3;
+const FIRST_FAILING_WORKERS = [2, 4, 1];
+
+/** The slowest worker that hasn't crashed, so that the slider also shows what the Slow tool did. */
+function findSlowWorker(view: View) {
+  const workers = getProcesses(view, 'worker').filter(({ status }) => status !== 'crashed');
+  const usual = workers.find(({ address }) => getWorkerNumber(address) === FIRST_SLOW_WORKER) ?? workers.at(-1);
+  return (
+    usual && workers.reduce((slowest, worker) => (worker.slowFactor > slowest.slowFactor ? worker : slowest), usual)
+  );
+}
+
+const slowWorkerSlider: DeskSlider<Distribution> = {
+  id: 'slow',
+  label: 'Slow worker',
+  read: (view) => ({ value: findSlowWorker(view)?.slowFactor ?? 1, min: 1, max: 8, step: 1 }),
+  format: (factor) => (factor === 1 ? 'none' : `${factor}×`),
+  command(factor, view) {
+    const target = findSlowWorker(view)?.address;
+    return target === undefined ? undefined : { do: 'slow', target, factor };
+  },
+};
+
+/** The workers' numbers in the order in which the slider makes them fail: first those that already do. */
+function getFailingOrder(view: View): readonly number[] {
+  const present = getProcesses(view, 'worker').map(({ address }) => getWorkerNumber(address));
+  const failing = view.parameters.brokenWorkers;
+  const preferred = [...FIRST_FAILING_WORKERS, ...present];
+  const order = [...preferred.filter((number) => failing.includes(number)), ...preferred];
+  return [...new Set(order)].filter((number) => present.includes(number));
+}
+
+const failingWorkersSlider: DeskSlider<Distribution> = {
+  id: 'broken',
+  label: 'Failing workers',
+  parameter: 'brokenWorkers',
+  read(view) {
+    const order = getFailingOrder(view);
+    const value = order.filter((number) => view.parameters.brokenWorkers.includes(number)).length;
+    return { value, min: 0, max: Math.min(order.length, FIRST_FAILING_WORKERS.length), step: 1 };
+  },
+  format: (count) => (count === 0 ? 'none' : String(count)),
+  command(count, view) {
+    const value = getFailingOrder(view)
+      .slice(0, count)
+      .toSorted((a, b) => a - b);
+    return { do: 'set', parameter: 'brokenWorkers', value };
+  },
+};
+
+const getTracker = (moment: Moment) => moment.fold<DistributionTotals>(distributionTotals.id).tracker;
+
+/** A backlog can build up before any one job has waited long, so the question goes to the worker that holds up the oldest. */
+function aboutBacklog(moment: Moment): Subject {
+  const { waiting, working } = getTracker(moment);
+  const [oldest] = [...waiting].sort(([, a], [, b]) => a.sinceMicros - b.sinceMicros);
+  if (oldest === undefined) return aboutOldestJob([...working.keys()].map(toJobId))!;
+  const [copyId, { at: worker }] = oldest;
+  const isBusy = worker !== undefined && [...working.values()].includes(worker) && !hasNodes(moment.view.parameters);
+  return isBusy ? aboutProcess(worker) : aboutJob(toJobId(copyId));
+}
+
+/** With retries, one job can fail or be rejected several times. */
+const getAttemptNoun = ({ view }: Moment): string => (view.parameters.maxAttempts === 1 ? 'job' : 'attempt');
+
+const rejectionAlarm: DeskAlarm<Distribution, DistributionMetricId> = {
+  metricId: 'refused',
+  when: RISING,
+  describe: (count, moment) => `${countedWere(count, getAttemptNoun(moment))} just rejected.`,
+  findSubject: (recent) => aboutLatest(recent, ['jobRefused']),
+};
 
 export const desk: Desk<Distribution, DistributionMetricId> = {
   buttons: ['kill-worker'],
-  sliders: [
-    loadSlider({ min: 0.5, max: 8, step: 0.5 }),
-    {
-      id: 'slow',
-      label: 'Slow worker',
-      read(view) {
-        const worker = view.process('worker-3');
-        return worker && { value: worker.slowFactor, min: 1, max: 8, step: 1 };
-      },
-      format: (factor) => (factor === 1 ? 'none' : `${factor}×`),
-      command: (factor) => ({ do: 'slow', target: 'worker-3', factor }),
-    },
-    {
-      id: 'broken',
-      label: 'Failing workers',
-      parameter: 'brokenWorkers',
-      read: ({ parameters }) => ({ value: parameters.brokenWorkers.length, min: 0, max: 3, step: 1 }),
-      format: (count) => (count === 0 ? 'none' : String(count)),
-      command: (count) => ({ do: 'set', parameter: 'brokenWorkers', value: [2, 4, 1].slice(0, count).toSorted() }),
-    },
-  ],
+  sliders: [loadSlider({ min: 0.5, max: 8, step: 0.5 }), slowWorkerSlider, failingWorkersSlider],
   switches: [
     {
       id: 'least-busy',
       label: 'Least outstanding requests',
-      against: 'a slow worker',
+      against: 'slow workers',
       values: { dispatchPolicy: ['roundRobin', 'leastBusy'] },
     },
     { id: 'health', label: 'Health checks', against: 'a crashed worker', values: { healthCheckMs: [0, 1_000] } },
@@ -46,27 +118,30 @@ export const desk: Desk<Distribution, DistributionMetricId> = {
     { label: 'Unfinished', metricId: 'openJobs', kind: 'level' },
   ],
   alarms: [
-    lossAlarm('lost'),
+    lossAlarm('lost', (moment) => getTracker(moment).losses.last!.itemId),
     {
       metricId: 'gaveUp',
       when: RISING,
       describe: (count) => `${formatCounted(count, 'client')} just timed out.`,
-      findSubject: aboutRun,
+      findSubject: (recent) => aboutLatest(recent, ['clientGaveUp']),
     },
     {
       metricId: 'failures',
       when: RISING,
-      describe: (count) => `${formatCounted(count, 'job')} just failed.`,
-      findSubject: aboutRun,
+      describe: (count, moment) => `${formatCounted(count, getAttemptNoun(moment))} just failed.`,
+      findSubject: (recent) => aboutLatest(recent, ['workFailed', 'connectionFailed']),
     },
-    { ...backlogAlarm('openJobs', 10), describe: (count) => `${count} jobs are unfinished.` },
+    outageAlarm('dispatcher', 'the load balancer'),
+    outageAlarm('worker', 'worker'),
+    // Without load shedding, a job is rejected only because no worker is left for it.
+    { ...rejectionAlarm, applies: ({ view }) => view.parameters.openJobsLimit === 0 },
     {
-      metricId: 'refused',
-      when: RISING,
-      isIntended: true,
-      describe: (count) => `${countedWere(count, 'job')} just rejected.`,
-      findSubject: aboutRun,
+      metricId: 'openJobs',
+      when: backlogOf(10, harmRules, 'openJobs'),
+      describe: (count) => `${countedAre(count, 'job')} unfinished.`,
+      findSubject: (_, moment) => aboutBacklog(moment),
     },
+    { ...rejectionAlarm, isIntended: true },
   ],
   externalKinds: ['clients', 'results'],
   dares: [

@@ -46,8 +46,8 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
   {
     id: 'pause-leader',
     kind: 'press',
-    label: 'Pause the leader',
-    shortLabel: 'Pause',
+    label: 'Freeze the leader',
+    shortLabel: 'Freeze',
     icon: 'pause',
     sentence:
       'The leader is paused until another one has had time to take over. Then it resumes, and doesn’t know that it was paused.',

@@ -1,10 +1,40 @@
 import { formatCounted } from '../../format/format.ts';
-import type { Desk } from '../shared/desk.ts';
-import { aboutRun, backlogAlarm, duplicateAlarm, noLeaderAlarm, RISING } from '../shared/deskAlarms.ts';
+import type { Subject } from '../../narration/why.ts';
+import type { Desk, DeskMoment } from '../shared/desk.ts';
+import {
+  aboutOldestJob,
+  aboutProcess,
+  backlogOf,
+  countedAre,
+  duplicateAlarm,
+  lossAlarm,
+  noLeaderAlarm,
+  outageAlarm,
+  RISING,
+} from '../shared/deskAlarms.ts';
 import { delaySlider, lossSlider, partitionSlider } from '../shared/deskControls.ts';
 import { leaderElectionActions } from './actions.ts';
+import { harmRules } from './harms.ts';
 import type { LeaderElectionMetricId } from './metrics/index.ts';
+import { type LeaderElectionTotals, leaderElectionTotals } from './metrics/totals.ts';
+import { hasLockService } from './protocol/addresses.ts';
 import type { LeaderElection } from './types.ts';
+
+type Moment = DeskMoment<LeaderElection>;
+
+const getStats = (moment: Moment) => moment.fold<LeaderElectionTotals>(leaderElectionTotals.id).stats;
+
+/** The leader with the lowest fencing token has been replaced. Among equals, it is the one that began first. */
+function aboutReplacedLeader(moment: Moment): Subject {
+  const [replaced] = getStats(moment).leadership.acting.toSorted((a, b) => a.token - b.token);
+  return aboutProcess(replaced!.who);
+}
+
+const listOpenJobs = (moment: Moment) => [...getStats(moment).work.tracker.open.values()];
+
+/** The job board keeps a job until it hears of the assignment, so it may hold jobs that no longer wait. */
+const listUnassignedIds = (moment: Moment): readonly number[] =>
+  listOpenJobs(moment).flatMap(({ jobId, isAssigned }) => (isAssigned ? [] : jobId));
 
 export const desk: Desk<LeaderElection, LeaderElectionMetricId> = {
   buttons: ['kill-leader', 'pause-leader'],
@@ -15,6 +45,7 @@ export const desk: Desk<LeaderElection, LeaderElectionMetricId> = {
       label: 'Step down in time',
       against: 'two leaders',
       values: { leaderStopsAtDeadline: [false, true] },
+      appliesTo: ({ strategy }) => hasLockService(strategy),
     },
     { id: 'fencing', label: 'Fencing tokens', against: 'stale writes', values: { storageChecksTokens: [false, true] } },
     { id: 'idempotent', label: 'Idempotent workers', against: 'duplicates', values: { idempotent: [false, true] } },
@@ -27,19 +58,37 @@ export const desk: Desk<LeaderElection, LeaderElectionMetricId> = {
   alarms: [
     noLeaderAlarm(),
     {
-      metricId: 'leadersNow',
-      when: { kind: 'atLeast', threshold: 2 },
-      describe: (count) => `There are ${count} leaders.`,
-      findSubject: aboutRun,
-    },
-    {
       metricId: 'staleWritesAccepted',
       when: RISING,
       describe: (count) => `Storage just accepted ${formatCounted(count, 'stale write')}.`,
-      findSubject: aboutRun,
+      findSubject: (_, moment) => ({ kind: 'entry', id: getStats(moment).writes.lastStaleAcceptedId! }),
+    },
+    {
+      metricId: 'leadersNow',
+      when: { kind: 'atLeast', threshold: 2 },
+      describe: (count) => `There are ${count} leaders.`,
+      findSubject: (_, moment) => aboutReplacedLeader(moment),
     },
     duplicateAlarm('jobsDoneTwice'),
-    backlogAlarm('jobsWaiting', 6),
+    lossAlarm('jobsLost', (moment) => getStats(moment).work.tracker.losses.at(-1)!.jobId),
+    outageAlarm('broker', 'the job board'),
+    outageAlarm('storage', 'the storage'),
+    outageAlarm('lock-service', 'the lock service'),
+    outageAlarm('worker', 'worker'),
+    {
+      metricId: 'jobsWaiting',
+      when: backlogOf(6, harmRules, 'openJobs'),
+      applies: (moment) => listUnassignedIds(moment).length > 0,
+      describe: (count) => `${countedAre(count, 'job')} still on the job board.`,
+      findSubject: (_, moment) => aboutOldestJob(listUnassignedIds(moment))!,
+    },
+    // The jobs of a worker that has crashed are assigned, so they are no longer on the job board.
+    {
+      metricId: 'openJobs',
+      when: backlogOf(10, harmRules, 'openJobs'),
+      describe: (count) => `${countedAre(count, 'job')} unfinished.`,
+      findSubject: (_, moment) => aboutOldestJob(listOpenJobs(moment).map(({ jobId }) => jobId))!,
+    },
   ],
   externalKinds: ['producer', 'result-store'],
   dares: [

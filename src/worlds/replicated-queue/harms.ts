@@ -7,7 +7,7 @@ import { isFollowed, listLeaders } from './protocol/index.ts';
 import type { ReplicatedQueue } from './types.ts';
 
 /** A write takes two round trips. Twice that is slow. */
-const getSlowRequestMs = (parameters: Parameters): number =>
+export const getSlowRequestMs = (parameters: Parameters): number =>
   8 * sumOf(parameters, ['linkMs', 'linkJitterMs', 'diskSyncMs']);
 
 export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {

@@ -1,9 +1,38 @@
-import { formatCounted } from '../../format/format.ts';
-import type { Desk } from '../shared/desk.ts';
-import { aboutRun, backlogAlarm, duplicateAlarm } from '../shared/deskAlarms.ts';
+import { countedWere } from '../../simulation/scenarios/harm.ts';
+import type { Desk, DeskAlarm, DeskMoment } from '../shared/desk.ts';
+import { aboutJob, aboutLatest, countedAre, duplicateAlarm, outageAlarm, RISING } from '../shared/deskAlarms.ts';
 import { jobTimeSlider, loadSlider, parameterSlider } from '../shared/deskControls.ts';
+import { getSavedOpenJobIds } from './jobTracker.ts';
+import { isLostUpdate } from './likeTracker.ts';
 import type { SharedStateMetricId } from './metrics/index.ts';
+import { type SharedStateTotals, sharedStateTotals } from './metrics/totals.ts';
+import { getApps } from './queries.ts';
 import type { SharedState } from './types.ts';
+
+type Moment = DeskMoment<SharedState>;
+type Alarm = DeskAlarm<SharedState, SharedStateMetricId>;
+
+const getJobs = (moment: Moment) => moment.fold<SharedStateTotals>(sharedStateTotals.id).jobs;
+
+/** A claim timeout can still free such a job, so the line doesn't say that it will never be done. */
+const orphanAlarm: Alarm = {
+  metricId: 'forgotten',
+  when: { kind: 'atLeast', threshold: 1 },
+  describe: (count) => `${countedAre(count, 'job')} orphaned: nobody works on ${count === 1 ? 'it' : 'them'}.`,
+  findSubject(_, moment) {
+    const orphans = [...getJobs(moment).forgotten.values()];
+    return aboutJob(orphans.reduce((latest, job) => (job.entryId > latest.entryId ? job : latest)).itemId);
+  },
+};
+
+const backlogAlarm: Alarm = {
+  metricId: 'unfinished',
+  when: { kind: 'atLeast', threshold: 2 },
+  // Each process that runs a program can have one job in progress, and only the others are a backlog.
+  applies: (moment) => getSavedOpenJobIds(getJobs(moment)).length > getApps(moment.view).length,
+  describe: (count) => `${countedAre(count, 'job')} unfinished.`,
+  findSubject: (_, moment) => aboutJob(getSavedOpenJobIds(getJobs(moment))[0]!),
+};
 
 export const desk: Desk<SharedState, SharedStateMetricId> = {
   buttons: ['kill-app'],
@@ -12,7 +41,7 @@ export const desk: Desk<SharedState, SharedStateMetricId> = {
       { id: 'apps', label: 'App instances', parameter: 'apps', format: String },
       { min: 1, max: 3, step: 1 },
     ),
-    loadSlider({ min: 0.1, max: 2, step: 0.1 }),
+    loadSlider({ min: 0.1, max: 2, step: 0.05 }),
     jobTimeSlider({ min: 500, max: 6_000, step: 250 }),
   ],
   switches: [
@@ -32,13 +61,29 @@ export const desk: Desk<SharedState, SharedStateMetricId> = {
   ],
   alarms: [
     duplicateAlarm('duplicates'),
+    { ...orphanAlarm, when: RISING, describe: (count) => `${countedWere(count, 'job')} just orphaned.` },
     {
-      metricId: 'forgotten',
-      when: { kind: 'atLeast', threshold: 1 },
-      describe: (count) => `${formatCounted(count, 'job')} will never be done.`,
-      findSubject: aboutRun,
+      metricId: 'lostUpdates',
+      when: RISING,
+      describe: (count) => `${countedWere(count, 'like')} just lost.`,
+      findSubject: (recent) => {
+        const commit = recent.findLast((entry) => entry.kind === 'rowCommitted' && isLostUpdate(entry));
+        // A wiped disk loses likes without a commit.
+        return commit ? { kind: 'entry', id: commit.id } : { kind: 'promise', id: 'noLikeLost' };
+      },
     },
-    backlogAlarm('unfinished', 3),
+    {
+      metricId: 'missingRows',
+      when: RISING,
+      describe: (count) => `${countedWere(count, 'job')} just skipped without a row.`,
+      findSubject: (recent) => aboutLatest(recent, ['jobSkipped'], ({ data }) => data.reason === 'rowMissing'),
+    },
+    outageAlarm('database', 'the database'),
+    outageAlarm('app', 'app'),
+    outageAlarm('web-app', 'the web app'),
+    outageAlarm('worker', 'the worker'),
+    backlogAlarm,
+    orphanAlarm,
   ],
   externalKinds: ['producer', 'result-store'],
   dares: [

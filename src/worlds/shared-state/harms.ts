@@ -2,9 +2,10 @@ import type { HarmRules } from '../../failures/harmRules.ts';
 import { formatCounted } from '../../format/format.ts';
 import { countedHarm, countedWere, durationHarm } from '../../simulation/scenarios/harm.ts';
 import { duplicates, ignoredDuplicates } from '../shared/commonHarms.ts';
+import { isLostUpdate } from './likeTracker.ts';
 import { OVERDUE_SECONDS, type SharedStateMetricId, STUCK_LIKE_SECONDS } from './metrics/index.ts';
 import { VISIBILITY_TIMEOUT_MS } from './protocol/constants.ts';
-import { findProcessEntry, isLostUpdate } from './reasons/history.ts';
+import { findProcessEntry } from './reasons/history.ts';
 import type { SharedState } from './types.ts';
 
 const NORMAL_LOCK_WAIT_MS = 3_000;

@@ -1,7 +1,7 @@
 import type { Fold, Micros } from '../../simulation/kernel/types.ts';
 import { INITIAL_COUNTER } from './protocol/constants.ts';
 import { getCommittedLikes } from './queries.ts';
-import type { SharedState } from './types.ts';
+import type { Entry, SharedState } from './types.ts';
 
 /** `confirmed` counts the committed updates of the counter, and `counted` how far it has risen. */
 type Likes = Readonly<{ confirmed: number; counted: number }>;
@@ -9,6 +9,9 @@ type Likes = Readonly<{ confirmed: number; counted: number }>;
 export type LikeTracker = Likes & { readonly firstLoss?: Likes & Readonly<{ atMicros: Micros; entryId: number }> };
 
 export const getLostLikes = ({ confirmed, counted }: Likes): number => Math.max(0, confirmed - counted);
+
+export const isLostUpdate = ({ data: { table, before, row } }: Entry<'rowCommitted'>): boolean =>
+  table === 'counters' && Number(row?.likes) <= Number(before?.likes);
 
 export const likeTracker: Fold<LikeTracker, SharedState> = {
   id: 'likeTracker',

@@ -3,6 +3,7 @@ import { cite } from '../../narration/runHistory.ts';
 import { explainEntry, type Reasons } from '../../narration/why.ts';
 import { timeLink } from '../../narration/wording.ts';
 import { explainDown, explainDrop } from '../shared/faultExplanations.ts';
+import { isLostUpdate } from './likeTracker.ts';
 import { DATABASE } from './protocol/constants.ts';
 import { explainExpiry } from './reasons/claims.ts';
 import { describeRedelivery, explainDuplicate, explainRollback } from './reasons/duplicates.ts';
@@ -13,7 +14,6 @@ import {
   findProcessEntry,
   type History,
   isAbout,
-  isLostUpdate,
 } from './reasons/history.ts';
 import { explainForgotten, explainLostUpdate, explainMissingRow, findMissingRow } from './reasons/losses.ts';
 import { describeKeptLock, describeProcess, explainBlocked, explainUnfinished } from './reasons/waits.ts';
@@ -24,7 +24,9 @@ function explainJob(itemId: number, run: History): Explanation | undefined {
   const result = run.last(['effectApplied', 'duplicateRecognised'], isAbout(itemId));
   if (result) return explainResult(result, run);
   const loss = run.last('jobLost', isAbout(itemId));
-  if (loss) return explainForgotten(loss, run);
+  // A claim timeout that is set later makes the job wait again.
+  const isFreed = loss && run.last('claimExpired', ({ id, data }) => data.itemId === itemId && id > loss.id);
+  if (loss && !isFreed) return explainForgotten(loss, run);
   const skip = findMissingRow(itemId, run);
   return skip ? explainMissingRow(skip, run) : explainUnfinished(itemId, run);
 }

@@ -24,9 +24,12 @@ export type Desk<
   /** The ids of the world's stage actions that are buttons under *Break it*. */
   readonly buttons: readonly string[];
   readonly sliders: readonly DeskSlider<W, Name>[];
-  readonly switches: readonly DeskSwitch<Name>[];
+  readonly switches: readonly DeskSwitch<W, Name>[];
   readonly meters: readonly [DeskMeter<MetricId>, DeskMeter<MetricId>, DeskMeter<MetricId>];
-  /** The status line names the first of these that applies. Intended effects come after all others. */
+  /**
+   * The status line names the first of these that applies, and an intended effect only if no other does. A harm that can
+   * last comes after those that pass, or it would hide what the user has just caused.
+   */
   readonly alarms: readonly DeskAlarm<W, MetricId>[];
   /** The kinds of process that stand for the outside world. Only Inspect and the menu apply to them. */
   readonly externalKinds: readonly Kind[];
@@ -59,13 +62,15 @@ export type DeskSlider<W extends WorldTypes = WorldTypes, Name extends string = 
   preview?(value: number, view: WorldView<W>): readonly Address[];
 };
 
-export type DeskSwitch<Name extends string = string> = {
+export type DeskSwitch<W extends WorldTypes = WorldTypes, Name extends string = ParamName<W>> = {
   readonly id: string;
   readonly label: string;
   /** The harm that it is for. It follows the word "for". */
   readonly against: string;
   /** In the order in which they are switched on. They are switched off in reverse. */
   readonly values: { readonly [Parameter in Name]?: readonly [off: Json, on: Json] };
+  /** The switch is hidden under settings with which it would not do what its label says. */
+  appliesTo?(parameters: W['params']): boolean;
 };
 
 export type DeskMeter<MetricId extends string = string> = {
@@ -87,18 +92,23 @@ export type AlarmCondition<W extends WorldTypes = WorldTypes> =
       getFloor?(parameters: W['params']): number;
     };
 
-/** A sentence of the status line. */
+/** The run at the playhead. */
+export type DeskMoment<W extends WorldTypes = WorldTypes> = {
+  readonly view: WorldView<W>;
+  /** The state of one of the world's metrics, by its id. */
+  fold<S>(id: string): S;
+};
+
+/** A sentence of the status line. It needs a metric with its condition, or `applies`, or both. */
 export type DeskAlarm<W extends WorldTypes = WorldTypes, MetricId extends string = string> = {
-  readonly metricId: MetricId;
-  readonly when: AlarmCondition<W>;
-  /** A further condition. */
-  applies?(view: WorldView<W>): boolean;
+  /** While the alarm is raised, this metric's meter has the colour of harm. */
+  readonly metricId?: MetricId;
+  readonly when?: AlarmCondition<W>;
+  applies?(moment: DeskMoment<W>): boolean;
   /** It is a fix's intended effect, such as a dead letter, and is shown in the text colour. */
   readonly isIntended?: true;
-  /** The metric's value is no harm in itself, so its meter keeps the text colour. */
-  readonly isMeterNeutral?: true;
   /** `amount` is the recent rise of a total, or else the level. */
-  describe(amount: number, view: WorldView<W>): string;
+  describe(amount: number, moment: DeskMoment<W>): string;
   /** What *Why?* asks about. `recent` is the trace of the last five seconds of viewing, oldest first. */
-  findSubject(recent: readonly TraceEntry<W>[], view: WorldView<W>): Subject;
+  findSubject(recent: readonly TraceEntry<W>[], moment: DeskMoment<W>): Subject;
 };

@@ -1,40 +1,76 @@
+import type { HarmRules } from '../../failures/harmRules.ts';
 import { formatCounted } from '../../format/format.ts';
 import type { Subject } from '../../narration/why.ts';
-import type { WorldTypes } from '../../simulation/kernel/types.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type {
+  Address,
+  EntryKind,
+  EntryOf,
+  Parameters,
+  ProcessKind,
+  TraceEntry,
+  WorldTypes,
+} from '../../simulation/kernel/types.ts';
 import { countedWere } from '../../simulation/scenarios/harm.ts';
-import type { DeskAlarm } from './desk.ts';
+import { capitalize } from '../../utils/text.ts';
+import type { AlarmCondition, DeskAlarm, DeskMoment } from './desk.ts';
 
 /* The status lines that several worlds' desks share. */
 
 export const RISING = { kind: 'rising' } as const;
 
-export const aboutRun = (): Subject => ({ kind: 'run' });
+/** Outside the sandbox, the threshold rises to the floor of one of the world's harms, because a larger system holds more. */
+export function backlogOf<Id extends string>(
+  threshold: number,
+  { harms }: Pick<HarmRules<WorldTypes, Id>, 'harms'>,
+  harmId: NoInfer<Id>,
+): AlarmCondition {
+  const harm = harms.find(({ id }) => id === harmId)!;
+  const getFloor = (parameters: Parameters) => Math.max(threshold, harm.getFloor!(parameters) + 1);
+  return { kind: 'atLeast', threshold, getFloor };
+}
 
-export const lossAlarm = <W extends WorldTypes, Id extends string>(metricId: Id, noun = 'job'): DeskAlarm<W, Id> => ({
-  metricId,
-  when: RISING,
-  describe: (count) => `${countedWere(count, noun)} just lost.`,
-  findSubject: aboutRun,
-});
+/** "1 job is", "3 jobs are". */
+export const countedAre = (count: number, noun: string): string =>
+  `${formatCounted(count, noun)} ${count === 1 ? 'is' : 'are'}`;
 
-export const duplicateAlarm = <W extends WorldTypes, Id extends string>(
+export const aboutJob = (id: number): Subject => ({ kind: 'job', id });
+
+export const aboutProcess = (id: Address): Subject => ({ kind: 'address', id });
+
+/** Jobs are numbered in the order of their arrival. Undefined without any. */
+export const aboutOldestJob = (ids: readonly number[]): Subject | undefined =>
+  ids.length === 0 ? undefined : aboutJob(ids.reduce((oldest, id) => Math.min(oldest, id)));
+
+/** The latest entry of some kinds. Call it only for a total that these entries raise, and that has just risen. */
+export function aboutLatest<W extends WorldTypes, Kind extends EntryKind<W>>(
+  recent: readonly TraceEntry<W>[],
+  kinds: readonly Kind[],
+  matches: (entry: EntryOf<W, Kind>) => boolean = () => true,
+): Subject {
+  const isWanted = (entry: TraceEntry<W>) => kinds.includes(entry.kind as Kind) && matches(entry as EntryOf<W, Kind>);
+  return { kind: 'entry', id: recent.findLast(isWanted)!.id };
+}
+
+/** No entry of the trace records a loss, so the world's tracker names the job. */
+export const lossAlarm = <W extends WorldTypes, Id extends string>(
   metricId: Id,
+  getLatestLostId: (moment: DeskMoment<W>) => number,
   noun = 'job',
 ): DeskAlarm<W, Id> => ({
   metricId,
   when: RISING,
-  describe: (count) => `${countedWere(count, noun)} just done again.`,
-  findSubject: aboutRun,
+  describe: (count) => `${countedWere(count, noun)} just lost.`,
+  findSubject: (_, moment) => aboutJob(getLatestLostId(moment)),
 });
 
-export const backlogAlarm = <W extends WorldTypes, Id extends string>(
-  metricId: Id,
-  threshold: number,
-): DeskAlarm<W, Id> => ({
+/** For the worlds with the shared result store. It counts results, because one job can have several duplicates. */
+export const duplicateAlarm = <W extends WorldTypes, Id extends string>(metricId: Id): DeskAlarm<W, Id> => ({
   metricId,
-  when: { kind: 'atLeast', threshold },
-  describe: (count) => `${formatCounted(count, 'job')} are waiting.`,
-  findSubject: aboutRun,
+  when: RISING,
+  describe: (count) => `${countedWere(count, 'duplicate')} just stored.`,
+  findSubject: (recent: readonly TraceEntry[]) =>
+    aboutLatest(recent, ['effectApplied'], ({ data }) => Number(data.times) > 1),
 });
 
 export const noLeaderAlarm = <W extends WorldTypes>(): DeskAlarm<W, 'leadersNow'> => ({
@@ -43,3 +79,13 @@ export const noLeaderAlarm = <W extends WorldTypes>(): DeskAlarm<W, 'leadersNow'
   describe: () => 'There is no leader.',
   findSubject: () => ({ kind: 'noLeader' }),
 });
+
+/** Every process of a kind is crashed or paused. `name` begins with "the" if the world never has more than one. */
+export function outageAlarm<W extends WorldTypes>(kind: ProcessKind<W>, name: string): DeskAlarm<W, never> {
+  const list = ({ view }: DeskMoment<W>) => getProcesses(view, kind);
+  return {
+    applies: (moment) => list(moment).length > 0 && list(moment).every(({ status }) => status !== 'up'),
+    describe: () => (name.startsWith('the ') ? `${capitalize(name)} is not running.` : `No ${name} is running.`),
+    findSubject: (_, moment) => aboutProcess(list(moment)[0]!.address),
+  };
+}

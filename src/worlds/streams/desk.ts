@@ -1,9 +1,59 @@
 import { formatCounted } from '../../format/format.ts';
-import type { Desk } from '../shared/desk.ts';
-import { aboutRun, backlogAlarm, duplicateAlarm, lossAlarm, RISING } from '../shared/deskAlarms.ts';
+import { countedWere } from '../../simulation/scenarios/harm.ts';
+import type { Desk, DeskAlarm, DeskMoment } from '../shared/desk.ts';
+import { aboutJob, aboutLatest, duplicateAlarm, lossAlarm, outageAlarm, RISING } from '../shared/deskAlarms.ts';
 import { jobTimeSlider, loadSlider, parameterSlider } from '../shared/deskControls.ts';
 import type { StreamsMetricId } from './metrics/index.ts';
+import { type StreamsTotals, streamsTotals } from './metrics/totals.ts';
+import type { Params } from './parameters.ts';
+import { getOldestOpen } from './photoTracker.ts';
+import { findBlocker, getLiveConsumers } from './queries.ts';
 import type { Streams } from './types.ts';
+import { getWaitFloorMs } from './waitFloor.ts';
+import { formatPartitions } from './wording.ts';
+
+type Moment = DeskMoment<Streams>;
+type Alarm = DeskAlarm<Streams, StreamsMetricId>;
+
+const getTracker = (moment: Moment) => moment.fold<StreamsTotals>(streamsTotals.id).tracker;
+
+/** The blocked partitions, each with the record that blocks it. The latest record comes last. */
+function listBlockages({ view }: Moment) {
+  const blockages = getLiveConsumers(view).flatMap((consumer) =>
+    (consumer.data?.partitions ?? []).flatMap(({ partition }) => {
+      const recordId = findBlocker(consumer, partition, view);
+      return recordId === undefined ? [] : { partition, recordId };
+    }),
+  );
+  return blockages.sort((a, b) => a.recordId - b.recordId);
+}
+
+const blockageAlarm: Alarm = {
+  applies: (moment) => listBlockages(moment).length > 0,
+  describe(_, moment) {
+    const { partition, recordId } = listBlockages(moment).at(-1)!;
+    return `Record ${recordId} has failed, and blocks ${formatPartitions([partition])}.`;
+  },
+  findSubject: (_, moment) => aboutJob(listBlockages(moment).at(-1)!.recordId),
+};
+
+const LAG_THRESHOLD = 10;
+
+/** By Little's law: the records that arrive during the longest wait that is no harm, and until the next commit. */
+function getLagFloor(parameters: Params): number {
+  const { commit, autoCommitMs, arrivalRatePerSecond } = parameters;
+  const uncommittedMs = getWaitFloorMs(parameters) + (commit === 'auto' ? autoCommitMs : 0);
+  return Math.max(LAG_THRESHOLD, (arrivalRatePerSecond * uncommittedMs) / 1_000);
+}
+
+const lagAlarm: Alarm = {
+  metricId: 'lag',
+  when: { kind: 'atLeast', threshold: LAG_THRESHOLD, getFloor: getLagFloor },
+  // The lag also counts records that are processed, but not committed. If there are only those, nothing waits.
+  applies: (moment) => getOldestOpen(getTracker(moment)) !== undefined,
+  describe: (count) => `The lag is ${formatCounted(count, 'record')}.`,
+  findSubject: (_, moment) => aboutJob(getOldestOpen(getTracker(moment))!.itemId),
+};
 
 export const desk: Desk<Streams, StreamsMetricId> = {
   buttons: ['kill-consumer', 'poison-next'],
@@ -18,7 +68,7 @@ export const desk: Desk<Streams, StreamsMetricId> = {
   switches: [
     {
       id: 'commit',
-      label: 'Commit with the result',
+      label: 'Commit in one transaction',
       against: 'duplicates',
       values: { commit: ['auto', 'withResult'] },
     },
@@ -42,15 +92,30 @@ export const desk: Desk<Streams, StreamsMetricId> = {
     { label: 'Revocations', metricId: 'revocations', kind: 'total' },
   ],
   alarms: [
-    lossAlarm('lost', 'record'),
-    duplicateAlarm('duplicates', 'record'),
-    { metricId: 'failures', when: RISING, describe: () => 'A record fails to process.', findSubject: aboutRun },
-    { ...backlogAlarm('lag', 10), describe: (count) => `The lag is ${count} records.` },
+    lossAlarm('lost', (moment) => getTracker(moment).losses.last!.itemId, 'record'),
+    duplicateAlarm('duplicates'),
+    outageAlarm('broker', 'the broker'),
+    outageAlarm('coordinator', 'the coordinator'),
+    outageAlarm('consumer', 'consumer'),
     {
       metricId: 'revocations',
       when: RISING,
-      describe: (count) => `A rebalance just stopped ${formatCounted(count, 'partition')}.`,
-      findSubject: aboutRun,
+      describe: (count) => `Rebalancing just caused ${formatCounted(count, 'revocation')}.`,
+      findSubject: (recent) =>
+        aboutLatest(
+          recent,
+          ['partitionsRevoked'],
+          ({ data }) => data.reason === 'rebalance' || data.reason === 'moved',
+        ),
+    },
+    blockageAlarm,
+    lagAlarm,
+    {
+      metricId: 'deadLetters',
+      when: RISING,
+      isIntended: true,
+      describe: (count) => `${countedWere(count, 'record')} just dead-lettered.`,
+      findSubject: (recent) => aboutLatest(recent, ['recordForwarded'], ({ data }) => data.to === 'deadLetters'),
     },
   ],
   externalKinds: ['producer', 'result-store'],

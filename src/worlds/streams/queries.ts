@@ -38,3 +38,14 @@ export function getPartitions(view: View): readonly Partition[] {
 /** The end offset minus the committed offset. */
 export const getLag = (view: View, partition: Partition): number =>
   Math.max(0, getLog(getTopics(view), partition).endIndex - getCommittedOffset(getGroup(view), partition));
+
+/** The record that has failed, and that the consumer tries again before all others of the partition. */
+export function findBlocker(consumer: Consumer, partition: Partition, view: View): number | undefined {
+  const { data } = consumer;
+  if (data === undefined || view.parameters.onFailure !== 'block') return undefined;
+  const { position } = data.partitions.find((owned) => owned.partition === partition)!;
+  const next =
+    data.batch.slice(data.batchIndex).find((record) => record.partition === partition) ??
+    getLog(getTopics(view), partition).get(position);
+  return next !== undefined && data.failures[next.itemId] !== undefined ? next.itemId : undefined;
+}

@@ -1,10 +1,46 @@
+import { formatCounted } from '../../format/format.ts';
+import type { Subject } from '../../narration/why.ts';
+import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
 import { countedWere } from '../../simulation/scenarios/harm.ts';
-import type { Desk } from '../shared/desk.ts';
-import { aboutRun, backlogAlarm, duplicateAlarm, lossAlarm, RISING } from '../shared/deskAlarms.ts';
+import { BROKER } from '../shared/addresses.ts';
+import type { Desk, DeskMoment } from '../shared/desk.ts';
+import {
+  aboutJob,
+  aboutLatest,
+  aboutOldestJob,
+  aboutProcess,
+  backlogOf,
+  countedAre,
+  duplicateAlarm,
+  lossAlarm,
+  outageAlarm,
+  RISING,
+} from '../shared/deskAlarms.ts';
 import { formatPercent, jobTimeSlider, loadSlider, lossSlider, parameterSlider } from '../shared/deskControls.ts';
+import { harmRules } from './harms.ts';
 import type { WorkQueueMetricId } from './metrics/index.ts';
 import { listQueue } from './metrics/jobPlaces.ts';
+import { type WorkQueueTotals, workQueueTotals } from './metrics/totals.ts';
+import type { Params } from './parameters.ts';
 import type { WorkQueue } from './types.ts';
+
+type Moment = DeskMoment<WorkQueue>;
+
+const RENEWAL_MS = 1_000;
+
+/** The strategy without retries deletes a job before the work, so the queue has nothing left to act on. */
+const keepsJobInQueue = ({ retryStrategy }: Params): boolean => retryStrategy !== 'none';
+
+const getTracker = (moment: Moment) => moment.fold<WorkQueueTotals>(workQueueTotals.id).tracker;
+
+/** A job that has come back may be done already, or be with a worker. Then the answer would not be about its wait. */
+function aboutBacklog(moment: Moment): Subject {
+  const { readyQueue, messages } = getDataOrDisk(getProcess(moment.view, BROKER))!;
+  const { open } = getTracker(moment);
+  const isUntouched = (id: number) => open.get(id)?.status === 'submitted' || open.get(id)?.status === 'failed';
+  const jobIds = [...readyQueue].map((messageId) => messages.get(messageId)!.item.id);
+  return aboutOldestJob(jobIds.filter(isUntouched)) ?? aboutProcess(BROKER);
+}
 
 export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
   buttons: ['kill-worker'],
@@ -18,10 +54,28 @@ export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
     lossSlider(),
   ],
   switches: [
-    { id: 'retries', label: 'Retries with backoff', against: 'failures', values: { maxAttempts: [1, 5] } },
-    { id: 'dlq', label: 'Dead-letter queue', against: 'lost jobs', values: { maxReceiveCount: [0, 5] } },
+    {
+      id: 'retries',
+      label: 'Retries with backoff',
+      against: 'failures',
+      values: { maxAttempts: [1, 5] },
+      appliesTo: ({ retryStrategy }) => retryStrategy === 'exponential',
+    },
+    {
+      id: 'dlq',
+      label: 'Dead-letter queue',
+      against: 'lost jobs',
+      values: { maxReceiveCount: [0, 5] },
+      appliesTo: keepsJobInQueue,
+    },
     { id: 'idempotent', label: 'Idempotent workers', against: 'duplicates', values: { idempotent: [false, true] } },
-    { id: 'heartbeat', label: 'Timeout renewal', against: 'long jobs', values: { heartbeatMs: [0, 1_000] } },
+    {
+      id: 'heartbeat',
+      label: 'Timeout renewal',
+      against: 'long jobs',
+      values: { heartbeatMs: [0, RENEWAL_MS] },
+      appliesTo: (parameters) => keepsJobInQueue(parameters) && parameters.visibilityTimeoutMs > RENEWAL_MS,
+    },
     { id: 'workers', label: 'Twice the workers', against: 'a backlog', values: { workers: [4, 8] } },
   ],
   meters: [
@@ -30,15 +84,28 @@ export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
     { label: 'Backlog', metricId: 'ready', kind: 'level' },
   ],
   alarms: [
-    lossAlarm('lost'),
+    lossAlarm('lost', (moment) => getTracker(moment).losses.last!.itemId),
     duplicateAlarm('duplicates'),
-    backlogAlarm('ready', 5),
+    outageAlarm('broker', 'the queue'),
+    outageAlarm('worker', 'worker'),
+    {
+      metricId: 'submissionsFailed',
+      when: RISING,
+      describe: (count) => `${formatCounted(count, 'job')} just failed to reach the queue.`,
+      findSubject: (recent) => aboutJob(recent.findLast((entry) => entry.kind === 'submissionFailed')!.data.itemId),
+    },
+    {
+      metricId: 'ready',
+      when: backlogOf(5, harmRules, 'open'),
+      describe: (count) => `${countedAre(count, 'job')} waiting.`,
+      findSubject: (_, moment) => aboutBacklog(moment),
+    },
     {
       metricId: 'deadLettered',
       when: RISING,
       isIntended: true,
       describe: (count) => `${countedWere(count, 'job')} just dead-lettered.`,
-      findSubject: aboutRun,
+      findSubject: (recent) => aboutLatest(recent, ['itemDeadLettered']),
     },
   ],
   externalKinds: ['producer', 'result-store'],

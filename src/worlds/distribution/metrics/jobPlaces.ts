@@ -8,6 +8,7 @@ import {
   MAX_LISTED_JOBS,
 } from '../../../simulation/metrics/jobLocations.ts';
 import { CLIENTS, RESULTS, toJobId } from '../protocol/index.ts';
+import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { View } from '../types.ts';
 import type { DistributionTotals } from './totals.ts';
 
@@ -50,7 +51,9 @@ export function getDistributionJobPlaces(
       { title: 'Given up by their client', rank: -2, jobs: givenUp.toArray().map((id) => ({ id })), isRare: true },
       lostJobs(
         tracker.lostCount,
-        tracker.losses.map(({ itemId, because }) => ({ id: itemId, words: because })),
+        tracker.losses
+          .slice(tracker.lostCount - MAX_SHOWN_LOSSES)
+          .map(({ itemId, because }) => ({ id: itemId, words: because })),
       ),
       // The album has no disk.
       {

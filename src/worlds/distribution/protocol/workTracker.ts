@@ -1,3 +1,4 @@
+import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, Fold, Micros } from '../../../simulation/kernel/types.ts';
@@ -35,12 +36,13 @@ export type WorkTracker = {
   readonly done: PersistentMap<number, true>;
   /** The attempts that failed and the jobs that were lost, by the process where it happened. */
   readonly casualties: PersistentMap<Address, Casualties>;
-  /** The first `MAX_LOSSES`. */
-  readonly losses: readonly Lost[];
+  /** Every loss, the oldest first, so that *Why?* can explain any of them. */
+  readonly losses: ChunkedVector<Lost>;
   readonly lostCount: number;
 };
 
-const MAX_LOSSES = 100;
+/** The timeline marks the first losses, and the list of jobs has the latest. */
+export const MAX_SHOWN_LOSSES = 100;
 
 const TRACKED_KINDS: readonly Kind[] = [
   'itemCreated',
@@ -66,7 +68,7 @@ const EMPTY_TRACKER: WorkTracker = {
   missing: emptyMap(),
   done: emptyMap(),
   casualties: emptyMap(),
-  losses: [],
+  losses: emptyVector(),
   lostCount: 0,
 };
 
@@ -210,7 +212,7 @@ function loseResult(tracker: WorkTracker, itemId: number, entry: AnyEntry, view:
     return next;
   const because = 'its result was on its way to the album and never arrived';
   const { atMicros, id: entryId } = entry;
-  const losses = [...next.losses, { itemId, atMicros, entryId, by, because }].slice(0, MAX_LOSSES);
+  const losses = next.losses.append({ itemId, atMicros, entryId, by, because });
   return update(next, { losses, lostCount: next.lostCount + 1, casualties: addCasualties(next, by, 'lost', [itemId]) });
 }
 
@@ -253,9 +255,8 @@ function loseCopies(
   }
   const next = update(tracker, { waiting, working });
   const lost = copyIds.filter((copyId) => isLastCopy(next, copyId, view)).map(toJobId);
-  const losses = [...tracker.losses, ...lost.map((itemId): Lost => ({ itemId, atMicros, entryId, by, because }))];
   return update(next, {
-    losses: losses.slice(0, MAX_LOSSES),
+    losses: lost.reduce((losses, itemId) => losses.append({ itemId, atMicros, entryId, by, because }), tracker.losses),
     lostCount: tracker.lostCount + lost.length,
     casualties: addCasualties(tracker, by, 'lost', lost),
   });

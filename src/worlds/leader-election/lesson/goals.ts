@@ -17,5 +17,5 @@ export const landAStaleWrite: Goal = {
   when: [{ figure: 'staleWritesAccepted', min: 1 }],
   missed: 'No replaced leader wrote to storage.',
   hint: 'The leader must come back. Interrupt it while it holds a job’s card, and wait.',
-  solution: 'Press *Pause the leader* while it holds a job’s card, and wait until it resumes.',
+  solution: 'Press *Freeze the leader* while it holds a job’s card, and wait until it resumes.',
 };

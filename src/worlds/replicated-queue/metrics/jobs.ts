@@ -11,6 +11,8 @@ export type QueueJobStats = {
   /** How many times each job was done. */
   readonly timesDone: PersistentMap<number, number>;
   readonly doneTwice: number;
+  /** The job of the latest duplicate. */
+  readonly lastDoneTwiceId: number | undefined;
   /** How many jobs were ever added to the queue. */
   readonly queued: number;
   readonly deadLetters: number;
@@ -23,6 +25,7 @@ export const EMPTY_QUEUE_JOB_STATS: QueueJobStats = {
   effects: 0,
   timesDone: emptyMap(),
   doneTwice: 0,
+  lastDoneTwiceId: undefined,
   queued: 0,
   deadLetters: 0,
   lost: emptyMap(),
@@ -41,11 +44,14 @@ export function updateQueueJobStats(
   if (server.lastApplied <= checked.appliedIndex) return checked;
   const { done } = server.machine.queue;
   const { waiting, inFlight, done: doneCount, deadLetters } = queueCounts(server.machine);
-  let { timesDone, doneTwice, effects } = checked;
+  let { timesDone, doneTwice, lastDoneTwiceId, effects } = checked;
   for (; effects < done.size; effects++) {
     const { jobId } = done.get(effects)!;
     const times = (timesDone.get(jobId) ?? 0) + 1;
-    if (times > 1) doneTwice++;
+    if (times > 1) {
+      doneTwice++;
+      lastDoneTwiceId = jobId;
+    }
     timesDone = timesDone.set(jobId, times);
   }
   return {
@@ -54,6 +60,7 @@ export function updateQueueJobStats(
     effects,
     timesDone,
     doneTwice,
+    lastDoneTwiceId,
     queued: waiting + inFlight + doneCount + deadLetters,
     deadLetters,
   };

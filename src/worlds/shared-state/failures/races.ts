@@ -1,6 +1,6 @@
 import { formatProcesses, timeLink } from '../../../narration/wording.ts';
 import { capitalize } from '../../../utils/text.ts';
-import { isLostUpdate } from '../reasons/history.ts';
+import { isLostUpdate } from '../likeTracker.ts';
 import { ATOMIC_UPDATE, CONDITIONAL_CLAIM, fitsIntoTransaction, skipLocked } from './fixes.ts';
 import { groupByJob } from './jobs.ts';
 import type { SharedStateFailure } from './types.ts';

@@ -6,10 +6,11 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { NOW, type Sentences } from '../../shared/faultExplanations.ts';
 import { findProcessImpediments, findTrafficImpediments } from '../../shared/jobImpediments.ts';
+import { isLostUpdate } from '../likeTracker.ts';
 import { DATABASE } from '../protocol/constants.ts';
 import { getDatabase } from '../queries.ts';
 import { type RowAccess, recordAccess } from '../rowAccesses.ts';
-import type { AnyEntry, Entry, SharedState } from '../types.ts';
+import type { AnyEntry, SharedState } from '../types.ts';
 
 /* Looks up who touched a row, and what got in an app's way. Periods are given as entry ids, inclusive. */
 
@@ -20,9 +21,6 @@ export const isAbout =
   (itemId: number | undefined, untilId = NOW) =>
   ({ id, data }: Readonly<{ id: number; data: { readonly itemId?: number } }>): boolean =>
     data.itemId === itemId && id <= untilId;
-
-export const isLostUpdate = ({ data: { table, before, row } }: Entry<'rowCommitted'>): boolean =>
-  table === 'counters' && Number(row?.likes) <= Number(before?.likes);
 
 /** The statement that an app is blocked in, or else a lost update that the process has had a part in since the last try. */
 export function findProcessEntry(address: Address, run: History) {

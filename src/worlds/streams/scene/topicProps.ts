@@ -11,7 +11,7 @@ import { getLog } from '../protocol/broker.ts';
 import { findOwner, getCommittedOffset } from '../protocol/coordinator.ts';
 import { getCustomers, getPartition } from '../protocol/partitioner.ts';
 import { type Partition, RETRY_TOPIC } from '../protocol/records.ts';
-import { type Consumer, getGroup, getTopics } from '../queries.ts';
+import { findBlocker, getGroup, getTopics } from '../queries.ts';
 import type { View } from '../types.ts';
 import { type Context, getConsumerHue, getRemovals, getShortName } from './consumerProps.ts';
 import { findHeld, findSoleHeir, formatTimeToExpiry, getOwnership, type Ownership } from './ownership.ts';
@@ -78,16 +78,6 @@ function getNames(partition: Partition, { parameters }: View): Pick<PartitionPro
   if (customers.length === 0) return { ...names, contents: ['no key leads here'] };
   const list = formatList(customers);
   return { ...names, contents: [`records of ${list}`, customers.join(', ')] };
-}
-
-/** The photo that has failed, and that the consumer tries again before all others of the partition. */
-function findBlocker(consumer: Consumer, partition: Partition, view: View): number | undefined {
-  const { data } = consumer;
-  if (data === undefined || view.parameters.onFailure !== 'block') return undefined;
-  const next =
-    data.batch.slice(data.batchIndex).find((record) => record.partition === partition) ??
-    getLog(getTopics(view), partition).get(findHeld(consumer, partition)!.position);
-  return next !== undefined && data.failures[next.itemId] !== undefined ? next.itemId : undefined;
 }
 
 /** Undefined for a lease that is being renewed and used. */

@@ -12,7 +12,7 @@ export const noJobLost: Checker<WorkTracker, WorkQueue, TrackedKind> = {
   start: workTrackerFold.start,
   step: workTrackerFold.step,
   verdict: (tracker) => {
-    const first = tracker.losses[0];
+    const { first } = tracker.losses;
     if (first === undefined) return { kind: 'kept' };
     const others = tracker.lostCount === 1 ? '' : ` (the first of ${tracker.lostCount} lost jobs so far)`;
     return {

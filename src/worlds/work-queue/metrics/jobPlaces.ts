@@ -15,6 +15,7 @@ import { doneJobs, hasResult } from '../../shared/doneJobs.ts';
 import { formatReason } from '../protocol/formatReason.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
 import type { RedriveCommand } from '../protocol/messages.ts';
+import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { WorkQueue } from '../types.ts';
 import type { WorkQueueTotals } from './totals.ts';
 
@@ -25,7 +26,9 @@ export function getWorkQueueJobPlaces(
 ): readonly JobLocation[] {
   const queue = getDataOrDisk(getProcess(view, BROKER));
   const [waiting, inFlight, delayed] = getQueuePlaces(queue);
-  const lost = tracker.losses.map(({ itemId, because }) => ({ id: itemId, words: because }));
+  const lost = tracker.losses
+    .slice(tracker.lostCount - MAX_SHOWN_LOSSES)
+    .map(({ itemId, because }) => ({ id: itemId, words: because }));
   // Fallback for unfinished jobs: a message carries them, or their producer will resubmit them.
   const open = [...tracker.open.keys()].sort((a, b) => a - b).map((id) => ({ id }));
   // Completed jobs whose result the album has lost, but of which a copy still exists.

@@ -1,3 +1,4 @@
+import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
 import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
 import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
 import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
@@ -49,7 +50,8 @@ export type WorkTracker = {
   /** By id: jobs that are not finished, dead letters, and finished jobs of which a copy still exists. */
   readonly open: PersistentMap<number, TrackedItem>;
   readonly counts: { readonly [status in WorkStatus]: number };
-  readonly losses: readonly Loss[];
+  /** Every loss, the oldest first, so that *Why?* can explain any of them. */
+  readonly losses: ChunkedVector<Loss>;
   readonly lostCount: number;
   /** The latest losses, the newest last. The stage shows them falling, and on a paged floor. */
   readonly recentLosses: readonly Loss[];
@@ -57,8 +59,8 @@ export type WorkTracker = {
   readonly thrownAway: readonly number[];
 };
 
-/** This many losses are kept with their reasons. The others are only counted. */
-const MAX_LOSSES = 200;
+/** The timeline marks the first losses, and the list of jobs has the latest. */
+export const MAX_SHOWN_LOSSES = 200;
 const MAX_RECENT_LOSSES = 60;
 
 /** The kinds of entry that can move a job or lose it. */
@@ -101,7 +103,7 @@ const EMPTY_TRACKER: WorkTracker = {
   acknowledged: 0,
   open: emptyMap(),
   counts: { submitted: 0, started: 0, failed: 0, completed: 0, deadLettered: 0, lost: 0 },
-  losses: [],
+  losses: emptyVector(),
   lostCount: 0,
   recentLosses: [],
   thrownAway: [],
@@ -280,7 +282,7 @@ function findLost(
       const because = describeLoss(itemId, entry);
       const loss: Loss = { itemId, atMicros: entry.atMicros, entryId: entry.id, because, by };
       next.counts = updateCounts(next, item.status, 'lost');
-      if (next.losses.length < MAX_LOSSES) next.losses = [...next.losses, loss];
+      next.losses = next.losses.append(loss);
       next.lostCount += 1;
       next.recentLosses = [...next.recentLosses, loss].slice(-MAX_RECENT_LOSSES);
     }

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { getButtons } from '../../../src/features/desk/controls.ts';
+import { canHaveDesk, toFreePlay } from '../../../src/playback/freePlay.ts';
+import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { getWorld } from '../../../src/worlds/index.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { freshRun } from '../../support/freshRun.ts';
+import { DeskPlayer } from './support/deskPlayer.ts';
+import { checkStatus } from './support/statusOracle.ts';
+
+/** The desk over a library scenario, from the middle of its run. */
+function keepPlaying(scenario: Scenario): DeskPlayer {
+  const world = getWorld(scenario.world)!;
+  const atMicros = Math.round(msToMicros(scenario.untilMs) / 2);
+  const { parameters } = freshRun(world, scenario, atMicros).view;
+  return new DeskPlayer(toFreePlay(scenario, world, atMicros, parameters), atMicros);
+}
+
+const findPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
+
+const scenarios = catalogue.presets.filter(
+  (scenario) => canHaveDesk(scenario) && !isSandbox(scenario) && !scenario.parameters.byHand,
+);
+
+it.each(scenarios.map(({ preset }) => preset!))('over %s, the status line is true, and each control obeys', (id) => {
+  const player = keepPlaying(findPreset(id));
+  checkStatus(player);
+  for (const { id: sliderId } of player.desk.sliders) {
+    const range = player.readSlider(sliderId);
+    if (range === undefined) continue;
+    const value = range.value + range.step <= range.max ? range.value + range.step : range.min;
+    expect(player.slide(sliderId, value).readSlider(sliderId)!.value, sliderId).toBe(value);
+  }
+  for (const { id: switchId } of player.desk.switches) {
+    const isOn = player.readSwitch(switchId);
+    if (isOn !== undefined) expect(player.flip(switchId, !isOn).readSwitch(switchId), switchId).toBe(!isOn);
+  }
+  for (const button of getButtons(player.desk, player.state.world)) player.press(button.id);
+  player.wait(2).state.seek(player.state.viewMicros);
+  checkStatus(player);
+});

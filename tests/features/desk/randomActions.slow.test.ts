@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
+import { WORLD_IDS } from '../../../src/worlds/order.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { freshRun } from '../../support/freshRun.ts';
+import { DeskPlayer, openSandbox } from './support/deskPlayer.ts';
+import { actAtRandom, createRandom } from './support/randomAction.ts';
+import { checkStatus } from './support/statusOracle.ts';
+
+const ACTION_COUNT = 200;
+
+function describeDesk(player: DeskPlayer) {
+  const { desk } = player;
+  const { meters, status } = player.read();
+  return {
+    meters,
+    status: status?.text,
+    sliders: desk.sliders.map(({ id }) => player.readSlider(id)),
+    switches: desk.switches.map(({ id }) => player.readSwitch(id)),
+  };
+}
+
+function checkLink(player: DeskPlayer): void {
+  const { scenario, world, viewMicros } = player.state;
+  const opened = readLink(writeLink(scenario, {}, catalogue), catalogue);
+  if (!opened.ok) throw new Error(opened.problem.sentence);
+  const { frontier, frontierMicros } = player.session.history();
+  expect(freshRun(world, opened.value.scenario, frontierMicros).hash()).toBe(frontier.hash());
+  expect(describeDesk(new DeskPlayer(opened.value.scenario, viewMicros))).toEqual(describeDesk(player));
+}
+
+it.each(WORLD_IDS)(
+  'under random actions, the status line of %s is true, and its link opens the same desk',
+  (worldId) => {
+    const random = createRandom(worldId);
+    const player = openSandbox(worldId);
+    const seen = new Set<RegExp | undefined>();
+    for (let count = 1; count <= ACTION_COUNT; count++) {
+      actAtRandom(player, random);
+      player.wait(1.5 * random()).read();
+      expect(player.state.playing).toBe(true);
+      if (count % 4 !== 0) continue;
+      // A seek to the same moment renews the frame, whose metrics may be a quarter of a second old.
+      player.state.seek(player.state.viewMicros);
+      seen.add(checkStatus(player));
+      if (count % 40 === 0) checkLink(player);
+    }
+    expect(seen.size).toBeGreaterThan(1);
+  },
+);

@@ -1,0 +1,118 @@
+import { explain } from '../../../../src/analysis/explain.ts';
+import { getButtons, getSwitchCommands, readSlider, readSwitch } from '../../../../src/features/desk/controls.ts';
+import { createDeskReader, type DeskReading, findAlarmSubject } from '../../../../src/features/desk/meters.ts';
+import type { Answer } from '../../../../src/narration/why.ts';
+import { createSession, type Session } from '../../../../src/playback/session.ts';
+import type { Command, Micros } from '../../../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
+import { getWorld } from '../../../../src/worlds/index.ts';
+import { getLoaders } from '../../../../src/worlds/loaders.ts';
+import type { MetricId } from '../../../../src/worlds/metricIds.ts';
+import { WORLD_IDS, type WorldId } from '../../../../src/worlds/order.ts';
+import { catalogue } from '../../../../src/worlds/released.ts';
+import { SANDBOXES } from '../../../../src/worlds/sandboxes.ts';
+import type { Desk } from '../../../../src/worlds/shared/desk.ts';
+
+const desks = new Map<string, Desk>(
+  await Promise.all(WORLD_IDS.map(async (id) => [id, (await getLoaders(id).play()).desk] as const)),
+);
+
+export const getDesk = (worldId: string): Desk => desks.get(worldId)!;
+
+export const getSandbox = (worldId: WorldId): Scenario =>
+  catalogue.presets.find(({ preset }) => preset === SANDBOXES[worldId].preset)!;
+
+const FRAME_SECONDS = 0.25;
+
+/** Plays a run under its desk as a user does, without a page. Times are seconds of viewing. */
+export class DeskPlayer {
+  readonly session: Session;
+  readonly desk: Desk;
+  readonly read: () => DeskReading;
+
+  constructor(scenario: Scenario, viewMicros?: Micros) {
+    // The clock stands still, so that no seek runs out of time.
+    const options = { world: getWorld(scenario.world)!, scenario, hasDesk: true, hash: true, now: () => 0 };
+    this.session = createSession({ ...options, ...(viewMicros !== undefined && { viewMicros }) });
+    this.desk = getDesk(scenario.world);
+    this.read = createDeskReader(this.session, this.desk);
+    this.state.play();
+  }
+
+  get state() {
+    return this.session.getState();
+  }
+
+  get view() {
+    return this.state.frame.view;
+  }
+
+  /** The status line, or an empty text while there is no harm. */
+  get status(): string {
+    return this.read().status?.text ?? '';
+  }
+
+  metric(id: string): number {
+    return this.state.frame.metrics.get(id as MetricId)?.value ?? 0;
+  }
+
+  wait(seconds: number): this {
+    for (let left = seconds; left > 0; left -= FRAME_SECONDS) this.state.advance(Math.min(left, FRAME_SECONDS) * 1_000);
+    return this;
+  }
+
+  /** Plays until a condition holds, and returns how long that took: infinity if more than `maxSeconds`. */
+  waitFor(isMet: () => boolean, maxSeconds = 30): number {
+    for (let seconds = FRAME_SECONDS; seconds <= maxSeconds; seconds += FRAME_SECONDS) {
+      this.wait(FRAME_SECONDS);
+      if (isMet()) return seconds;
+    }
+    return Number.POSITIVE_INFINITY;
+  }
+
+  /** How much a total rises in the next seconds. */
+  measureRise(metricId: string, seconds: number): number {
+    const before = this.metric(metricId);
+    return this.wait(seconds).metric(metricId) - before;
+  }
+
+  perform(...commands: readonly (Command | undefined)[]): this {
+    this.state.performAll(commands.filter((command) => command !== undefined));
+    return this;
+  }
+
+  press(id: string): this {
+    const button = getButtons(this.desk, this.state.world).find((action) => action.id === id)!;
+    return this.perform(button.command(this.view));
+  }
+
+  readSlider(id: string) {
+    return readSlider(this.desk.sliders.find((slider) => slider.id === id)!, this.state.world, this.view);
+  }
+
+  slide(id: string, value: number): this {
+    const { min, max } = this.readSlider(id)!;
+    if (value < min || value > max) throw new Error(`The slider ${id} doesn’t reach ${value}.`);
+    return this.perform(this.desk.sliders.find((slider) => slider.id === id)!.command(value, this.view));
+  }
+
+  readSwitch(id: string) {
+    return readSwitch(this.desk.switches.find((fix) => fix.id === id)!, this.state.world, this.view);
+  }
+
+  flip(id: string, isOn = true): this {
+    return this.perform(...getSwitchCommands(this.desk.switches.find((fix) => fix.id === id)!, isOn));
+  }
+
+  /** The steps with which *Why?* answers about the status line. */
+  askWhy(): Answer | undefined {
+    const { scenario, world, viewMicros } = this.state;
+    const about = findAlarmSubject(this.session, this.read().status!.alarm);
+    const [answer] = explain(scenario, world, { about, atMicros: viewMicros, knownMicros: viewMicros });
+    return answer;
+  }
+}
+
+/** A world's sandbox, some seconds after it has opened. */
+export const openSandbox = (worldId: WorldId, afterSeconds = 1): DeskPlayer =>
+  new DeskPlayer(getSandbox(worldId)).wait(afterSeconds);

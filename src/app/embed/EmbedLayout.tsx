@@ -1,4 +1,5 @@
 import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
+import { useToolInstruction } from '../../features/desk/Hint.tsx';
 import { Pane, usePaneAddress } from '../../features/desk/Pane.tsx';
 import { Tools, UndoButton } from '../../features/desk/Tools.tsx';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
@@ -52,6 +53,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   const isSmall = isNarrow || isShort;
   const whyQuery = useWhyQuery();
   const hasDesk = useSession((state) => state.hasDesk);
+  const instruction = useToolInstruction();
   const paneAddress = usePaneAddress();
   const comparison = getComparison(session);
   const second = useSecondSession(session);
@@ -123,6 +125,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
             <>
               <Tools />
               <UndoButton />
+              <p className={styles.hint}>{`${instruction}.`}</p>
             </>
           ) : (
             <ActionRow place={isSmall ? 'bottom' : 'stage'} />

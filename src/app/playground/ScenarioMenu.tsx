@@ -37,7 +37,7 @@ function openEditor(): void {
   setOpenDrawer({ drawer: 'editor' });
 }
 
-/** Lists the world's other scenarios, paired ones first, and rarely used commands. */
+/** Lists the world's other scenarios, paired ones first, and rarely used commands. Under the desk, it has only the commands. */
 export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: ScenarioMenuProps) {
   const session = useSessionStore();
   const opened = useSession((state) => state.opened);
@@ -48,8 +48,9 @@ export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: 
   const live = useLiveSession();
   const { isFollowing } = useFollowing();
   const libraryPreset = getLoadedPreset(opened.preset);
-  const counterparts = getPairedScenarios(opened);
-  const others = getCatalogue(opened.world).presets.filter(
+  const hasDesk = useSession((state) => state.hasDesk);
+  const counterparts = hasDesk ? [] : getPairedScenarios(opened);
+  const others = (hasDesk ? [] : getCatalogue(opened.world).presets).filter(
     ({ preset }) => isListed(preset) && !counterparts.some((counterpart) => counterpart.preset === preset),
   );
   const toMenuItem = (candidate: Scenario, open: (one: Scenario) => void): MenuItem => ({
@@ -88,7 +89,7 @@ export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: 
       : []),
     ...(counterparts.length === 0 ? [] : ['line' as const]),
     ...others.map((candidate) => toMenuItem(candidate, onOpen)),
-    'line',
+    ...(others.length === 0 ? [] : ['line' as const]),
     {
       id: 'keys',
       label: 'Single-letter shortcuts',

@@ -10,10 +10,10 @@ import styles from './PlaygroundLayout.module.css';
 const Game = lazyComponent<GameProps>('the game', () => import('../../features/game/Game.tsx'), { silent: true });
 
 /** The default mode: the user plays, pauses and rewinds freely. */
-export function ExploreMode() {
+export function ExploreMode({ hasPlayButton }: { readonly hasPlayButton: boolean }) {
   return (
     <ControlsRow>
-      <Transport playButton="quiet" />
+      <Transport playButton={hasPlayButton ? 'quiet' : 'none'} />
     </ControlsRow>
   );
 }

@@ -74,7 +74,7 @@ export const shortcuts: readonly Shortcut[] = [
     id: 'why',
     codes: ['KeyW'],
     keys: ['W'],
-    description: 'Why? Explains what is selected, a violated guarantee, or why nobody leads',
+    description: 'Why? Explains the status line, what is selected, a violated guarantee, or why nobody leads',
   },
   { id: 'slower', codes: ['Comma'], keys: [','], description: 'Slower' },
   { id: 'faster', codes: ['Period'], keys: ['.'], description: 'Faster' },

@@ -31,7 +31,12 @@ export function PhoneDesk({ transport }: { readonly transport: ReactNode }) {
       <Meters isCompact hint={!hasUsedTool && canAct && <strong>{`${instruction}.`}</strong>} />
       <div className={styles.middle} style={{ '--rows': rows } as CSSProperties}>
         <Tabs isHidden={showsTimeline} />
-        {showsTimeline && <div className={styles.timeline}>{transport}</div>}
+        {showsTimeline && (
+          <div className={styles.timeline}>
+            <p>Paused. Drag to rewind, or press Play.</p>
+            {transport}
+          </div>
+        )}
       </div>
       <div className={styles.foot}>
         {!isFollowing && (

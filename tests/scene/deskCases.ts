@@ -17,7 +17,7 @@ export const DESK_SCREENS = {
   'beside the pane': { ...createViewport(720, 445), leastPx: 12, discPx: 50 },
   '1280 × 720': { ...createViewport(935, 515), leastPx: 14, discPx: 64 },
   projector: { ...createViewport(935, 515), unit: WALL_UNIT, leastPx: 12 * WALL_UNIT, discPx: 60 },
-  phone: { ...createViewport(390, 330), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
+  phone: { ...createViewport(390, 307), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
 } as const satisfies { readonly [name: string]: Screen };
 
 /** A sandbox with a script, and the moments at which to look at it. */
@@ -25,7 +25,7 @@ export type DeskCase = { readonly name: string; readonly scenario: Scenario; rea
 
 type Command = object;
 
-const getSwitchCommands = ({ switches }: Desk): Command[] =>
+const getSwitchCommands = (switches: Desk['switches']): Command[] =>
   switches.flatMap(({ values }) =>
     Object.entries(values).map(([parameter, positions]) => ({ do: 'set', parameter, value: positions![1] })),
   );
@@ -109,12 +109,16 @@ export async function getDeskCases(id: string): Promise<DeskCase[]> {
 
   const sliders = getSliderCommands(desk, runTo(sandbox, opensAtMs).run.view);
   const maxima = sliders.filter(({ isPartition }) => !isPartition).map(({ command }) => command);
-  const switches = getSwitchCommands(desk);
+  const switches = getSwitchCommands(desk.switches);
   const fullLoad = sliders.filter(({ name }) => name.startsWith('Load')).map(({ command }) => command);
   return [
     createCase('untouched', [], 1),
     ...sliders.map(({ name, command }) => createCase(name, [command], 1)),
     createCase('all controls', [...maxima, ...switches], 1),
+    // With all switches on, nothing is lost, so only this case has the most workers above the floor.
+    ...desk.switches
+      .filter(({ values }) => 'workers' in values)
+      .map((deskSwitch) => createCase(deskSwitch.label, [...fullLoad, ...getSwitchCommands([deskSwitch])], 29)),
     createCase('untouched', [], 29),
     createCase('all controls', [...maxima, ...switches], 29),
     ...sliders.map(({ name, command }) => createCase(name, fullLoad, 29, [command])),

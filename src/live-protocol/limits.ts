@@ -20,6 +20,8 @@ export const LIVE_LIMITS = {
   maxChecks: 100,
   maxStressTestRuns: 100,
   maxQueuedActions: 20,
+  /** Maximum number of commands in one action, such as the links that a swipe cuts. */
+  maxGestureCommands: 50,
   /** Maximum age of a queued action. An older one would surprise its sender. */
   maxActionAgeMs: 10_000,
   /**

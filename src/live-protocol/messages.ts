@@ -23,8 +23,8 @@ const sanitizedText = (maxLength: number) =>
     v.transform((text) => [...text].slice(0, maxLength).join('')),
   );
 
-/** The presenter's run as opened, and its current form if it was changed. */
-const run = v.strictObject({ opened: link, now: v.optional(link) });
+/** The presenter's run as opened, its current form if it was changed, and whether it is played under the desk. */
+const run = v.strictObject({ opened: link, now: v.optional(link), hasDesk: v.optional(v.literal(true)) });
 
 /**
  * The presenter's playback position at a time on the presenter's clock, and its speed (0 if paused). One instant can
@@ -153,6 +153,20 @@ const participantUpdate = v.strictObject({
  * validates its content.
  */
 const remoteAction = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
+
+/** An action of several commands, which are performed together or not at all. */
+const gesture = v.strictObject({
+  do: v.literal('gesture'),
+  commands: v.pipe(v.array(remoteAction), v.minLength(1), v.maxLength(LIVE_LIMITS.maxGestureCommands)),
+});
+
+/** A single command is an action by itself. */
+export const packGesture = (commands: readonly RemoteAction[]): RemoteAction =>
+  commands.length === 1 ? commands[0]! : { do: 'gesture', commands };
+
+/** The commands of a participant's action. Anything but a valid gesture counts as one command. */
+export const unpackGesture = (action: RemoteAction): readonly RemoteAction[] =>
+  v.is(gesture, action) ? action.commands : [action];
 
 export type PresenterRun = v.InferOutput<typeof run>;
 export type PresenterLocation = v.InferOutput<typeof lessonLocation>;

@@ -43,7 +43,9 @@ export class PresenterClockEstimator {
     }
     this.offsetsMs = [...this.offsetsMs.slice(1 - OFFSET_SAMPLES), nowMs - anchor.atMs];
     if (anchor.speed === 0) this.lastMicros = anchor.viewMicros;
-    const earlier = this.isMoving ? this.anchors.slice(1 - MAX_ANCHORS) : [];
+    // A run that has started again doesn't continue the earlier anchors.
+    const isContinued = this.isMoving && anchor.viewMicros >= this.anchor!.viewMicros;
+    const earlier = isContinued ? this.anchors.slice(1 - MAX_ANCHORS) : [];
     this.anchors = [...earlier, anchor];
   }
 

@@ -1,6 +1,7 @@
 import { TRUE_RATE_PPM } from '../simulation/kernel/clock.ts';
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Address, Command, Micros, ProcessView, Rule } from '../simulation/kernel/types.ts';
+import { MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
 import { DAY_MS, HOUR_MS, hasEffect } from '../simulation/scenarios/commands.ts';
 import { MAX_CAPTIONED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { createRecovery } from '../simulation/scenarios/recoveries.ts';
@@ -18,7 +19,7 @@ import type { SessionState } from './types.ts';
 export const PLAYGROUND_RESTARTED = 'The playground has started again with your settings.';
 
 const RESTART_AFTER_VIEWING_MS = 30 * 60_000;
-/** A busy run restarts earlier: at this share of the limits for captions, actions and simulated time. */
+/** A busy run restarts earlier: at this share of the limits for captions, actions, links and simulated time. */
 const RESTART_AT_SHARE = 0.9;
 
 type RunState = Pick<SessionState, 'world' | 'scenario' | 'frame' | 'viewMicros'>;
@@ -47,7 +48,17 @@ function countAllowancesUsed({ scenario, frame, viewMicros }: RunState): number 
     viewMicros / (RESTART_AT_SHARE * msToMicros(DAY_MS)),
     frame.eventCount / (RESTART_AT_SHARE * MAX_CAPTIONED_EVENTS),
     scenario.script.length / (RESTART_AT_SHARE * MAX_SCRIPT_ENTRIES),
+    // A reload and the phones in a live room get the run from its link.
+    getScriptBytes(scenario) / (RESTART_AT_SHARE * MAX_BLOB_BYTES),
   ].reduce((count, share) => count + Math.floor(share), 0);
+}
+
+/** Cached, because every frame asks for it. */
+const scriptBytes = new WeakMap<Scenario['script'], number>();
+
+function getScriptBytes({ script }: Scenario): number {
+  if (!scriptBytes.has(script)) scriptBytes.set(script, JSON.stringify(script).length);
+  return scriptBytes.get(script)!;
 }
 
 /** The run that follows a restart: the current settings as parameters, and the faults that are still in force. */

@@ -82,6 +82,14 @@ export function markParticipantRun(): void {
 export const useIsParticipantRun = (): boolean =>
   useSyncExternalStore(subscribeToLessonPosition, () => history.state?.isParticipantRun === true);
 
+/** Marks the current history entry as one that a lesson has led to, so that Back returns to the lesson. */
+export function markLessonDetour(): void {
+  updateHistoryState({ isLessonDetour: true });
+}
+
+export const useIsLessonDetour = (): boolean =>
+  useSyncExternalStore(subscribeToLessonPosition, () => history.state?.isLessonDetour === true);
+
 function subscribeToLessonPosition(listener: () => void): () => void {
   const unsubscribe = revisionStore.subscribe(listener);
   window.addEventListener('popstate', listener);

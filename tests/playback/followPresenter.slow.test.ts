@@ -36,6 +36,15 @@ describe('a participant’s estimate of the presenter’s clock', () => {
     expect(clock.at(60_000)).toBe((1000 + MAX_EXTRAPOLATION_MS) * 1000);
   });
 
+  test('goes to the start at once when a playground starts again', () => {
+    const clock = new PresenterClockEstimator();
+    for (const atMs of [60_000, 60_500, 60_540]) clock.update(playing(atMs), atMs);
+    clock.at(60_540);
+    clock.update({ viewMicros: 0, atMs: 60_560, speed: 1 }, 60_560);
+    expect(clock.at(60_560)).toBe(0);
+    expect(clock.at(60_560 + FOLLOWER_LAG_MS + 100)).toBe(100_000);
+  });
+
   test('treats a burst of anchors like the last one', () => {
     const clock = new PresenterClockEstimator();
     clock.update(playing(0), 20);

@@ -129,6 +129,9 @@ function PlaygroundContent({
     if (stageView !== undefined || !isFollowing) target.getState().setStageView(stageView ?? 'picture');
   });
 
+  // The presenter also decides what is open and whether it plays, so the link only mirrors that.
+  const isLinkInControl = useEffectEvent(() => !isFollowing);
+
   useLayoutEffect(() => {
     if (!visit?.opened.ok || activeSession === undefined) return;
     longRuns.clearPending();
@@ -140,7 +143,8 @@ function PlaygroundContent({
     const isOtherStep =
       visit.lesson !== undefined && visit.entry !== urlContext.current.entry && live?.role !== 'participant';
     // A link to the current scenario may still point to a different time.
-    if (isOtherStep || hasDesk !== state.hasDesk || !isSameScenario(state.scenario, scenario)) {
+    const isOtherRun = isOtherStep || hasDesk !== state.hasDesk || !isSameScenario(state.scenario, scenario);
+    if (isOtherRun && isLinkInControl()) {
       try {
         state.open(scenario, { viewMicros, hasDesk, isUrlNavigation: true });
       } catch (error) {
@@ -158,13 +162,17 @@ function PlaygroundContent({
         });
         throw error;
       }
-    } else if (viewMicros !== undefined && viewMicros !== (state.pendingSeekMicros ?? state.viewMicros))
+    } else if (
+      isLinkInControl() &&
+      viewMicros !== undefined &&
+      viewMicros !== (state.pendingSeekMicros ?? state.viewMicros)
+    )
       state.seek(viewMicros);
     const { theme, ui } = view;
     urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui } };
     showView(activeSession, view.stageView);
     const isAsked = autoplayRequest.take() && !isUnanswered(scenario, live);
-    if (isAsked || (hasDesk && playsOnOpening(view))) activeSession.getState().play();
+    if (isAsked || (hasDesk && isLinkInControl() && playsOnOpening(view))) activeSession.getState().play();
     const { selection } = view;
     if (selection === undefined) return;
     // Wait for the seek to finish: the selected item may not exist before then.

@@ -13,6 +13,7 @@ import {
   getLessonState,
   type LessonPosition,
   type LessonState,
+  markLessonDetour,
   type StepState,
   setLessonState,
 } from '../../state/lessonPosition.ts';
@@ -52,13 +53,14 @@ export function useNavigation(
       urlContext.current = { ...urlContext.current, entry: getHistoryEntryId() };
     }
 
+    const isInLesson = () => lesson !== undefined || getLessonState().step !== undefined;
+
     /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. The step stays. */
     function openScenario(scenario: Scenario, viewMicros?: Micros, stageView?: StageView): void {
       const fragment = createLink(scenario, { theme, stageView });
       if (fragment === undefined) return;
       const { lesson: custom, step } = getLessonState();
-      const isInLesson = lesson !== undefined || step !== undefined;
-      session.getState().open(scenario, { viewMicros, stageView, hasDesk: isSandbox(scenario) && !isInLesson });
+      session.getState().open(scenario, { viewMicros, stageView, hasDesk: isSandbox(scenario) && !isInLesson() });
       if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
       pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, step?.id ?? lesson?.step), {
         lesson: custom,
@@ -91,11 +93,16 @@ export function useNavigation(
       const fragment = createVerifiedLink(free, { theme, panel: DESK_PANEL_ID });
       open(free, { viewMicros, hasDesk: true, isUrlNavigation: true });
       play();
-      if (fragment !== undefined) pushEntry(fragment, {});
+      if (fragment === undefined) return;
+      const isDetour = isInLesson();
+      pushEntry(fragment, {});
+      if (isDetour) markLessonDetour();
     }
 
     function openSandbox(): void {
+      const isDetour = isInLesson();
       location.hash = toSandboxLink(getForWorld(SANDBOXES, session.getState().world.id).preset, theme);
+      if (isDetour) markLessonDetour();
     }
 
     function openLesson(id: string): void {

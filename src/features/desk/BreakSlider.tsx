@@ -1,5 +1,6 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { getLoadedPreset } from '../../state/catalogues.ts';
+import { useFollowing } from '../../state/liveSession.ts';
 import { cx, Slider } from '../../ui/index.ts';
 import type { DeskSlider } from '../../worlds/shared/desk.ts';
 import { setCutPreview } from '../panels/cutPreviewStore.ts';
@@ -9,6 +10,8 @@ import { readSlider } from './controls.ts';
 
 /** A slider acts on release, or when it has rested for this long. */
 const DEBOUNCE_MS = 300;
+/** How long a participant's slider shows the value that it has asked the presenter for. */
+const REQUEST_SHOWN_MS = 1_000;
 
 export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
   const session = useSessionStore();
@@ -23,6 +26,8 @@ export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
   const initial = useSession(
     ({ opened }) => (getLoadedPreset(opened.preset) ?? opened).parameters[slider.parameter ?? ''],
   );
+  const { isFollowing } = useFollowing();
+  const [requested, setRequested] = useState<number>();
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   /** Whether this drag has acted already. All its actions are one undo step. */
   const hasActed = useRef(false);
@@ -39,10 +44,14 @@ export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
   function act(value: number): void {
     clearTimeout(timer.current);
     setCutPreview();
+    setRequested(undefined);
     const command = value === slider.read(getView())?.value ? undefined : slider.command(value, getView());
     if (command === undefined) return;
     session.getState().performAll([command], { continuesGesture: hasActed.current });
     hasActed.current = true;
+    if (!isFollowing) return;
+    setRequested(value);
+    timer.current = setTimeout(() => setRequested(undefined), REQUEST_SHOWN_MS);
   }
   const startGesture = () => {
     hasActed.current = false;
@@ -56,13 +65,16 @@ export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
     >
       <Slider
         {...state}
+        value={requested ?? state.value}
         wide
         label={slider.label}
         format={(value) => slider.format(value, getView())}
         onChange={(value) => {
           setCutPreview(value === state.value ? undefined : slider.preview?.(value, getView()));
           clearTimeout(timer.current);
-          timer.current = setTimeout(() => act(value), DEBOUNCE_MS);
+          setRequested(undefined);
+          // A participant has one action per cooldown, which must go to the value at release.
+          if (!isFollowing) timer.current = setTimeout(() => act(value), DEBOUNCE_MS);
         }}
         onCommit={(value) => {
           act(value);

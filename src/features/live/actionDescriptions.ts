@@ -51,7 +51,9 @@ export const getActionTemplate = (verb: string): string | undefined => ACTION_TE
 /** Describes an action, to follow a participant's name: "crashed worker 2", "set failure rate to 50%". */
 export function describeParticipantAction(command: Command, world: World): string {
   const parameter = world.parameters.find(({ name }) => name === command.parameter);
-  return (getActionTemplate(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
+  const isSpeedRestored = command.do === 'slow' && command.factor === 1;
+  const template = isSpeedRestored ? 'returned {target} to normal speed' : getActionTemplate(command.do);
+  return (template ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
     if (parameter === undefined || !isKernelCommand(command) || command.do !== 'set') {
       const value = command[field];
       return typeof value === 'string' ? formatTarget(value, world) : String(value);

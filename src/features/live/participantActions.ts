@@ -1,10 +1,14 @@
+import { type RemoteAction, unpackGesture } from '../../live-protocol/messages.ts';
 import type { Session } from '../../playback/session.ts';
+import type { SessionState } from '../../playback/types.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { getCommands } from '../../simulation/scenarios/commands.ts';
 import { getStageActions } from '../../simulation/scenarios/stageActions.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { getNodeActions } from '../panels/NodeMenu/nodeActions.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
+import { findDeskGesture, type Gesture } from './deskGestures.ts';
 
 /** Network commands that the stage offers through its menus and slider. */
 const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'drop', 'delay'];
@@ -20,20 +24,26 @@ export function acceptsParticipantActions(session: Session): boolean {
   );
 }
 
-/** Whether the stage currently offers the command through a button, slider or menu. */
-function isOffered(session: Session, command: Command): boolean {
-  const { world, scenario, frame } = session.getState();
-  const { view } = frame;
-  // Text fields may only hold values that the UI offers: free text would be projected and end up in links.
-  const textFields = getCommands(world)
+/** Text fields may only hold values that the UI offers: free text would be projected and end up in links. */
+const getTextFields = (world: World, command: Command): readonly string[] =>
+  getCommands(world)
     .filter((description) => description.do === command.do)
     .flatMap(({ fields }) => fields.flatMap(({ kind, name }) => (kind === 'text' ? [name] : [])));
-  const matches = (candidate: Command | undefined) =>
-    candidate?.do === command.do && ['parameter', ...textFields].every((name) => candidate[name] === command[name]);
-  const isRule = (id: unknown) => view.rules().some((rule) => rule.id === id);
+
+function isNetworkCommand({ world, frame }: SessionState, command: Command): boolean {
+  const isRule = (id: unknown) => frame.view.rules().some((rule) => rule.id === id);
   return (
-    (NETWORK_COMMANDS.includes(command.do) &&
-      textFields.every((name) => command[name] === undefined || isRule(command[name]))) ||
+    NETWORK_COMMANDS.includes(command.do) &&
+    getTextFields(world, command).every((name) => command[name] === undefined || isRule(command[name]))
+  );
+}
+
+/** Whether the stage currently offers the command through a button, slider or a process's menu. */
+function isStageCommand({ world, scenario, frame: { view } }: SessionState, command: Command): boolean {
+  const fields = ['parameter', ...getTextFields(world, command)];
+  const matches = (candidate: Command | undefined) =>
+    candidate?.do === command.do && fields.every((name) => candidate[name] === command[name]);
+  return (
     getStageActions(world, scenario).some((action) =>
       action.kind === 'press'
         ? matches(action.command(view))
@@ -49,15 +59,42 @@ function isOffered(session: Session, command: Command): boolean {
   );
 }
 
+/** A swipe cuts several links. Restoring a link takes a command for each direction that a rule of its own blocks. */
+function describeLinkGesture(state: SessionState, commands: readonly Command[]): string | undefined {
+  if (!commands.every((command) => isNetworkCommand(state, command))) return undefined;
+  if (commands.every((command) => command.do === 'cut')) return `cut ${commands.length} links`;
+  const isRestoring = commands.length === 2 && commands.every((command) => ['mend', 'heal'].includes(command.do));
+  return isRestoring ? 'restored a link' : undefined;
+}
+
+/** What the page does for a participant who asks for these commands. Undefined if it doesn't offer them now. */
+export function findOfferedGesture(state: SessionState, commands: readonly Command[]): Gesture | undefined {
+  const onDesk = state.hasDesk ? findDeskGesture(state, commands) : undefined;
+  if (onDesk !== undefined) return onDesk;
+  const description = describeStageGesture(state, commands);
+  return description === undefined ? undefined : { commands, description };
+}
+
+function describeStageGesture(state: SessionState, commands: readonly Command[]): string | undefined {
+  const [command] = commands;
+  if (command === undefined) return undefined;
+  if (commands.length > 1) return state.hasDesk ? describeLinkGesture(state, commands) : undefined;
+  const isOffered = isNetworkCommand(state, command) || (!state.hasDesk && isStageCommand(state, command));
+  return isOffered ? describeParticipantAction(command, state.world) : undefined;
+}
+
 /**
- * Performs a participant's command on the presenter's run. Returns its description, or undefined if it was rejected.
+ * Performs a participant's action on the presenter's run, as one undo step. Returns its description, or undefined if it
+ * was rejected.
  */
-export function performParticipantAction(session: Session, command: Command): string | undefined {
-  const { playing, perform, world, scenario, notice } = session.getState();
-  if (!playing || !acceptsParticipantActions(session) || !isOffered(session, command)) return undefined;
-  perform(command);
-  if (session.getState().scenario !== scenario) return describeParticipantAction(command, world);
+export function performParticipantAction(session: Session, action: RemoteAction): string | undefined {
+  const state = session.getState();
+  if (!state.playing || !acceptsParticipantActions(session)) return undefined;
+  const gesture = findOfferedGesture(state, unpackGesture(action) as readonly Command[]);
+  if (gesture === undefined) return undefined;
+  state.performAll(gesture.commands);
+  if (session.getState().scenario !== state.scenario) return gesture.description;
   // Restore the notice: the audience doesn't need to see why it was rejected.
-  session.setState({ notice });
+  session.setState({ notice: state.notice });
   return undefined;
 }

@@ -10,16 +10,20 @@ import type {
   SessionUpdate,
   Submission,
 } from '../../live-protocol/messages.ts';
+import { packGesture } from '../../live-protocol/messages.ts';
 import { applyUpdate, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
 import { getComparison } from '../../playback/comparison.ts';
 import type { EditableScenario } from '../../playback/editableScenario.ts';
 import { followPresenter } from '../../playback/followPresenter.ts';
+import { toDeskState } from '../../playback/freePlay.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
+import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
 import {
   getLessonPosition,
   getLessonState,
@@ -29,6 +33,7 @@ import {
 } from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
+import { DESK_PANEL_ID } from '../../state/panelIds.ts';
 import { setPresentedPosition } from '../../state/positionStore.ts';
 import { lazyModule } from '../../ui/index.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
@@ -37,6 +42,7 @@ import { browserStorage } from './browserStorage.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
 import { getRefusal, isRefusalOutdated, PAUSED_NOTICE } from './followerNotices.ts';
 import { getOpenPoll } from './openPoll.ts';
+import { findOfferedGesture } from './participantActions.ts';
 import { getQuestionKey } from './questionKey.ts';
 import { exposeRunDigest } from './runDigest.ts';
 import { openSessionLog, type SessionLog } from './sessionLog.ts';
@@ -181,10 +187,10 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   /** The last pair of scenarios found to be equal, to avoid a deep comparison for every message. */
   let known: readonly [inSession: Scenario, original: Scenario] | undefined;
-  function openInSession(session: Session, original: Scenario): void {
-    const inSession = session.getState().opened;
-    if (known?.[0] === inSession && known[1] === original) return;
-    if (!isSameScenario(inSession, original)) session.getState().open(original, { isUrlNavigation: true });
+  function openInSession(session: Session, original: Scenario, hasDesk: boolean): void {
+    const state = session.getState();
+    const isSame = (known?.[0] === state.opened && known[1] === original) || isSameScenario(state.opened, original);
+    if (!isSame || state.hasDesk !== hasDesk) state.open(original, { hasDesk, isUrlNavigation: true });
     known = [session.getState().opened, original];
   }
 
@@ -203,13 +209,16 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     const current = run.now === undefined ? original : resolveLink(run.now);
     // Leave the page unchanged until the world has loaded.
     if (original === 'loading' || current === 'loading') return;
-    if (attached !== undefined && original !== undefined) openInSession(attached.session, original);
+    const hasDesk = run.hasDesk === true;
+    if (attached !== undefined && original !== undefined) openInSession(attached.session, original, hasDesk);
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
       sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
     const { lesson, stage, step = '', phase, own, poll, tried } = presenterLocation ?? {};
     setPresentedPosition(phase && { step, phase });
-    const nextFragment = toLessonLink(run.opened, lesson || undefined, stage, step);
+    const needsDeskKey = hasDesk && original !== undefined && !isSandbox(original);
+    const deskLink = needsDeskKey ? createLink(original, { panel: DESK_PANEL_ID }) : undefined;
+    const nextFragment = toLessonLink(deskLink ?? run.opened, lesson || undefined, stage, step);
     // Read before `location.replace` clears it.
     const before = getLessonPosition();
     if (fragment !== nextFragment) {
@@ -238,7 +247,9 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     }
     if (!store.getState().hasRun) store.setState({ hasRun: true });
     if (attached !== undefined && original !== undefined && current !== undefined)
-      attached.show(toOwnedScenario(current, original));
+      attached.show(
+        hasDesk ? toDeskState(current, getLoadedPreset(current.preset)) : toOwnedScenario(current, original),
+      );
   }
 
   function sendBet(ask: string, answerIndex: number): void {
@@ -265,12 +276,12 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     );
   }
 
-  /** Asks the presenter's page to perform a command. The result arrives with its next update. */
-  async function requestAction(session: Session, command: Command): Promise<void> {
+  /** Asks the presenter's page to perform a gesture. The result arrives with its next update. */
+  async function requestAction(session: Session, commands: readonly Command[]): Promise<void> {
     if (!clock?.speed) return session.setState({ notice: PAUSED_NOTICE });
     if (store.getState().nextActionAtMs > Date.now()) return;
     store.setState({ nextActionAtMs: Date.now() + 1_000 });
-    const { reply } = await connection.post('act', command);
+    const { reply } = await connection.post('act', packGesture(commands));
     store.setState({ nextActionAtMs: Date.now() + (reply?.waitMs ?? 0) });
   }
 
@@ -339,26 +350,34 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     },
   );
   submitter.resend();
-  // Navigating to another page stops following. The event is late: the URL may have been rewritten since.
-  window.addEventListener('hashchange', ({ newURL }) => {
+  function stopIfElsewhere(url: string): void {
     if (!isFollowing() || fragment === undefined) return;
     const { hash } = new URL(fragment, location.href);
-    if (location.hash !== hash && !newURL.endsWith(hash)) stopFollowing();
-  });
+    if (location.hash !== hash && !url.endsWith(hash)) stopFollowing();
+  }
+  // Navigating to another page stops following, on either event that the router answers, and before it does.
+  window.addEventListener('popstate', () => stopIfElsewhere(location.href));
+  // This event is late: the URL may have been rewritten since.
+  window.addEventListener('hashchange', ({ newURL }) => stopIfElsewhere(newURL));
 
   function createRemoteControl(session: Session): RemoteControl {
     const explain = () => session.setState({ notice: getRefusal(store.getState().areActionsAllowed) });
-    const request = (command: Command) =>
-      store.getState().areActionsAllowed ? requestAction(session, command) : explain();
+    function request(commands: readonly Command[]): void {
+      if (commands.length === 0) return;
+      // A request that the presenter refuses would still start the cooldown.
+      const isOffered = findOfferedGesture(session.getState(), commands) !== undefined;
+      if (store.getState().areActionsAllowed && isOffered) requestAction(session, commands);
+      else explain();
+    }
     /** At an open goal, the first press starts the participant's own attempt. */
     const takeControl = () => {
       stepAside();
       return session.getState();
     };
     return {
-      onPerform: (commands) => (isGoalOpen() ? takeControl().performAll(commands) : commands.forEach(request)),
+      onPerform: (commands) => (isGoalOpen() ? takeControl().performAll(commands) : request(commands)),
       onSetParameter: (parameter, value) =>
-        isGoalOpen() ? takeControl().setParameter(parameter, value) : request({ do: 'set', parameter, value }),
+        isGoalOpen() ? takeControl().setParameter(parameter, value) : request([{ do: 'set', parameter, value }]),
       onPlay() {
         if (isGoalOpen()) takeControl().play();
         else if (!store.getState().areActionsAllowed) explain();

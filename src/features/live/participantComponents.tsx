@@ -1,11 +1,11 @@
-import { createContext, useContext, useEffect, useState } from 'react';
+import { createContext, useContext, useEffect, useReducer, useState } from 'react';
 import { useStore } from 'zustand';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
-import { Button, useIsPhone } from '../../ui/index.ts';
+import { Button, cx, useIsPhone } from '../../ui/index.ts';
 import { useStepTask } from '../lessons/stepTask.ts';
 import { useIsInSlowMotion, useSession } from '../panels/useSession.ts';
 import styles from './Live.module.css';
@@ -99,6 +99,7 @@ export function FollowingBar() {
   const hasPoll = usePollStore(({ poll }) => poll !== undefined);
   const isBetting = usePositionStore(({ presented }) => presented?.phase === 'bet') && !hasPoll;
   const isSlowed = useIsInSlowMotion();
+  const showsActions = areActionsAllowed && !isBetting && !openPoll;
 
   function getStatus(): string {
     if (server) return `You are ${formatAddress(server)}.`;
@@ -109,8 +110,8 @@ export function FollowingBar() {
 
   return (
     <section className={styles.strip} aria-label="Live workshop">
-      <p role="status">
-        {!isConnected ? NO_CONNECTION : areActionsAllowed && !isBetting && !openPoll ? <ActionStatus /> : getStatus()}
+      <p role="status" className={cx(isPhone && showsActions && styles.compact)}>
+        {!isConnected ? NO_CONNECTION : showsActions ? <ActionStatus /> : getStatus()}
       </p>
       {isSlowed && <span className={styles.slowMotion}>Slow motion</span>}
       <Button onClick={stopFollowing}>On my own</Button>
@@ -129,13 +130,13 @@ export function Vote() {
 function ActionStatus() {
   const { name, lastAction, nextActionAtMs } = useStore(useClient().store);
   const isPlaying = useSession((state) => state.playing);
-  const [nowMs, setNowMs] = useState(Date.now);
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  const waitSeconds = Math.ceil((nextActionAtMs - Date.now()) / 1000);
   useEffect(() => {
-    if (nextActionAtMs <= nowMs) return;
-    const timer = setTimeout(() => setNowMs(Date.now()), COUNTDOWN_INTERVAL_MS);
+    if (waitSeconds <= 0) return;
+    const timer = setTimeout(rerender, COUNTDOWN_INTERVAL_MS);
     return () => clearTimeout(timer);
-  }, [nextActionAtMs, nowMs]);
-  const waitSeconds = Math.ceil((nextActionAtMs - nowMs) / 1000);
+  });
   if (waitSeconds > 0) return `${lastAction || 'Done.'} You again in ${waitSeconds} s.`;
   return lastAction || `You are ${name}. ${isPlaying ? 'Break it!' : 'Break it when the wall plays.'}`;
 }

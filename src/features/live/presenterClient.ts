@@ -15,11 +15,10 @@ import type { Session } from '../../playback/session.ts';
 import { getSpeedFactor } from '../../playback/slowMotion.ts';
 import { isHolding } from '../../playback/stops.ts';
 import type { SessionState } from '../../playback/types.ts';
-import type { Command as KernelCommand } from '../../simulation/kernel/types.ts';
-import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { createLink } from '../../state/links.ts';
+import { openLink } from '../../state/openLink.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
 import { sleep } from '../../ui/sleep.ts';
@@ -62,6 +61,9 @@ const RETRY_DELAY_MS = 500;
 const STAND_IN_SINCE_MS = 1;
 
 const MAX_RECENT_ACTIONS = 2;
+
+/** The desk replaces the panel, so it belongs to no lesson and asks nothing. */
+const DESK_LOCATION: PresenterLocation = { lesson: '', stage: '', step: '', phase: 'run' };
 
 const HTTP_NO_CONTENT = 204;
 const TOO_LONG_NOTICE = 'The phones can’t follow this run, because it is too long for a link.';
@@ -169,7 +171,7 @@ export function createPresenterClient(
     const phase = reported.opened === state.opened ? shown?.phase : undefined;
     // The participants keep their step while the panel is loading.
     const lesson = shown === undefined ? sentPlace : { ...getLessonLocation(shown), ...usePollStore.getState() };
-    const place = lesson && { ...lesson, phase };
+    const place = state.hasDesk ? DESK_LOCATION : lesson && { ...lesson, phase };
     if (place !== undefined && JSON.stringify(sentPlace) !== JSON.stringify(place)) {
       sentPlace = place;
       pending = { ...pending, place };
@@ -185,12 +187,19 @@ export function createPresenterClient(
       sentRun = { opened: state.opened, scenario: state.scenario };
       // The recent actions belong to the previous run.
       if (isNewRun) setRecentActions([]);
-      canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= MAX_LINK_LENGTH;
+      // A short link can still unpack to more than a page accepts.
+      canFollow = [links.opened, links.now].every((link) => link === undefined || openLink(link).ok);
       if (canFollow) pending = { ...pending, run: links };
       else session.setState({ notice: TOO_LONG_NOTICE });
       sentClock = undefined;
     }
     sendQuestion(state.opened);
+    const isOpen = canFollow && store.getState().areActionsAllowed && acceptsParticipantActions(session);
+    if (isOpen !== sentOpen) {
+      sentOpen = isOpen;
+      pending = { ...pending, isOpen };
+      send();
+    }
     // The participants stay where they are.
     if (!canFollow) return;
     if (
@@ -200,11 +209,6 @@ export function createPresenterClient(
     ) {
       recorded = { links, isPlaying: state.playing };
       recorder.recordRun(state.opened, links, state.playing);
-    }
-    const isOpen = store.getState().areActionsAllowed && acceptsParticipantActions(session);
-    if (isOpen !== sentOpen) {
-      sentOpen = isOpen;
-      pending = { ...pending, isOpen };
     }
     sendVotes(session);
     sendView(state);
@@ -268,7 +272,7 @@ export function createPresenterClient(
       if (by === undefined) executeNotesCommand(press as unknown as NotesCommand, session, liveNotes);
       else if (session !== undefined && press.do === 'vote') votes.handleVote(session, press);
       else if (session !== undefined) {
-        const description = performParticipantAction(session, press as KernelCommand);
+        const description = performParticipantAction(session, press);
         if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
       }
     }
@@ -393,11 +397,11 @@ const omitLongFields = (notes: ToldNotes): ToldNotes =>
   notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
 
 /** Links to the run as it was opened and, if it has changed, as it is now. */
-function getRunLinks({ opened, scenario }: SessionState): PresenterRun | undefined {
+function getRunLinks({ opened, scenario, hasDesk }: SessionState): PresenterRun | undefined {
   const first = createLink(opened);
   const now = createLink(scenario);
   if (first === undefined || now === undefined) return undefined;
-  return { opened: first, ...(first !== now && { now }) };
+  return { opened: first, ...(first !== now && { now }), ...(hasDesk && { hasDesk }) };
 }
 
 function getClock(session: Session): PresenterClock {

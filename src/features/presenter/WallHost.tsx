@@ -15,7 +15,11 @@ export function WallHost() {
 
   useEffect(() => {
     window.addEventListener('keydown', handleClicker);
-    return () => window.removeEventListener('keydown', handleClicker);
+    window.addEventListener('keydown', handleClickerOnSlider, { capture: true });
+    return () => {
+      window.removeEventListener('keydown', handleClicker);
+      window.removeEventListener('keydown', handleClickerOnSlider, { capture: true });
+    };
   }, []);
 
   const shown = usePositionStore((state) => state.shown);
@@ -25,6 +29,13 @@ export function WallHost() {
     setLessonClock(shown.phase === 'read' ? clock : startClock(clock, Date.now()));
   }, [shown]);
   return null;
+}
+
+/** A slider keeps the focus after a drag, and the clicker's keys would move it by ten steps. */
+function handleClickerOnSlider(event: KeyboardEvent): void {
+  if (!(event.target instanceof HTMLInputElement && event.target.type === 'range')) return;
+  handleClicker(event);
+  if (event.defaultPrevented) event.stopPropagation();
 }
 
 /** Presentation clickers send Page Down and Page Up. */

@@ -122,7 +122,8 @@ export function getNotesUpdate(session: Session | undefined, live: LiveNotes | u
 }
 
 function summarizeRun(session: Session): NotesRun {
-  const { opened, playing } = session.getState();
+  const { opened, playing, hasDesk } = session.getState();
+  if (hasDesk) return { title: opened.title, isPlaying: playing, answers: [] };
   const { poll } = usePollStore.getState();
   const asked = poll
     ? { poll: poll.kind, question: poll.question, answers: poll.options.map(({ text }) => text) }

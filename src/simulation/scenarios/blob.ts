@@ -21,7 +21,7 @@ const needsFormat2 = ({ by, lang, stops }: JsonObject): boolean =>
     stops.some((stop) => isJsonObject(stop) && (stop.at !== undefined || stop.stale !== undefined)));
 
 /** Limit on the inflated size, against decompression bombs: 50 MB of zeros fit in a short link. */
-const MAX_BLOB_BYTES = 65_536;
+export const MAX_BLOB_BYTES = 65_536;
 
 /** Deflate expands by at most about 1,032 times, so one slice can overshoot the limit only by a bounded amount. */
 const SLICE_BYTES = 64;

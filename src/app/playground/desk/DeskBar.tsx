@@ -2,6 +2,7 @@ import { memo, type ReactNode } from 'react';
 import { setOpenDrawer } from '../../../features/panels/drawerStore.ts';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { closeWhy } from '../../../features/panels/whyStore.ts';
+import { DeskWall } from '../../../features/presenter/lazyWall.ts';
 import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { toSandboxLink } from '../../../state/links.ts';
@@ -21,6 +22,7 @@ import { inWorldOrder } from '../../../worlds/order.ts';
 import { SANDBOXES } from '../../../worlds/sandboxes.ts';
 import { ScenarioMenu } from '../ScenarioMenu.tsx';
 import barStyles from '../TopBar.module.css';
+import { useIsProjected } from '../useIsProjected.ts';
 import styles from './DeskBar.module.css';
 import { useDeskCommands } from './useDeskCommands.ts';
 
@@ -51,6 +53,7 @@ export const DeskBar = memo(function DeskBar({
   const live = useLiveSession();
   const opened = useSession((state) => state.opened);
   const phoneItems = usePhoneItems();
+  const isProjected = useIsProjected();
   return (
     <header className={barStyles.bar}>
       {siteMenu}
@@ -60,6 +63,7 @@ export const DeskBar = memo(function DeskBar({
         <h1 className={styles.title}>{opened.title}</h1>
       )}
       <div className={styles.tools}>
+        {isProjected && <DeskWall />}
         {live && <live.Badge />}
         {!isPhone && (
           <Button kind="plain" onClick={openSettings}>

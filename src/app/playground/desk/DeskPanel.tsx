@@ -23,6 +23,7 @@ type DeskPanelProps = {
 /** The desk: *Break it*, *Fix it* and the meters. */
 export function DeskPanel({ isPhone, cover, isCovered, onUncover, pane, transport }: DeskPanelProps) {
   const worldId = useSession((state) => state.world.id);
+  const { isFollowing } = useFollowing();
   return (
     <section className={cx(styles.panel, isPhone && styles.phone)} aria-label="Controls">
       <div
@@ -36,7 +37,13 @@ export function DeskPanel({ isPhone, cover, isCovered, onUncover, pane, transpor
           {isPhone ? <PhoneDesk transport={transport} /> : <WideDesk />}
         </PanelBoundary>
       </div>
-      {!isCovered && pane && <div className={styles.over}>{pane}</div>}
+      {!isCovered && pane && (
+        <div className={styles.over}>
+          {pane}
+          {/* The pane has actions too, so the countdown to the next one stays in view. */}
+          {isFollowing && transport}
+        </div>
+      )}
       <div className={styles.over} hidden={!isCovered}>
         <div className={styles.cover} hidden={!isCovered} tabIndex={-1} data-panel-content="">
           {cover}

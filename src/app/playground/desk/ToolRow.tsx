@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { Hint } from '../../../features/desk/Hint.tsx';
 import { RedoButton, Tools, UndoButton } from '../../../features/desk/Tools.tsx';
 import { useSession } from '../../../features/panels/useSession.ts';
-import { useFollowing } from '../../../state/liveSession.ts';
+import { useFollowing, usePresenter } from '../../../state/liveSession.ts';
 import { Button, IconButton, MessagesIcon, RestartIcon, StatesIcon } from '../../../ui/index.ts';
 import styles from './ToolRow.module.css';
 import { useDeskCommands } from './useDeskCommands.ts';
@@ -10,6 +10,7 @@ import { useDeskCommands } from './useDeskCommands.ts';
 /** The row above a laptop's picture. It spans the pane too, so its buttons stay in place when that opens. */
 export const ToolRow = memo(function ToolRow() {
   const { isFollowing } = useFollowing();
+  const presenter = usePresenter();
   const worldId = useSession((state) => state.world.id);
   const { showsMachine, toggleMachine, showsMessages, toggleMessages, startAgain } = useDeskCommands();
   return (
@@ -43,6 +44,7 @@ export const ToolRow = memo(function ToolRow() {
           </Button>
         </div>
       </div>
+      {presenter && <presenter.RecentActions isRow />}
     </div>
   );
 });

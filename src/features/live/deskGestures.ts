@@ -1,0 +1,86 @@
+import type { SessionState } from '../../playback/types.ts';
+import type { Command } from '../../simulation/kernel/types.ts';
+import { sortedJson } from '../../simulation/scenarios/json.ts';
+import { applyTerms } from '../../simulation/scenarios/terms.ts';
+import { getDesk } from '../../state/worldModules.ts';
+import { snap } from '../../ui/decimals.ts';
+import type { SliderState } from '../../worlds/shared/desk.ts';
+import { getButtons, getSwitchCommands, readSlider, readSwitch } from '../desk/controls.ts';
+import { getNodeActions } from '../panels/NodeMenu/nodeActions.ts';
+import { getToolEffect } from '../panels/tools.ts';
+import { describeParticipantAction } from './actionDescriptions.ts';
+
+/* The allowlist of what a participant may do under the desk: what its controls would do at this moment. */
+
+type RunState = Pick<SessionState, 'world' | 'frame'>;
+
+export type Gesture = {
+  readonly commands: readonly Command[];
+  /** It follows a participant's name. */
+  readonly description: string;
+};
+
+/** The gesture of one of the desk's controls that issues these commands, if there is one. */
+export function findDeskGesture(state: RunState, commands: readonly Command[]): Gesture | undefined {
+  const key = sortedJson(commands);
+  const offered = [...getClicks(state), ...getSliderMoves(state), ...getSwitchFlips(state)];
+  return findSettingButton(state, commands) ?? offered.find((gesture) => sortedJson(gesture.commands) === key);
+}
+
+/**
+ * A button that sets a parameter derives the value from the moment, such as the number of the next record. A participant
+ * sees an earlier moment, so the button is pressed again here.
+ */
+function findSettingButton({ world, frame: { view } }: RunState, commands: readonly Command[]): Gesture | undefined {
+  const [requested, ...rest] = commands;
+  if (requested?.do !== 'set' || rest.length > 0) return undefined;
+  for (const button of getButtons(getDesk(world.id), world)) {
+    const command = button.command(view);
+    if (command?.do === 'set' && command.parameter === requested.parameter)
+      return { commands: [command], description: `pressed “${applyTerms(world, button.label)}”` };
+  }
+  return undefined;
+}
+
+/** The buttons, and for each process the tools, its menu and the buttons in its list of jobs. */
+function getClicks(state: RunState): readonly Gesture[] {
+  const { world } = state;
+  const { view } = state.frame;
+  const desk = getDesk(world.id);
+  const onProcesses = view.addresses().flatMap((address) => {
+    const locations = desk.queues?.kinds.includes(view.process(address)!.kind) ? desk.queues.list(address, view) : [];
+    return [
+      ...(['kill', 'freeze', 'slow'] as const).map((tool) => getToolEffect(tool, state, address)),
+      ...getNodeActions(world, view, address),
+      ...locations.flatMap(({ actions = [], jobs }) => [...actions, ...jobs.map(({ action }) => action)]),
+    ].map((action) => action?.command);
+  });
+  return [...getButtons(desk, world).map((button) => button.command(view)), ...onProcesses]
+    .filter((command) => command !== undefined)
+    .map((command) => ({ commands: [command], description: describeParticipantAction(command, world) }));
+}
+
+function getSliderMoves({ world, frame: { view } }: RunState): readonly Gesture[] {
+  return getDesk(world.id).sliders.flatMap((slider) => {
+    const range = readSlider(slider, world, view);
+    return (range === undefined ? [] : getSliderValues(range)).flatMap((value) => {
+      const command = slider.command(value, view);
+      const description = `set ${slider.label.toLowerCase()} to ${slider.format(value, view)}`;
+      return command === undefined ? [] : [{ commands: [command], description }];
+    });
+  });
+}
+
+function getSliderValues(range: SliderState): readonly number[] {
+  const { min, max, step } = range;
+  return [...Array.from({ length: Math.ceil((max - min) / step) }, (_, index) => snap(min + index * step, range)), max];
+}
+
+function getSwitchFlips({ world, frame: { view } }: RunState): readonly Gesture[] {
+  return getDesk(world.id).switches.flatMap((fix) => {
+    const isOn = readSwitch(fix, world, view);
+    if (isOn === undefined) return [];
+    const description = `switched ${isOn ? 'off' : 'on'} “${applyTerms(world, fix.label)}”`;
+    return [{ commands: getSwitchCommands(fix, !isOn), description }];
+  });
+}

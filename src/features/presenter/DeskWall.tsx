@@ -1,0 +1,24 @@
+import { useIsLessonDetour } from '../../state/lessonPosition.ts';
+import { usePanelControls } from '../lessons/panelStore.ts';
+import { togglePlayback } from '../panels/togglePlayback.ts';
+import { useIsPlaying, useSessionStore } from '../panels/useSession.ts';
+import { FacilitatorMenu } from './FacilitatorMenu.tsx';
+
+const BACK_TO_LESSON = { label: 'Back to the lesson', onPress: () => history.back() };
+
+/**
+ * Under the desk, a clicker and the notes' remote pause and resume the run. If a lesson has led here, they also lead back,
+ * and the facilitator keeps the menu with its clock.
+ */
+export function DeskWall() {
+  const session = useSessionStore();
+  const isPlaying = useIsPlaying();
+  const isDetour = useIsLessonDetour();
+  usePanelControls({
+    layout: 'text',
+    primary: { label: isPlaying ? 'Pause' : 'Resume', isPlayback: true, onPress: () => togglePlayback(session) },
+    back: isDetour ? BACK_TO_LESSON : undefined,
+  });
+  const { label, onPress } = BACK_TO_LESSON;
+  return isDetour && <FacilitatorMenu firstItems={[{ id: 'lesson', label, onSelect: onPress }]} />;
+}

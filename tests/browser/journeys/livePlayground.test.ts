@@ -1,0 +1,101 @@
+import type { Page } from 'playwright';
+import { button, expect, node, PROJECTOR, panel, pause, play } from '../../support/journey.ts';
+import { expectSameRun, liveTest as test } from '../../support/liveSession.ts';
+
+const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
+const slider = (page: Page, name: string) => controls(page).getByRole('slider', { name });
+const getValue = (page: Page, name: string) => slider(page, name).getAttribute('aria-valuetext');
+const latestAction = (page: Page) => page.getByRole('region', { name: 'What people do' }).locator('p').first();
+
+async function getCentre(page: Page, address: string): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = (await page.locator(`[data-address="${address}"] > rect`).first().boundingBox())!;
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** Pauses, compares the runs, and resumes. */
+async function expectFollowing(wall: Page, phones: readonly Page[]): Promise<void> {
+  await pause(wall);
+  await expectSameRun(wall, phones);
+  await play(wall);
+}
+
+test('phones follow the wall out of a workshop and into a playground, and break it', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  const phone = await room.openParticipant();
+  await wall.getByRole('dialog').getByText('1 here').waitFor();
+  await wall.keyboard.press('Escape');
+  const open = (fragment: string) => wall.evaluate((hash) => location.assign(hash), fragment);
+
+  await open('#/learn/05-streams?step=dotnet&theme=projector');
+  for (const label of ['Place your bet', 'Run it', 'Skip to the result']) await button(wall, label).click();
+  await button(wall, 'Keep playing').click();
+  await controls(phone).waitFor();
+  await button(wall, 'Facilitator').waitFor();
+  await wall.keyboard.press('PageDown');
+  await expectSameRun(wall, [phone]);
+  await wall.keyboard.press('PageUp');
+  await panel(phone).waitFor();
+  await expectSameRun(wall, [phone]);
+
+  // Without permission, the controls are disabled and a tap inspects.
+  await open('#/play?s=sandbox-raft&theme=projector');
+  await slider(phone, 'Network delay').waitFor();
+  expect(await slider(phone, 'Network delay').isDisabled()).toBe(true);
+  const server = await getCentre(phone, 'server-2');
+  await phone.touchscreen.tap(server.x, server.y);
+  await phone.getByRole('complementary', { name: 'State machine of server 2' }).getByLabel('Close').click();
+  expect(await phone.locator('[data-notice]').count()).toBe(0);
+
+  await button(wall, '1 here').click();
+  await wall.getByRole('switch', { name: 'Everyone may break it' }).click();
+  await wall.keyboard.press('Escape');
+  await phone.getByText('Break it!').waitFor();
+  const expectAction = async (text: RegExp) => {
+    await expect.poll(() => latestAction(wall).innerText()).toMatch(text);
+    await phone.getByText('You again in').waitFor({ state: 'detached' });
+  };
+  await phone.touchscreen.tap(server.x, server.y);
+  await expectAction(/crashed server 2\.$/);
+
+  // The slider rests on its way, which must not use up the phone's turn.
+  const track = (await slider(phone, 'Message loss').boundingBox())!;
+  await phone.mouse.move(track.x + track.width / 2, track.y + track.height / 2);
+  await phone.mouse.down();
+  await phone.waitForTimeout(600);
+  await phone.mouse.move(track.x + track.width, track.y + track.height / 2);
+  await phone.mouse.up();
+  await expectAction(/set message loss to 60%\.$/);
+
+  await phone.getByRole('tab', { name: 'Fix it' }).click();
+  await phone.getByRole('switch', { name: /^Longer timeouts/ }).click();
+  await expectAction(/switched on “Longer timeouts”\.$/);
+  expect(await wall.getByRole('switch', { name: /^Longer timeouts/ }).isChecked()).toBe(true);
+
+  const [top, bottom] = [await getCentre(phone, 'server-1'), await getCentre(phone, 'server-3')];
+  const y = top.y + (bottom.y - top.y) / 4;
+  await phone.mouse.move(top.x - 90, y);
+  await phone.mouse.down();
+  await phone.mouse.move(top.x + 90, y, { steps: 8 });
+  await phone.mouse.up();
+  await expectAction(/cut \d links\.$/);
+  expect(await getValue(wall, 'Network partition')).not.toBe('none');
+  await button(wall, 'Undo').click();
+  await expect.poll(() => getValue(wall, 'Network partition')).toBe('none');
+
+  const picture = (await node(wall, 'server-1').boundingBox())!;
+  const actions = (await latestAction(wall).boundingBox())!;
+  expect(actions.y + actions.height).toBeLessThanOrEqual(picture.y);
+
+  await wall.reload();
+  const latecomer = await room.openParticipant();
+  await controls(latecomer).waitFor();
+  await expectFollowing(wall, [phone, latecomer]);
+  expect(await getValue(latecomer, 'Message loss')).toBe('60%');
+
+  await button(wall, 'Start again').click();
+  await expect.poll(() => getValue(latecomer, 'Message loss')).toBe('0%');
+  await wall.getByRole('link', { name: 'Work queues' }).click();
+  await slider(latecomer, 'Failure rate').waitFor();
+  await expectFollowing(wall, [phone, latecomer]);
+  expect(await phone.locator('[data-notice]').count()).toBe(0);
+});

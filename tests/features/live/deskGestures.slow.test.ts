@@ -1,0 +1,152 @@
+import { describe, expect, test } from 'vitest';
+import { getButtons, getSwitchCommands, readSlider, readSwitch } from '../../../src/features/desk/controls.ts';
+import { performParticipantAction } from '../../../src/features/live/participantActions.ts';
+import { getRestoreCommands, getToolEffect } from '../../../src/features/panels/tools.ts';
+import { packGesture } from '../../../src/live-protocol/messages.ts';
+import { PLAYGROUND_RESTARTED } from '../../../src/playback/restart.ts';
+import { createSession, type Session } from '../../../src/playback/session.ts';
+import type { Command } from '../../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
+import { createVerifiedLink } from '../../../src/state/links.ts';
+import { getDesk } from '../../../src/state/worldModules.ts';
+import { getWorldIdOfPreset } from '../../../src/worlds/worldIndex.ts';
+
+async function openSandbox(name: string, change: Partial<Scenario> = {}): Promise<Session> {
+  const id = `sandbox-${name}`;
+  await loadCatalogue(getWorldIdOfPreset(id)!);
+  const scenario = { ...getLoadedPreset(id)!, ...change };
+  const world = getLoadedWorld(scenario.world)!;
+  const session = createSession({ world, scenario, getPreset: getLoadedPreset, now: () => 0 });
+  session.getState().play();
+  session.getState().advance(10_000);
+  return session;
+}
+
+/** Sends commands as a phone does. */
+const send = (session: Session, ...commands: Command[]) =>
+  performParticipantAction(session, JSON.parse(JSON.stringify(packGesture(commands))));
+
+const set = (parameter: string, value: number | boolean): Command => ({ do: 'set', parameter, value });
+const cut = (from: number, to: number): Command => ({ do: 'cut', from: `server-${from}`, to: `server-${to}` });
+const getView = (session: Session) => session.getState().frame.view;
+
+describe.each(['queue', 'balancer', 'leader', 'raft', 'stream', 'database'])('in the %s playground', (name) => {
+  test('a participant flips every switch, as one undo step', async () => {
+    const session = await openSandbox(name);
+    const { world } = session.getState();
+    for (const fix of getDesk(world.id).switches) {
+      for (const isOn of [true, false]) {
+        const stepCount = session.steps().undone.length;
+        expect(send(session, ...getSwitchCommands(fix, isOn))).toMatch(isOn ? /^switched on “/ : /^switched off “/);
+        expect(readSwitch(fix, world, getView(session))).toBe(isOn);
+        expect(session.steps().undone).toHaveLength(stepCount + 1);
+      }
+    }
+  });
+
+  test('a participant moves every slider to both ends', async () => {
+    const session = await openSandbox(name);
+    const { world } = session.getState();
+    for (const slider of getDesk(world.id).sliders) {
+      for (const end of ['max', 'min'] as const) {
+        const value = readSlider(slider, world, getView(session))![end];
+        expect(send(session, slider.command(value, getView(session))!), slider.id).toBeDefined();
+        expect(slider.read(getView(session))?.value, slider.id).toBe(value);
+      }
+    }
+  });
+
+  test('a participant presses every button, and uses every tool on every process', async () => {
+    const session = await openSandbox(name);
+    const { world, undo } = session.getState();
+    const tools = ['kill', 'freeze', 'slow'] as const;
+    const effects = getView(session)
+      .addresses()
+      .flatMap((address) => tools.map((tool) => getToolEffect(tool, session.getState(), address)?.command));
+    const buttons = getButtons(getDesk(world.id), world).map((button) => button.command(getView(session))!);
+    for (const command of [...buttons, ...effects.filter((effect) => effect !== undefined)]) {
+      expect(send(session, command), JSON.stringify(command)).toBeDefined();
+      undo();
+    }
+  });
+});
+
+test('a swipe is one action and one undo step, and a tap restores a link', async () => {
+  const session = await openSandbox('raft');
+  expect(send(session, cut(1, 2), cut(1, 3), cut(1, 4))).toBe('cut 3 links');
+  expect(getView(session).rules()).toHaveLength(3);
+  expect(send(session, ...getRestoreCommands(getView(session).rules(), 'server-1', 'server-2'))).toBeDefined();
+  expect(getView(session).rules()).toHaveLength(2);
+  session.getState().undo();
+  session.getState().undo();
+  expect(session.getState().scenario.script).toEqual([]);
+});
+
+test('names a slider as the desk does', async () => {
+  expect(send(await openSandbox('raft'), set('messageLossProbability', 0.35))).toBe('set message loss to 35%');
+});
+
+test.each<[string, Command[]]>([
+  ['a value beyond a slider’s range', [set('messageLossProbability', 0.9)]],
+  ['a value between a slider’s steps', [set('messageLossProbability', 0.123)]],
+  ['a third value of a switch', [set('clientTimeoutMs', 700)]],
+  ['half of a switch', [set('preVote', true)]],
+  ['a setting that the desk lacks', [set('arrivalRatePerSecond', 5)]],
+  ['a slowdown that no tool causes', [{ do: 'slow', target: 'server-1', factor: 100 }]],
+  ['two kills at once', [1, 2].map((number) => ({ do: 'crash', target: `server-${number}` }))],
+  ['a swipe with a kill', [cut(1, 2), { do: 'crash', target: 'server-1' }]],
+  ['a swipe with one invalid link', [cut(1, 2), { do: 'cut', from: 'server-1', to: 'Pair 3 was here' }]],
+  ['a swipe of more than 50 links', Array.from({ length: 51 }, () => cut(1, 2))],
+  ['an empty gesture', []],
+])('rejects %s, and changes nothing', async (_, commands) => {
+  const session = await openSandbox('raft');
+  const { scenario } = session.getState();
+  expect(send(session, ...commands)).toBeUndefined();
+  expect(session.getState().scenario).toBe(scenario);
+  expect(session.getState().notice).toBeUndefined();
+});
+
+test('a participant redrives one dead letter', async () => {
+  const session = await openSandbox('queue');
+  const { switches, queues } = getDesk('work-queue');
+  send(session, ...getSwitchCommands(switches.find(({ id }) => id === 'dlq')!, true));
+  send(session, set('failureProbability', 1));
+  session.getState().advance(30_000);
+  const view = getView(session);
+  const { command } = view
+    .addresses()
+    .filter((address) => queues!.kinds.includes(view.process(address)!.kind))
+    .flatMap((address) => queues!.list(address, view).flatMap(({ jobs }) => jobs))
+    .find(({ action }) => action?.command.do === 'redrive')!.action!;
+  expect(send(session, command)).toBe('sent dead letters back');
+  expect(session.getState().scenario.script.at(-1)).toMatchObject(command);
+});
+
+test('“Poison a record” poisons the wall’s next record, although the phone is behind', async () => {
+  const session = await openSandbox('stream');
+  const button = getButtons(getDesk('streams'), session.getState().world).find(({ id }) => id === 'poison-next')!;
+  const stale = button.command(getView(session))!;
+  session.getState().advance(3_000);
+  const current = button.command(getView(session))!;
+  expect(current).not.toEqual(stale);
+  expect(send(session, stale)).toBeDefined();
+  expect(session.getState().scenario.script).toMatchObject([current]);
+});
+
+test('a busy room’s playground starts again before it outgrows the link that the phones follow', async () => {
+  const script = Array.from({ length: 700 }, (_, index) => ({
+    atMs: (index * 617) / 1_000,
+    ...set('messageLossProbability', (index % 3) / 20),
+  }));
+  const session = await openSandbox('raft', { script });
+  const state = () => session.getState();
+  for (let index = 0; index < 300 && state().notice !== PLAYGROUND_RESTARTED; index++) {
+    expect(send(session, set('linkMs', 250 - 10 * (index % 5)))).toBeDefined();
+    state().advance(17);
+  }
+  expect(state()).toMatchObject({ notice: PLAYGROUND_RESTARTED, playing: true, scenario: { script: [] } });
+  state().undo();
+  expect(state().scenario.script.length).toBeGreaterThan(script.length);
+  expect(createVerifiedLink(state().scenario)).toBeDefined();
+});

@@ -185,6 +185,15 @@ describe('the Scenarios page', () => {
     expect(history.length).toBe(entryCount);
   });
 
+  it.each(['sandbox', 'Playgrounds'])('finds the six playgrounds by “%s”', async (query) => {
+    history.replaceState(null, '', `#/scenarios?q=${query}`);
+    render(<App />);
+    const links = await screen.findAllByRole('link', { name: /^Playground: / });
+    expect(links).toHaveLength(6);
+    expect(links[3]).toHaveAttribute('href', '#/play?s=sandbox-raft');
+    expect(screen.queryByText(/Nothing found/)).toBeNull();
+  });
+
   it('suggests searches and scenarios when nothing is found', () => {
     history.replaceState(null, '', '#/scenarios?q=qqq');
     render(<App />);

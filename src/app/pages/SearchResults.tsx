@@ -1,22 +1,31 @@
 import { useMemo } from 'react';
 import { capitalize } from '../../utils/text.ts';
+import { inWorldOrder } from '../../worlds/order.ts';
+import { SANDBOXES } from '../../worlds/sandboxes.ts';
 import { allScenarios } from '../allScenarios.prepared.ts';
 import { Card } from '../Card.tsx';
 import type { FailureIndexEntry } from '../failureIndex.prepared.ts';
 import { to } from '../route.ts';
 import { scenarioGroups } from '../scenarioGroups.ts';
-import { isAboutConfiguration, type SearchAnswer, searchScenarios } from '../search/search.ts';
-import { LinkList } from './LinkList.tsx';
+import { isAboutConfiguration, isAboutPlaygrounds, type SearchAnswer, searchScenarios } from '../search/search.ts';
+import { type DescribedLink, LinkList } from './LinkList.tsx';
 import { CHECK_PAGE_LINK } from './ReferencePage.tsx';
 import { CardLink, CardSection, Group, ScenarioCard } from './ScenarioCards.tsx';
 import styles from './ScenariosPage.module.css';
 
 const SUGGESTED_QUERIES = ['retry', 'duplicates', 'load balancer', 'split brain', 'Raft', 'outbox'];
 
+const PLAYGROUND_LINKS: readonly DescribedLink[] = inWorldOrder(SANDBOXES).map(({ preset, name }) => ({
+  href: to.play(preset),
+  title: `Playground: ${name}`,
+  about: 'A running system to break and fix.',
+}));
+
 const useSearch = (query: string): SearchAnswer => useMemo(() => searchScenarios(query), [query]);
 
 export function SearchStatus({ query }: { readonly query: string }) {
   const answer = useSearch(query);
+  if (isAboutPlaygrounds(query)) return `${PLAYGROUND_LINKS.length + answer.hits.length} found.`;
   return (
     <>
       {describeAnswer(answer)}{' '}
@@ -37,6 +46,7 @@ export function SearchResults({ query }: { readonly query: string }) {
   return (
     <>
       {isAboutConfiguration(query) && <LinkList links={[CHECK_PAGE_LINK]} />}
+      {isAboutPlaygrounds(query) && <LinkList links={PLAYGROUND_LINKS} />}
       {hits.length === 0 ? (
         <Suggestions />
       ) : (

@@ -125,3 +125,6 @@ const CONFIGURATION_WORDS =
 
 /** Whether the query suggests that the user wants to check their own configuration. */
 export const isAboutConfiguration = (query: string): boolean => CONFIGURATION_WORDS.test(query);
+
+/** Whether the query asks for the playgrounds. They have no question and no picture, so they are not among the hits. */
+export const isAboutPlaygrounds = (query: string): boolean => /\b(?:playground|sandbox)/i.test(query);

@@ -6,6 +6,7 @@ import { findNextScenario } from '../../../src/app/playground/nextScenario.ts';
 import { ScenarioPanel } from '../../../src/app/playground/panel/ScenarioPanel.tsx';
 import { getPanelButton } from '../../../src/features/lessons/panelStore.ts';
 import { tapNthNode } from '../../../src/features/panels/actions.ts';
+import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
 import { getCatalogue, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { isRound } from '../../../src/state/gameRound.ts';
 import { createLink } from '../../../src/state/links.ts';
@@ -364,8 +365,10 @@ describe('the way on', () => {
   };
 
   it.each(worldIndex)('is offered at the end of every scenario of $world, and not before', ({ presets }) => {
-    // Each of the others waits for an action, or for the game to be played.
-    const playing = presets.map(preset).filter((scenario) => !isRound(scenario) && scenario.offers === undefined);
+    // Each of the others waits for an action or for the game to be played, or has no end.
+    const playing = presets
+      .map(preset)
+      .filter((scenario) => !isRound(scenario) && !isSandbox(scenario) && scenario.offers === undefined);
     expect(playing).not.toEqual([]);
     for (const scenario of playing) {
       const session = createTestSession(scenario.preset!);

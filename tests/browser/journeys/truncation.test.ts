@@ -3,6 +3,7 @@ import { narrate } from '../../../src/analysis/narrate.ts';
 import { getMetricValues, startRun } from '../../../src/analysis/run.ts';
 import { msToMicros } from '../../../src/simulation/kernel/time.ts';
 import { isOnCall } from '../../../src/simulation/scenarios/onCall.ts';
+import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { isRound } from '../../../src/state/gameRound.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
@@ -31,9 +32,9 @@ const getEndMs = ({ untilMs, opensAtMs = 0 }: Scenario) => Math.min(untilMs, ope
 type Shown = { readonly text: string; readonly scenario: Scenario; readonly atMs?: number };
 
 function findLongest(getTexts: (scenario: Scenario) => readonly Omit<Shown, 'scenario'>[]): Shown {
-  // Games and on-call rounds have no timeline to seek with.
+  // Games and on-call rounds have no timeline to seek with, and the desk replaces a sandbox's headline.
   return catalogue.presets
-    .filter((scenario) => !isRound(scenario) && !isOnCall(scenario))
+    .filter((scenario) => !isRound(scenario) && !isOnCall(scenario) && !isSandbox(scenario))
     .flatMap((scenario) => getTexts(scenario).map((shown) => ({ ...shown, scenario })))
     .reduce((longest, shown) => (shown.text.length > longest.text.length ? shown : longest));
 }

@@ -8,8 +8,8 @@ import type { DeskSlider, SliderState } from './desk.ts';
 type Range = Omit<SliderState, 'value'>;
 
 export const formatPercent = (share: number): string => `${Math.round(share * 100)}%`;
-export const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(2))} s`;
-export const formatMillis = (ms: number): string => `${ms} ms`;
+const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(2))} s`;
+const formatMillis = (ms: number): string => `${ms} ms`;
 
 export function parameterSlider<W extends WorldTypes>(
   slider: Pick<DeskSlider<W>, 'id' | 'label' | 'format'> & { readonly parameter: ParamName<W> },

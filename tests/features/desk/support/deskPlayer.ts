@@ -19,7 +19,7 @@ const desks = new Map<string, Desk>(
 
 export const getDesk = (worldId: string): Desk => desks.get(worldId)!;
 
-export const getSandbox = (worldId: WorldId): Scenario =>
+const getSandbox = (worldId: WorldId): Scenario =>
   catalogue.presets.find(({ preset }) => preset === SANDBOXES[worldId].preset)!;
 
 const FRAME_SECONDS = 0.25;

@@ -76,7 +76,7 @@ function renderWhy(session: Session) {
     scenario,
     side: 'first',
     knownMicros: 0,
-        wasPlaying: false,
+    wasPlaying: false,
     answer,
     isLoading: false,
   };

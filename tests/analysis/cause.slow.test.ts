@@ -48,7 +48,7 @@ describe('reported cases', () => {
 
   test('a pause begins a gap, and the loss of all messages keeps it open', () => {
     const link =
-      'kill-the-coordinator&r=7&do=pause:leader;forMs=8000@4533.185,set:messageLossProbability=1@8421.501&e=4';
+      'kill-the-coordinator&r=7&do=pause:leader;forMs=8000@4533.185,set:messageLossProbability=1@8421.501&e=5';
     const { causeText, steps } = ask(loadLink(link), NO_LEADER, 24_000);
     expect(causeText).toContain(
       'the pause of coordinator 1 at 4.5 s and the change of “Message loss” from 0% to 100% at 8.4 s',

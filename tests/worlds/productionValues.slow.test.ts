@@ -35,7 +35,7 @@ describe('durations with units', () => {
     ['set=processingMs:43200001', 'processingMs is 43200001: expected 0, or a number from 1 to 43200000 (12 h)'],
     ['do=pause:worker-1;forMs=25h@1s', 'forMs is 90000000 (25 h): expected a number from 0.001 to 86400000 (1 day)'],
   ])('are refused in the unit of %s', (query, ending) => {
-    expect(() => open(`s=naive&${query}&e=4`)).toThrow(new RegExp(`${ending.replace(/[().]/g, '\\$&')}$`));
+    expect(() => open(`s=naive&${query}&e=5`)).toThrow(new RegExp(`${ending.replace(/[().]/g, '\\$&')}$`));
   });
 
   test('are refused for a count', () => {

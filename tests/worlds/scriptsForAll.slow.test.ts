@@ -6,7 +6,7 @@ import { WorldRun } from '../support/worldRun.ts';
 
 /* A script that means "all" or "the others" must still do so after the user has changed the number of processes. */
 
-const open = (query: string) => readLink(`#/play?${query}&e=4`, catalogue);
+const open = (query: string) => readLink(`#/play?${query}&e=5`, catalogue);
 
 function start(query: string): WorldRun {
   const opened = open(query);

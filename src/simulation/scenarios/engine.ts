@@ -4,7 +4,7 @@ import type { Parameters, Scenario } from './types.ts';
  * The simulation's version, incremented whenever any scenario's trace changes. Links carry it as `e`, so that a link
  * whose run may have changed opens with a notice.
  */
-export const ENGINE_VERSION = 4;
+export const ENGINE_VERSION = 5;
 
 /**
  * Describes the runs whose results changed in engine version `since`: a whole world, or only some presets or settings.
@@ -22,6 +22,8 @@ export type Correction = {
   readonly commands?: readonly string[];
   /** Narrows `commands` to those whose target is a process of this kind. */
   readonly targetKind?: string;
+  /** Affected if a script on either side sets this parameter. */
+  readonly scriptSets?: string;
 };
 
 const CORRECTIONS: readonly Correction[] = [
@@ -60,16 +62,20 @@ const CORRECTIONS: readonly Correction[] = [
     commands: ['wipeDisk'],
     targetKind: 'producer',
   })),
+  // A leader that is past its deadline steps down as soon as it is told to.
+  { since: 5, world: 'leader-election', scriptSets: 'leaderStopsAtDeadline' },
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */
 export function isCorrected(scenario: Scenario, engine: number, corrections = CORRECTIONS): boolean {
   return corrections.some(
-    ({ since, world, presets, settings, others, commands, targetKind }) =>
+    ({ since, world, presets, settings, others, commands, targetKind, scriptSets }) =>
       engine < since &&
       world === scenario.world &&
       (presets === undefined || presets.includes(scenario.preset ?? '')) &&
       (commands === undefined || hasCommand(scenario, commands, targetKind)) &&
+      (scriptSets === undefined ||
+        getSides(scenario).some(({ script }) => script?.some(({ parameter }) => parameter === scriptSets))) &&
       (settings === undefined ||
         Object.keys(settings).some((name) => isEverSet(scenario, name, (value) => settings[name]!.includes(value)))) &&
       (others === undefined ||

@@ -123,7 +123,7 @@ test('opening another run in an embed adds no history entry, and no draft is sav
 });
 
 test('“Open” opens the full page at the same time, with all user actions', async ({ blog, context }) => {
-  const embedUrl = `${inject('pageUrl')}#/play?ui=stage&s=kill-the-leader&e=4`;
+  const embedUrl = `${inject('pageUrl')}#/play?ui=stage&s=kill-the-leader&e=5`;
   blog.html = `<!doctype html><iframe src="${embedUrl}" width="860" height="430" sandbox="allow-scripts allow-same-origin allow-popups">`;
   const page = await context.newPage();
   await page.goto(blog.url, { waitUntil: 'commit' });

@@ -128,7 +128,7 @@ test('a self-learner opens a step in the States view, and the next step shows th
 
 test.for([
   ['an embed', '#/play?ui=stage&s=kill-the-leader'],
-  ['a comparison', '#/play?s=herd&vs=herd-with-jitter&t=500&e=4'],
+  ['a comparison', '#/play?s=herd&vs=herd-with-jitter&t=500&e=5'],
 ] as const)('%s has no view switch, so a menu offers no states', async ([, link], { open }) => {
   const { page } = await open(link, LAPTOP);
   await page.locator('[data-address^="server"], [data-address^="worker"]').first().press('Enter');

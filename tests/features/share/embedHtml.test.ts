@@ -2,15 +2,15 @@ import { expect, test } from 'vitest';
 import { embedHtml, findFrameBlockingHeader } from '../../../src/features/share/EmbedOption.tsx';
 
 test('escapes the title in the embed HTML', () => {
-  const html = embedHtml('"><script>1 & 2</script>', 'https://example.org/#/play?s=naive&e=4');
+  const html = embedHtml('"><script>1 & 2</script>', 'https://example.org/#/play?s=naive&e=5');
   expect(html.match(/[<>]/g)).toHaveLength(4);
   expect(html).toContain('title="&quot;&gt;&lt;script&gt;1 &amp; 2');
-  expect(html).toContain('src="https://example.org/#/play?ui=stage&amp;s=naive&amp;e=4"');
+  expect(html).toContain('src="https://example.org/#/play?ui=stage&amp;s=naive&amp;e=5"');
 });
 
 test('the iframe is taller for the States view than for the picture', () => {
-  expect(embedHtml('x', '#/play?s=naive&e=4')).toContain('height="430"');
-  expect(embedHtml('x', '#/play?s=naive&view=states&e=4')).toContain('height="560"');
+  expect(embedHtml('x', '#/play?s=naive&e=5')).toContain('height="430"');
+  expect(embedHtml('x', '#/play?s=naive&view=states&e=5')).toContain('height="560"');
 });
 
 test.for([

@@ -105,6 +105,6 @@ test.each([
     'arrivalRatePerSecond is 1e-310: expected 0, or a number from 0.000001 to 200',
   ],
 ])('links enforce parameter ranges too: %s', (query, expected) => {
-  const opened = readLink(`#/play?${query}&e=4`, catalogue);
+  const opened = readLink(`#/play?${query}&e=5`, catalogue);
   expect(opened.ok ? '' : opened.problem.sentence).toBe(`the link's set: parameter ${expected}`);
 });

@@ -113,6 +113,15 @@ test.each([
   expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
 });
 
+test.each([
+  ['s=two-leaders&do=set:leaderStopsAtDeadline=true@9000', true],
+  ['s=two-leaders&set=leaderStopsAtDeadline:false', false],
+  ['s=two-leaders&do=set:storageChecksTokens=true@9000', false],
+])('whether the link %s of engine 4 shows a notice is %s', (query, hasNotice) => {
+  const opened = readLink(`#/play?${query}&e=4`, catalogue);
+  expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
+});
+
 /* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
 const RELEASED = join(import.meta.dirname, '../../laws/released');
 const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));

@@ -17,8 +17,8 @@ it.each([
   'rebalance-loop',
   'rolling-deploy',
   'retry-topic',
-  'hot-key&do=set:consumers=4@7000&e=4',
-  'static-members&do=terminate:consumer-1;forMs=1000@3000,crash:consumer-1@6500&e=4',
+  'hot-key&do=set:consumers=4@7000&e=5',
+  'static-members&do=terminate:consumer-1;forMs=1000@3000,crash:consumer-1@6500&e=5',
 ])('the present tense ends when the state does in %s', (link) => {
   const { scenario, captions } = narrateLink(link);
   expect(captions.length).toBeGreaterThan(1);
@@ -26,6 +26,6 @@ it.each([
 });
 
 it('does not count a crashed consumer as present when one is added', () => {
-  const { captions } = narrateLink('crash-before-commit&do=crash:consumer-1@3000,set:consumers=3@5000&e=4');
+  const { captions } = narrateLink('crash-before-commit&do=crash:consumer-1@3000,set:consumers=3@5000&e=5');
   expect(captions.find(({ atMs }) => atMs === 5_000)?.text).toMatch(/^The number of consumers is set to 3\./);
 });

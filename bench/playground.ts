@@ -8,7 +8,7 @@ import { createSceneController } from '../src/features/panels/Stage/sceneControl
 import { getCaptionWindows } from '../src/narration/captionWindow.ts';
 import { createSession } from '../src/playback/session.ts';
 import { layoutTimelineBands } from '../src/scene/charts/timelineBands.ts';
-import { linkTo } from '../src/simulation/scenarios/linkPacking.ts';
+import { createLinkWriter } from '../src/simulation/scenarios/linkPacking.ts';
 import { isSandbox } from '../src/simulation/scenarios/sandbox.ts';
 import { saveUndoHistory } from '../src/state/undoStorage.ts';
 import { getLoaders } from '../src/worlds/loaders.ts';
@@ -67,7 +67,8 @@ async function openPlayground(worldId: string) {
 
   function save(): void {
     // One link for the URL, and one with the time for the draft.
-    for (const view of [{}, { viewMs: 0 }]) linkTo(session.getState().scenario, view, catalogue);
+    const writeLink = createLinkWriter(session.getState().scenario, catalogue)!;
+    for (const view of [{}, { viewMs: 0 }]) writeLink(view);
     saveUndoHistory(session);
   }
 

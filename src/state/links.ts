@@ -1,14 +1,19 @@
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
-import { linkTo } from '../simulation/scenarios/linkPacking.ts';
+import { createLinkWriter, type LinkWriter } from '../simulation/scenarios/linkPacking.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { getCatalogue } from './catalogues.ts';
 import { openLink } from './openLink.ts';
+
+/** The URL, the draft and *Share* link to the same scenario, each with another view. */
+const writers = new WeakMap<Scenario, LinkWriter>();
 
 /**
  * Creates a link to a scenario of a loaded world, for the current engine version. Undefined if the scenario is invalid.
  */
 export function createLink(scenario: Scenario, view: LinkView = {}): string | undefined {
-  return linkTo(scenario, view, getCatalogue(scenario.world));
+  const write = writers.get(scenario) ?? createLinkWriter(scenario, getCatalogue(scenario.world));
+  if (write !== undefined) writers.set(scenario, write);
+  return write?.(view);
 }
 
 /** Like `createLink`, but also undefined if the link would fail to open, for example because it is too long. */

@@ -20,16 +20,42 @@ const MAX_READABLE_CHANGES = 3;
  * readable link; anything else gets a checksummed blob. The scenario must have passed `checkScenario`.
  */
 export function writeLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): string {
-  return readableLink(scenario, view, catalogue) ?? blobLink(scenario, view, catalogue);
+  return packScenario(scenario, catalogue)(view);
 }
 
 /** Validates a scenario and returns its link, or undefined if it is invalid. */
 export function linkTo(scenario: Scenario, view: LinkView, catalogue: Catalogue): string | undefined {
-  const checked = recheckScenario(scenario, catalogue);
-  return checked.ok ? writeLink(checked.value, view, catalogue) : undefined;
+  return createLinkWriter(scenario, catalogue)?.(view);
 }
 
-function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): string | undefined {
+/** Writes one scenario's link for any view. */
+export type LinkWriter = (view: LinkView) => string;
+
+/** Validates and packs a scenario once, which takes milliseconds for a long script. Undefined if it is invalid. */
+export function createLinkWriter(scenario: Scenario, catalogue: Catalogue): LinkWriter | undefined {
+  const checked = recheckScenario(scenario, catalogue);
+  return checked.ok ? packScenario(checked.value, catalogue) : undefined;
+}
+
+function packScenario(scenario: Scenario, catalogue: Catalogue): LinkWriter {
+  const readableParts = getReadableParts(scenario, catalogue);
+  let writeBlobLink: LinkWriter | undefined;
+  return (view) => {
+    const link = readableParts && fragment([...readableParts, ...viewParts(view), ['e', String(ENGINE_VERSION)]]);
+    if (link !== undefined && opensAs(link, scenario, catalogue)) return link;
+    writeBlobLink ??= packBlob(scenario, catalogue);
+    return writeBlobLink(view);
+  };
+}
+
+/** The readable form is used only if it round-trips to the same scenario. */
+function opensAs(link: string, scenario: Scenario, catalogue: Catalogue): boolean {
+  const split = splitLink(link);
+  const opened = split.ok ? openSplitLink(split.value, undefined, catalogue) : split;
+  return opened.ok && isSameScenario(opened.value.scenario, scenario);
+}
+
+function getReadableParts(scenario: Scenario, catalogue: Catalogue): readonly Part[] | undefined {
   const preset = getBasePreset(catalogue, scenario);
   const world = findWorld(catalogue, scenario.world);
   if (preset === undefined || !world.ok) return undefined;
@@ -45,20 +71,14 @@ function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue):
   const set = writeParameters(world.value, changed);
   const actionsText = actions.length > MAX_READABLE_CHANGES ? writeTaps(actions) : writeActions(world.value, actions);
   if (set === undefined || actionsText === undefined) return undefined;
-  const link = fragment([
+  return [
     ['s', scenario.preset],
     ['vs', vs],
     ['r', String(scenario.seed)],
     ['until', untilMs === undefined ? undefined : String(untilMs)],
     ['set', set],
     ['do', actionsText],
-    ...viewParts(view),
-    ['e', String(ENGINE_VERSION)],
-  ]);
-  // Use the readable form only if it round-trips to the same scenario.
-  const split = splitLink(link);
-  const roundTrip = split.ok ? openSplitLink(split.value, undefined, catalogue) : split;
-  return roundTrip.ok && isSameScenario(roundTrip.value.scenario, scenario) ? link : undefined;
+  ];
 }
 
 /** The id of the preset on the second side, if the scenario compares two presets. */
@@ -67,21 +87,15 @@ function findComparedPreset({ compare }: Scenario, preset: Scenario, { presets }
   return presets.find(({ title }) => title === compare.second.label)?.preset;
 }
 
-function blobLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): string {
+function packBlob(scenario: Scenario, catalogue: Catalogue): LinkWriter {
   const preset = getBasePreset(catalogue, scenario);
   const world = findWorld(catalogue, scenario.world);
   const s = preset?.preset ?? '';
   const r = String(scenario.seed);
   const e = String(ENGINE_VERSION);
   const content = preset === undefined ? withoutPreset(scenario, world) : diffFromPreset(scenario, preset);
-  const parts: readonly Part[] = [
-    ['s', s],
-    ['r', r],
-    ...viewParts(view),
-    ['e', e],
-    ['d', encodeBlob(content, `${e}|${s}|${r}`)],
-  ];
-  return fragment(parts);
+  const d = encodeBlob(content, `${e}|${s}|${r}`);
+  return (view) => fragment([['s', s], ['r', r], ...viewParts(view), ['e', e], ['d', d]]);
 }
 
 function withoutPreset(scenario: Scenario, world: Checked<World>): JsonObject {

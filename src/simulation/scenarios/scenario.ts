@@ -1,7 +1,7 @@
 import { msToMicros } from '../kernel/time.ts';
 import type { Json, Parameters, ScriptEntry } from '../kernel/types.ts';
 import { canonicalScenario } from './canonical.ts';
-import { type JsonObject, sortedJson } from './json.ts';
+import { isList, type JsonObject, sortedJson } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import type { Scenario, ScenarioEntry, World } from './types.ts';
 
@@ -26,6 +26,12 @@ export function isSameScenario(a: Scenario, b: Scenario): boolean {
   return a === b || (a.script.length === b.script.length && sortedJson(a) === sortedJson(b));
 }
 
+/** Lists of different lengths differ, which saves serialising a long script. */
+function isSameField(a: Json | undefined, b: Json | undefined): boolean {
+  if (isList(a) && isList(b) && a.length !== b.length) return false;
+  return sortedJson(a) === sortedJson(b);
+}
+
 /** Keys that are left out of the diff, because the link carries them in `s` and `r`. */
 const UNDIFFED_KEYS: readonly string[] = ['format', 'world', 'preset', 'seed'];
 
@@ -36,7 +42,7 @@ const UNDIFFED_KEYS: readonly string[] = ['format', 'world', 'preset', 'seed'];
 export function diffFromPreset(scenario: Scenario, preset: Scenario): JsonObject {
   const difference: { [key: string]: Json } = {};
   for (const key of SCENARIO_KEYS) {
-    if (UNDIFFED_KEYS.includes(key) || sortedJson(scenario[key]) === sortedJson(preset[key])) continue;
+    if (UNDIFFED_KEYS.includes(key) || isSameField(scenario[key], preset[key])) continue;
     difference[key] = key === 'parameters' ? differingParameters(scenario, preset) : (scenario[key] ?? null);
   }
   return difference;

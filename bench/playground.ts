@@ -1,6 +1,6 @@
 import { cpus } from 'node:os';
 import process from 'node:process';
-import { setImmediate } from 'node:timers/promises';
+import { setTimeout } from 'node:timers/promises';
 import { WindowNarrator } from '../src/analysis/windowNarrator.ts';
 import { createDeskReader } from '../src/features/desk/meters.ts';
 import { getBands } from '../src/features/panels/bands.ts';
@@ -121,8 +121,8 @@ async function warmUp(worldId: string): Promise<void> {
 
 async function benchWorld(worldId: string, lastMinute: number): Promise<void> {
   await warmUp(worldId);
-  // Until the next task, the stack still holds the warm-up's run.
-  await setImmediate();
+  // The stack and V8's background compilation can hold on to earlier runs for a moment.
+  await setTimeout(1_000);
   const baseBytes = getHeapBytes();
   const { id, session, playMinute } = await openPlayground(worldId);
   const costs: Costs[] = [];

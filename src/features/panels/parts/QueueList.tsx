@@ -4,7 +4,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { getDesk } from '../../../state/worldModules.ts';
+import { findDesk } from '../../../state/worldModules.ts';
 import { Button, VisuallyHidden } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { performAtPlayhead } from '../actions.ts';
@@ -15,7 +15,7 @@ import shared from './shared.module.css';
 /** What a queue or the dead-letter queue holds. Undefined for any other process. */
 export function useQueueContents(address: Address): readonly JobLocation[] | undefined {
   const { view } = useFrame();
-  const { queues } = getDesk(useSession((state) => state.world.id));
+  const queues = useSession(({ world }) => findDesk(world.id)?.queues);
   const kind = view.process(address)?.kind;
   return kind !== undefined && queues?.kinds.includes(kind) ? queues.list(address, view) : undefined;
 }

@@ -2,11 +2,13 @@ import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros, Parameters } from '../simulation/kernel/types.ts';
 import { DAY_MS } from '../simulation/scenarios/commands.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
+import { isOnCall } from '../simulation/scenarios/onCall.ts';
+import { isSandbox } from '../simulation/scenarios/sandbox.ts';
 import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
 import { type EditableScenario, getEntryMicros, toEditableScenario, withActions } from './editableScenario.ts';
-import { withoutLaterFaults } from './takeover.ts';
+import { isFault, withoutLaterFaults } from './takeover.ts';
 
-/* A run under the desk: it has no script that acts by itself, and it doesn't end. Durations are in viewing time. */
+/* A run under the desk: no script causes faults or moves its controls, and it doesn't end. Durations are in viewing time. */
 
 const EXTENSION_MS = 60_000;
 /** The run is extended when this much of it is left. */
@@ -15,8 +17,12 @@ const HORIZON_MS = 15_000;
 /** The parameters that limit a world's jobs or requests. 0 is no limit. */
 const JOB_LIMITS = ['itemCount', 'operationCount'];
 
-/** A comparison has two runs, and a rule's recorded decisions end with the run that they were recorded for. */
-export const canHaveDesk = ({ compare, rule }: Scenario): boolean => compare === undefined && rule === undefined;
+/** Whether a run can be played freely. A rule's recorded decisions end with the run that they were recorded for. */
+export function canHaveDesk(scenario: Scenario): boolean {
+  const { compare, rule, parameters } = scenario;
+  const isByHand = parameters.byHand === true || parameters.dispatchPolicy === 'byHand';
+  return compare === undefined && rule === undefined && !isByHand && !isOnCall(scenario);
+}
 
 /** The simulated time that passes in some viewing time, at the scenario's own speed. */
 export const viewingToMicros = ({ speed }: Pick<Scenario, 'speed'>, viewingMs: number): Micros =>
@@ -30,10 +36,15 @@ export function getExtendedUntilMs(scenario: Scenario, micros: Micros): number {
   return Math.min(DAY_MS, Math.ceil(scenario.untilMs + microsToMs(Math.ceil(missing / stepMicros) * stepMicros)));
 }
 
-/** The edit state of a run under the desk. Every entry that its preset lacks is the user's, also in a link. */
-export function toDeskState(scenario: Scenario, preset: Scenario | undefined): EditableScenario {
+/**
+ * The edit state of a run under the desk. A link doesn't say whose its entries are. In a sandbox all are the user's,
+ * and elsewhere the faults and settings that the preset lacks. So a script's pending recovery outlasts an action.
+ */
+export function toDeskState(scenario: Scenario, world: World, preset: Scenario | undefined): EditableScenario {
   const scripted = new Set(preset?.script.map(sortedJson));
-  const own = scenario.script.map((entry) => !scripted.has(sortedJson(entry)) && !liftsJobLimit(entry));
+  const isUserAction = (entry: ScenarioEntry) =>
+    !scripted.has(sortedJson(entry)) && (entry.do === 'set' ? !liftsJobLimit(entry) : isFault(entry, world));
+  const own = scenario.script.map((entry) => isSandbox(scenario) || isUserAction(entry));
   return { scenario, own, off: [], hasDesk: true };
 }
 

@@ -25,8 +25,15 @@ export function createOpenActions(core: SessionCore): OpenActions {
 
   /** Captures the current state as the inverse of a step that is being undone or redone. */
   function captureStep({ atMicros, opened: other }: Pick<UndoStep, 'atMicros' | 'opened'>): UndoStep {
-    const { current, opened } = recording;
-    return { state: current, atMicros, ...(other !== undefined && { opened, previousRun: core.state.previousRun }) };
+    const { current, opened, hasDesk } = recording;
+    if (other === undefined) return { state: current, atMicros };
+    // The runs before and after a restart each have their own time.
+    return {
+      state: current,
+      atMicros: hasDesk ? playhead.micros : atMicros,
+      opened,
+      previousRun: core.state.previousRun,
+    };
   }
 
   /** Restores a step's scenario and seeks to the time of its change. */
@@ -112,7 +119,10 @@ export function createOpenActions(core: SessionCore): OpenActions {
     },
 
     redo() {
-      restoreStep(undoStack.redo(captureStep));
+      const step = undoStack.redo(captureStep);
+      // An action comes a microsecond after its step's time. Under the desk, a paused run must show it.
+      const isGesture = step?.state.hasDesk === true && step.opened === undefined;
+      restoreStep(isGesture ? { ...step, atMicros: step.atMicros + 1 } : step);
     },
 
     swapRunA() {

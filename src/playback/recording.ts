@@ -65,7 +65,8 @@ export class Recording {
   /** The edit state in which a scenario opens. */
   createInitialState(scenario: Scenario, wantsDesk = isSandbox(scenario)): EditableScenario {
     const hasDesk = wantsDesk && canHaveDesk(scenario);
-    return hasDesk ? toDeskState(scenario, this.options.getPreset?.(scenario.preset)) : toEditableScenario(scenario);
+    if (!hasDesk) return toEditableScenario(scenario);
+    return toDeskState(scenario, this.getWorldOf(scenario), this.options.getPreset?.(scenario.preset));
   }
 
   /** Under the desk, extends the run well beyond a time. */
@@ -124,14 +125,16 @@ export class Recording {
 
   /** Loads a scenario of any world with a new history. */
   load(scenario: Scenario, state: EditableScenario): void {
-    if (scenario.world !== this.world.id) {
-      const other = this.options.worldOf?.(scenario.world);
-      invariant(other !== undefined, `there is no world ${scenario.world}`);
-      this.world = other;
-    }
+    this.world = this.getWorldOf(scenario);
     this.opened = scenario;
     this.current = state;
     this.startHistory();
+  }
+
+  private getWorldOf(scenario: Scenario): World {
+    const world = scenario.world === this.world.id ? this.world : this.options.worldOf?.(scenario.world);
+    invariant(world !== undefined, `there is no world ${scenario.world}`);
+    return world;
   }
 
   private startHistory(): void {

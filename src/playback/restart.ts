@@ -5,7 +5,6 @@ import { MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
 import { DAY_MS, HOUR_MS, hasEffect } from '../simulation/scenarios/commands.ts';
 import { MAX_CAPTIONED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { createRecovery } from '../simulation/scenarios/recoveries.ts';
-import { MAX_SCRIPT_ENTRIES } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { clamp } from '../utils/math.ts';
 import { getEntryMicros } from './editableScenario.ts';
@@ -19,18 +18,18 @@ import type { SessionState } from './types.ts';
 export const PLAYGROUND_RESTARTED = 'The playground has started again with your settings.';
 
 const RESTART_AFTER_VIEWING_MS = 30 * 60_000;
-/** A busy run restarts earlier: at this share of the limits for captions, actions, links and simulated time. */
+/** A busy run restarts earlier: at this share of the limits for captions, links and simulated time. */
 const RESTART_AT_SHARE = 0.9;
 
 type RunState = Pick<SessionState, 'world' | 'scenario' | 'frame' | 'viewMicros'>;
 
-/** Restarts the run if it has outgrown its allowance, and returns whether it did. Undo returns to the old run. */
+/** Restarts the run if it has crossed a threshold, and returns whether it did. Undo returns to the old run. */
 export function restartIfDue(core: SessionCore): boolean {
   const { recording, playhead, undoStack, state } = core;
-  const allowances = countAllowancesUsed(state);
-  // A run that Undo or a link opens beyond its allowance gets another one.
-  core.initialAllowances ??= allowances;
-  if (allowances <= core.initialAllowances) return false;
+  const crossed = countCrossedThresholds(state);
+  // A run that Undo or a link opens beyond a threshold goes on until the next one.
+  core.initiallyCrossedThresholds ??= crossed;
+  if (crossed <= core.initiallyCrossedThresholds) return false;
   const { opened, current } = recording;
   const { undone } = undoStack.withStep({ state: current, atMicros: playhead.micros, opened });
   const previousRestart = undone.slice(0, -1).findLastIndex((step) => step.opened !== undefined);
@@ -41,14 +40,14 @@ export function restartIfDue(core: SessionCore): boolean {
   return true;
 }
 
-function countAllowancesUsed({ scenario, frame, viewMicros }: RunState): number {
+/** Each multiple of a threshold counts: of 30 minutes, of the events, and so on. */
+function countCrossedThresholds({ scenario, frame, viewMicros }: RunState): number {
   const viewedMicros = Math.max(0, viewMicros - msToMicros(scenario.opensAtMs ?? 0));
   return [
     viewedMicros / viewingToMicros(scenario, RESTART_AFTER_VIEWING_MS),
     viewMicros / (RESTART_AT_SHARE * msToMicros(DAY_MS)),
     frame.eventCount / (RESTART_AT_SHARE * MAX_CAPTIONED_EVENTS),
-    scenario.script.length / (RESTART_AT_SHARE * MAX_SCRIPT_ENTRIES),
-    // A reload and the phones in a live room get the run from its link.
+    // A reload and the phones in a live room get the run from its link. That is full before a script has too many entries.
     getScriptBytes(scenario) / (RESTART_AT_SHARE * MAX_BLOB_BYTES),
   ].reduce((count, share) => count + Math.floor(share), 0);
 }

@@ -35,8 +35,8 @@ export class SessionCore {
   readonly undoStack: UndoStack;
   readonly stopTracker = new StopTracker();
   readonly store: StoreApi<SessionState & SessionActions>;
-  /** How many allowances the loaded run had used when it began to play (`restart.ts`). */
-  initialAllowances: number | undefined;
+  /** How many of the thresholds for a restart the loaded run had crossed when it began to play (`restart.ts`). */
+  initiallyCrossedThresholds: number | undefined;
 
   constructor(options: SessionOptions, createActions: (core: SessionCore) => SessionActions) {
     this.recording = new Recording(options);
@@ -118,7 +118,7 @@ export class SessionCore {
     this.recording.load(scenario, state);
     this.playhead.rewind();
     this.stopTracker.reset();
-    this.initialAllowances = undefined;
+    this.initiallyCrossedThresholds = undefined;
   }
 
   private deriveState(forceRefresh: boolean) {

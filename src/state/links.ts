@@ -22,6 +22,15 @@ export function createVerifiedLink(scenario: Scenario, view: LinkView = {}): str
   return link !== undefined && openLink(link).ok ? link : undefined;
 }
 
+const tooLongCache = new WeakMap<Scenario, boolean>();
+
+/** Whether a valid scenario's link would not open, because it is too long, packed or unpacked. */
+export function isTooLongForLink(scenario: Scenario): boolean {
+  const isTooLong = tooLongCache.get(scenario) ?? createVerifiedLink(scenario) === undefined;
+  tooLongCache.set(scenario, isTooLong);
+  return isTooLong;
+}
+
 /** Rewrites a playground link as a lesson URL, so that the lesson stays open with the run. */
 export function toLessonLink(link: string, lesson: string | undefined, stage?: string, step?: string): string {
   if (lesson === undefined) return link;

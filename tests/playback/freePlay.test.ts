@@ -50,6 +50,29 @@ describe('a run under the desk', () => {
     session.getState().perform({ do: 'crash', target: 'worker-1' });
     expect(getVerbs(session)).toEqual(['crash']);
   });
+
+  test('performs a gesture during a long seek when that arrives, and keeps the earlier actions', () => {
+    let clockMs = 0;
+    const scenario = { ...getPreset('sandbox-queue')!, script: [{ atMs: 40_000, ...set('workers', 8) }] };
+    const session = openSession(scenario, { viewMicros: 50_000_000, now: () => clockMs++ });
+    expect(session.getState().viewMicros).toBeLessThan(40_000_000);
+    session.getState().perform({ do: 'crash', target: 'worker-1' });
+    while (session.getState().pendingSeekMicros !== undefined) session.getState().advance(16);
+    expect(session.getState().scenario.script.map(({ atMs }) => atMs)).toEqual([40_000, 50_000.001]);
+  });
+
+  test('shows a gesture that is redone while it is paused', () => {
+    const session = openSession('sandbox-queue');
+    const { perform, undo, redo } = session.getState();
+    perform({ do: 'crash', target: 'worker-1' });
+    undo();
+    redo();
+    expect(session.getState().frame.view.process('worker-1')!.status).toBe('crashed');
+  });
+
+  test.each(['be-the-dispatcher', 'lose-a-like', 'on-call-github-2018'])('is never %s', (preset) => {
+    expect(openSession(preset, { hasDesk: true }).getState().hasDesk).toBe(false);
+  });
 });
 
 describe('the restart', () => {
@@ -92,6 +115,8 @@ describe('the restart', () => {
     watch(session, 2);
     expect(session.getState().scenario.script).toEqual(old.scenario.script);
     expect(session.getState().viewMicros).toBe(old.viewMicros + 2_000_000 * scenario.speed);
+    session.getState().redo();
+    expect(session.getState()).toMatchObject({ scenario, viewMicros });
   });
 
   test('keeps only the last old run', () => {
@@ -101,11 +126,11 @@ describe('the restart', () => {
     expect(session.getState()).toMatchObject({ canUndo: false, scenario: { script: [] } });
   });
 
-  test('comes before the script reaches its limit of 2,000 entries, and keeps a partition', () => {
+  test('comes before the script outgrows a link, and keeps a partition', () => {
     const session = openSession('sandbox-raft');
     watch(session, 1);
     const sides = [['server-1'], ['rest']];
-    const drags = Array.from({ length: 1_800 }, (_, index) => set('linkMs', 10 + (index % 2)));
+    const drags = Array.from({ length: 1_000 }, (_, index) => set('linkMs', 10 + (index % 2)));
     session.getState().performAll([...drags, { do: 'partition', sides }]);
     watch(session, 1);
     const { scenario, frame } = session.getState();
@@ -131,6 +156,13 @@ describe('Keep playing', () => {
 
   test('drops the later faults and settings, keeps the recovery of a fault that has begun, and lifts the job limit', () => {
     expect(free.script).toEqual([script[0], script[1], { atMs: 5_000.001, ...set('itemCount', 0) }, script[4]]);
+  });
+
+  test('keeps that recovery when the user acts before it', () => {
+    const session = openSession(free, { hasDesk: true, viewMicros: 5_500_000 });
+    session.getState().perform(set('processingMs', 500));
+    expect(session.getState().scenario.script.at(-1)).toEqual(script[4]);
+    expect(session.getState().notice).toBeUndefined();
   });
 
   test('goes on from the same run, without stops, and jobs keep coming', () => {

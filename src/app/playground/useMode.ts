@@ -19,7 +19,6 @@ type ModeState = {
 export function useMode(isSheetOpen: boolean): ModeState {
   const { isFollowing } = useFollowing();
   const scenario = useSession((state) => state.opened);
-  const hasDesk = useSession((state) => state.hasDesk);
   const [dismissedScenario, setDismissedScenario] = useState<Scenario>();
   const session = useSessionStore();
   const dismiss = useCallback(() => setDismissedScenario(session.getState().opened), [session]);
@@ -28,7 +27,7 @@ export function useMode(isSheetOpen: boolean): ModeState {
 
   function getMode(): Mode {
     if (isFollowing) return 'following';
-    if (isDismissed || hasDesk) return 'explore';
+    if (isDismissed) return 'explore';
     if (isRound(scenario) && !isSheetOpen) return 'game';
     return isOnCall(scenario) ? 'onCall' : 'explore';
   }

@@ -45,7 +45,8 @@ export const useHasDares = (): boolean => useSession(({ opened }) => isSandbox(o
 /** The line beside the tools: how to use the chosen one, and after an action something to try. */
 export function Hint() {
   const instruction = useToolInstruction();
-  const showsDare = [useHasUsedTool(), useHasDares()].every(Boolean);
+  const hasUsedTool = useHasUsedTool();
+  const showsDare = useHasDares() && hasUsedTool;
   return (
     <>
       {!showsDare && <p className={styles.hint}>{`${instruction}, or a link to cut it.`}</p>}

@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react';
 import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
@@ -32,12 +31,10 @@ export const usePaneAddress = (): Address | undefined =>
 type PaneProps = {
   readonly address: Address;
   readonly className?: string | undefined;
-  /** Further buttons in its head. */
-  readonly tools?: ReactNode;
 };
 
 /** The selected queue's jobs, or the selected process's state machine. */
-export function Pane({ address, className, tools }: PaneProps) {
+export function Pane({ address, className }: PaneProps) {
   const session = useSessionStore();
   const name = useSession(({ world }) => withDisplayNames(world, address));
   const process = useFrame().view.process(address);
@@ -50,7 +47,6 @@ export function Pane({ address, className, tools }: PaneProps) {
       <header className={styles.head}>
         <h2>{title}</h2>
         <span>{contents && sumBy(contents, ({ count }) => count)}</span>
-        {tools}
         <IconButton label="Close" size="small" icon={<CloseIcon />} onClick={close} />
       </header>
       <PanelBoundary name="the pane">

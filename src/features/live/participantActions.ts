@@ -89,7 +89,7 @@ function describeStageGesture(state: SessionState, commands: readonly Command[])
  */
 export function performParticipantAction(session: Session, action: RemoteAction): string | undefined {
   const state = session.getState();
-  if (!state.playing || !acceptsParticipantActions(session)) return undefined;
+  if (!state.playing || state.pendingSeekMicros !== undefined || !acceptsParticipantActions(session)) return undefined;
   const gesture = findOfferedGesture(state, unpackGesture(action) as readonly Command[]);
   if (gesture === undefined) return undefined;
   state.performAll(gesture.commands);

@@ -23,7 +23,7 @@ import type { Command } from '../../simulation/kernel/types.ts';
 import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { getLoadedPreset } from '../../state/catalogues.ts';
+import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
 import {
   getLessonPosition,
   getLessonState,
@@ -248,7 +248,9 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (!store.getState().hasRun) store.setState({ hasRun: true });
     if (attached !== undefined && original !== undefined && current !== undefined)
       attached.show(
-        hasDesk ? toDeskState(current, getLoadedPreset(current.preset)) : toOwnedScenario(current, original),
+        hasDesk
+          ? toDeskState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset))
+          : toOwnedScenario(current, original),
       );
   }
 

@@ -3,13 +3,13 @@ import { formatCounted } from '../../format/format.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
-import { type LinkView, linkClass, MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
+import { type LinkView, linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { withRemovedFields } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
-import { createLink } from '../../state/links.ts';
+import { createLink, isTooLongForLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
@@ -117,7 +117,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
       Download the file
     </Button>
   );
-  if (link.length > MAX_LINK_LENGTH)
+  if (isTooLongForLink(scenario))
     return (
       <section className={styles.part}>
         <p>This run no longer fits into a link. The file has all of it: drop it on this page to open it.</p>

@@ -7,9 +7,9 @@ import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../../simulation/machines/machineProcess.ts';
+import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { getDesk } from '../../../state/worldModules.ts';
-import { IMPORTED_LOG_PRESET } from '../../../worlds/worldIndex.ts';
 
 /** The desk's commands that a laptop has as buttons, and a phone in a menu. */
 export function useDeskCommands() {
@@ -34,8 +34,7 @@ export function useDeskCommands() {
     /** Drops everything that the user has done. Undo brings it back. */
     startAgain() {
       const { world, opened } = session.getState();
-      const preset = opened.preset === IMPORTED_LOG_PRESET ? undefined : getLoadedPreset(opened.preset);
-      const start = preset !== undefined && preset.compare === undefined ? preset : opened;
+      const start = isSandbox(opened) ? getLoadedPreset(opened.preset)! : opened;
       open(toFreePlay(start, world, msToMicros(start.opensAtMs ?? 0), start.parameters), { hasDesk: true });
       play();
     },

@@ -7,7 +7,8 @@ import type { Scenario } from '../../../simulation/scenarios/types.ts';
 /** Under the desk, a run that *Why?* has paused goes on when the answer closes, and any list of fixes that it led to. */
 export function useResumeAfterAnswer(session: Session): void {
   const why = useWhyQuery();
-  const isOpen = [why, useRunAnalysisQuery()].some((query) => query !== undefined);
+  const analysis = useRunAnalysisQuery();
+  const isOpen = why !== undefined || analysis !== undefined;
   const wasPlaying = why?.wasPlaying === true;
   const interrupted = useRef<Scenario>(undefined);
   useEffect(() => {

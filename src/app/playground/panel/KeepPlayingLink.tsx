@@ -1,7 +1,5 @@
 import { useSession } from '../../../features/panels/useSession.ts';
 import { canHaveDesk } from '../../../playback/freePlay.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
-import { getRoundParams } from '../../../state/gameRound.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { PanelLink } from './PanelLink.tsx';
@@ -13,7 +11,6 @@ export function KeepPlayingLink() {
   const scenario = useSession((state) => state.scenario);
   if (isFollowing) return null;
   if (scenario.compare !== undefined) return <PanelLink onPress={openSandbox}>Playground</PanelLink>;
-  const isByHand = scenario.parameters.byHand === true || getRoundParams(scenario).dispatchPolicy === 'byHand';
-  if (isByHand || isOnCall(scenario) || !canHaveDesk(scenario)) return null;
+  if (!canHaveDesk(scenario)) return null;
   return <PanelLink onPress={keepPlaying}>Keep playing</PanelLink>;
 }

@@ -1,11 +1,13 @@
 import { formatCounted } from '../../format/format.ts';
 import type { Subject } from '../../narration/why.ts';
+import { BROKER } from '../shared/addresses.ts';
 import type { Desk, DeskMoment } from '../shared/desk.ts';
 import {
   aboutOldestJob,
   aboutProcess,
   backlogOf,
   countedAre,
+  cutOffUploadsAlarm,
   duplicateAlarm,
   lossAlarm,
   noLeaderAlarm,
@@ -75,6 +77,7 @@ export const desk: Desk<LeaderElection, LeaderElectionMetricId> = {
     outageAlarm('storage', 'the storage'),
     outageAlarm('lock-service', 'the lock service'),
     outageAlarm('worker', 'worker'),
+    cutOffUploadsAlarm(BROKER, 'the job board'),
     {
       metricId: 'jobsWaiting',
       when: backlogOf(6, harmRules, 'openJobs'),

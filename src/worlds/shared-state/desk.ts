@@ -1,11 +1,20 @@
 import { countedWere } from '../../simulation/scenarios/harm.ts';
 import type { Desk, DeskAlarm, DeskMoment } from '../shared/desk.ts';
-import { aboutJob, aboutLatest, countedAre, duplicateAlarm, outageAlarm, RISING } from '../shared/deskAlarms.ts';
+import {
+  aboutJob,
+  aboutLatest,
+  countedAre,
+  cutOffUploadsAlarm,
+  duplicateAlarm,
+  outageAlarm,
+  RISING,
+} from '../shared/deskAlarms.ts';
 import { jobTimeSlider, loadSlider, parameterSlider } from '../shared/deskControls.ts';
 import { getSavedOpenJobIds } from './jobTracker.ts';
 import { isLostUpdate } from './likeTracker.ts';
 import type { SharedStateMetricId } from './metrics/index.ts';
 import { type SharedStateTotals, sharedStateTotals } from './metrics/totals.ts';
+import { DATABASE, WEB_APP } from './protocol/constants.ts';
 import { getApps } from './queries.ts';
 import type { SharedState } from './types.ts';
 
@@ -31,7 +40,10 @@ const backlogAlarm: Alarm = {
   // Each process that runs a program can have one job in progress, and only the others are a backlog.
   applies: (moment) => getSavedOpenJobIds(getJobs(moment)).length > getApps(moment.view).length,
   describe: (count) => `${countedAre(count, 'job')} unfinished.`,
-  findSubject: (_, moment) => aboutJob(getSavedOpenJobIds(getJobs(moment))[0]!),
+  findSubject(_, moment) {
+    const heldIds = getApps(moment.view).map(({ data }) => data?.variables.itemId);
+    return aboutJob(getSavedOpenJobIds(getJobs(moment)).find((id) => !heldIds.includes(id))!);
+  },
 };
 
 export const desk: Desk<SharedState, SharedStateMetricId> = {
@@ -82,6 +94,8 @@ export const desk: Desk<SharedState, SharedStateMetricId> = {
     outageAlarm('app', 'app'),
     outageAlarm('web-app', 'the web app'),
     outageAlarm('worker', 'the worker'),
+    cutOffUploadsAlarm(DATABASE, 'the database', ({ task }) => task !== 'upload'),
+    cutOffUploadsAlarm(WEB_APP, 'the web app', ({ task }) => task === 'upload'),
     backlogAlarm,
     orphanAlarm,
   ],

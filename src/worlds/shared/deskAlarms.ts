@@ -1,6 +1,7 @@
 import type { HarmRules } from '../../failures/harmRules.ts';
 import { formatCounted } from '../../format/format.ts';
 import type { Subject } from '../../narration/why.ts';
+import { findBlockingRule } from '../../simulation/kernel/network.ts';
 import { getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type {
   Address,
@@ -14,6 +15,7 @@ import type {
 import { countedWere } from '../../simulation/scenarios/harm.ts';
 import { capitalize } from '../../utils/text.ts';
 import type { AlarmCondition, DeskAlarm, DeskMoment } from './desk.ts';
+import type { ProducerData } from './producer.ts';
 
 /* The status lines that several worlds' desks share. */
 
@@ -87,5 +89,24 @@ export function outageAlarm<W extends WorldTypes>(kind: ProcessKind<W>, name: st
     applies: (moment) => list(moment).length > 0 && list(moment).every(({ status }) => status !== 'up'),
     describe: () => (name.startsWith('the ') ? `${capitalize(name)} is not running.` : `No ${name} is running.`),
     findSubject: (_, moment) => aboutProcess(list(moment)[0]!.address),
+  };
+}
+
+/** A producer retries for a long time, and until it gives up, no metric counts the jobs that it can't submit. */
+export function cutOffUploadsAlarm<W extends WorldTypes>(
+  recipient: Address,
+  name: string,
+  isRecipient: (parameters: W['params']) => boolean = () => true,
+): DeskAlarm<W, never> {
+  // Of the unconfirmed jobs, an older one may have arrived just before the cut.
+  const findNewestId = ({ view }: DeskMoment<W>) =>
+    getProcesses(view, 'producer' as ProcessKind<W>)
+      .filter(({ address }) => findBlockingRule(view.rules(), address, recipient) !== undefined)
+      .flatMap(({ data }) => (data as ProducerData | undefined)?.pending ?? [])
+      .at(-1)?.item.id;
+  return {
+    applies: (moment) => isRecipient(moment.view.parameters) && findNewestId(moment) !== undefined,
+    describe: () => `Uploads can’t reach ${name}.`,
+    findSubject: (_, moment) => aboutJob(findNewestId(moment)!),
   };
 }

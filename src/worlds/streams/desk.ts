@@ -1,7 +1,16 @@
 import { formatCounted } from '../../format/format.ts';
 import { countedWere } from '../../simulation/scenarios/harm.ts';
+import { BROKER } from '../shared/addresses.ts';
 import type { Desk, DeskAlarm, DeskMoment } from '../shared/desk.ts';
-import { aboutJob, aboutLatest, duplicateAlarm, lossAlarm, outageAlarm, RISING } from '../shared/deskAlarms.ts';
+import {
+  aboutJob,
+  aboutLatest,
+  cutOffUploadsAlarm,
+  duplicateAlarm,
+  lossAlarm,
+  outageAlarm,
+  RISING,
+} from '../shared/deskAlarms.ts';
 import { jobTimeSlider, loadSlider, parameterSlider } from '../shared/deskControls.ts';
 import type { StreamsMetricId } from './metrics/index.ts';
 import { type StreamsTotals, streamsTotals } from './metrics/totals.ts';
@@ -97,6 +106,7 @@ export const desk: Desk<Streams, StreamsMetricId> = {
     outageAlarm('broker', 'the broker'),
     outageAlarm('coordinator', 'the coordinator'),
     outageAlarm('consumer', 'consumer'),
+    cutOffUploadsAlarm(BROKER, 'the broker'),
     {
       metricId: 'revocations',
       when: RISING,

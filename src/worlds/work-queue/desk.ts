@@ -11,6 +11,7 @@ import {
   aboutProcess,
   backlogOf,
   countedAre,
+  cutOffUploadsAlarm,
   duplicateAlarm,
   lossAlarm,
   outageAlarm,
@@ -94,6 +95,7 @@ export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
       describe: (count) => `${formatCounted(count, 'job')} just failed to reach the queue.`,
       findSubject: (recent) => aboutJob(recent.findLast((entry) => entry.kind === 'submissionFailed')!.data.itemId),
     },
+    cutOffUploadsAlarm(BROKER, 'the queue'),
     {
       metricId: 'ready',
       when: backlogOf(5, harmRules, 'open'),

@@ -22,3 +22,25 @@ it('a job that a claim timeout has freed waits again', () => {
   expect(player.wait(0.25).status).toMatch(/jobs are unfinished/);
   expect(player.askWhy()!.question).toMatch(/^Why does job \d+ wait\?$/);
 });
+
+it.each([
+  ['work-queue', 'producer-1', 'broker', 'the queue'],
+  ['leader-election', 'producer-1', 'broker', 'the job board'],
+  ['streams', 'producer', 'broker', 'the broker'],
+  ['shared-state', 'producer', 'database', 'the database'],
+] as const)(
+  'in %s, the status line says that uploads are cut off, until the link is back',
+  (worldId, from, to, name) => {
+    const player = openSandbox(worldId, 3).perform({ do: 'cut', from, to }).wait(4);
+    expect(player.status).toBe(`Uploads can’t reach ${name}.`);
+    expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/The link between .* broke/);
+    expect(player.perform({ do: 'heal' }).wait(0.25).status).not.toMatch(/Uploads/);
+  },
+);
+
+it('*Why?* about a backlog in the database asks about a job that no app works on', () => {
+  const player = openSandbox('shared-state').slide('job-time', 6_000);
+  player.waitFor(() => /unfinished/.test(player.status));
+  const [, jobId] = /^Why does job (\d+) wait\?$/.exec(player.askWhy()!.question)!;
+  expect(Number(jobId)).toBeGreaterThan(player.view.process('app-1')!.data.variables.itemId);
+});

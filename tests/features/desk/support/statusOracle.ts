@@ -64,6 +64,16 @@ const NO_LEADER: Line = {
 
 const WAIT = /wait|^Where is|[Pp]ending/;
 
+const CUT_OFF_UPLOADS: Line = {
+  text: /^Uploads can’t reach the [a-z ]+\.$/,
+  amount: ({ view }) =>
+    view.rules().length *
+    view
+      .addresses()
+      .filter((address) => address.startsWith('producer') && view.process(address)!.data?.pending.length > 0).length,
+  why: /(job|record) \d+/,
+};
+
 const LINES: ByWorld<readonly Line[]> = {
   'work-queue': [
     lost('lost'),
@@ -71,6 +81,7 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('broker', 'queue'),
     outage('worker', 'worker'),
     total(/^(\d+) jobs? just failed to reach the queue\.$/, 'submissionsFailed', /job \d+/),
+    CUT_OFF_UPLOADS,
     level(/^(\d+) jobs are waiting\.$/, 'ready', WAIT, 5),
     deadLetters('deadLettered'),
   ],
@@ -93,6 +104,7 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('storage', 'storage'),
     outage('lock-service', 'lock service'),
     outage('worker', 'worker'),
+    CUT_OFF_UPLOADS,
     level(/^(\d+) jobs are still on the job board\.$/, 'jobsWaiting', WAIT),
     level(/^(\d+) jobs are unfinished\.$/, 'openJobs', WAIT, 10),
   ],
@@ -125,6 +137,7 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('broker', 'broker|stream'),
     outage('coordinator', 'coordinator|lease store'),
     outage('consumer', 'consumer'),
+    CUT_OFF_UPLOADS,
     total(/^Rebalancing just caused (\d+) revocations?\.$/, 'revocations', /rebalance/),
     level(/^Record \d+ has failed, and blocks \w+ \d+\.$/, 'failures', /block|fail|wait/),
     level(/^The lag is (\d+) records\.$/, 'lag', WAIT),
@@ -139,6 +152,7 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('app', 'app'),
     outage('web-app', 'web app'),
     outage('worker', 'worker'),
+    CUT_OFF_UPLOADS,
     level(/^(\d+) jobs are unfinished\.$/, 'unfinished', WAIT, 4),
     level(/^(\d+) jobs? (?:is|are) orphaned/, 'forgotten', /never done/, 1),
   ],

@@ -2,6 +2,7 @@ import { useMemo, useSyncExternalStore } from 'react';
 import type { Session } from '../../playback/session.ts';
 import type { Frame } from '../../playback/types.ts';
 import { getDesk } from '../../state/worldModules.ts';
+import type { MetricId } from '../../worlds/metricIds.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { createDeskReader, type DeskReading } from './meters.ts';
 
@@ -13,21 +14,30 @@ export function useDeskReading(): DeskReading {
   return useSyncExternalStore(session.subscribe, getSnapshot);
 }
 
-/** The snapshot keeps its identity until something that is shown changes, and throughout a long seek. */
+/** The snapshot keeps its identity until something that is shown changes. */
 function createSnapshotGetter(session: Session, worldId: string): () => DeskReading {
   const read = createDeskReader(session, getDesk(worldId));
   const toKey = ({ meters, status }: DeskReading) => JSON.stringify([meters, status?.text]);
   let frame: Frame | undefined;
   // A slow device opens a run over several frames, and what it passes on the way, such as the first election, is no harm.
-  let reading: DeskReading = { ...read(), status: undefined };
+  let reading: DeskReading = {
+    meters: read().meters.map((meter) => ({ ...meter, isAlarming: false })),
+    status: undefined,
+  };
   let key = toKey(reading);
   return () => {
     const state = session.getState();
-    if (state.frame === frame || state.pendingSeekMicros !== undefined || state.world.id !== worldId) return reading;
+    if (state.frame === frame || state.world.id !== worldId) return reading;
     frame = state.frame;
-    const next = read();
+    const next = state.pendingSeekMicros === undefined ? read() : withValues(reading, frame);
     const nextKey = toKey(next);
     if (nextKey !== key) [reading, key] = [next, nextKey];
     return reading;
   };
 }
+
+/** During a long seek only the numbers follow the picture, because the rest needs samples of the run's past. */
+const withValues = ({ meters, status }: DeskReading, { metrics }: Frame): DeskReading => ({
+  meters: meters.map((one) => ({ ...one, value: metrics.get(one.meter.metricId as MetricId)?.value ?? 0 })),
+  status,
+});

@@ -10,6 +10,7 @@ import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import {
   Button,
   ChevronDownIcon,
+  ChevronLeftIcon,
   FullScreenIcon,
   IconButton,
   MenuButton,
@@ -65,6 +66,7 @@ export const DeskBar = memo(function DeskBar({
       <div className={styles.tools}>
         {isProjected && <DeskWall />}
         {live && <live.Badge />}
+        {isPhone && <BackToPicture />}
         {!isPhone && (
           <Button kind="plain" onClick={openSettings}>
             All settings
@@ -91,6 +93,16 @@ export const DeskBar = memo(function DeskBar({
     </header>
   );
 });
+
+function BackToPicture() {
+  const { showsMessages, toggleMessages } = useDeskCommands();
+  if (!showsMessages) return null;
+  return (
+    <Button kind="plain" icon={<ChevronLeftIcon />} onClick={toggleMessages}>
+      Picture
+    </Button>
+  );
+}
 
 /** What a larger screen has as buttons. */
 function usePhoneItems(): MenuProps['items'] {

@@ -162,6 +162,13 @@ describe('a time window', () => {
       }),
     );
   });
+
+  it.each([
+    [6_000_000, 14_000_000, '10 s'],
+    [310_000, 690_000, '0.5'],
+  ])('labels the only tick between %i and %i µs without needless digits', (fromMicros, toMicros, label) => {
+    expect(getTimeTicks({ fromMicros, toMicros }, 1).map((tick) => tick.label)).toEqual([label]);
+  });
 });
 
 // ————— Simulated runs —————

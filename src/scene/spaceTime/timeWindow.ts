@@ -85,7 +85,8 @@ export function getTimeTicks({ fromMicros, toMicros }: TimeWindow, maxCount: num
   const spanMicros = toMicros - fromMicros;
   const unit = spanMicros > 3 * HOUR_MICROS ? HOUR_MICROS : spanMicros > 120_000_000 ? 60_000_000 : 1_000_000;
   const ticks = scaleLinear([fromMicros / unit, toMicros / unit], [0, 1]).ticks(Math.max(1, maxCount));
-  const step = ((ticks[1] ?? 1) - (ticks[0] ?? 0)) * (unit / 1_000_000);
+  // A single tick needs only its own digits.
+  const step = (ticks.length > 1 ? ticks[1]! - ticks[0]! : ticks[0] || 1) * (unit / 1_000_000);
   let digits = 0;
   for (let rest = step; digits < 6 && (rest < 0.99 || Math.abs(rest - Math.round(rest)) > 0.001); rest *= 10) digits++;
   return ticks.map((at) => ({ atMicros: Math.round(at * unit), label: formatTick(at * unit, digits, toMicros) }));

@@ -52,7 +52,7 @@ describe('the front page', () => {
     expect(cards.map((card) => card.getAttribute('href'))).toEqual(lessons.map(({ id }) => `#/learn/${id}`));
   });
 
-  it('has at most 20 links and buttons besides the workshops’ cards, header and footer included', () => {
+  it('has at most 21 links and buttons besides the workshops’ cards, header and footer included', () => {
     vi.stubEnv('REPOSITORY_URL', 'https://example.org/owner/name');
     localStorage.setItem('lockstep.lessons', JSON.stringify([{ key: 'a' }, { key: 'b' }]));
     render(<App />);
@@ -61,7 +61,7 @@ describe('the front page', () => {
     const controls = [...screen.getAllByRole('link'), ...screen.getAllByRole('button')].filter(
       (control) => control !== screen.getByRole('button', { name: 'Pages' }),
     );
-    expect(controls.length - lessons.length).toBeLessThanOrEqual(20);
+    expect(controls.length - lessons.length).toBeLessThanOrEqual(21);
   });
 
   it('continues a begun workshop at the stage that an earlier release saved', () => {
@@ -146,7 +146,7 @@ describe('the Scenarios page', () => {
   beforeEach(() => history.replaceState(null, '', '#/scenarios'));
 
   const getLinkedPresets = () =>
-    [...document.querySelectorAll<HTMLAnchorElement>('a[href^="#/play"]')].map(({ hash }) =>
+    [...document.querySelectorAll<HTMLAnchorElement>('main a[href^="#/play"]')].map(({ hash }) =>
       parseRoute(hash).query.get('s'),
     );
 

@@ -102,7 +102,9 @@ it.each([1, 2, 3, 4, 5, 6])(
       await advanceTime(1_000);
       const opened = openLink(location.hash);
       const { script = [], ...run } = opened.ok ? opened.value.scenario : {};
-      expect({ ...run, actions: script.length - preset(name).script.length }).toMatchObject({ preset: name, actions });
+      // A kill takes over from the preset's own faults, so the script's length doesn't count the kills.
+      const added = script.filter(({ atMs }) => !preset(name).script.some((entry) => entry.atMs === atMs));
+      expect({ ...run, actions: added.length }).toMatchObject({ preset: name, actions });
       await move(1);
     }
   },

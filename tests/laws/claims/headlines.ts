@@ -250,8 +250,11 @@ const getSharedStateNumbers = (id: string) => (truth: GroundTruth) => {
   if (truth.has('likeStarted') || (id === 'likes' && saved === 0))
     return [countCommittedLikes(truth), countLostLikes(truth)];
   const finished = truth.jobs('effectApplied');
+  // A claim timeout that is switched on later frees a job again.
+  const getLastId = (kind: string, itemId: number) => truth.findEntries(kind, { itemId }).at(-1)?.id ?? -1;
+  const isForgotten = (job: number) => !finished.has(job) && getLastId('jobLost', job) > getLastId('claimExpired', job);
   const failures = {
-    forgotten: [...truth.jobs('jobLost')].filter((job) => !finished.has(job)).length,
+    forgotten: [...truth.jobs('jobLost')].filter(isForgotten).length,
     duplicates: countRepeatedEffects(truth),
   };
   return [

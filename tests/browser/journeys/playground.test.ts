@@ -187,7 +187,7 @@ test('the status line names a harm, Why? asks about it and then resumes, and a s
     .getByText(/just lost/)
     .waitFor();
   await controls(page).getByRole('button', { name: 'Why?' }).click();
-  await page.getByRole('heading', { name: /^Why was job \d+ lost/ }).waitFor();
+  await page.getByRole('heading', { name: /^Why is job \d+ lost/ }).waitFor();
   await button(page, 'Play').waitFor();
   await page.keyboard.press('Escape');
   await expectPlaying(page);

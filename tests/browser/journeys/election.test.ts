@@ -41,7 +41,7 @@ for (const [fence, drawer, outcome] of [
 ] as const) {
   test(`a leader paused from its menu writes late, ${fence} fencing`, async ({ open }) => {
     const scenario = fence === 'with' ? 'paused-zombie-fenced' : 'paused-zombie';
-    // In the middle of a write; the scenario's own pause comes a second later.
+    // In the middle of a write. The user's pause switches off the scenario's own, and its resume.
     const { page } = await open(`#/play?s=${scenario}&t=3600`, LAPTOP);
     await waitForPlayground(page);
     await node(page, 'coordinator-1').click();
@@ -49,6 +49,8 @@ for (const [fence, drawer, outcome] of [
     await node(page, 'coordinator-1', 'paused').waitFor();
     await scrubTo(page, 13_000);
     expect(await readDrawer(page, drawer)).not.toMatch(outcome);
+    await node(page, 'coordinator-1').click();
+    await menuItem(page, /^Resume/).click();
     await scrubTo(page, 15_000);
     expect(await readDrawer(page, drawer)).toMatch(outcome);
   });

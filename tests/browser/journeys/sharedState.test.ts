@@ -92,6 +92,8 @@ test('on a laptop a user breaks the dual write, then the outbox, and switches th
   await scrubTo(page, 7_500);
   await action(page, 'Kill the relay').click();
   await scrubTo(page, 17_000);
+  // The user has taken over, so the script no longer restarts the web app.
+  await action(page, 'Restart').click();
   await action(page, 'Restart').click();
   await expectVerdict(['No duplicate effects']);
 

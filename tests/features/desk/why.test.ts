@@ -34,7 +34,7 @@ it.each([
     const player = openSandbox(worldId, 3).perform({ do: 'cut', from, to }).wait(4);
     expect(player.status).toBe(`Uploads can’t reach ${name}.`);
     expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/The link between .* broke/);
-    expect(player.perform({ do: 'heal' }).wait(0.25).status).not.toMatch(/Uploads/);
+    expect(player.perform({ do: 'mend', from, to }).wait(0.25).status).not.toMatch(/Uploads/);
   },
 );
 

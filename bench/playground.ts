@@ -8,6 +8,7 @@ import { createSceneController } from '../src/features/panels/Stage/sceneControl
 import { getCaptionWindows } from '../src/narration/captionWindow.ts';
 import { createSession } from '../src/playback/session.ts';
 import { layoutTimelineBands } from '../src/scene/charts/timelineBands.ts';
+import { readLink } from '../src/simulation/scenarios/link.ts';
 import { createLinkWriter } from '../src/simulation/scenarios/linkPacking.ts';
 import { isSandbox } from '../src/simulation/scenarios/sandbox.ts';
 import { saveUndoHistory } from '../src/state/undoStorage.ts';
@@ -25,7 +26,7 @@ const WARM_UP_MINUTES = 3;
 const FRAMES_PER_MINUTE = 3_600;
 /** The other minutes are played in fewer, longer frames. */
 const FRAMES_PER_SKIPPED_MINUTE = 60;
-/** The page throttles the desk and the timeline to ten updates a second. */
+/** The page throttles the guarantees and the timeline to ten updates a second. */
 const FRAMES_PER_PANEL_UPDATE = 6;
 const VIEWPORT = { size: { width: 1_000, height: 480 }, unit: 1, insets: { top: 0, bottom: 48 } };
 
@@ -60,14 +61,23 @@ async function openPlayground(worldId: string) {
   const readDesk = createDeskReader(session, desk);
   let narrator = new WindowNarrator(sandbox, world);
 
+  let shownFrame = session.getState().frame;
+  /** The picture and the desk follow every frame that differs. */
+  function updateStage(): void {
+    scene.renew();
+    if (session.getState().frame !== shownFrame) readDesk();
+    shownFrame = session.getState().frame;
+  }
+
   function updatePanels() {
     const { frame, frontier, frontierMicros, untilMicros } = session.getState();
-    return [readDesk(), frame.invariants, layoutTimelineBands(getBands(world, frontier), frontierMicros, untilMicros)];
+    return [frame.invariants, layoutTimelineBands(getBands(world, frontier), frontierMicros, untilMicros)];
   }
 
   function save(): void {
-    // One link for the URL, and one with the time for the draft.
+    // One link to check that it opens, one for the URL, and one with the time for the draft.
     const writeLink = createLinkWriter(session.getState().scenario, catalogue)!;
+    readLink(writeLink({}), catalogue);
     for (const view of [{}, { viewMs: 0 }]) writeLink(view);
     saveUndoHistory(session);
   }
@@ -84,8 +94,7 @@ async function openPlayground(worldId: string) {
     for (let frame = 0; frame < count; frame++) {
       advance(frameMs, Number.POSITIVE_INFINITY);
       finishSeek();
-      scene.renew();
-      session.getState().frame.metrics;
+      updateStage();
       if (frame % FRAMES_PER_PANEL_UPDATE === 0) updatePanels();
     }
   }
@@ -100,7 +109,7 @@ async function openPlayground(worldId: string) {
       const act = () => {
         performAll(gesture(session.getState().frame.view));
         finishSeek();
-        scene.renew();
+        updateStage();
         updatePanels();
       };
       costs.action += measureCpuMs(act) / routine.length;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { WorldId } from '../../../src/worlds/order.ts';
+import type { AppData } from '../../../src/worlds/shared-state/protocol/app.ts';
 import { type DeskPlayer, openSandbox } from './support/deskPlayer.ts';
 
 it.each([
@@ -42,5 +43,5 @@ it('*Why?* about a backlog in the database asks about a job that no app works on
   const player = openSandbox('shared-state').slide('job-time', 6_000);
   player.waitFor(() => /unfinished/.test(player.status));
   const [, jobId] = /^Why does job (\d+) wait\?$/.exec(player.askWhy()!.question)!;
-  expect(Number(jobId)).toBeGreaterThan(player.view.process('app-1')!.data.variables.itemId);
+  expect(Number(jobId)).toBeGreaterThan((player.view.process('app-1')!.data as AppData).variables.itemId!);
 });

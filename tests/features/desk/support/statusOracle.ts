@@ -1,9 +1,12 @@
 import { expect } from 'vitest';
+import { getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
 import type { WorldView } from '../../../../src/simulation/kernel/types.ts';
 import { isSandbox } from '../../../../src/simulation/scenarios/sandbox.ts';
 import type { World } from '../../../../src/simulation/scenarios/types.ts';
+import { sumBy } from '../../../../src/utils/math.ts';
 import { type ByWorld, getForWorld } from '../../../../src/worlds/order.ts';
+import type { ProducerData } from '../../../../src/worlds/shared/producer.ts';
 import { freshRun } from '../../../support/freshRun.ts';
 import type { DeskPlayer } from './deskPlayer.ts';
 
@@ -68,9 +71,7 @@ const CUT_OFF_UPLOADS: Line = {
   text: /^Uploads can’t reach the [a-z ]+\.$/,
   amount: ({ view }) =>
     view.rules().length *
-    view
-      .addresses()
-      .filter((address) => address.startsWith('producer') && view.process(address)!.data?.pending.length > 0).length,
+    sumBy(getProcesses(view, 'producer'), ({ data }) => (data as ProducerData | undefined)?.pending.length ?? 0),
   why: /(job|record) \d+/,
 };
 

@@ -7,7 +7,7 @@ type ResponseOf<Kind> = Extract<AnalysisResponse, { readonly kind: Kind }>;
 
 /**
  * Asks the shared worker until it responds with `responseKind`, and returns a cancel function. Each attempt creates its
- * request anew, so that a retry narrates the run as it is by then.
+ * request again, so that a retry narrates the run as it is by then.
  */
 export function requestCaptions<Request extends AnalysisRequestBody, Kind extends AnalysisResponse['kind']>(
   createRequest: () => Request,

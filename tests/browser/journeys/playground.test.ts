@@ -197,6 +197,16 @@ test('the status line names a harm, Why? asks about it and then resumes, and a s
     .waitFor();
 });
 
+test('on a phone, Messages has a way back to the picture', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-queue', PHONE);
+  await button(page, 'More').tap();
+  await page.getByRole('menu').getByText('Messages').tap();
+  await button(page, 'Back to the picture').tap();
+  await node(page, 'worker-1').waitFor();
+  await page.getByRole('combobox', { name: 'Playground' }).waitFor();
+  await expectPlaying(page);
+});
+
 test('a drag that rests acts before its release, and is one undo step', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-raft', LAPTOP);
   const { x, y, width, height } = (await slider(page, 'Message loss').boundingBox())!;

@@ -52,21 +52,15 @@ export const DeskBar = memo(function DeskBar({
   onFullscreen,
 }: DeskBarProps) {
   const live = useLiveSession();
-  const opened = useSession((state) => state.opened);
   const phoneItems = usePhoneItems();
   const isProjected = useIsProjected();
   return (
     <header className={barStyles.bar}>
       {siteMenu}
-      {isSandbox(opened) ? (
-        <Tabs current={opened} theme={theme} isPhone={isPhone} />
-      ) : (
-        <h1 className={styles.title}>{opened.title}</h1>
-      )}
+      <Title theme={theme} isPhone={isPhone} />
       <div className={styles.tools}>
         {isProjected && <DeskWall />}
         {live && <live.Badge />}
-        {isPhone && <BackToPicture />}
         {!isPhone && (
           <Button kind="plain" onClick={openSettings}>
             All settings
@@ -94,16 +88,6 @@ export const DeskBar = memo(function DeskBar({
   );
 });
 
-function BackToPicture() {
-  const { showsMessages, toggleMessages } = useDeskCommands();
-  if (!showsMessages) return null;
-  return (
-    <Button kind="plain" icon={<ChevronLeftIcon />} onClick={toggleMessages}>
-      Picture
-    </Button>
-  );
-}
-
 /** What a larger screen has as buttons. */
 function usePhoneItems(): MenuProps['items'] {
   const { isFollowing } = useFollowing();
@@ -117,7 +101,30 @@ function usePhoneItems(): MenuProps['items'] {
   ];
 }
 
-type TabsProps = Pick<DeskBarProps, 'theme' | 'isPhone'> & { readonly current: Scenario };
+type TitleProps = Pick<DeskBarProps, 'theme' | 'isPhone'>;
+
+function Title({ theme, isPhone }: TitleProps) {
+  const opened = useSession((state) => state.opened);
+  const { showsMessages, toggleMessages } = useDeskCommands();
+  const showsBack = isPhone && showsMessages;
+  if (!showsBack && !isSandbox(opened)) return <h1 className={styles.title}>{opened.title}</h1>;
+  return (
+    <>
+      <VisuallyHidden>
+        <h1>{opened.title}</h1>
+      </VisuallyHidden>
+      {showsBack ? (
+        <Button kind="plain" icon={<ChevronLeftIcon />} onClick={toggleMessages}>
+          Back to the picture
+        </Button>
+      ) : (
+        <Tabs current={opened} theme={theme} isPhone={isPhone} />
+      )}
+    </>
+  );
+}
+
+type TabsProps = TitleProps & { readonly current: Scenario };
 
 /** Where the tabs don't fit, the style sheet shows the select instead. */
 function Tabs({ current, theme, isPhone }: TabsProps) {
@@ -125,9 +132,6 @@ function Tabs({ current, theme, isPhone }: TabsProps) {
   const toHash = (preset: string) => toSandboxLink(preset, theme);
   return (
     <>
-      <VisuallyHidden>
-        <h1>{current.title}</h1>
-      </VisuallyHidden>
       {!isPhone && (
         <nav className={styles.tabs} aria-label="Playgrounds">
           {sandboxes.map(({ preset, name }) => (

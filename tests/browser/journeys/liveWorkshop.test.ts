@@ -4,6 +4,7 @@ import {
   action,
   button,
   expect,
+  getPositionMicros,
   PROJECTOR,
   panel,
   primaryButton,
@@ -108,6 +109,9 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await expectOnWall('2 votes');
   // The votes show during the run too, but only its verdict is something to lose.
   await expectOnWall('fails: 1 duplicate');
+  // A reload restores the time from the history entry, whose writes are debounced.
+  const verdictMs = (await getPositionMicros(wall)) / 1_000;
+  await expect.poll(() => wall.evaluate(() => history.state?.viewMs)).toBeCloseTo(verdictMs, 0);
 
   await room.killServer();
   await room.startServer();

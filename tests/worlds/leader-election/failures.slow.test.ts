@@ -6,7 +6,7 @@ import { diagnose, loadCase, loadReport } from '../../support/fixes.ts';
 import { testFailures } from '../../support/testFailures.ts';
 
 const ONLY_MORE_REQUESTS = 'It only adds requests, which cost nothing in the model.';
-const CEILING = 'The stretched timer would be beyond 60 s, so it is not offered.';
+const CEILING = 'The stretched timer would be beyond its ceiling, so it is not offered.';
 const FLOOR = 'The stretched timers are longer than those that vendors use, so they are shortened.';
 
 testFailures('leader-election', {

@@ -6,14 +6,23 @@ const MIN_DURATION_SHARE = 0.005;
 /** A backlog is normal below this many jobs, and below this share of all jobs. */
 const NORMAL_BACKLOG = { jobs: 3, share: 0.1 };
 
-type RunFacts = { readonly scenario: Scenario; readonly arrivals: number; readonly violatedIds: readonly string[] };
+type RunFacts = {
+  readonly scenario: Scenario;
+  readonly sinceMs?: number | undefined;
+  readonly arrivals: number;
+  readonly violatedIds: readonly string[];
+};
+
+/** The length of the run, or of the period that counts. */
+export const getLengthMs = ({ scenario, sinceMs = 0 }: RunFacts): number => scenario.untilMs - sinceMs;
 
 /** The smallest amount of a harm that matters in this run. */
-export function getHarmFloor(harm: Harm, { scenario, arrivals, violatedIds }: RunFacts): number {
+export function getHarmFloor(harm: Harm, run: RunFacts): number {
+  const { scenario, arrivals, violatedIds } = run;
   const { unit, invariantIds } = harm;
   // The invariant's own limit has decided that it matters.
   if (unit === 'ms' && invariantIds?.some((id) => violatedIds.includes(id))) return Number.MIN_VALUE;
   const floor = harm.getFloor?.(scenario.parameters);
   if (unit === 'backlog') return Math.max(NORMAL_BACKLOG.jobs + (floor ?? 0), NORMAL_BACKLOG.share * arrivals);
-  return floor ?? (unit === 'ms' ? MIN_DURATION_SHARE * scenario.untilMs : 1);
+  return floor ?? (unit === 'ms' ? MIN_DURATION_SHARE * getLengthMs(run) : 1);
 }

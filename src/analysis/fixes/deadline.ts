@@ -2,7 +2,7 @@ import { formatDuration } from '../../format/format.ts';
 import type { Deadline, LateChange } from '../../narration/fix.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Command, Micros, Parameters } from '../../simulation/kernel/types.ts';
-import { toCommands, withChanges, withCommandsAt } from './changes.ts';
+import { needsRestart, toCommands, withChanges, withCommandsAt } from './changes.ts';
 import { describeChangeOf } from './describeFix.ts';
 import { findLatestHelpfulTime } from './latestHelpfulTime.ts';
 import { findViolatedId, getAmount } from './summary.ts';
@@ -51,10 +51,9 @@ export function findSettingDeadline(baseline: Baseline, changes: Parameters): De
   const best = { run: fromStart, gain: getGain(baseline, fromStart) };
   const endMicros = msToMicros(base.scenario.untilMs);
   const commands = toCommands(changes);
-  const needsRestart = base.world.parameters.some(
-    (parameter) => parameter.name in changes && parameter.changes === 'restart',
-  );
-  const untilMicros = needsRestart ? 0 : (findLastFullEffect(baseline, commands, best, [0, endMicros]) ?? 0);
+  const untilMicros = needsRestart(changes, base.world)
+    ? 0
+    : (findLastFullEffect(baseline, commands, best, [0, endMicros]) ?? 0);
   if (untilMicros < MIN_DEADLINE_SHARE * endMicros)
     return { fromMicros: 0, untilMicros: 0, text: 'Works only if it is in place from the start.', late: [] };
   const text = `Works if done within the first ${formatDuration(untilMicros)}.`;

@@ -1,4 +1,4 @@
-import type { Diagnosis, Fix, FixReport } from '../../narration/fix.ts';
+import type { Diagnosis, Fix, FixReport, Scope } from '../../narration/fix.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import { getReplayOff } from '../../simulation/scenarios/logReplay.ts';
@@ -9,6 +9,7 @@ import { getEffectiveChanges, toChanges, toCommands, withChanges } from './chang
 import { findSettingDeadline } from './deadline.ts';
 import { describeChanges, describeTrial } from './describeFix.ts';
 import { diagnoseRun } from './diagnose.ts';
+import { getAnswerPeriod } from './scope.ts';
 import { findWorstHarm, getAmount, type RunSummary, summarizeRun } from './summary.ts';
 import { type Baseline, isHelpful, runTrial } from './trial.ts';
 
@@ -25,6 +26,8 @@ export type FixOptions = {
   readonly hasDeadlines?: boolean | undefined;
   /** What an on-call player did. The run is the one in which nobody acts. */
   readonly playerCommands?: readonly Command[] | undefined;
+  /** The question is about the end of the run, or about the violation of `invariantId`. */
+  readonly scope?: Scope | undefined;
 };
 
 /**
@@ -38,7 +41,7 @@ export function toBaseRun(run: RunSummary): RunSummary {
     Object.keys(replayOff).length === 0
       ? inlineRandomFaults(scenario, world)
       : { ...scenario, parameters: { ...scenario.parameters, ...replayOff } };
-  return base === scenario ? run : summarizeRun(base, world);
+  return base === scenario ? run : summarizeRun(base, world, { sinceMs: run.sinceMs });
 }
 
 /**
@@ -47,7 +50,8 @@ export function toBaseRun(run: RunSummary): RunSummary {
  */
 export function* findFixes(original: RunSummary, options: FixOptions = {}): Generator<FixReport> {
   const { scenario, world } = original;
-  let report: FixReport = { failures: [], actions: [], playerFixes: [] };
+  const period = getAnswerPeriod(original, original);
+  let report: FixReport = { failures: [], actions: [], playerFixes: [], ...(period && { period }) };
   const harm = findWorstHarm(original, options.invariantId);
   if (harm === undefined) return yield report;
   const summarize = (other: Harm) => `${other.summarize(getAmount(original, other))}.`;
@@ -57,7 +61,8 @@ export function* findFixes(original: RunSummary, options: FixOptions = {}): Gene
     return yield { ...report, failures: [toUndiagnosed(world.id, summarize(harm), caveat)] };
   }
   const replayOff = toCommands(getReplayOff(scenario, world));
-  const failures = diagnoseRun({ known: run, whole: run, harm, summary: summarize(harm) }, summarize).map((diagnosis) =>
+  const query = { known: run, whole: run, harm, summary: summarize(harm), offers: options.scope?.offers };
+  const failures = diagnoseRun(query, summarize).map((diagnosis) =>
     mapFixes(diagnosis, (fix) => ({ ...fix, commands: [...replayOff, ...fix.commands] })),
   );
   report = { ...report, failures };
@@ -97,9 +102,9 @@ const mapFixes = (diagnosis: Diagnosis, map: (fix: Fix) => Fix): Diagnosis => ({
 
 /** A player's changes need not be in the catalogue. Each is tried alone, and if none helps, all together. */
 function findPlayerFixes(baseline: Baseline, commands: readonly Command[]): readonly Fix[] {
-  const { scenario, world } = baseline.run;
+  const { scenario } = baseline.run;
   const toFix = (tried: readonly Command[]): readonly Fix[] => {
-    const changes = getEffectiveChanges(toChanges(tried), scenario, world);
+    const changes = getEffectiveChanges(toChanges(tried), baseline.run);
     if (Object.keys(changes).length === 0) return [];
     const trial = runTrial(baseline, withChanges(scenario, changes));
     if (!isHelpful(trial)) return [];

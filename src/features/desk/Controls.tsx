@@ -1,11 +1,12 @@
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import { cx, Switch } from '../../ui/index.ts';
 import type { DeskSwitch } from '../../worlds/shared/desk.ts';
+import { getSwitchCommands, readSwitch } from '../../worlds/shared/deskSwitches.ts';
 import { ACTION_ICONS } from '../panels/actionIcons.tsx';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { BreakSlider } from './BreakSlider.tsx';
 import styles from './Controls.module.css';
-import { type DeskButton, getButtons, getSwitchCommands, readSwitch } from './controls.ts';
+import { type DeskButton, getButtons } from './controls.ts';
 import { useDesk } from './useDesk.ts';
 
 /** The buttons of *Break it*. With `isShort`, two of them fit the width of one. */

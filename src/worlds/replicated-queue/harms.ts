@@ -24,7 +24,7 @@ export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {
         describe: (time) => `the slowest requests take ${time}`,
         summarize: (time) => `The slowest requests took ${time}`,
       },
-      { getFloor: getSlowRequestMs },
+      { isStatistic: true, getFloor: getSlowRequestMs },
     ),
     // The latency counts only answered requests, so it misses a cluster that has a leader and answers nothing.
     durationHarm(

@@ -67,6 +67,8 @@ export type DeskSwitch<W extends WorldTypes = WorldTypes, Name extends string = 
   readonly label: string;
   /** The harm that it is for. It follows the word "for". */
   readonly against: string;
+  /** The standard fixes of the world's catalogue that it is a form of. */
+  readonly fixIds: readonly string[];
   /** In the order in which they are switched on. They are switched off in reverse. */
   readonly values: { readonly [Parameter in Name]?: readonly [off: Json, on: Json] };
   /** The switch is hidden under settings with which it would not do what its label says. */

@@ -36,7 +36,11 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
         describe: (time) => `other tenants wait up to ${time}`,
         summarize: (time) => `A job outside the import waited ${time}`,
       },
-      { appliesTo: ({ script }) => script.some((entry) => entry.do === 'bulkImport'), getFloor: getWaitFloorMs },
+      {
+        isStatistic: true,
+        appliesTo: ({ script }) => script.some((entry) => entry.do === 'bulkImport'),
+        getFloor: getWaitFloorMs,
+      },
     ),
     durationHarm(
       'timeInSystemP95Ms',
@@ -45,7 +49,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
         describe: (time) => `the slowest jobs take ${time}`,
         summarize: (time) => `The slowest jobs took ${time}`,
       },
-      { getFloor: getWaitFloorMs },
+      { isStatistic: true, getFloor: getWaitFloorMs },
     ),
     countedHarm('retries', 1, ['retry', 'retries']),
     ignoredDuplicates('recognised'),

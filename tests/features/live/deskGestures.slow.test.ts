@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getButtons, getSwitchCommands, readSlider, readSwitch } from '../../../src/features/desk/controls.ts';
+import { getButtons, readSlider } from '../../../src/features/desk/controls.ts';
 import { performParticipantAction } from '../../../src/features/live/participantActions.ts';
 import { getRestoreCommands, getToolEffect } from '../../../src/features/panels/tools.ts';
 import { packGesture } from '../../../src/live-protocol/messages.ts';
@@ -10,6 +10,7 @@ import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { createVerifiedLink } from '../../../src/state/links.ts';
 import { getDesk } from '../../../src/state/worldModules.ts';
+import { getSwitchCommands, readSwitch } from '../../../src/worlds/shared/deskSwitches.ts';
 import { getWorldIdOfPreset } from '../../../src/worlds/worldIndex.ts';
 
 async function openSandbox(name: string, change: Partial<Scenario> = {}): Promise<Session> {

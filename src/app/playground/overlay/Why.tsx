@@ -2,15 +2,17 @@ import { useContext, useEffect, useId, useLayoutEffect, useMemo, useRef, useStat
 import type { ShrunkRun } from '../../../analysis/worker.ts';
 import { requestAnalysis } from '../../../features/panels/analysisClient.ts';
 import { CanRevealAnswersContext } from '../../../features/panels/answerReveal.ts';
+import { isSwitch } from '../../../features/panels/deskAnswers.ts';
 import { highlightStore } from '../../../features/panels/highlightStore.ts';
 import { SideSwitch } from '../../../features/panels/parts/SideSwitch.tsx';
 import { TimedText } from '../../../features/panels/parts/TimedText.tsx';
 import { positionOverlay } from '../../../features/panels/positionOverlay.ts';
 import { compareWithFix } from '../../../features/panels/RunAnalysis/compareWithFix.ts';
 import { describeError } from '../../../features/panels/RunAnalysis/describeError.ts';
-import { CauseAndFixes, SecondFailure } from '../../../features/panels/RunAnalysis/diagnosisParts.tsx';
+import { CauseAndFixes, OtherFailures } from '../../../features/panels/RunAnalysis/diagnosisParts.tsx';
 import { FailureName } from '../../../features/panels/RunAnalysis/FailureName.tsx';
 import { FixCard } from '../../../features/panels/RunAnalysis/FixCard.tsx';
+import { performAt } from '../../../features/panels/RunAnalysis/performAt.ts';
 import { queryFixes } from '../../../features/panels/RunAnalysis/runAnalysisQueries.ts';
 import type { SceneController } from '../../../features/panels/Stage/index.ts';
 import { getSideSession, isViolated } from '../../../features/panels/sides.ts';
@@ -19,9 +21,8 @@ import { askWhy, closeWhy, type WhyQuery } from '../../../features/panels/whySto
 import type { Diagnosis, Fix } from '../../../narration/fix.ts';
 import type { Answer } from '../../../narration/why.ts';
 import { plainText } from '../../../narration/wording.ts';
-import { afterSeek, type Session } from '../../../playback/session.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Command, Micros } from '../../../simulation/kernel/types.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import type { Scenario, SideName } from '../../../simulation/scenarios/types.ts';
@@ -54,22 +55,24 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
   // An embed has no bet to give away, and no room for the list of fixes.
   const showsFixes = !isRound(scenario) && (place === 'panel' ? isOutcomeKnown : !isOnCall(scenario));
   const invariantId = about.kind === 'promise' ? about.id : answer?.invariantId;
-  const [first, second] = (answer?.failures ?? []).map((diagnosis) =>
+  const [first, ...others] = (answer?.failures ?? []).map((diagnosis) =>
     !showsFixes ? withoutFixes(diagnosis) : place === 'panel' ? diagnosis : withFirstFix(diagnosis),
   );
   const action = showsFixes ? answer?.action : undefined;
   // An example would give the fix away. An embed has no Back, so its link opens a new tab.
   const nameProps = { examples: showsFixes ? examples : undefined, onOpen: place === 'panel' ? onOpen : undefined };
-  const period = { knownMicros, untilMicros: msToMicros(scenario.untilMs) };
-  const renderFix = (fix: Fix) => (
-    <FixCard
-      fix={fix}
-      onPress={() => {
-        onOpen(compareWithFix(getSideScenario(scenario, side), fix), session.getState().frontierMicros);
-        closeWhy();
-      }}
-    />
-  );
+  const period = answer?.period ?? { knownMicros, untilMicros: msToMicros(scenario.untilMs) };
+  function perform(atMicros: Micros, { commands }: Fix) {
+    performAt(session, atMicros, commands);
+    closeWhy();
+  }
+  function tryFix(fix: Fix) {
+    if (isSwitch(fix)) return perform(knownMicros, fix);
+    onOpen(compareWithFix(getSideScenario(scenario, side), fix), session.getState().frontierMicros);
+    closeWhy();
+  }
+  const renderFix = (fix: Fix) => <FixCard fix={fix} onPress={() => tryFix(fix)} />;
+  const noHarm = session.getState().hasDesk ? 'Nothing has gone wrong lately.' : 'Nothing has gone wrong so far.';
   const id = useId();
   const card = useRef<HTMLElement>(null);
   const hasAnswer = answer !== undefined;
@@ -97,7 +100,7 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
       </div>
       {scenario.compare && <Side query={query} />}
       {answer === undefined && !isLoading && !hasFailed && (
-        <p>{about.kind === 'run' ? 'Nothing has gone wrong so far.' : 'Nothing went wrong here at this moment.'}</p>
+        <p>{about.kind === 'run' ? noHarm : 'Nothing went wrong here at this moment.'}</p>
       )}
       <div className={styles.result} aria-live="polite">
         {first && <FailureName diagnosis={first} {...nameProps} />}
@@ -106,9 +109,13 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
       {answer && <Steps steps={answer.steps} side={side} />}
       <div className={styles.result} aria-live="polite">
         {first && <CauseAndFixes diagnosis={first} period={period} renderFix={renderFix} />}
-        {second && <SecondFailure diagnosis={second} period={period} {...nameProps} renderFix={renderFix} />}
+        <OtherFailures diagnoses={others} period={period} {...nameProps} renderFix={renderFix} />
         {action && (
-          <FixCard fix={action} buttonLabel="Do it now" onPress={() => performAtFrontier(session, action.commands)} />
+          <FixCard
+            fix={action}
+            buttonLabel="Do it now"
+            onPress={() => perform(session.getState().frontierMicros, action)}
+          />
         )}
         {hasFailed && <p>{describeError(query)}</p>}
       </div>
@@ -216,15 +223,4 @@ function MinimalRun({ onOpen, ...request }: MinimalRunProps) {
       </Button>
     </div>
   );
-}
-
-/** Seeks to the furthest simulated time, performs the commands there, and plays. */
-function performAtFrontier(session: Session, commands: readonly Command[]): void {
-  closeWhy();
-  const { seek, frontierMicros } = session.getState();
-  seek(frontierMicros);
-  afterSeek(session, () => {
-    for (const command of commands) session.getState().perform(command);
-    session.getState().play();
-  });
 }

@@ -1,26 +1,28 @@
 import { useId, useLayoutEffect, useRef } from 'react';
-import { formatCounted } from '../../../format/format.ts';
-import { type Diagnosis, type Fix, formatFailureName } from '../../../narration/fix.ts';
+import { formatCounted, formatDuration } from '../../../format/format.ts';
+import { type Diagnosis, type Fix, type FixReport, formatFailureName } from '../../../narration/fix.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { Button, CloseIcon, IconButton, useEscape, VisuallyHidden } from '../../../ui/index.ts';
+import { isSwitch } from '../deskAnswers.ts';
 import { SideSwitch } from '../parts/SideSwitch.tsx';
 import { getSideSession, isViolated } from '../sides.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 import { compareWithFix } from './compareWithFix.ts';
 import { DeadlineBand } from './DeadlineBand.tsx';
 import { describeError } from './describeError.ts';
-import { CauseAndFixes, Disclosure, FixList, SecondFailure } from './diagnosisParts.tsx';
+import { CauseAndFixes, Disclosure, FixList, OtherFailures } from './diagnosisParts.tsx';
 import { FailureName } from './FailureName.tsx';
 import { FixCard } from './FixCard.tsx';
 import styles from './FixResults.module.css';
 import { describeAttempt, findPlayerMicros } from './onCallAttempt.ts';
+import { performAt } from './performAt.ts';
 import { closeRunAnalysis, queryFixes } from './runAnalysisQueries.ts';
 import type { FixQuery } from './runAnalysisStore.ts';
 import type { RunAnalysisProps } from './types.ts';
 
 /** "What would have saved it?": the failure, its cause and its fixes. After an on-call round, the player's changes come first. */
 export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly query: FixQuery }) {
-  const { report, examples, state, run, side, invariantId, attempt } = query;
+  const { report, examples, state, run, side, invariantId, attempt, askedMicros } = query;
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const titleId = useId();
@@ -32,14 +34,19 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
   }, []);
 
   const { failures = [], actions = [], playerFixes = [] } = report ?? {};
-  const [first, second] = failures;
+  const [first, ...others] = failures;
   const played = [...playerFixes, ...actions.filter((fix) => attempt && findPlayerMicros(fix, attempt) !== undefined)];
   const otherActions = actions.filter((fix) => !played.includes(fix));
   const outcome = attempt && describeAttempt(attempt, state === 'over' ? played : undefined, world);
   const untilMicros = msToMicros(run.untilMs);
-  const period = { knownMicros: untilMicros, untilMicros };
+  const period = report?.period ?? { knownMicros: untilMicros, untilMicros };
+  function tryFix(fix: Fix) {
+    if (!isSwitch(fix)) return onOpen(compareWithFix(run, fix), session.getState().viewMicros);
+    performAt(session, askedMicros, fix.commands);
+    closeRunAnalysis();
+  }
   const renderFix = (fix: Fix) => (
-    <FixCard fix={fix} onPress={() => onOpen(compareWithFix(run, fix), session.getState().viewMicros)}>
+    <FixCard fix={fix} onPress={() => tryFix(fix)}>
       {fix.deadline && (
         <DeadlineBand
           deadline={fix.deadline}
@@ -78,9 +85,7 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
           <CauseAndFixes diagnosis={first} period={period} renderFix={renderFix} />
         </>
       )}
-      {second && (
-        <SecondFailure diagnosis={second} period={period} examples={examples} onOpen={onOpen} renderFix={renderFix} />
-      )}
+      <OtherFailures diagnoses={others} period={period} examples={examples} onOpen={onOpen} renderFix={renderFix} />
       {otherActions.length > 0 && (
         <Disclosure
           summary={`What an operator could have done (${otherActions.length})`}
@@ -109,6 +114,11 @@ function describeProgress(query: FixQuery): string {
   const { report, state } = query;
   if (state === 'failed') return describeError(query);
   if (report === undefined) return 'Looking for the cause …';
-  if (report.failures.length === 0) return 'Nothing goes wrong in this run, or nothing that lasts.';
+  if (report.failures.length === 0) return describeNoHarm(report);
   return state === 'looking' ? 'Looking for what an operator could have done …' : '';
 }
+
+const describeNoHarm = ({ period }: FixReport): string =>
+  period?.sinceMicros
+    ? `Nothing has gone wrong since ${formatDuration(period.sinceMicros)}, or nothing that lasts.`
+    : 'Nothing goes wrong in this run, or nothing that lasts.';

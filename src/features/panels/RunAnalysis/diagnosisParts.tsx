@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react';
-import { formatDuration } from '../../../format/format.ts';
-import { type Diagnosis, type Fix, formatDiagnosis } from '../../../narration/fix.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import { type AnswerPeriod, type Diagnosis, type Fix, formatDiagnosis } from '../../../narration/fix.ts';
 import { TimedText } from '../parts/TimedText.tsx';
 import { useSession } from '../useSession.ts';
 import styles from './Diagnosis.module.css';
+import { describePeriods } from './describePeriods.ts';
 import { FailureName, type FailureNameProps } from './FailureName.tsx';
 
 /* What the answers to “Why?” and “What would have saved it?” share. */
@@ -36,24 +35,18 @@ export function Disclosure({ summary, isOpen = false, children }: DisclosureProp
 type CauseAndFixesProps = {
   readonly diagnosis: Diagnosis;
   /** The harm is measured up to `knownMicros`, and the fixes up to the run's end. */
-  readonly period: { readonly knownMicros: Micros; readonly untilMicros: Micros };
+  readonly period: AnswerPeriod;
   readonly renderFix: RenderFix;
 };
 
 /** The harm, its cause, the advice and the fixes. Weaker and rejected fixes are folded. Numbers that don't end at the playhead name their period. */
 export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesProps) {
   const { harm, advice, fixes, foldedFixes, rejectedFixes } = diagnosis;
-  const { knownMicros, untilMicros } = period;
-  const namesHarmPeriod = useSession(({ viewMicros }) => viewMicros !== knownMicros) && harm !== '';
-  const isWholeRun = knownMicros >= untilMicros;
-  const wholeRun = `the whole run of ${formatDuration(untilMicros)}`;
+  const isAtPlayhead = useSession(({ viewMicros }) => viewMicros === period.knownMicros);
+  const periods = describePeriods(period, isAtPlayhead);
   return (
     <>
-      {namesHarmPeriod && (
-        <p className={styles.eyebrow}>
-          {isWholeRun ? `In ${wholeRun}` : `In the first ${formatDuration(knownMicros)}`}
-        </p>
-      )}
+      {periods.harm && harm !== '' && <p className={styles.eyebrow}>{periods.harm}</p>}
       <p className={styles.cause}>
         <TimedText text={formatDiagnosis({ ...diagnosis, advice: undefined })} />
       </p>
@@ -62,8 +55,8 @@ export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesPro
           <TimedText text={advice} />
         </p>
       )}
-      {!isWholeRun && fixes.length + foldedFixes.length + rejectedFixes.length > 0 && (
-        <p className={styles.eyebrow}>{`Fixes, measured over ${wholeRun}`}</p>
+      {periods.fixes && fixes.length + foldedFixes.length + rejectedFixes.length > 0 && (
+        <p className={styles.eyebrow}>{periods.fixes}</p>
       )}
       <FixList fixes={fixes} renderFix={renderFix} />
       {foldedFixes.length > 0 && (
@@ -86,13 +79,19 @@ export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesPro
   );
 }
 
-/** Another harm of the same run, with a failure and fixes of its own. */
-export function SecondFailure({ renderFix, ...props }: FailureNameProps & CauseAndFixesProps) {
-  return (
-    <div className={styles.second}>
-      <p className={styles.eyebrow}>A second failure in this run</p>
-      <FailureName {...props} />
-      <CauseAndFixes diagnosis={props.diagnosis} period={props.period} renderFix={renderFix} />
+const ORDINALS = ['second', 'third'];
+
+type OtherFailuresProps = Omit<FailureNameProps & CauseAndFixesProps, 'diagnosis'> & {
+  readonly diagnoses: readonly Diagnosis[];
+};
+
+/** The other harms of the same run, each with its own cause and fixes. */
+export function OtherFailures({ diagnoses, period, renderFix, ...nameProps }: OtherFailuresProps) {
+  return diagnoses.map((diagnosis, index) => (
+    <div key={diagnosis.harm} className={styles.second}>
+      <p className={styles.eyebrow}>{`A ${ORDINALS[index]} failure in this run`}</p>
+      <FailureName diagnosis={diagnosis} {...nameProps} />
+      <CauseAndFixes diagnosis={diagnosis} period={period} renderFix={renderFix} />
     </div>
-  );
+  ));
 }

@@ -1,11 +1,13 @@
 import type { SingleFault } from '../../../analysis/faultSweep/singleFault.ts';
 import type { Session } from '../../../playback/session.ts';
 import { withResolvedTargets } from '../../../playback/targets.ts';
+import { microsToMs } from '../../../simulation/kernel/time.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { type AnalysisRequestBody, getEventLimit, requestDedicatedAnalysis } from '../analysisClient.ts';
+import { forDesk, getScope } from '../deskAnswers.ts';
 import { setOpenDrawer } from '../drawerStore.ts';
-import { closeWhy } from '../whyStore.ts';
+import { closeWhy, getWhyQuery } from '../whyStore.ts';
 import {
   getRunAnalysisQuery,
   type OnCallAttempt,
@@ -21,15 +23,17 @@ let cancelQuery = () => {};
  */
 export function queryFixes(session: Session, invariantId?: string, attempt?: OnCallAttempt): void {
   const base = createQuery(session, attempt?.original);
+  const askedMicros = getWhyQuery()?.knownMicros ?? session.getState().viewMicros;
+  const scope = getScope(session, askedMicros);
   // A drawer would cover the answer.
   setOpenDrawer(undefined);
   startQuery(
     session,
-    { ...base, question: 'fixes', invariantId, attempt, report: undefined },
+    { ...base, question: 'fixes', invariantId, attempt, askedMicros, report: undefined },
     {
       kind: 'fixes',
-      scenario: base.run,
-      options: { invariantId, hasDeadlines: attempt !== undefined, playerCommands: attempt?.actions },
+      scenario: scope ? { ...base.run, untilMs: microsToMs(askedMicros) } : base.run,
+      options: { invariantId, hasDeadlines: attempt !== undefined, playerCommands: attempt?.actions, scope },
     },
   );
 }
@@ -65,7 +69,8 @@ function startQuery(session: Session, query: RunAnalysisQuery, request: Analysis
     setRunAnalysisQuery({ ...getRunAnalysisQuery(), ...patch } as RunAnalysisQuery);
   const stopWorker = requestDedicatedAnalysis(request, (message) => {
     const state = 'isFinal' in message && message.isFinal ? 'over' : 'looking';
-    if (message.kind === 'fixes') update({ report: message.report, examples: message.examples, state });
+    if (message.kind === 'fixes')
+      update({ report: message.report && forDesk(session, message.report), examples: message.examples, state });
     else if (message.kind === 'vulnerabilities') update({ strips: message.strips, state });
     else update({ state: 'failed', limit: getEventLimit(message) });
   });

@@ -1,5 +1,5 @@
 import { explain } from '../../../../src/analysis/explain.ts';
-import { getButtons, getSwitchCommands, readSlider, readSwitch } from '../../../../src/features/desk/controls.ts';
+import { getButtons, readSlider } from '../../../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskReading, findAlarmSubject } from '../../../../src/features/desk/meters.ts';
 import type { Answer } from '../../../../src/narration/why.ts';
 import { createSession, type Session } from '../../../../src/playback/session.ts';
@@ -12,6 +12,7 @@ import { WORLD_IDS, type WorldId } from '../../../../src/worlds/order.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { SANDBOXES } from '../../../../src/worlds/sandboxes.ts';
 import type { Desk } from '../../../../src/worlds/shared/desk.ts';
+import { getSwitchCommands, readSwitch } from '../../../../src/worlds/shared/deskSwitches.ts';
 
 const desks = new Map<string, Desk>(
   await Promise.all(WORLD_IDS.map(async (id) => [id, (await getLoaders(id).play()).desk] as const)),

@@ -1,0 +1,113 @@
+import { getButtons, readSlider } from '../../src/features/desk/controls.ts';
+import { createDeskReader, type DeskStatus } from '../../src/features/desk/meters.ts';
+import { createSession, type Session } from '../../src/playback/session.ts';
+import { draw } from '../../src/simulation/kernel/random.ts';
+import type { Command, WorldView } from '../../src/simulation/kernel/types.ts';
+import type { World } from '../../src/simulation/scenarios/types.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
+import { WORLD_IDS } from '../../src/worlds/order.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+import { SANDBOXES } from '../../src/worlds/sandboxes.ts';
+import type { Desk } from '../../src/worlds/shared/desk.ts';
+import { getSwitchCommands, readSwitch } from '../../src/worlds/shared/deskSwitches.ts';
+import { getWorld, pick, type Random } from './libraryCases.ts';
+
+/* Plays a playground with its desk, until the status line names a harm. Durations are in viewing time. */
+
+const FRAME_MS = 250;
+/** People look at the effect of their last action for this long. */
+const MAX_WATCH_MS = 20_000;
+const READING_MS = 2_000;
+/** People repair most of what they have broken before they try the next thing. */
+const REPAIR_SHARE = 0.7;
+
+/** A playground at the moment at which its user asks “Why?”. */
+export type DeskCase = { readonly session: Session; readonly desk: Desk; readonly status: DeskStatus };
+
+/** An action, and the one that takes it back. */
+type Move = { readonly commands: readonly Command[]; repair(view: WorldView): readonly Command[] };
+
+const toList = (command: Command | undefined): readonly Command[] => (command === undefined ? [] : [command]);
+
+/** What clicks on the processes that are down, frozen or slow would do. */
+const repairProcesses = (view: WorldView): readonly Command[] =>
+  view.addresses().flatMap((target): readonly Command[] => {
+    const { status, slowFactor, stop } = view.process(target)!;
+    if (status === 'crashed') return stop === undefined ? [{ do: 'restart', target }] : [];
+    if (status === 'paused') return [{ do: 'resume', target }];
+    return slowFactor === 1 ? [] : [{ do: 'slow', target, factor: 1 }];
+  });
+
+/** 45% sliders, 20% buttons, 20% clicks on the picture, and 15% switches. */
+function pickMove(desk: Desk, world: World, view: WorldView, random: Random): Move {
+  const source = random();
+  if (source < 0.45) {
+    const slider = pick(desk.sliders, random)!;
+    const { min = 0, max = 0, step = 1, value = 0 } = readSlider(slider, world, view) ?? {};
+    const wanted = Number((min + Math.round((random() * (max - min)) / step) * step).toFixed(3));
+    return { commands: toList(slider.command(wanted, view)), repair: (later) => toList(slider.command(value, later)) };
+  }
+  if (source < 0.65)
+    return { commands: toList(pick(getButtons(desk, world), random)!.command(view)), repair: repairProcesses };
+  if (source < 0.85) {
+    const spared = [...desk.externalKinds, ...(desk.queues?.kinds ?? [])];
+    const targets = view.addresses().filter((address) => !spared.includes(view.process(address)!.kind));
+    const target = pick(targets, random)!;
+    const tools: readonly Command[] = [
+      { do: 'crash', target },
+      { do: 'pause', target },
+      { do: 'slow', target, factor: 5 },
+    ];
+    return { commands: toList(pick(tools, random)), repair: repairProcesses };
+  }
+  const fix = pick(desk.switches, random)!;
+  const isOn = readSwitch(fix, world, view) === true;
+  return { commands: getSwitchCommands(fix, !isOn), repair: () => getSwitchCommands(fix, isOn) };
+}
+
+export function play(session: Session, viewingMs: number): void {
+  for (let playedMs = 0; playedMs < viewingMs; playedMs += FRAME_MS) session.getState().advance(FRAME_MS);
+}
+
+/** The worlds take turns. A long run has about thirty actions in ten minutes, and a short one has one or two. */
+export async function createDeskCase(seed: number, index: number, isLong: boolean): Promise<DeskCase> {
+  let counter = 0;
+  const random = () => draw(seed, `desk ${index}`, counter++);
+  const worldId = WORLD_IDS[index % WORLD_IDS.length]!;
+  const { desk } = await getLoaders(worldId).play();
+  const scenario = catalogue.presets.find(({ preset }) => preset === SANDBOXES[worldId].preset)!;
+  const world = getWorld(scenario);
+  for (;;) {
+    // The clock stands still, so that no seek runs out of time.
+    const session = createSession({ world, scenario, hasDesk: true, now: () => 0 });
+    const getView = () => session.getState().frame.view;
+    const act = (watchMs: number) => {
+      const move = pickMove(desk, world, getView(), random);
+      session.getState().performAll(move.commands);
+      play(session, watchMs);
+      return move;
+    };
+    session.getState().play();
+    play(session, 1_000 + 5_000 * random());
+    for (let round = 0; round < (isLong ? 17 : 0); round++) {
+      const move = act(5_000 + 25_000 * random());
+      if (random() < REPAIR_SHARE) session.getState().performAll(move.repair(getView()));
+      play(session, 5_000 + 25_000 * random());
+    }
+    if (random() < 0.4) act(3_000 + 10_000 * random());
+    act(READING_MS);
+    const status = waitForStatus(session, desk, random);
+    if (status !== undefined) return { session, desk, status };
+  }
+}
+
+/** People don't ask at the first sign, but some seconds later. */
+function waitForStatus(session: Session, desk: Desk, random: Random): DeskStatus | undefined {
+  const read = createDeskReader(session, desk);
+  for (let watchedMs = 0; watchedMs < MAX_WATCH_MS; watchedMs += 1_000) {
+    const { status } = read();
+    if (status !== undefined && random() < 0.3) return status;
+    play(session, 1_000);
+  }
+  return undefined;
+}

@@ -1,0 +1,78 @@
+import { RunEvidence } from '../../failures/evidence.ts';
+import type { Detection, Failure } from '../../failures/failure.ts';
+import { HEADROOM } from '../../failures/formulas.ts';
+import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
+import { getExplanations } from '../../worlds/explanations.ts';
+import { getHarmRules } from '../../worlds/harms.ts';
+import { getAmount, type RunSummary } from './summary.ts';
+import type { Suspect } from './suspects.ts';
+import { type Baseline, getGain, WRONG_DATA_SEVERITY } from './trial.ts';
+import { findTriggers, findUnnamed, replayWithout } from './trigger.ts';
+
+/** A failure that a run shows. */
+export type Match = Detection & { readonly failure: Failure };
+
+export const toEvidence = (
+  { recorded, world, readMetric, sinceMs }: RunSummary,
+  triggers?: readonly ScenarioEntry[],
+): RunEvidence => new RunEvidence(recorded, getHarmRules(world.id), readMetric, { triggers, sinceMs });
+
+/** The failures that are present and can explain a harm, the specific ones first. */
+export function detect({ run, harm, focus }: Baseline, evidence = toEvidence(run)): readonly Match[] {
+  const measured = focus?.unit === 'ms' ? focus : harm;
+  const delayMs = measured.unit === 'ms' ? getAmount(run, measured) : 0;
+  const { harms, getMode } = getHarmRules(run.world.id);
+  // An invariant can be violated before the harm that measures it has any size.
+  const measuring = harms.filter(({ invariantIds }) => invariantIds?.includes(harm.id));
+  const harmIds = [harm.id, ...measuring.map(({ id }) => id)];
+  const mode = getMode?.(run.scenario.parameters);
+  const earliestMs = focus?.fromMs ?? run.sinceMs ?? 0;
+  const matches = getExplanations(run.world.id).failures.flatMap((failure) => {
+    if (mode !== undefined && !failure.modes?.includes(mode)) return [];
+    const harmId = harmIds.find((id) => failure.harms.includes(id));
+    const detection = harmId === undefined ? undefined : failure.detect(evidence, harmId);
+    if (detection === undefined) return [];
+    const { explainsMs = Infinity, overAtMs = Infinity } = detection;
+    return delayMs <= HEADROOM * explainsMs && overAtMs >= earliestMs ? { ...detection, failure } : [];
+  });
+  return matches.toSorted((a, b) => Number(a.failure.isGeneral === true) - Number(b.failure.isGeneral === true));
+}
+
+/** Like `detect`, but a failure may blame only a fault that passes the removal test, and bystanders are dropped. */
+export function findMatches(baseline: Baseline): { matches: readonly Match[]; triggers: readonly Suspect[] } {
+  const { run } = baseline;
+  const evidence = toEvidence(run);
+  const present = detect(baseline, evidence);
+  const isUndisturbed =
+    evidence.faults.length === 0 && run.recorded.entries.every(({ kind }) => kind !== 'parameterChanged');
+  if (present.length > 0 && isUndisturbed) return { matches: present, triggers: [] };
+  const triggers = findTriggers(baseline);
+  const entries = triggers.flatMap(({ entry }) => entry ?? []);
+  const outages = findOutages(baseline, evidence, triggers);
+  const isBystander = ({ failure, cause }: Match) =>
+    outages.some(({ trigger, spared }) => {
+      const isSilent = findUnnamed([trigger], cause).length > 0;
+      return isSilent && detect({ run: spared, harm: baseline.harm }).some((other) => other.failure === failure);
+    });
+  const blamesTrigger = ({ fault }: Match) => fault === undefined || entries.includes(fault.command);
+  const matches = detect(baseline, toEvidence(run, entries)).filter(
+    (match) => blamesTrigger(match) && !isBystander(match),
+  );
+  return { matches, triggers };
+}
+
+/**
+ * The crashes and pauses that haven't ended, and without which no job would wait. A failure that the `spared` run has too
+ * is a bystander: it doesn't explain why jobs wait for a process that is down.
+ */
+function findOutages(baseline: Baseline, evidence: RunEvidence, triggers: readonly Suspect[]) {
+  const { harm, focus } = baseline;
+  const isWait = harm.severity < WRONG_DATA_SEVERITY && harm.unit !== 'count' && harm.unit !== 'flag';
+  if (!isWait || focus !== undefined) return [];
+  const lasting = evidence.findFaults(['crash', 'pause']).filter(({ hasEnded }) => !hasEnded);
+  return triggers.flatMap((trigger) => {
+    const isLasting = lasting.some(({ command }) => command === trigger.entry);
+    const spared = isLasting ? replayWithout(baseline, [trigger]) : undefined;
+    return spared !== undefined && getGain(baseline, spared) === 1 ? { trigger, spared } : [];
+  });
+}

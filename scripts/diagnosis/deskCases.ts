@@ -1,5 +1,6 @@
 import { getButtons, readSlider } from '../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskStatus } from '../../src/features/desk/meters.ts';
+import { SLOW_FACTOR } from '../../src/features/panels/NodeMenu/nodeActions.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { draw } from '../../src/simulation/kernel/random.ts';
 import type { Command, WorldView } from '../../src/simulation/kernel/types.ts';
@@ -56,7 +57,7 @@ function pickMove(desk: Desk, world: World, view: WorldView, random: Random): Mo
     const tools: readonly Command[] = [
       { do: 'crash', target },
       { do: 'pause', target },
-      { do: 'slow', target, factor: 5 },
+      { do: 'slow', target, factor: SLOW_FACTOR },
     ];
     return { commands: toList(pick(tools, random)), repair: repairProcesses };
   }

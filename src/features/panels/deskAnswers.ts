@@ -1,10 +1,8 @@
 import type { Diagnosis, Fix, OfferedChange, Scope } from '../../narration/fix.ts';
 import { viewingToMicros } from '../../playback/freePlay.ts';
-import type { Session } from '../../playback/session.ts';
-import type { Micros, WorldView } from '../../simulation/kernel/types.ts';
+import type { WorldView } from '../../simulation/kernel/types.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { getDesk } from '../../state/worldModules.ts';
 import type { Desk, DeskSwitch } from '../../worlds/shared/desk.ts';
 import { getSwitchCommands, readSwitch } from '../../worlds/shared/deskSwitches.ts';
 
@@ -12,20 +10,6 @@ import { getSwitchCommands, readSwitch } from '../../worlds/shared/deskSwitches.
 
 /** In viewing time. People do many things in a long run, and have forgotten the earlier ones. */
 const RECENT_MS = 20_000;
-
-/** The scope of a question that knows the run up to the playhead or the frontier. Undefined without the desk. */
-export function getScope(session: Session, knownMicros: Micros): Scope | undefined {
-  const { hasDesk, world, scenario, frame, frontier, frontierMicros } = session.getState();
-  const { view } = knownMicros === frontierMicros ? frontier : frame;
-  return hasDesk ? getDeskScope(getDesk(world.id), world, scenario, view) : undefined;
-}
-
-/** An answer or a report as the page shows it. */
-export function forDesk<T extends { readonly failures?: readonly Diagnosis[] }>(session: Session, answer: T): T {
-  const { hasDesk, world } = session.getState();
-  if (!hasDesk || answer.failures === undefined) return answer;
-  return { ...answer, failures: answer.failures.map((failure) => toDeskDiagnosis(failure, getDesk(world.id), world)) };
-}
 
 /** Limits a question to the recent past, and offers the switches that are off in `view`. */
 export const getDeskScope = (desk: Desk, world: World, scenario: Scenario, view: WorldView): Scope => ({

@@ -5,7 +5,7 @@ import { microsToMs } from '../../../simulation/kernel/time.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { type AnalysisRequestBody, getEventLimit, requestDedicatedAnalysis } from '../analysisClient.ts';
-import { forDesk, getScope } from '../deskAnswers.ts';
+import { forDesk, getScope } from '../deskQueries.ts';
 import { setOpenDrawer } from '../drawerStore.ts';
 import { closeWhy, getWhyQuery } from '../whyStore.ts';
 import {

@@ -4,10 +4,25 @@ import type { Parameters } from '../../simulation/kernel/types.ts';
 import { countedHarm, countedWere, durationHarm } from '../../simulation/scenarios/harm.ts';
 import { backlog, deadLetters, duplicates, ignoredDuplicates, lostJobs, sumOf } from '../shared/commonHarms.ts';
 import type { WorkQueueMetricId } from './metrics/index.ts';
+import type { Params } from './parameters.ts';
 import type { WorkQueue } from './types.ts';
+
+/** Twice the usual limit. */
+const MANY_DELIVERIES = 10;
+
+/** Whether a poison message would hold up its FIFO group for far more deliveries than a healthy job needs. */
+export const blocksGroupForLong = ({ fifoGroups, maxReceiveCount, maxAttempts }: Params): boolean =>
+  fifoGroups > 0 && Math.min(maxReceiveCount, maxAttempts || Infinity) >= MANY_DELIVERIES;
 
 const getWaitFloorMs = (parameters: Parameters): number =>
   2 * sumOf(parameters, ['processingMs', 'linkMs', 'storeLinkMs', 'dependencyMs']);
+
+/** A FIFO group stands still for all deliveries of its poison message. Beyond a few, that is worse than the dead letter. */
+function getBlockedGroupMs(parameters: Parameters): number {
+  const { poisonItems, poisonProbability, maxReceiveCount, processingMs } = parameters as Params;
+  const hasPoison = poisonItems.length > 0 || poisonProbability > 0;
+  return hasPoison && blocksGroupForLong(parameters as Params) ? maxReceiveCount * processingMs : Infinity;
+}
 
 export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
   harms: [
@@ -20,6 +35,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
     }),
     {
       ...deadLetters('deadLettered'),
+      getWorseDelayMs: getBlockedGroupMs,
       // A redrive empties the dead-letter queue, so the headline's count may be lower.
       summarize: (count) => `In total, there ${count === 1 ? 'was' : 'were'} ${formatCounted(count, 'dead letter')}`,
     },

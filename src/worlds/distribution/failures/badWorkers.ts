@@ -188,11 +188,17 @@ export const slowBackend: DistributionFailure = {
     const workers = fault?.addresses.filter(isWorker) ?? [];
     if (fault === undefined || workers.length > 1) return undefined;
     const parameters = run.getParametersAt(fault.fromMs);
-    if (parameters.workers === 1 || parameters.dispatchPolicy === 'byHand') return undefined;
+    if (parameters.dispatchPolicy === 'byHand') return undefined;
     const { command } = fault;
     const sent = run.all('jobDispatched', (job) => job.data.to === workers[0] && isDuring(job, fault)).length;
     const factor = command.do === 'slow' && (command.factor === 2 ? 'twice' : `${formatNumber(command.factor)} times`);
     const effect = factor ? `its jobs took ${factor} as long` : 'its messages arrived late';
+    if (parameters.workers === 1)
+      return {
+        cause: `After ${fault.text}, ${effect}, and there is no other worker.`,
+        fault,
+        advice: 'Find out what slows the worker down. Run a second one, so that requests can go around it.',
+      };
     const policy = `“${getPolicy(parameters.dispatchPolicy).label}”`;
     return {
       cause: `After ${fault.text}, ${effect}. The policy ${policy} ${isBlind(parameters) ? 'doesn’t notice that, and' : 'still'} gave it ${formatCounted(sent, 'more job')}.`,

@@ -11,12 +11,14 @@ import {
   compareLoad,
   describeLoad,
   findPeak,
+  findSpike,
   getCapacity,
+  getLastingPhases,
   getLongestRequestMs,
   getLongestWorkMs,
-  getPhases,
   getTravelMs,
   getUtilisation,
+  getWorkMsByJob,
   type Phase,
 } from './load.ts';
 import { findTotalOutage, findWorkerFaults, isDuring } from './outages.ts';
@@ -32,12 +34,14 @@ import {
 /** A burst has at least this many jobs, within this share of a usual job's time. */
 const MIN_BURST_JOBS = 6;
 const BURST_SHARE = 0.1;
+/** Below this, jobs of one size rarely wait. */
+const MIN_QUEUEING_UTILISATION = 0.5;
 
 export const limitTooLow: DistributionFailure = {
   id: 'limit-too-low',
   harms: CONGESTION_HARMS,
   detect(run) {
-    const first = run.first(['jobRefused', 'jobHeldBack']);
+    const first = run.first(['jobRefused', 'jobHeldBack'], ({ data }) => !('hasNoWorker' in data));
     const peak = findPeak(run, ({ parameters }) => parameters.openJobsLimit === first?.data.limit);
     if (first === undefined || peak === undefined) return undefined;
     const { limit } = first.data;
@@ -127,18 +131,37 @@ function shareQueue({ parameters, load, jobMs }: Phase): DistributionFix {
   return needsMore ? { ...SHARED_QUEUE, changes: { ...SHARED_QUEUE.changes, workers } } : SHARED_QUEUE;
 }
 
+/** A few slow jobs take all the workers of a pool that is otherwise large enough, so no policy can go around them. */
+function detectBlockedPool(run: DistributionEvidence, peak: Phase, harmId: string) {
+  const longestMs = getLongestWorkMs(run);
+  const spike = findSpike(run);
+  const hasRoom = getUtilisation(peak) < (spike === undefined ? MIN_QUEUEING_UTILISATION : 1);
+  const [jobId] = [...getWorkMsByJob(run)].find(([, workMs]) => workMs === longestMs)!;
+  const start = run.first('workStarted', ({ data }) => data.itemId === jobId);
+  // A count has no length to compare with the job's, so a fault may be behind it.
+  const isExplained = harmId === 'waitingTimeP95Ms' || run.faults.length === 0;
+  if (!hasRoom || !isExplained || start === undefined || longestMs <= HEADROOM * run.usualJobMs) return undefined;
+  return {
+    cause: `Job ${jobId} began ${timeLink(start)}, and needs ${formatMs(longestMs)}, where a usual job takes ${formatMs(run.usualJobMs)}. Later jobs waited behind it. ${compareLoad(peak)}.`,
+    advice:
+      'A few slow requests are no overload, so plan capacity from the load that lasts. Give requests a deadline, or move slow work to a queue of its own.',
+    explainsMs: longestMs + (spike === undefined ? 0 : spike.toMs - spike.fromMs),
+  };
+}
+
 export const unevenLoad: DistributionFailure = {
   id: 'uneven-load',
   harms: CONGESTION_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const peak = findPeak(run);
-    if (peak === undefined || ['sharedQueue', 'byHand'].includes(peak.parameters.dispatchPolicy)) return undefined;
+    if (peak === undefined || peak.parameters.dispatchPolicy === 'byHand') return undefined;
     const { parameters } = peak;
+    if (parameters.dispatchPolicy === 'sharedQueue') return detectBlockedPool(run, peak, harmId);
     const longestMs = getLongestWorkMs(run);
     const isMixed = longestMs > HEADROOM * run.usualJobMs;
     const job = isMixed || parameters.dispatchPolicy === 'random' ? findOvertakenJob(run) : undefined;
-    if (job === undefined) return undefined;
+    if (job === undefined) return detectBlockedPool(run, peak, harmId);
     const policy = `“${getPolicy(parameters.dispatchPolicy).label}”`;
     const reason = isMixed
       ? `A usual job takes ${formatMs(run.usualJobMs)} and the longest ${formatMs(longestMs)}, but the policy ${policy} doesn’t know their sizes.`
@@ -146,13 +169,17 @@ export const unevenLoad: DistributionFailure = {
     return {
       cause: `Job ${job.jobId} waited ${formatMs(job.waitMs)} after it was sent to ${run.name(job.worker)}, and a later job started first. ${reason}`,
       fixes: [isBlind(parameters) && LEAST_OUTSTANDING, shareQueue(peak)],
+      advice: findSpike(run) && detectBlockedPool(run, peak, harmId)?.advice,
     };
   },
 };
 
-/** The most jobs that arrive almost together. */
+/** The jobs of a spike in the arrival rate, or else the most jobs that arrive almost together. */
 function findLargestBurst(run: DistributionEvidence) {
   const jobs = run.all('itemCreated');
+  const spike = findSpike(run);
+  if (spike !== undefined && spike.jobMs <= HEADROOM * run.usualJobMs)
+    return jobs.filter((job) => isDuring(job, spike));
   let largest = { from: 0, to: 0 };
   for (let from = 0, to = 0; from < jobs.length; from++) {
     while (to < jobs.length && getEntryMs(jobs[to]!) - getEntryMs(jobs[from]!) <= BURST_SHARE * run.usualJobMs) to++;
@@ -176,8 +203,10 @@ export const burst: DistributionFailure = {
     const isLimited = openJobsLimit > 0 && jobs.length > openJobsLimit;
     const isUnexplained = (harmId === 'gaveUp' && !isTimedOut) || (harmId === 'refused' && !isLimited);
     if (jobs.length < Math.max(MIN_BURST_JOBS, workers + 1) || isUnexplained) return undefined;
+    const spanMs = getEntryMs(jobs.at(-1)!) - getEntryMs(first);
+    const pace = spanMs > BURST_SHARE * run.usualJobMs ? `within ${formatMs(spanMs)}, the first` : 'almost together';
     const sentences = [
-      `${formatCounted(jobs.length, 'job')} arrived almost together ${timeLink(first)}, which is about ${formatMs(drainMs)} of work for ${formatCounted(workers, 'worker')}.`,
+      `${formatCounted(jobs.length, 'job')} arrived ${pace} ${timeLink(first)}, which is about ${formatMs(drainMs)} of work for ${formatCounted(workers, 'worker')}.`,
       isTimedOut && `The client timeout is ${formatMs(clientTimeoutMs)}.`,
       isLimited && `The concurrency limit is ${openJobsLimit}.`,
     ];
@@ -205,8 +234,8 @@ export const queueing: DistributionFailure = {
     )
       return undefined;
     const { clientTimeoutMs } = peak.parameters;
-    const utilisation = maxOf(getPhases(run).map(({ load, parameters }) => load / parameters.workers));
-    if (utilisation < 0.5 || utilisation >= 1) return undefined;
+    const utilisation = maxOf(getLastingPhases(run).map(({ load, parameters }) => load / parameters.workers));
+    if (utilisation < MIN_QUEUEING_UTILISATION || utilisation >= 1) return undefined;
     const timeoutMs = run.metric('gaveUp') > 0 ? getClientTimeoutMs(run) : undefined;
     const isTight = timeoutMs !== undefined && timeoutMs > clientTimeoutMs;
     const timeout = isTight

@@ -1,6 +1,7 @@
 import { formatMs, SECOND_MS } from '../../../failures/formulas.ts';
 import { formatNumber } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import { maxOf, round1, sumBy } from '../../../utils/math.ts';
 import { getDispatchPolicy, hasNodes, type Params } from '../parameters.ts';
 import { usesAutoscaler } from '../protocol/autoscaler.ts';
@@ -11,6 +12,10 @@ import type { DistributionEvidence } from './types.ts';
 
 /** A smaller share of idle time is covered by the headroom that capacity is planned with. */
 const MIN_HAND_OVER_SHARE = 0.25;
+/** A load lasts if each worker has time for this many of its jobs. */
+const MIN_LASTING_JOBS = 4;
+/** Jobs that arrive this many times as fast as they can be done are a burst, if the workers catch up afterwards. */
+const BURST_UTILISATION = 10;
 
 /** A period in which jobs arrive, and only the autoscaler changes a setting. */
 export type Phase = {
@@ -55,13 +60,33 @@ export const getCapacity = (parameters: Params): number =>
 
 export const getUtilisation = ({ load, parameters }: Phase): number => load / getCapacity(parameters);
 
-/** The phase with the highest utilisation. Undefined if no job arrived. */
+/** Little's law holds for a steady load. A higher one that is over after a few jobs only leaves a queue behind. */
+function isSpike(phase: Phase, phases: readonly Phase[]): boolean {
+  // Following such a load is what an autoscaler is for.
+  if (usesAutoscaler(phase.parameters)) return false;
+  const lighter = phases.filter(({ load }) => load < phase.load);
+  const fromMs = lighter.findLast(({ toMs }) => toMs <= phase.fromMs)?.toMs ?? 0;
+  const toMs = lighter.find((other) => other.fromMs >= phase.toMs)?.fromMs ?? Infinity;
+  const utilisation = getUtilisation(phase);
+  const isBurst = utilisation >= BURST_UTILISATION && fromMs + utilisation * (toMs - fromMs) <= phases.at(-1)!.toMs;
+  return isBurst || toMs - fromMs < MIN_LASTING_JOBS * phase.jobMs;
+}
+
+/** The phases that capacity is planned for. */
+export const getLastingPhases = (run: DistributionEvidence): readonly Phase[] =>
+  getPhases(run).filter((phase, _, phases) => !isSpike(phase, phases));
+
+/** The first spike that needs more workers than there are. */
+export const findSpike = (run: DistributionEvidence): Phase | undefined =>
+  getPhases(run).find((phase, _, phases) => isSpike(phase, phases) && getUtilisation(phase) >= 1);
+
+/** The lasting phase with the highest utilisation. Undefined if no job arrived. */
 export const findPeak = (run: DistributionEvidence, where: (phase: Phase) => boolean = () => true): Phase | undefined =>
-  getPhases(run)
+  getLastingPhases(run)
     .filter(where)
     .toSorted((a, b) => getUtilisation(b) - getUtilisation(a))[0];
 
-export const getPeakLoad = (run: DistributionEvidence): number => maxOf(getPhases(run).map(({ load }) => load));
+export const getPeakLoad = (run: DistributionEvidence): number => maxOf(getLastingPhases(run).map(({ load }) => load));
 
 /** "At 3 jobs/s and 2 s a job, the load needs 6 workers". */
 export function describeLoad({ parameters, jobMs, handOverMs, load }: Phase): string {
@@ -91,6 +116,25 @@ export function getWorkMsByJob(run: DistributionEvidence): ReadonlyMap<number, n
 
 /** Unlike `longestJobMs`, this leaves out what a slowed worker adds. */
 export const getLongestWorkMs = (run: DistributionEvidence): number => maxOf([...getWorkMsByJob(run).values()]);
+
+/** How long a worker needs for a job of this nominal length, if it starts at this moment. */
+export function getSlowedMs(run: DistributionEvidence, worker: Address, atMs: number, workMs: number): number {
+  const slowdown = run.findFault('slow', { target: worker, fromMs: atMs, toMs: atMs });
+  if (slowdown === undefined) return workMs;
+  const { factor } = slowdown.command;
+  // What is left of the job when the slowdown ends goes at the usual speed.
+  const slowedMs = Math.min(workMs * factor, slowdown.hasEnded ? slowdown.toMs - atMs : Infinity);
+  return slowedMs + workMs - slowedMs / factor;
+}
+
+/** The longest that one job keeps a worker from answering, with what a slowdown adds. */
+export function getLongestBusyMs(run: DistributionEvidence): number {
+  const slowedMs = run.all('workStarted').map((start) => {
+    const atMs = getEntryMs(start);
+    return getSlowedMs(run, start.address, atMs, run.getParametersAt(atMs).processingMs * start.data.size);
+  });
+  return Math.max(getLongestWorkMs(run), maxOf(slowedMs));
+}
 
 /** The longest request, if it never waits. */
 export const getLongestRequestMs = (run: DistributionEvidence): number =>

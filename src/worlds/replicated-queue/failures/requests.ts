@@ -6,7 +6,7 @@ import { areConnected } from '../../../simulation/kernel/network.ts';
 import type { Params } from '../parameters.ts';
 import { getPeriodAt } from './connectivity.ts';
 import { AVAILABILITY_HARMS, RESULT_HARMS, WAIT_HARMS } from './harmGroups.ts';
-import { getLeaderAt, getTenures } from './leadership.ts';
+import { getEndedTenures, getLeaderAt, getTenures } from './leadership.ts';
 import { getFailoverMs, getRequestMs, getRoundTripMs, getWorstMs } from './timing.ts';
 import type { RaftEvidence, RaftFailure } from './types.ts';
 
@@ -211,11 +211,15 @@ export const quorumLatency: RaftFailure = {
     const isSpread = run.periods.some(({ geography }) => geography === 'threeContinents');
     if (!fault && !isSpread && roundTripMs <= getRoundTripMs(run.parameters)) return undefined;
     const reason = fault ? `After ${fault.text}, a` : isSpread ? 'The servers are on three continents, so a' : 'A';
+    // One round trip to be turned away, one for the handover, and one for the vote.
+    const extraTrips = getEndedTenures(run).length > 0 ? 3 : 0;
+    const change =
+      extraTrips > 0 ? ' During a change of leader, it also waits for the election, and is redirected.' : '';
     return {
-      cause: `${reason} round trip takes up to ${formatMs(roundTripMs)}. A write needs one from the client to the leader, and one from the leader to a majority.`,
+      cause: `${reason} round trip takes up to ${formatMs(roundTripMs)}. A write needs one from the client to the leader, and one from the leader to a majority.${change}`,
       fault,
       advice: 'No timer shortens a round trip. Keep the leader, a majority and the busiest clients close together.',
-      explainsMs: 2 * roundTripMs,
+      explainsMs: (2 + extraTrips) * roundTripMs,
     };
   },
 };

@@ -82,8 +82,8 @@ describe('an outage of the lock service', () => {
     expect(getChanges(scenario)).toEqual([]);
   });
 
-  test('of half a minute gets a lease of one minute', () => {
-    expect(getChanges(createOutage('lease', 30 * SECOND_MS))).toMatchObject([{ leaseDurationMs: MINUTE_MS }]);
+  test('of half a minute gets at most the lease of OpenShift', () => {
+    expect(getChanges(createOutage('lease', 30 * SECOND_MS))).toMatchObject([{ leaseDurationMs: 137 * SECOND_MS }]);
   });
 });
 

@@ -1,3 +1,4 @@
+import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import {
   batchSizeFor,
   capacityFor,
@@ -10,6 +11,7 @@ import { formatCounted, formatRate } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { maxOf, round1, sumBy } from '../../../utils/math.ts';
+import { capitalize } from '../../../utils/text.ts';
 import { getRoundTripMs, MAX_CONSUMERS, type Params, usesLeases } from '../parameters.ts';
 import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
 import type { MemberAssignment } from '../protocol/facts.ts';
@@ -93,7 +95,9 @@ function getPhases(run: StreamsEvidence) {
     const load = getLoad(parameters);
     const busiestLoad = load * getShare(busiest.partitions);
     return {
+      fromMs,
       parameters,
+      members,
       memberCount: members.length,
       load,
       busiest,
@@ -233,6 +237,12 @@ export const tooFewPartitions: StreamsFailure = {
   },
 };
 
+/** The fault that kept a consumer out of the group at a moment. */
+const findAbsence = (run: StreamsEvidence, members: readonly MemberAssignment[], atMs: number) =>
+  run
+    .findFaults([...SILENCING_FAULTS, 'terminate'], { target: 'consumer', fromMs: atMs, toMs: atMs })
+    .find(({ addresses }) => !members.some(({ consumer }) => addresses.includes(consumer)));
+
 export const consumerLag: StreamsFailure = {
   id: 'consumer-lag',
   harms: WAITS,
@@ -245,9 +255,13 @@ export const consumerLag: StreamsFailure = {
     const plan = planCapacity(run, parameters);
     // The members that were down are replaced by spare ones.
     const consumers = Math.max(parameters.consumers + 1, plan.consumers + missing);
+    const absence = findAbsence(run, overload.members, overload.fromMs);
+    const after = absence === undefined ? '' : `after ${absence.text}, `;
     const group =
       missing > 0
-        ? `Only ${memberCount} of the ${parameters.consumers} ${memberCount === 1 ? 'was' : 'were'} in the group`
+        ? capitalize(
+            `${after}only ${memberCount} of the ${parameters.consumers} ${memberCount === 1 ? 'was' : 'were'} in the group`,
+          )
         : `The group had ${memberCount}`;
     const imbalance =
       load < memberCount

@@ -119,7 +119,7 @@ export const keyBreaksOrder: StreamsFailure = {
     if (overtaking === undefined || overtaking.earlier.partition === overtaking.later.partition) return undefined;
     const { earlier, later } = overtaking;
     return {
-      cause: `With the photo id as the key, ${earlier.customer}’s record ${earlier.itemId} went to ${formatPartition(earlier.partition)}, and record ${later.itemId} to ${formatPartition(later.partition)}. Nothing orders records across partitions.`,
+      cause: `With the photo id as the key, ${earlier.customer}’s record ${earlier.itemId} went to ${formatPartition(earlier.partition)}, and record ${later.itemId} to ${formatPartition(later.partition)}. Nothing orders records across partitions. That is a harm only if you need order.`,
       fixes: [{ id: 'key-by-entity', changes: { key: 'customer' }, trades: WAITS }],
     };
   },

@@ -14,6 +14,7 @@ import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
 import type { Entry } from '../types.ts';
 import { describeLimit, IDEMPOTENT, OFFSET_WITH_RESULT } from './duplicates.ts';
 import { findByTrigger, findExitFault, findRemovals, getRemovals } from './removals.ts';
+import { getShorterSession } from './timeouts.ts';
 import { getDurationMs, getLongestBatchMs, getRecordMs, getWaits, KAFKA_DEFAULTS, maxBy } from './timing.ts';
 import { REPEATS, type StreamsEvidence, type StreamsFailure, type StreamsFault, WAITS } from './types.ts';
 
@@ -143,9 +144,14 @@ export const consumersStopped: StreamsFailure = {
     const { exit, toMs } = standstill;
     const fault = findExitFault(exit, run);
     const durationMs = getDurationMs(standstill);
+    const { consumers, partitions } = run.getParametersAt(run.endMs);
+    const limit =
+      toMs < run.endMs && consumers > partitions
+        ? ` Only ${partitions} of the ${consumers} consumers can work off the backlog, because a partition has only one reader.`
+        : '';
     return {
       fault,
-      cause: `After ${fault?.text ?? `the last one stopped ${timeLink(exit)}`}, no consumer ${toMs < run.endMs ? 'was' : 'has been'} running for ${formatMs(durationMs)}.`,
+      cause: `After ${fault?.text ?? `the last one stopped ${timeLink(exit)}`}, no consumer ${toMs < run.endMs ? 'was' : 'has been'} running for ${formatMs(durationMs)}.${limit}`,
       advice:
         'The log keeps the records until the retention deletes them. Restart consumers automatically, and alert on the lag.',
       explainsMs: durationMs + getRecordMs(run.parameters),
@@ -175,6 +181,7 @@ export const consumerAway: StreamsFailure = {
     return {
       fault,
       cause: `${absence}. Within the session timeout of ${formatMs(sessionTimeoutMs)}, an absent member keeps its partitions, and nobody else reads them.`,
+      fixes: [!fault.hasEnded && getShorterSession(run, fault.fromMs)],
       advice: 'That is the price of not rebalancing at every pause or restart.',
       explainsMs: Math.min(fault.durationMs, sessionTimeoutMs) + getRecoveryMs(run),
     };

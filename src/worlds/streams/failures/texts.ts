@@ -511,6 +511,7 @@ const failures = {
       'the latency of one consumer’s events spikes during its garbage collection',
       'a static member’s partitions are not read while its pod restarts',
     ],
+    fixes: ['shorter-session'],
     example: {
       untilMs: 30_000,
       parameters: { sessionTimeoutMs: 15_000, maxPollIntervalMs: 30_000 },

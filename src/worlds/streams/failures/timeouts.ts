@@ -126,7 +126,7 @@ export const sessionTooShort: StreamsFailure = {
 };
 
 /** False unless the session is longer than its heartbeats, or Kafka's default, call for. */
-function getShorterSession(run: StreamsEvidence, atMs: number): StreamsFix | false {
+export function getShorterSession(run: StreamsEvidence, atMs: number): StreamsFix | false {
   const { sessionTimeoutMs, heartbeatMs } = run.getParametersAt(atMs);
   const usualRatio = KAFKA_DEFAULTS.sessionTimeoutMs / KAFKA_DEFAULTS.heartbeatMs;
   if (sessionTimeoutMs <= Math.min(MINUTE_MS, Math.max(SHORTEST_USUAL_SESSION_MS, usualRatio * heartbeatMs)))

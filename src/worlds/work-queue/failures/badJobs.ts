@@ -4,6 +4,7 @@ import { getEntryMs } from '../../../narration/runEvents.ts';
 import { formatJobs, timeLink } from '../../../narration/wording.ts';
 import { maxOf } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
+import { blocksGroupForLong } from '../harms.ts';
 import type { Params } from '../parameters.ts';
 import { acksBeforeWork, POISON_REASON, TIMED_OUT_REASON } from '../protocol/worker.ts';
 import { formatLimit, formatTimes, getFailedAttempts, getPoisonIds, getTransientRate } from './failedAttempts.ts';
@@ -124,7 +125,8 @@ export const poisonMessage: WorkQueueFailure = {
     const failure = failures.find(({ toMs }) => {
       const parameters = run.getParametersAt(toMs);
       const { maxReceiveCount, maxAttempts, retryStrategy } = parameters;
-      const isLimitHigh = Math.min(maxReceiveCount, maxAttempts || Infinity) > MAX_POISON_ATTEMPTS;
+      const isLimitHigh =
+        Math.min(maxReceiveCount, maxAttempts || Infinity) > MAX_POISON_ATTEMPTS || blocksGroupForLong(parameters);
       return (
         !acksBeforeWork(retryStrategy) && (maxReceiveCount === 0 || isLimitHigh || retriesInWorkerForEver(parameters))
       );
@@ -132,24 +134,25 @@ export const poisonMessage: WorkQueueFailure = {
     if (failure === undefined) return undefined;
     const parameters = run.getParametersAt(failure.toMs);
     const { maxReceiveCount, maxAttempts, fifoGroups, returnTo, retryStrategy } = parameters;
-    const count = failures.filter(({ jobId }) => jobId === failure.jobId).length;
+    const own = failures.filter(({ jobId }) => jobId === failure.jobId);
     const change = run.first(
       'parameterChanged',
       (entry) => entry.data.name === 'maxReceiveCount' && getEntryMs(entry) > failure.toMs,
     );
     const sentences = [
-      `Job ${failure.jobId} ${getFailureReason(failure) === POISON_REASON ? 'is' : 'looks like'} a poison message, and failed ${formatTimes(count)}.`,
+      `Job ${failure.jobId} ${getFailureReason(failure) === POISON_REASON ? 'is' : 'looks like'} a poison message, and failed ${formatTimes(own.length)}.`,
       change && maxReceiveCount === 0
         ? `There was no dead-letter queue until the change ${timeLink(change)}.`
         : describePoisonLimit(parameters),
-      fifoGroups > 0 && 'A failing job blocks its FIFO group.',
+      fifoGroups > 0 &&
+        `A failing job blocks its FIFO group, and this one did for ${formatMs(own.at(-1)!.toMs - own[0]!.fromMs)}.`,
       fifoGroups === 0 &&
         returnTo === 'front' &&
         retryStrategy === 'requeue' &&
         'A failed job returns to the front of the queue.',
     ];
     // The limit must leave healthy jobs the attempts that they had, or need.
-    const ownAttempts = maxAttempts <= MAX_POISON_ATTEMPTS ? maxAttempts : 0;
+    const ownAttempts = maxAttempts <= MAX_POISON_ATTEMPTS && !blocksGroupForLong(parameters) ? maxAttempts : 0;
     const changes = {
       maxReceiveCount: Math.max(MIN_DELIVERIES, ownAttempts, attemptsFor(getTransientRate(run))),
       ...keepDeadLetters(parameters),

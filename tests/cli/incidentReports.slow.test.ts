@@ -4,9 +4,10 @@ import { runCli } from '../support/runCli.ts';
 
 /* What `why` and `saved` must say about scenarios that were rebuilt from public incident reports. */
 
+const getPath = (report: string) => fileURLToPath(new URL(`../cases/reports/${report}.json`, import.meta.url));
+
 async function ask(command: string, report: string, ...options: readonly string[]): Promise<string> {
-  const path = fileURLToPath(new URL(`../cases/reports/${report}.json`, import.meta.url));
-  const { status, stdout } = await runCli([command, path, ...options]);
+  const { status, stdout } = await runCli([command, getPath(report), ...options]);
   if (command === 'why') expect(status).toBe(0);
   return stdout;
 }
@@ -42,4 +43,19 @@ test('long-handler: the cause is a poll interval that is shorter than one record
   const cause = getCause(await ask('why', 'long-handler'));
   expect(cause).toMatch(/One record takes 1 min, but the max poll interval is 30 s/);
   expect(cause).not.toMatch(/partition/i);
+});
+
+test.each(['l1-one-try-to-renew', 'h2-liveness-one-replica', 'q2-fifo-thousand-deliveries', 'r2-dead-voters'])(
+  '%s: a harm is not played down because it violates no guarantee',
+  async (report) => {
+    const { status, stdout, stderr } = await runCli(['saved', getPath(report)]);
+    expect(status).toBe(1);
+    expect(stdout + stderr).not.toContain('violates no guarantee');
+  },
+);
+
+test('k2-random-key: the backlog is explained, and order matters only to those who need it', async () => {
+  const stdout = await ask('saved', 'k2-random-key');
+  expect(getCause(stdout)).toMatch(/no consumer was running for 10 min\. Only 2 of the 4 consumers/);
+  expect(stdout).toMatch(/stay in order: violated .* only if you need order/);
 });

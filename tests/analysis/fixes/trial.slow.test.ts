@@ -50,3 +50,36 @@ test('a fix is not checked if it shows no effect in a run that is shorter than o
     effect: 'Not checked: the run ends before any job can finish.',
   });
 });
+
+const LONG_JOB = 'Not checked: the run ends before its longest job can finish.';
+const TIMER = 'Not checked: the run ends too soon after the fault for the new timers to show.';
+
+test.each([
+  [
+    's=hot-key&set=hotKey:false&do=set:processingMs=2h@5000,set:processingMs=900@6000',
+    'longer-poll-interval',
+    LONG_JOB,
+  ],
+  ['s=hot-key&set=hotKey:false&do=set:processingMs=30s@18000', 'longer-poll-interval', LONG_JOB],
+  ['s=one-queue-or-four&do=set:processingMs=1h@5000', 'more-workers', LONG_JOB],
+  ['s=delete-after&do=set:processingMs=2h@5000', 'job-timeout', LONG_JOB],
+  ['s=kill-the-coordinator&set=processingMs:1h', 'more-workers', LONG_JOB],
+  // No client times out only because the run is shorter than the new timeout.
+  ['s=client-timeout&do=set:processingMs=10m@5000', 'longer-client-timeout', LONG_JOB],
+  ['s=kill-the-coordinator&set=leaseDurationMs:1h,renewDeadlineMs:30m&do=crash:leader@30000', 'shorter-timers', TIMER],
+  [
+    's=hot-key&set=hotKey:false,sessionTimeoutMs:10m,maxPollIntervalMs:10m&do=crash:consumer-1@5000',
+    'shorter-session',
+    TIMER,
+  ],
+])('a wait that outlasts the run leaves the fix unchecked: %s', (link, id, effect) => {
+  expect(getFixes(loadCase(link))[0]).toMatchObject({ id, outcome: 'notChecked', effect });
+});
+
+test('a shorter timer is checked if the run has room for it', () => {
+  const link = 's=kill-the-coordinator&set=leaseDurationMs:1h,renewDeadlineMs:30m&do=crash:leader@5000&until=120000';
+  expect(getFixes(loadCase(link))[0]).toMatchObject({
+    id: 'shorter-timers',
+    outcome: expect.stringMatching(/ends|helps/),
+  });
+});

@@ -1,7 +1,7 @@
 import { explain } from '../../src/analysis/explain.ts';
 import { toBaseRun } from '../../src/analysis/fixes/findFixes.ts';
-import { toEvidence } from '../../src/analysis/fixes/matches.ts';
 import { getAmount, getHarms, type RunSummary, showsHarm, summarizeRun } from '../../src/analysis/fixes/summary.ts';
+import { toEvidence } from '../../src/analysis/fixes/toEvidence.ts';
 import { findFirstEffect } from '../../src/failures/faults.ts';
 import type { Diagnosis, Fix } from '../../src/narration/fix.ts';
 import type { Answer } from '../../src/narration/why.ts';

@@ -1,21 +1,16 @@
-import { RunEvidence } from '../../failures/evidence.ts';
+import type { RunEvidence } from '../../failures/evidence.ts';
 import type { Detection, Failure } from '../../failures/failure.ts';
 import { HEADROOM } from '../../failures/formulas.ts';
-import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import { getExplanations } from '../../worlds/explanations.ts';
 import { getHarmRules } from '../../worlds/harms.ts';
-import { getAmount, type RunSummary } from './summary.ts';
+import { getAmount } from './summary.ts';
 import type { Suspect } from './suspects.ts';
+import { toEvidence } from './toEvidence.ts';
 import { type Baseline, getGain, WRONG_DATA_SEVERITY } from './trial.ts';
 import { findTriggers, findUnnamed, replayWithout } from './trigger.ts';
 
 /** A failure that a run shows. */
 export type Match = Detection & { readonly failure: Failure };
-
-export const toEvidence = (
-  { recorded, world, readMetric, sinceMs }: RunSummary,
-  triggers?: readonly ScenarioEntry[],
-): RunEvidence => new RunEvidence(recorded, getHarmRules(world.id), readMetric, { triggers, sinceMs });
 
 /** The failures that are present and can explain a harm, the specific ones first. */
 export function detect({ run, harm, focus }: Baseline, evidence = toEvidence(run)): readonly Match[] {

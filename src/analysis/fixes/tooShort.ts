@@ -1,8 +1,11 @@
-import { type Attempt, RunEvidence } from '../../failures/evidence.ts';
+import type { Attempt, RunEvidence } from '../../failures/evidence.ts';
 import { HEADROOM } from '../../failures/formulas.ts';
+import { getLengthMs } from '../../failures/harmFloor.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import { getHarmRules } from '../../worlds/harms.ts';
+import { getParametersBefore } from './changes.ts';
 import type { RunSummary } from './summary.ts';
+import { toEvidence } from './toEvidence.ts';
 
 /* Whether a replay ends before it can show what a change does. */
 
@@ -18,7 +21,8 @@ type Replayed = { readonly harm: Harm; readonly before: RunSummary; readonly aft
 export function findWhyNotRefuted({ harm, before, after }: Replayed): Unfinished | undefined {
   if (endsWithinFirstJob(after)) return 'firstJob';
   const evidence = toEvidence(after);
-  const isLong = (job: Attempt) => outlastsRun(job, after) || job.toMs - job.fromMs >= LONG_JOB_SHARE * evidence.endMs;
+  const isLong = (job: Attempt) =>
+    outlastsRun(job, after) || job.toMs - job.fromMs >= LONG_JOB_SHARE * getLengthMs(after);
   if (measuresJobWaits(harm, after) && getJobsInWork(evidence).some(isLong)) return 'longJob';
   // A timer starts with the fault, and the recovery after it takes time too.
   const leftMs = evidence.faults.flatMap(({ hasEnded, durationMs }) => (hasEnded ? [] : durationMs));
@@ -28,34 +32,36 @@ export function findWhyNotRefuted({ harm, before, after }: Replayed): Unfinished
 
 /** A timeout that is longer than the run never fires in it. That confirms nothing while the job it waits for goes on. */
 export function findWhyNotConfirmed({ before, after }: Replayed): Unfinished | undefined {
-  const { untilMs } = after.scenario;
+  const lengthMs = getLengthMs(after);
   // A duration of 0 turns its timer off.
-  const couldFire = (ms: number) => ms > 0 && ms < untilMs;
-  if (!getChangedDurations(before, after).some(({ fromMs, toMs }) => couldFire(fromMs) && toMs > untilMs))
+  const couldFire = (ms: number) => ms > 0 && ms < lengthMs;
+  if (!getChangedDurations(before, after).some(({ fromMs, toMs }) => couldFire(fromMs) && toMs > lengthMs))
     return undefined;
   if (endsWithinFirstJob(after)) return 'firstJob';
   return getJobsInWork(toEvidence(after)).some((job) => outlastsRun(job, after)) ? 'longJob' : undefined;
 }
 
-const toEvidence = ({ recorded, world, readMetric }: RunSummary): RunEvidence =>
-  new RunEvidence(recorded, getHarmRules(world.id), readMetric);
-
-const endsWithinFirstJob = ({ world, scenario, work }: RunSummary): boolean =>
-  work.every((done) => done === 0) && (getHarmRules(world.id).getJobMs?.(scenario.parameters) ?? 0) >= scenario.untilMs;
+function endsWithinFirstJob(run: RunSummary): boolean {
+  const jobMs = getHarmRules(run.world.id).getJobMs?.(run.scenario.parameters) ?? 0;
+  return run.work.every((done) => done === 0) && jobMs >= run.scenario.untilMs;
+}
 
 /** The attempts that the end of the run cut off. Those of a paused worker were due earlier, and don't count. */
 const getJobsInWork = ({ attempts, endMs }: RunEvidence): readonly Attempt[] =>
   attempts.filter(({ end, fromMs, workMs }) => end === undefined && fromMs + workMs > endMs);
 
-const outlastsRun = ({ workMs }: Attempt, { scenario }: RunSummary): boolean => workMs >= scenario.untilMs;
+const outlastsRun = ({ workMs }: Attempt, run: RunSummary): boolean => workMs >= getLengthMs(run);
 
 /** In a world with leaders, the durations measure elections and requests, which no job holds up. */
 const measuresJobWaits = ({ unit }: Harm, { world }: RunSummary): boolean =>
   unit === 'backlog' || (unit === 'ms' && getHarmRules(world.id).leaderKind === undefined);
 
-const getChangedDurations = (before: RunSummary, after: RunSummary) =>
-  before.world.parameters.flatMap((parameter) => {
-    const fromMs = Number(before.scenario.parameters[parameter.name]);
-    const toMs = Number(after.scenario.parameters[parameter.name]);
+/** Compares the settings with which the two runs end. */
+function getChangedDurations(before: RunSummary, after: RunSummary) {
+  const from = getParametersBefore(before.scenario, Infinity);
+  const to = getParametersBefore(after.scenario, Infinity);
+  return before.world.parameters.flatMap((parameter) => {
+    const [fromMs, toMs] = [Number(from[parameter.name]), Number(to[parameter.name])];
     return parameter.kind === 'number' && parameter.unit === 'ms' && fromMs !== toMs ? { fromMs, toMs } : [];
   });
+}

@@ -1,0 +1,9 @@
+import { RunEvidence } from '../../failures/evidence.ts';
+import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
+import { getHarmRules } from '../../worlds/harms.ts';
+import type { RunSummary } from './summary.ts';
+
+export const toEvidence = (
+  { recorded, world, readMetric, sinceMs }: RunSummary,
+  triggers?: readonly ScenarioEntry[],
+): RunEvidence => new RunEvidence(recorded, getHarmRules(world.id), readMetric, { triggers, sinceMs });

@@ -121,7 +121,7 @@ export type FixReport = {
   /** The worst harm, and up to two others. Empty if nothing went wrong. */
   readonly failures: readonly Diagnosis[];
   /** Set if the question had a scope. */
-  readonly period?: AnswerPeriod;
+  readonly period?: AnswerPeriod | undefined;
   /** What an operator could have done. */
   readonly actions: readonly Fix[];
   /** The changes of an on-call player that help if they are made in time. */

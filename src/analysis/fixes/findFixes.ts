@@ -9,7 +9,7 @@ import { getEffectiveChanges, toChanges, toCommands, withChanges } from './chang
 import { findSettingDeadline } from './deadline.ts';
 import { describeChanges, describeTrial } from './describeFix.ts';
 import { diagnoseRun } from './diagnose.ts';
-import { getAnswerPeriod } from './scope.ts';
+import { findOutlook, getAnswerPeriod } from './scope.ts';
 import { findWorstHarm, getAmount, type RunSummary, summarizeRun } from './summary.ts';
 import { type Baseline, isHelpful, runTrial } from './trial.ts';
 
@@ -50,8 +50,8 @@ export function toBaseRun(run: RunSummary): RunSummary {
  */
 export function* findFixes(original: RunSummary, options: FixOptions = {}): Generator<FixReport> {
   const { scenario, world } = original;
-  const period = getAnswerPeriod(original, original);
-  let report: FixReport = { failures: [], actions: [], playerFixes: [], ...(period && { period }) };
+  const getPeriod = (replayed: RunSummary) => options.scope && { period: getAnswerPeriod(original, replayed) };
+  let report: FixReport = { failures: [], actions: [], playerFixes: [], ...getPeriod(original) };
   const harm = findWorstHarm(original, options.invariantId);
   if (harm === undefined) return yield report;
   const summarize = (other: Harm) => `${other.summarize(getAmount(original, other))}.`;
@@ -61,14 +61,15 @@ export function* findFixes(original: RunSummary, options: FixOptions = {}): Gene
     return yield { ...report, failures: [toUndiagnosed(world.id, summarize(harm), caveat)] };
   }
   const replayOff = toCommands(getReplayOff(scenario, world));
-  const query = { known: run, whole: run, harm, summary: summarize(harm), offers: options.scope?.offers };
+  const whole = findOutlook(run, harm, options.scope) ?? run;
+  const query = { known: run, whole, harm, summary: summarize(harm), offers: options.scope?.offers };
   const failures = diagnoseRun(query, summarize).map((diagnosis) =>
     mapFixes(diagnosis, (fix) => ({ ...fix, commands: [...replayOff, ...fix.commands] })),
   );
-  report = { ...report, failures };
+  report = { ...report, failures, ...getPeriod(whole) };
   yield report;
 
-  const baseline = { run, harm };
+  const baseline = { run: whole, harm };
   report = {
     ...report,
     actions: findPastActions(baseline),

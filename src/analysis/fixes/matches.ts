@@ -3,7 +3,7 @@ import type { Detection, Failure } from '../../failures/failure.ts';
 import { HEADROOM } from '../../failures/formulas.ts';
 import { getExplanations } from '../../worlds/explanations.ts';
 import { getHarmRules } from '../../worlds/harms.ts';
-import { getAmount } from './summary.ts';
+import { getRecentAmount } from './summary.ts';
 import type { Suspect } from './suspects.ts';
 import { toEvidence } from './toEvidence.ts';
 import { type Baseline, getGain, WRONG_DATA_SEVERITY } from './trial.ts';
@@ -15,7 +15,7 @@ export type Match = Detection & { readonly failure: Failure };
 /** The failures that are present and can explain a harm, the specific ones first. */
 export function detect({ run, harm, focus }: Baseline, evidence = toEvidence(run)): readonly Match[] {
   const measured = focus?.unit === 'ms' ? focus : harm;
-  const delayMs = measured.unit === 'ms' ? getAmount(run, measured) : 0;
+  const delayMs = measured.unit === 'ms' ? getRecentAmount(run, measured) : 0;
   const { harms, getMode } = getHarmRules(run.world.id);
   // An invariant can be violated before the harm that measures it has any size.
   const measuring = harms.filter(({ invariantIds }) => invariantIds?.includes(harm.id));

@@ -33,9 +33,15 @@ export function toDeskDiagnosis(diagnosis: Diagnosis, desk: Desk, world: World):
   return {
     ...diagnosis,
     cause: withSliderLabels(cause, desk, world),
-    fixes: [...[...fixes, ...foldedFixes].filter(isSwitch), ...others(fixes)],
+    fixes: [...[...fixes, ...foldedFixes].filter(isSwitch).map(withoutRepetition), ...others(fixes)],
     foldedFixes: others(foldedFixes),
   };
+}
+
+/** The title says all about a switch that only turns settings on, and those have other names than the switch. */
+function withoutRepetition(fix: Fix): Fix {
+  const { description: _, ...rest } = fix;
+  return Object.values(fix.changes).every((value) => value === true) ? rest : fix;
 }
 
 function withSliderLabels(text: string, { sliders }: Desk, world: World): string {

@@ -77,7 +77,7 @@ function explainNeverQueued(jobId: number, run: RunHistory<JobsWorld>): JobReaso
   if (failed === undefined) return crash && { kind: 'neutral', question, sentences: [run.explainFault(crash), none] };
   const text = `${run.capitalisedName(failed.address)} gave up submitting it ${timeLink(failed)}: ${failed.data.reason}.`;
   return {
-    kind: 'neutral',
+    kind: 'trouble',
     question,
     sentences: withFaults([cite(text, failed)], findSubmissionImpediments(jobId, run, failed.id), run),
   };

@@ -95,6 +95,14 @@ export function findScaleIn(parameter: string, run: RunHistory, toId = NOW): Imp
   return [cite(`The number of ${parameter} was lowered at {${change.atMicros}}.`, change)];
 }
 
+/** The latest change of the network's delay, if that is now above the one with which the run began. */
+export function findRaisedDelay(run: RunHistory, toId = NOW): Impediments {
+  const change = run.last('parameterChanged', ({ id, data }) => id <= toId && data.name === 'linkMs');
+  const [firstMs, nowMs] = [Number(run.recorded.scenario.parameters.linkMs), Number(change?.data.value)];
+  if (change === undefined || nowMs <= firstMs) return [];
+  return [cite(`The network’s delay has been ${formatSpan(nowMs)} since {${change.atMicros}}.`, change)];
+}
+
 /** Adds the length of a fault that is over, so that it doesn't read as if it went on. */
 function withLength(sentence: ExplanationSentence, run: RunHistory): ExplanationSentence {
   const [fault] = sentence.evidence;

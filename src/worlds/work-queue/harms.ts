@@ -80,6 +80,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
     jobLost: { harmId: 'lost' },
     effectApplied: { harmId: 'duplicates', isBad: ({ data }) => data.times > 1 },
     itemDeadLettered: { harmId: 'deadLettered' },
+    submissionFailed: { harmId: 'submissionsFailed' },
     workFailed: { harmId: 'retries' },
     workInterrupted: { harmId: 'wastedWorkMs' },
     crashed: {
@@ -88,7 +89,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
       getVictim: ({ address }) => address,
     },
   },
-  jobOutcomeKinds: ['jobLost', 'effectApplied', 'itemDeadLettered'],
+  jobOutcomeKinds: ['jobLost', 'effectApplied', 'itemDeadLettered', 'submissionFailed'],
   jobDoneKind: 'effectApplied',
   waitHarmId: 'timeInSystemP95Ms',
   groupWait: {

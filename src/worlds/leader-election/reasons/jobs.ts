@@ -31,7 +31,7 @@ export function explainJobProgress(entry: JobEntry, run: ElectionHistory): Reaso
   const effect = run.first('effectApplied', isAboutJob(jobId));
   const { from, worker } = write.data;
   return {
-    kind: 'neutral',
+    kind: effect === undefined ? 'wait' : 'neutral',
     question: effect === undefined ? `Where is job ${jobId}?` : `What became of job ${jobId}?`,
     sentences: [
       added && explainLeaderlessWait(added, write, run),
@@ -66,7 +66,7 @@ function explainUnassignedJob(jobId: number, added: Entry | undefined, run: Elec
     };
   const refusal = run.last('writeRefused', isAboutJob(jobId));
   return {
-    kind: 'neutral',
+    kind: 'wait',
     question: `Where is job ${jobId}?`,
     sentences: [
       cite(`Job ${jobId} is on the job board, and waits for the leader to assign it.`, added),

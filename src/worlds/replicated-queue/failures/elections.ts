@@ -148,7 +148,7 @@ const PRE_VOTE: RaftFix = { id: 'pre-vote', changes: { preVote: true, leaderStic
 export const disruptiveServer: RaftFailure = {
   id: 'disruptive-server',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const campaigns = run.all('electionStarted').flatMap((election) => {
       const fault = findIsolation(run, election);
       return fault === undefined ? [] : { election, fault };
@@ -157,7 +157,10 @@ export const disruptiveServer: RaftFailure = {
     if (first === undefined) return undefined;
     const { election, fault } = first;
     const deposed = getEndedTenures(run).find(({ toMs, endedBy }) => !endedBy && toMs >= getEntryMs(election));
-    const isViolation = run.violates('leaderUndisturbed');
+    // A raised term violates the guarantee, but costs no time until it reaches the leader.
+    const isViolation =
+      run.violates('leaderUndisturbed') &&
+      (deposed !== undefined || harmId === 'leaderChanges' || harmId === 'elections');
     if (deposed === undefined && !isViolation) return undefined;
     const effect = deposed
       ? `A higher term then deposed ${run.name(deposed.leader)}, a healthy leader.`

@@ -1,3 +1,4 @@
+import type { Subject } from '../narration/why.ts';
 import type { RecipeRef } from '../recipes/index.ts';
 import type { Evidence } from '../scene/result/evidence.ts';
 import type { StackId } from '../vendors/stacks.ts';
@@ -25,6 +26,8 @@ export type RunVerdict = {
   readonly concept: string;
   /** The mechanism. */
   readonly say: string;
+  /** What *Why?* asks about, if that is neither the first violated guarantee nor the worst harm at the verdict. */
+  readonly subject?: Subject;
   /** The parameters that decided the run. They are shown by their keys and defaults in the table of vendor keys. */
   readonly settings?: { readonly stack: StackId; readonly names: readonly string[] };
   /** A fact about a real system. How to fix it belongs in a recipe. */

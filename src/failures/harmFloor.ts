@@ -1,3 +1,4 @@
+import type { Parameters } from '../simulation/kernel/types.ts';
 import type { Harm } from '../simulation/scenarios/harm.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 
@@ -5,6 +6,8 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 const MIN_DURATION_SHARE = 0.005;
 /** A backlog is normal below this many jobs, and below this share of all jobs. */
 const NORMAL_BACKLOG = { jobs: 3, share: 0.1 };
+const WORK_IN_PROGRESS_JOBS = 5;
+const MESSAGES_PER_JOB = 4;
 
 type RunFacts = {
   readonly scenario: Scenario;
@@ -26,3 +29,11 @@ export function getHarmFloor(harm: Harm, run: RunFacts): number {
   if (unit === 'backlog') return Math.max(NORMAL_BACKLOG.jobs + (floor ?? 0), NORMAL_BACKLOG.share * arrivals);
   return floor ?? (unit === 'ms' ? MIN_DURATION_SHARE * getLengthMs(run) : 1);
 }
+
+/** How long a job counts as work in progress. It includes the job's messages, and a few jobs before it. */
+export const getWorkInProgressMs = ({ processingMs, linkMs }: Parameters): number =>
+  WORK_IN_PROGRESS_JOBS * (Number(processingMs) + MESSAGES_PER_JOB * Number(linkMs));
+
+/** A backlog of only new jobs is no harm, however large. `newJobs` arrived within `getWorkInProgressMs`. */
+export const isWorkInProgress = ({ unit }: Harm, amount: number, newJobs: number): boolean =>
+  unit === 'backlog' && amount <= newJobs;

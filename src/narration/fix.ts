@@ -94,7 +94,7 @@ export type Fix = {
 };
 
 /** A standard fix that doesn't work in this run. */
-export type RejectedFix = Pick<Fix, 'title' | 'description'> & { readonly reason: string };
+export type RejectedFix = Pick<Fix, 'offerId' | 'title' | 'description'> & { readonly reason: string };
 
 /** One harm of a run, the named failure that explains it, and the fixes for that. */
 export type Diagnosis = {

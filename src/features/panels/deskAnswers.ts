@@ -24,7 +24,7 @@ const toOffer = (fix: DeskSwitch): OfferedChange => ({
   fixIds: fix.fixIds,
 });
 
-export const isSwitch = ({ offerId }: Fix): boolean => offerId !== undefined;
+export const isSwitch = ({ offerId }: Pick<Fix, 'offerId'>): boolean => offerId !== undefined;
 
 /** Puts the fixes that are switches first, and calls each setting what its slider is called. */
 export function toDeskDiagnosis(diagnosis: Diagnosis, desk: Desk, world: World): Diagnosis {

@@ -84,7 +84,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
       {violated.length > 0 && <p className={styles.violated}>{`Violated: ${formatTitles(violated)}`}</p>}
       <RealOutage preset={scenario.preset} />
       <div className={styles.links}>
-        <QuestionLinks isHarmless={isHarmless} />
+        <QuestionLinks isHarmless={isHarmless} subject={verdict.subject} />
         <KeepPlayingLink />
         {links}
       </div>

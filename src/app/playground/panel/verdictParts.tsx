@@ -5,6 +5,7 @@ import { queryFixes } from '../../../features/panels/RunAnalysis/runAnalysisQuer
 import { useSecondSession } from '../../../features/panels/useSecondSession.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { askWhy } from '../../../features/panels/whyStore.ts';
+import type { Subject } from '../../../narration/why.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { CheckIcon, cx, useIsPhone, WarningIcon } from '../../../ui/index.ts';
 import { PanelLink } from './PanelLink.tsx';
@@ -40,8 +41,14 @@ export function useViolations() {
   );
 }
 
-/** Asks about the first violation, or else about the run's worst harm. `isHarmless` says that there is none. */
-export function QuestionLinks({ isHarmless = false }: { readonly isHarmless?: boolean }) {
+type QuestionLinksProps = {
+  /** The run has no harm, unless it violates a guarantee. */
+  readonly isHarmless?: boolean;
+  readonly subject?: Subject | undefined;
+};
+
+/** Asks about the verdict's subject, or else about the first violation, or else about the run's worst harm. */
+export function QuestionLinks({ isHarmless = false, subject }: QuestionLinksProps) {
   const session = useSessionStore();
   const canRevealAnswers = useContext(CanRevealAnswersContext);
   const [first] = useViolations();
@@ -50,11 +57,14 @@ export function QuestionLinks({ isHarmless = false }: { readonly isHarmless?: bo
   const isGame = isRound(session.getState().opened);
   if (first === undefined && (isHarmless || isGame)) return null;
   const side = first?.side ?? session;
+  function ask() {
+    if (subject === undefined) return askWhy(side, first ? { kind: 'promise', id: first.id } : { kind: 'run' });
+    // A verdict can come just before its subject is in the trace, such as a client that gives up.
+    askWhy(session, subject, subject.kind === 'run' ? session.getState().untilMicros : undefined);
+  }
   return (
     <>
-      <PanelLink onPress={() => askWhy(side, first ? { kind: 'promise', id: first.id } : { kind: 'run' })}>
-        Why?
-      </PanelLink>
+      <PanelLink onPress={ask}>Why?</PanelLink>
       {!isGame && !isPhone && canRevealAnswers() && (
         <PanelLink onPress={() => queryFixes(side, first?.id)}>What would have saved it?</PanelLink>
       )}

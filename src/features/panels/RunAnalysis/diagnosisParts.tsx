@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { type AnswerPeriod, type Diagnosis, type Fix, formatDiagnosis } from '../../../narration/fix.ts';
+import { isSwitch } from '../deskAnswers.ts';
 import { TimedText } from '../parts/TimedText.tsx';
 import { useSession } from '../useSession.ts';
 import styles from './Diagnosis.module.css';
@@ -65,7 +66,10 @@ export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesPro
         </Disclosure>
       )}
       {rejectedFixes.length > 0 && (
-        <Disclosure summary={`Fixes that don’t work here (${rejectedFixes.length})`}>
+        <Disclosure
+          summary={`Fixes that don’t work here (${rejectedFixes.length})`}
+          isOpen={fixes.length === 0 && rejectedFixes.some(isSwitch)}
+        >
           <ul className={styles.list}>
             {rejectedFixes.map(({ title, description, reason }) => (
               <li key={title} className={styles.rejected}>

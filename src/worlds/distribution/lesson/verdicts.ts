@@ -61,6 +61,7 @@ const texts: Verdicts = {
     result: '{metric.restarts} vs {metric.second.restarts} restarts',
     tone: 'bad',
     concept: 'Restart loop',
+    subject: { kind: 'run', entryKind: 'workerReplaced' },
     say: 'A probe tolerates a stall of `(threshold − 1) × interval + timeout`, or `21 s` with Kubernetes’ defaults. The real fix is a probe that doesn’t wait behind the work.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter'] },
     code: {
@@ -87,6 +88,7 @@ const texts: Verdicts = {
     result: '{metric.failures} vs {metric.second.failures} failed',
     tone: 'bad',
     concept: 'Traffic sinkhole',
+    subject: { kind: 'run', harmId: 'failures' },
     say: 'A worker that fails fast has no outstanding requests, so it attracts even more. That number says how busy a worker is, not whether its jobs succeed.',
     settings: { stack: 'yarp', names: ['dispatchPolicy'] },
     fix: {
@@ -124,6 +126,7 @@ const texts: Verdicts = {
     result: '{metric.takenOut as worker} taken out',
     tone: 'bad',
     concept: 'Cascading failure',
+    subject: { kind: 'run', entryKind: 'workerTakenOut' },
     say: 'A busy worker answered late and was taken out. The others got its jobs, and answered late too. A higher threshold tolerates that, but detects a real crash later.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
   },
@@ -139,6 +142,7 @@ const texts: Verdicts = {
     result: '{metric.refused} vs {metric.second.refused} rejected',
     tone: 'neutral',
     concept: 'Backpressure',
+    subject: { kind: 'run', harmId: 'refused' },
     say: '[Backpressure](backpressure) rejects nothing, but only moves the queue to the sender. Use it if the sender can slow down, as a batch job can. If it can’t, shed load.',
     ownFix: {
       say: 'Make the sender wait while you are full.',
@@ -219,6 +223,7 @@ const texts: Verdicts = {
     result: '{metric.takenOut as ejection}, no crash',
     tone: 'bad',
     concept: 'Cascading failure',
+    subject: { kind: 'run', entryKind: 'workerTakenOut' },
     say: 'There was enough capacity, but each busy worker that was taken out overloaded the rest. When many are overloaded at once, slow service is better than none.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter', 'healthTimeoutMs'] },
   },

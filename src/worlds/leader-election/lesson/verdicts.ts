@@ -146,6 +146,7 @@ const texts: Verdicts = {
     result: STALE_ACCEPTED,
     tone: 'bad',
     concept: 'Zombie leader',
+    subject: { kind: 'run', harmId: 'staleWritesAccepted' },
     say: 'A paused process can’t look at its clock. It resumes in the middle of its write, long after it was replaced. No lease is longer than every possible pause.',
     code: { vendor: 'Kubernetes', say: 'client-go’s `leaderelection` doesn’t guarantee that only one leader acts.' },
     // The fix that everyone suggests first. Its own verdict leads on to the one that works.
@@ -160,6 +161,7 @@ const texts: Verdicts = {
     result: STALE_ACCEPTED,
     tone: 'bad',
     concept: 'Check-then-write race',
+    subject: { kind: 'run', harmId: 'staleWritesAccepted' },
     say: 'The check passed, and then came the pause. One fits between any check and its write, so only the receiver can close this [race](race-conditions).',
     code: { vendor: 'C#', say: '`if (await IsLeaderAsync()) await SaveAsync();` has this race.' },
     fix: fencingFix,
@@ -176,6 +178,7 @@ const texts: Verdicts = {
     result: STALE_ACCEPTED,
     tone: 'bad',
     concept: 'Lost fencing state',
+    subject: { kind: 'run', harmId: 'staleWritesAccepted' },
     say: 'Storage kept the highest fencing token in memory. After a restart, it accepts any token until the new leader writes again. That gap is short, but real.',
     code: { vendor: 'C#', say: 'A `static long highestToken` in your API is gone after each restart.' },
     fix: {
@@ -216,6 +219,7 @@ const texts: Verdicts = {
     result: '{metric.watchesFired as standby} notified',
     tone: 'bad',
     concept: 'Herd effect',
+    subject: { kind: 'run', harmId: 'watchesFired' },
     say: 'Every standby watches the leader, so all of them are notified and query the lock service at once. Only the next one needed to know.',
     code: { vendor: 'ZooKeeper', say: 'Every client watches the lowest znode, then calls `getChildren`.' },
     fix: {
@@ -315,6 +319,7 @@ const texts: Verdicts = {
     result: STALE_ACCEPTED,
     tone: 'bad',
     concept: 'Check-then-write race',
+    subject: { kind: 'run', harmId: 'staleWritesAccepted' },
     say: 'The check was right when it was made, and outdated when the write arrived. At AWS, a delayed process replaced a newer DNS plan with an old one in this way.',
     fix: fencingFix,
     recipe: 'fencing',

@@ -8,6 +8,7 @@ import { formatSpan, timeLink } from '../../../narration/wording.ts';
 import type { Address } from '../../../simulation/kernel/values.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER } from '../../shared/addresses.ts';
+import { findRaisedDelay } from '../../shared/jobImpediments.ts';
 import { getJobId, isAboutJob, type JobEntry } from '../entries.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../types.ts';
@@ -89,6 +90,7 @@ export function explainSlowAssignment(
   return describeImpediments(
     [
       ...[BROKER, STORAGE].flatMap((service) => findRoundTripImpediments(leader, service, period, run)),
+      ...findRaisedDelay(run),
       ...findSlowDisk(STORAGE, run.setting('storageDiskSyncMs'), period, run),
       explainSkew(leader, 'slow', 'it assigned jobs less often', period, run),
     ],

@@ -153,6 +153,7 @@ const texts: Verdicts = {
     result: '{metric.refusedCommits as commit} refused',
     tone: 'bad',
     concept: 'Rebalance loop',
+    subject: { kind: 'run', entryKind: 'commitRefused' },
     say: 'A full batch outlasts the max poll interval. The consumer leaves the group, its commit is refused, and [the same batch starts again](rebalance-loops).',
     settings: { stack: 'kafka-java', names: ['maxPollRecords', 'maxPollIntervalMs'] },
     fix: {

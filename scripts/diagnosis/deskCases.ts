@@ -66,7 +66,7 @@ function pickMove(desk: Desk, world: World, view: WorldView, random: Random): Mo
   return { commands: getSwitchCommands(fix, !isOn), repair: () => getSwitchCommands(fix, isOn) };
 }
 
-export function play(session: Session, viewingMs: number): void {
+function play(session: Session, viewingMs: number): void {
   for (let playedMs = 0; playedMs < viewingMs; playedMs += FRAME_MS) session.getState().advance(FRAME_MS);
 }
 

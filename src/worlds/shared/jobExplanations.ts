@@ -75,11 +75,20 @@ function explainNeverQueued(jobId: number, run: RunHistory<JobsWorld>): JobReaso
   const question = `What became of job ${jobId}?`;
   const none = cite(`${run.capitalisedName(BROKER)} did not have the job yet.`, created);
   if (failed === undefined) return crash && { kind: 'neutral', question, sentences: [run.explainFault(crash), none] };
-  const text = `${run.capitalisedName(failed.address)} gave up submitting it ${timeLink(failed)}: ${failed.data.reason}.`;
+  return { ...explainFailedSubmission(failed, run), kind: 'neutral', question };
+}
+
+/** The queue may have got the job all the same, if only its confirmations were lost. */
+export function explainFailedSubmission(
+  failed: EntryOf<JobsWorld, 'submissionFailed'>,
+  run: RunHistory<JobsWorld>,
+): JobReason {
+  const { itemId, reason } = failed.data;
+  const text = `${run.capitalisedName(failed.address)} gave up submitting it ${timeLink(failed)}: ${reason}.`;
   return {
     kind: 'trouble',
-    question,
-    sentences: withFaults([cite(text, failed)], findSubmissionImpediments(jobId, run, failed.id), run),
+    question: `Why did ${run.name(failed.address)} give up on job ${itemId}?`,
+    sentences: withFaults([cite(text, failed)], findSubmissionImpediments(itemId, run, failed.id), run),
   };
 }
 

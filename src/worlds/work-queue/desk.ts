@@ -5,7 +5,6 @@ import { countedWere } from '../../simulation/scenarios/harm.ts';
 import { BROKER } from '../shared/addresses.ts';
 import type { Desk, DeskMoment } from '../shared/desk.ts';
 import {
-  aboutJob,
   aboutLatest,
   aboutOldestJob,
   aboutProcess,
@@ -108,7 +107,7 @@ export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
       metricId: 'submissionsFailed',
       when: RISING,
       describe: (count) => `${formatCounted(count, 'job')} just failed to reach the queue.`,
-      findSubject: (recent) => aboutJob(recent.findLast((entry) => entry.kind === 'submissionFailed')!.data.itemId),
+      findSubject: (recent) => aboutLatest(recent, ['submissionFailed']),
     },
     cutOffUploadsAlarm(BROKER, 'the queue'),
     {

@@ -89,7 +89,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
       getVictim: ({ address }) => address,
     },
   },
-  jobOutcomeKinds: ['jobLost', 'effectApplied', 'itemDeadLettered', 'submissionFailed'],
+  jobOutcomeKinds: ['jobLost', 'effectApplied', 'itemDeadLettered'],
   jobDoneKind: 'effectApplied',
   waitHarmId: 'timeInSystemP95Ms',
   groupWait: {

@@ -1,4 +1,5 @@
 import type { Reasons } from '../../narration/why.ts';
+import { explainFailedSubmission } from '../shared/jobExplanations.ts';
 import { explainBatchFailure } from './reasons/batches.ts';
 import { explainDuplicate } from './reasons/duplicates.ts';
 import { explainDeadLetter, explainFailure } from './reasons/failures.ts';
@@ -16,6 +17,7 @@ export const reasons: Reasons<WorkQueue> = {
     jobLost: explainLoss,
     itemDeadLettered: explainDeadLetter,
     effectApplied: explainDuplicate,
+    submissionFailed: explainFailedSubmission,
     workFailed: explainFailure,
     visibilityExpired: explainExpiry,
     batchFailed: explainBatchFailure,

@@ -211,6 +211,7 @@ const texts: Verdicts = {
     result: TWO_LEADERS,
     tone: 'bad',
     concept: 'Bully algorithm',
+    subject: { kind: 'run', harmId: 'splitBrainMs' },
     say: 'Each side of the partition elects its highest number. The algorithm assumes that no answer is late and no link fails. Your network guarantees neither.',
     code: { vendor: 'keepalived', say: 'The highest VRRP `priority` wins too, on each side of a partition.' },
     fix: leaseFix,

@@ -90,6 +90,7 @@ const elections: Verdicts = {
     result: 'Healthy leader steps down',
     tone: 'bad',
     concept: 'Partial network partition',
+    subject: { kind: 'run', harmId: 'leaderChanges' },
     say: 'Server 3 misses the heartbeats and raises its term, which reaches the leader through server 2. Writes stall in each election. Pre-vote prevents this.',
     settings: { stack: 'etcd', names: ['preVote'] },
   },
@@ -204,6 +205,7 @@ const replication: Verdicts = {
     result: 'No commit for {metric.sinceCommitMs}',
     tone: 'bad',
     concept: 'Gray failure',
+    subject: { kind: 'address', id: 'client-1' },
     say: 'The leader can’t write, but its [heartbeats](heartbeats) continue, so no follower replaces it. A heartbeat shows that a process runs, not that it makes progress.',
     code: { vendor: 'HashiCorp Raft', say: 'Sends heartbeats without waiting for the disk' },
     fix: {
@@ -223,6 +225,7 @@ const replication: Verdicts = {
     result: '{metric.termsStarted as term}, and no crash',
     tone: 'bad',
     concept: 'Slow disk causes elections',
+    subject: { kind: 'run', harmId: 'leaderlessMs' },
     say: '[Heartbeats](heartbeats) and votes wait for `fsync`, so a slow disk looks like a failed server. A longer election timeout stops the elections, but writes stay slow.',
     settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
     code: fsyncMetric,

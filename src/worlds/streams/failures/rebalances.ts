@@ -34,8 +34,12 @@ function getRebalances(run: StreamsEvidence) {
     .map((start) => {
       const end = ends.get(start.data.generation);
       return { start, endId: end?.id, fromMs: getEntryMs(start), toMs: end ? getEntryMs(end) : run.endMs };
-    });
+    })
+    .filter(({ toMs }) => toMs >= run.startMs);
 }
+
+const findRevocation = (run: StreamsEvidence, reason: 'rebalance' | 'moved') =>
+  run.first('partitionsRevoked', (entry) => entry.data.reason === reason && getEntryMs(entry) >= run.startMs);
 
 /** The restarts that made the group rebalance, and that static members are meant to sit out. */
 function getRestarts(run: StreamsEvidence) {
@@ -194,7 +198,7 @@ export const eagerRebalance: StreamsFailure = {
   harms: ['revocations', ...WAITS],
   isGeneral: true,
   detect(run, harmId) {
-    const revoked = run.first('partitionsRevoked', ({ data }) => data.reason === 'rebalance');
+    const revoked = findRevocation(run, 'rebalance');
     if (revoked === undefined) return undefined;
     const assignor = run.setting('assignor', revoked.id) === 'range' ? 'range' : 'round robin';
     const start = run.last('rebalanceStarted', ({ id }) => id < revoked.id)!;
@@ -212,7 +216,7 @@ export const partitionsMoved: StreamsFailure = {
   harms: ['revocations'],
   isGeneral: true,
   detect(run) {
-    const moved = run.first('partitionsRevoked', ({ data }) => data.reason === 'moved');
+    const moved = findRevocation(run, 'moved');
     return (
       moved && {
         cause: `The group’s members changed, so ${run.name(moved.address)} gave up ${formatCounted(moved.data.partitions.length, 'partition')} ${timeLink(moved)} to even out the work.`,

@@ -83,6 +83,7 @@ const texts: Verdicts = {
     result: 'Lag of {metric.lag}, and rising',
     tone: 'bad',
     concept: 'Partitions limit parallelism',
+    subject: { kind: 'run', harmId: 'lag' },
     say: 'A group shares out partitions, not records. With {partitions} partitions, only {partitions} consumers work. The others are standbys: they take over when an owner fails.',
     ownFix: {
       say: 'Add partitions before you add consumers.',

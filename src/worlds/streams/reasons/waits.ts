@@ -143,10 +143,12 @@ export function explainWait(append: Append, run: StreamsHistory): StreamsReason 
     return explainRepeatedBatch(append, NOW, run);
   };
   const delay = getDelay();
+  // The consumer has gone back to a record that failed, which doesn't mean that it has never fetched it.
+  const isBlocking = stop?.kind === 'partitionBlocked' && stop.data.offset === offset;
   const state =
     reader === undefined
       ? explainNoReader(partition, run)
-      : isRetried && holder === undefined
+      : (isRetried || isBlocking) && holder === undefined
         ? undefined
         : explainQueue(append, reader, run);
   return {

@@ -25,13 +25,15 @@ export const WAITS = ['open', 'quietWaitMs', 'timeInSystemP95Ms'] as const;
 const BURST_SHARE = 0.1;
 const MAX_LONG_POLL_MS = 20 * SECOND_MS;
 
-/** The engine bounds only delays by `explainsMs`. This also keeps advice from explaining much older unfinished jobs. */
+/** The engine bounds by `explainsMs` only delays since the evidence's start. This also keeps advice from explaining much older jobs. */
 export const ifOldestFits = (
   run: WorkQueueEvidence,
   harmId: string,
   detection: WorkQueueDetection & { readonly explainsMs: number },
 ): WorkQueueDetection | undefined =>
-  harmId !== 'open' || run.metric('ageOfOldestMs') <= HEADROOM * detection.explainsMs ? detection : undefined;
+  (harmId !== 'open' && run.startMs === 0) || run.metric('ageOfOldestMs') <= HEADROOM * detection.explainsMs
+    ? detection
+    : undefined;
 
 const isImported = (run: WorkQueueEvidence): boolean => run.recorded.scenario.start !== undefined;
 

@@ -5,7 +5,7 @@ import type { ColumnMapping } from './columnRoles.ts';
 import { applyDueTimes } from './dueTimes.ts';
 import { removeDuplicates } from './duplicates.ts';
 import { isCancellation } from './outcomes.ts';
-import type { ParsedAttempt, RowAttempt } from './parsedAttempt.ts';
+import { getRoundedSpan, type ParsedAttempt, type RowAttempt } from './parsedAttempt.ts';
 import type { ReportBuilder } from './reportBuilder.ts';
 import { fillMissingEnds, keepLatestSnapshots } from './snapshots.ts';
 import type { Row, Table } from './table.ts';
@@ -21,8 +21,9 @@ export function parseAttemptRows(
   const readTimes = (row: Row) => {
     const startedMs = cells.timestamp('started', row);
     const endedMs = cells.timestamp('ended', row) ?? cells.failedAtMs(row);
-    const hasBothTimes = startedMs !== undefined && endedMs !== undefined;
-    const durationMs = hasBothTimes || columns.lasted === undefined ? undefined : cells.durationMs(row);
+    if (startedMs !== undefined && endedMs !== undefined)
+      return { startedMs, endedMs, span: getRoundedSpan(startedMs, endedMs) };
+    const durationMs = columns.lasted === undefined ? undefined : cells.durationMs(row);
     if (durationMs === undefined) return { startedMs, endedMs };
     return startedMs === undefined
       ? { startedMs: endedMs === undefined ? undefined : endedMs - durationMs, endedMs }
@@ -31,7 +32,7 @@ export function parseAttemptRows(
   const parsed = table.rows.map((row): RowAttempt => {
     const job = cells.text('job', row);
     if (job === '') throw cells.error(row, `${cells.name('job')} is empty: expected the id of a job.`);
-    const { startedMs, endedMs } = readTimes(row);
+    const { startedMs, endedMs, span } = readTimes(row);
     const { line } = row;
     const arrivedMs = cells.timestamp('arrived', row);
     const hasStarted = (columns.started === undefined ? startedMs : cells.timestamp('started', row)) !== undefined;
@@ -51,6 +52,7 @@ export function parseAttemptRows(
       dueMs: cells.timestamp('due', row),
       startedMs,
       endedMs,
+      span,
       worker: cells.text('worker', row) || undefined,
       attemptNumber: Number.isNaN(attemptNumber) ? undefined : attemptNumber,
       end: cells.end(row, endedMs !== undefined) ?? (hasFailed ? 'failed' : undefined),

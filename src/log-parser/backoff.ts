@@ -1,6 +1,7 @@
 import type { Parameters } from '../simulation/kernel/types.ts';
-import { clamp, sum } from '../utils/math.ts';
+import { clamp, maxOf, sum } from '../utils/math.ts';
 import type { TimelineAttempt } from './attemptTimeline.ts';
+import { type BackoffCurve, fitBackoffCurve, getCurveDelayMs, type RetryDelay } from './backoffCurve.ts';
 import { median } from './median.ts';
 
 const MIN_SAMPLES = 3;
@@ -8,9 +9,15 @@ const MIN_JITTER_SAMPLES = 8;
 /** The limit of the world's backoff parameters. */
 export const MAX_BACKOFF_MS = 43_200_000;
 const MIN_BACKOFF_CAP_MS = 900_000;
-const DEFAULT_FACTOR = 2;
+/** Bounds the work on a log of endless retries. Sidekiq's default is 25. */
+const MAX_FITTED_RETRIES = 30;
+/** A fitted delay explains a wait that differs from it by at most this share. */
+const FIT_TOLERANCE = 0.25;
+/** The rest of the waits may be outliers, such as those during a deployment. */
+const MIN_EXPLAINED_SHARE = 0.75;
 /** The mean wait, as a share of the wait without jitter. */
 const MEAN_SHARE_BY_JITTER = { none: 1, equal: 0.75, full: 0.5 };
+type Jitter = keyof typeof MEAN_SHARE_BY_JITTER;
 
 const MAX_RELATIVE_UNCERTAINTY = 0.5;
 
@@ -64,7 +71,7 @@ const getExactDelays = (retry: number, attempts: readonly TimelineAttempt[], bet
     .map(({ startMs, readyMs }) => startMs - readyMs);
 
 /** The first and last deciles are in a ratio of 0.11 with full jitter, and of 0.58 with equal jitter. */
-function inferJitter(delays: readonly number[], betweenMs: number): keyof typeof MEAN_SHARE_BY_JITTER {
+function inferJitter(delays: readonly number[], betweenMs: number): Jitter {
   if (delays.length < MIN_JITTER_SAMPLES) return 'none';
   const [short, long] = [quantile(delays, 0.1), quantile(delays, 0.9)];
   // Rounded timestamps spread equal delays too.
@@ -97,58 +104,100 @@ function estimateRetryDelayMs(
   return isNone ? 0 : typical(waits.map(([earliest, latest]) => (earliest + latest) / 2));
 }
 
+type MeasuredDelay = RetryDelay & { readonly exactWaits: readonly number[] };
+
+/** The delays to fit. Under jitter a few waits say little, so their retries count only if no others show the growth. */
+function measureDelays(typical: readonly MeasuredDelay[], jitter: Jitter): readonly MeasuredDelay[] {
+  if (jitter === 'none') return typical;
+  const delays = typical.map(({ retry, delayMs, exactWaits }) => {
+    const meanMs = exactWaits.length < MIN_SAMPLES ? delayMs : sum(exactWaits) / exactWaits.length;
+    return { retry, delayMs: meanMs / MEAN_SHARE_BY_JITTER[jitter], exactWaits };
+  });
+  return delays
+    .filter(({ delayMs }) => delayMs > 0)
+    .filter(({ exactWaits }, index) => index < 2 || exactWaits.length >= MIN_JITTER_SAMPLES);
+}
+
+/** Whether the curve gives every retry's typical delay and, without jitter, most single waits. */
+function explainsDelays(curve: BackoffCurve, delays: readonly MeasuredDelay[], jitter: Jitter, slackMs: number) {
+  const isExplained = (retry: number, waitMs: number) => {
+    const fittedMs = getCurveDelayMs(curve, retry);
+    return Math.abs(waitMs - fittedMs) <= FIT_TOLERANCE * fittedMs + slackMs;
+  };
+  if (!delays.every(({ retry, delayMs }) => isExplained(retry, delayMs))) return false;
+  if (jitter !== 'none') return true;
+  const results = delays.flatMap(({ retry, exactWaits }) => exactWaits.map((waitMs) => isExplained(retry, waitMs)));
+  return results.filter(Boolean).length >= MIN_EXPLAINED_SHARE * results.length;
+}
+
 export type InferredBackoff = {
   readonly settings: Parameters;
   /** Each wait is this many times as long as the one before. */
   readonly factor: number;
-  /** No retry in the log shows its delay. */
+  /** Where the waits stop growing, if the log shows that. */
+  readonly capMs: number | undefined;
+  /** No retry in the log shows the first delay, or the waits contradict a constant one. */
   readonly isDelayAssumed: boolean;
+  /** The log shows no second delay, or no exponential backoff gives its waits. */
   readonly isFactorAssumed: boolean;
 };
 
-/** Infers the retry strategy and its backoff parameters. `betweenMs` is the gap between two jobs of a worker. */
-export function inferBackoff(attempts: readonly TimelineAttempt[], betweenMs: number): InferredBackoff {
-  const [first, second, third] = [1, 2, 3].map((retry) => estimateRetryDelayMs(retry, attempts, betweenMs));
-  if (!(first ?? second ?? third)) {
-    const retries = attempts.filter(({ retry }) => retry > 0);
-    const atOnce = retries.filter((attempt) => attempt.hasSameWorker && attempt.startMs - attempt.readyMs < 5);
-    const isImmediate = retries.length >= 5 && atOnce.length > 0.9 * retries.length;
-    return {
-      settings: { retryStrategy: isImmediate ? 'immediate' : 'requeue' },
-      factor: 1,
-      isDelayAssumed: (first ?? second ?? third) === undefined && atOnce.length === 0,
-      isFactorAssumed: false,
-    };
-  }
-  const jitter = inferJitter(getExactDelays(first ? 1 : 2, attempts, betweenMs), betweenMs);
-  const known = [first, second, third].flatMap((typicalMs, index) => {
-    if (!typicalMs) return [];
-    const exact = getExactDelays(index + 1, attempts, betweenMs);
-    const meanMs = jitter === 'none' || exact.length < MIN_SAMPLES ? typicalMs : sum(exact) / exact.length;
-    return [{ retry: index + 1, delayMs: meanMs / MEAN_SHARE_BY_JITTER[jitter] }];
-  });
-  const [earlier, later] = [known[0]!, known[1]];
-  const ratio = later && later.delayMs / earlier.delayMs;
-  // Under jitter, the decimals of a factor are noise.
-  const stepsPerUnit = jitter === 'none' ? 10 : 1;
-  const growth = ratio && (later.retry - earlier.retry === 1 ? ratio : Math.sqrt(ratio));
-  // A single delay of a later retry stands in for the first.
-  const assumedFactor = earlier.retry === 1 ? DEFAULT_FACTOR : 1;
-  const factor = growth ? clamp(Math.round(growth * stepsPerUnit) / stepsPerUnit, 1, 10) : assumedFactor;
-  let firstMs = earlier.delayMs;
-  for (let retry = earlier.retry; retry > 1; retry--) firstMs /= factor;
+function inferRetryWithoutDelay(attempts: readonly TimelineAttempt[], isMeasured: boolean): InferredBackoff {
+  const retries = attempts.filter(({ retry }) => retry > 0);
+  const atOnce = retries.filter((attempt) => attempt.hasSameWorker && attempt.startMs - attempt.readyMs < 5);
+  const isImmediate = retries.length >= 5 && atOnce.length > 0.9 * retries.length;
   return {
-    settings: { ...createBackoff(firstMs, factor), ...(jitter !== 'none' && { jitter }) },
-    factor,
-    isDelayAssumed: false,
-    isFactorAssumed: later === undefined,
+    settings: { retryStrategy: isImmediate ? 'immediate' : 'requeue' },
+    factor: 1,
+    capMs: undefined,
+    isDelayAssumed: !isMeasured && atOnce.length === 0,
+    isFactorAssumed: false,
   };
 }
 
-/** The parameters of a backoff whose first wait is `firstMs`. Its cap leaves room for the first waits to grow. */
-export const createBackoff = (firstMs: number, factor: number): Parameters => ({
-  retryStrategy: 'exponential',
-  backoffBaseMs: clamp(Math.round(firstMs / factor), 1, MAX_BACKOFF_MS),
-  backoffFactor: factor,
-  backoffCapMs: clamp(Math.round(firstMs * factor * factor), MIN_BACKOFF_CAP_MS, MAX_BACKOFF_MS),
-});
+/** Infers the retry strategy and its backoff parameters. `betweenMs` is the gap between two jobs of a worker. */
+export function inferBackoff(attempts: readonly TimelineAttempt[], betweenMs: number): InferredBackoff {
+  const retryCount = Math.min(MAX_FITTED_RETRIES, maxOf(attempts.map(({ retry }) => retry)));
+  const typical = Array.from({ length: retryCount }, (_, index) => index + 1).flatMap((retry) => {
+    const delayMs = estimateRetryDelayMs(retry, attempts, betweenMs);
+    return delayMs === undefined ? [] : [{ retry, delayMs, exactWaits: getExactDelays(retry, attempts, betweenMs) }];
+  });
+  const first = typical.slice(0, 3).find(({ delayMs }) => delayMs > 0);
+  if (first === undefined) {
+    // No simulated backoff begins with three immediate retries.
+    const hasLaterDelay = typical.some(({ exactWaits }) => median(exactWaits) > 20 * betweenMs);
+    const backoff = inferRetryWithoutDelay(attempts, typical.length > 0);
+    return { ...backoff, isDelayAssumed: backoff.isDelayAssumed || hasLaterDelay };
+  }
+  const jitter = inferJitter(first.exactWaits, betweenMs);
+  const delays = measureDelays(typical, jitter);
+  const positive = delays.filter(({ delayMs }) => delayMs > 0);
+  // Under jitter, the decimals of a factor are noise.
+  const curve = fitBackoffCurve(positive, jitter === 'none' ? 10 : 1);
+  const { firstMs, factor, capMs } = curve;
+  const isExplained = explainsDelays(curve, delays, jitter, 10 * betweenMs);
+  const hasGrowth = positive.length > 1 && factor > 1;
+  const longestMs = maxOf(typical.map(({ delayMs }) => delayMs));
+  return {
+    settings: {
+      ...createBackoff(firstMs, factor, longestMs),
+      ...(capMs !== undefined && { backoffCapMs: Math.min(capMs, MAX_BACKOFF_MS) }),
+      ...(jitter !== 'none' && { jitter }),
+    },
+    factor,
+    capMs,
+    isDelayAssumed: hasGrowth ? first.retry > 1 : !isExplained,
+    isFactorAssumed: positive.length === 1 || !isExplained,
+  };
+}
+
+/** The parameters of a backoff whose first wait is `firstMs`. Its cap leaves room for the first waits, and `longestMs`. */
+export function createBackoff(firstMs: number, factor: number, longestMs: number): Parameters {
+  const capMs = Math.max(firstMs * factor * factor, longestMs);
+  return {
+    retryStrategy: 'exponential',
+    backoffBaseMs: clamp(Math.round(firstMs / factor), 1, MAX_BACKOFF_MS),
+    backoffFactor: factor,
+    backoffCapMs: clamp(Math.round(capMs), MIN_BACKOFF_CAP_MS, MAX_BACKOFF_MS),
+  };
+}

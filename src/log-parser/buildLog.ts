@@ -5,7 +5,7 @@ import type { AttemptOutcome, QueueLog } from './log.ts';
 import { listLostWorkers, markLostAttempts } from './lostWorkers.ts';
 import { detectOutages, isInOutage, type LoggedOutage } from './outages.ts';
 import { markRunningAttempts } from './runningAttempts.ts';
-import { resolveOverlap, type StartedAttempt } from './startedAttempt.ts';
+import { compareStarts, resolveOverlap, type StartedAttempt } from './startedAttempt.ts';
 import type { StartedJobs } from './startedJobs.ts';
 import { type Lane, mergeThreads, nameWorkers, ThreadAssignment } from './workers.ts';
 
@@ -31,8 +31,6 @@ function assignThreads(inOrder: readonly StartedAttempt[], precisionMs: number, 
 
 const isKept = ({ fate }: StartedAttempt): boolean => fate !== 'omitted';
 
-const endOrInfinity = ({ endMs = Number.POSITIVE_INFINITY }: StartedAttempt): number => endMs;
-
 function getOutcome(
   { startMs, endMs, end, isRequeued }: StartedAttempt,
   outages: readonly LoggedOutage[],
@@ -49,8 +47,7 @@ export function buildLog(
   clockFormat?: ClockFormat,
 ): QueueLog {
   const started = jobs.map(({ attempts }) => attempts);
-  // Of attempts with the same rounded start time, the shortest must have run first.
-  const inOrder = started.flat().sort((a, b) => a.startMs - b.startMs || endOrInfinity(a) - endOrInfinity(b) || 0);
+  const inOrder = started.flat().sort(compareStarts);
   markRunningAttempts(started, inOrder, precisionMs);
   // Assigning workers spreads out attempts with the same rounded start, in an order that the file doesn't have.
   const loggedStarts = new Map(precisionMs > 1 ? inOrder.map((attempt) => [attempt, attempt.startMs]) : []);

@@ -8,7 +8,7 @@ export { type ImportedLog, type ImportResult, importLog } from './importLog.ts';
 
 export type { QueueLog } from './log.ts';
 export type { ImportQuestion } from './logParseError.ts';
-export { applyPolicy, describePolicy, getPolicy, type QueuePolicy } from './policy.ts';
+export { applyPolicy, describeMaxDelay, describePolicy, getPolicy, type QueuePolicy } from './policy.ts';
 export { readLog } from './readLog.ts';
 export { canReplay, createScenarioFromLog, type LogScenarioOptions } from './scenario.ts';
 export { inferSettings } from './settings.ts';

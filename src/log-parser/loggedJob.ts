@@ -1,4 +1,4 @@
-import type { ParsedAttempt } from './parsedAttempt.ts';
+import { getRoundedSpan, type ParsedAttempt } from './parsedAttempt.ts';
 
 type OpenAttempt = { readonly atMs: number; readonly worker: string | undefined };
 
@@ -67,7 +67,8 @@ export class LoggedJob {
     const attempt = this.open.findLast((candidate) => (candidate.worker ?? worker) === (worker ?? candidate.worker));
     const worked = attempt ? undefined : lastedMs();
     const startedMs = worked === undefined ? attempt?.atMs : endedMs - worked;
-    this.close(attempt, { startedMs, endedMs, worker: worker ?? attempt?.worker, end, error });
+    const span = attempt && getRoundedSpan(attempt.atMs, endedMs);
+    this.close(attempt, { startedMs, endedMs, span, worker: worker ?? attempt?.worker, end, error });
     this.isDone ||= end === 'done';
   }
 

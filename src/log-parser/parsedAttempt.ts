@@ -2,6 +2,16 @@ import type { ClockFormat } from './dates.ts';
 import type { ImportReport } from './importReport.ts';
 
 /**
+ * Where a file with rounded times places an attempt's start and end: their ranks among a text log's events, or their
+ * times in a table. Rounding keeps the order, so attempts whose spans overlap ran at once.
+ */
+export type LoggedSpan = { readonly from: number; readonly to: number };
+
+/** The span between two logged times, if both are whole seconds. */
+export const getRoundedSpan = (from: number, to: number): LoggedSpan | undefined =>
+  from % 1_000 === 0 && to % 1_000 === 0 ? { from, to } : undefined;
+
+/**
  * An attempt as parsed from the file, or a job not yet attempted. Times are in milliseconds, by the file's own clocks.
  */
 export type ParsedAttempt = {
@@ -15,6 +25,9 @@ export type ParsedAttempt = {
   readonly notBeforeMs?: number | undefined;
   /** Its duration is exact, but the file's times are in whole seconds. */
   readonly isRounded?: boolean | undefined;
+  readonly span?: LoggedSpan | undefined;
+  /** How much later than `startedMs` it may have begun, if its duration is to fit before its rounded end. */
+  readonly startSlackMs?: number | undefined;
   /** A shutdown interrupted it, and put its job back in the queue. */
   readonly isRequeued?: boolean | undefined;
   /** It failed, and the system says that it won't retry. */

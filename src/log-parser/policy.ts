@@ -30,20 +30,26 @@ export function getPolicy({ workers, maxAttempts, backoffBaseMs = 0, backoffFact
 export function applyPolicy(settings: Parameters, edits: Partial<QueuePolicy>): Parameters {
   const { workers, maxAttempts, delayMs, factor } = { ...getPolicy(settings), ...edits };
   const { backoffBaseMs, backoffFactor, backoffCapMs, ...withoutBackoff } = settings;
-  if (delayMs > 0) return { ...settings, workers, maxAttempts, ...createBackoff(delayMs, factor) };
+  if (edits.delayMs === undefined && edits.factor === undefined) return { ...settings, workers, maxAttempts };
+  if (delayMs > 0)
+    return { ...settings, workers, maxAttempts, ...createBackoff(delayMs, factor, Number(backoffCapMs ?? 0)) };
   return { ...withoutBackoff, workers, maxAttempts, ...(backoffBaseMs !== undefined && { retryStrategy: 'requeue' }) };
 }
 
+export const describeMaxDelay = (maxDelayMs: number | undefined): string =>
+  maxDelayMs === undefined ? '' : `, up to ${formatDuration(maxDelayMs * 1_000)}`;
+
 /** "3 workers · 3 attempts (assumed) · 2 s between them" */
-export function describePolicy(settings: Parameters, assumed: Assumptions): string {
+export function describePolicy(settings: Parameters, assumed: Assumptions, maxDelayMs: number | undefined): string {
   const { workers, maxAttempts, delayMs, factor } = getPolicy(settings);
   const delay = delayMs === 0 ? 'no delay' : formatDuration(delayMs * 1_000);
   const jitter = settings.jitter === undefined ? '' : `, with ${settings.jitter} jitter`;
+  const growth = `each wait ${factor === 2 ? 'twice' : `${factor} times`} the last${describeMaxDelay(maxDelayMs)}`;
   const parts: readonly (readonly [keyof QueuePolicy, string | false])[] = [
     ['workers', formatCounted(workers, 'worker')],
     ['maxAttempts', maxAttempts === 0 ? 'unlimited attempts' : formatCounted(maxAttempts, 'attempt')],
     ['delayMs', maxAttempts !== 1 && `${delay} between them${jitter}`],
-    ['factor', maxAttempts !== 2 && maxAttempts !== 1 && factor > 1 && `each wait ${factor} times the last`],
+    ['factor', maxAttempts !== 2 && maxAttempts !== 1 && factor > 1 && growth],
   ];
   return parts.flatMap(([field, text]) => (text ? [assumed[field] ? `${text} (assumed)` : text] : [])).join(' · ');
 }

@@ -47,6 +47,8 @@ export type InferredQueue = {
   readonly settings: Parameters;
   readonly assumed: Assumptions;
   readonly givenUpCount: number;
+  /** Where the waits between attempts stop growing, if the log shows that. */
+  readonly maxDelayMs: number | undefined;
 };
 
 /** `nameWorkers` makes up these names, for as many workers as the jobs need. */
@@ -75,6 +77,7 @@ export function inferQueue(log: QueueLog): InferredQueue {
   return {
     settings,
     givenUpCount: limit.givenUpCount,
+    maxDelayMs: backoff.capMs,
     assumed: {
       workers: log.workers.every((name) => UNNAMED_WORKER.test(name)),
       maxAttempts: limit.isAssumed,

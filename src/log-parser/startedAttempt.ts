@@ -1,3 +1,5 @@
+import type { LoggedSpan } from './parsedAttempt.ts';
+
 /** A started attempt. Its times are adjusted in place to remove overlaps caused by rounding. */
 export type StartedAttempt = {
   /** The job's index. */
@@ -12,6 +14,9 @@ export type StartedAttempt = {
   /** A shutdown interrupted it, and put its job back in the queue. */
   readonly isRequeued?: boolean | undefined;
   readonly error: string | undefined;
+  readonly span?: LoggedSpan | undefined;
+  /** After a later start, its stated duration would outlast its logged end. */
+  readonly latestStartMs?: number | undefined;
   /**
    * Why it has no end: it is `running` when the file ends, or was `lost` with its worker. An `omitted` one can't be
    * replayed without inventing its end.
@@ -28,6 +33,25 @@ export type StartedAttempt = {
 /** Tolerance for clock and rounding errors. With coarse timestamps, it is twice their resolution instead. */
 const ROUNDING_MS = 25;
 export const getToleranceMs = (precisionMs: number): number => (precisionMs === 1 ? ROUNDING_MS : 2 * precisionMs);
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** Attempts with the same rounded start are in the order of the file, or else the shortest must have run first. */
+export const compareStarts = (a: StartedAttempt, b: StartedAttempt): number =>
+  a.startMs - b.startMs ||
+  (a.span?.from ?? NEVER) - (b.span?.from ?? NEVER) ||
+  (a.endMs ?? NEVER) - (b.endMs ?? NEVER) ||
+  0;
+
+/** Whether the file shows, despite its rounded times, that `next` began before `last` ended. */
+export function isProvenOverlap(last: StartedAttempt, next: StartedAttempt): boolean {
+  // A retry may be logged before the failure that caused it.
+  if (last.job === next.job || last.endMs === undefined) return false;
+  if (next.latestStartMs !== undefined && last.endMs > Math.max(next.startMs, next.latestStartMs) + ROUNDING_MS)
+    return true;
+  if (last.span === undefined || next.span === undefined) return false;
+  return last.span.from < next.span.to && next.span.from < last.span.to;
+}
 
 /** Delays an attempt's start. With coarse timestamps the end is equally uncertain, so the duration is preserved. */
 export function delayStart(attempt: StartedAttempt, startMs: number, precisionMs: number): void {

@@ -40,7 +40,7 @@ export function toStartedJobs(parsed: readonly ParsedAttempt[], warnings: string
     arrivedMs: toRelativeMs(arrivedMs),
     unseen,
     attempts: attempts.map((attempt, index): StartedAttempt => {
-      const { startedMs, endedMs, worker, process, end = 'done', error, isRequeued } = attempt;
+      const { startedMs, endedMs, worker, process, end = 'done', error, isRequeued, span, startSlackMs } = attempt;
       return {
         job,
         startMs: toRelativeMs(startedMs!),
@@ -51,6 +51,8 @@ export function toStartedJobs(parsed: readonly ParsedAttempt[], warnings: string
         end: endedMs === undefined ? undefined : index < attempts.length - 1 ? 'failed' : end,
         error: shortenError(error),
         isRequeued,
+        span,
+        latestStartMs: startSlackMs === undefined ? undefined : toRelativeMs(startedMs! + startSlackMs),
       };
     }),
   }));

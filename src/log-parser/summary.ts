@@ -1,5 +1,6 @@
 import { formatCounted, formatDuration } from '../format/format.ts';
 import { sumBy } from '../utils/math.ts';
+import { findJobsWithCommonFailure } from './commonFailures.ts';
 import type { ImportReport } from './importReport.ts';
 import type { QueueLog, RecordedJob } from './log.ts';
 import { fitPoisonModel } from './poisonModel.ts';
@@ -15,17 +16,19 @@ export const countFailedJobs = ({ jobs }: QueueLog): number =>
     (job) => job.attempts.length > 0 && job.attempts.at(-1)!.end !== 'done' && !isRunning(job) && !isRequeued(job),
   ).length;
 
-/** Estimates how many of the failed jobs would fail on every further attempt. */
-function estimatePoisonJobs({ jobs }: QueueLog): number {
-  const outcomes = jobs
+/** Estimates how many of the failed jobs would fail on every further attempt, because of their contents. */
+function estimatePoisonJobs(log: QueueLog): number {
+  const outcomes = log.jobs
     .filter((job) => !isRunning(job) && !isRequeued(job))
-    .flatMap(({ attempts }) => {
-      const failures = attempts.filter(({ end }) => end === 'failed').length;
-      const isDone = attempts.at(-1)?.end === 'done';
-      return failures > 0 || isDone ? [{ failures, isDone }] : [];
+    .flatMap((job) => {
+      const failures = job.attempts.filter(({ end }) => end === 'failed').length;
+      const isDone = job.attempts.at(-1)?.end === 'done';
+      return failures > 0 || isDone ? [{ job, failures, isDone }] : [];
     });
   const poisonProbability = fitPoisonModel(outcomes);
-  return Math.round(sumBy(outcomes, ({ failures, isDone }) => (isDone ? 0 : poisonProbability(failures))));
+  const excused = findJobsWithCommonFailure(log);
+  const suspects = outcomes.filter(({ job, isDone }) => !isDone && !excused.has(job));
+  return Math.round(sumBy(suspects, ({ failures }) => poisonProbability(failures)));
 }
 
 const describePoisonJobs = (poison: number, lost: number): string =>
@@ -41,11 +44,13 @@ export function summarizeLog(log: QueueLog, report?: ImportReport): string {
   const open = jobs.filter((job) => job.attempts.length === 0 && !isRunning(job)).length;
   const running = jobs.filter(isRunning).length;
   const requeued = jobs.filter(isRequeued).length;
+  const hasSuccess = jobs.some(({ attempts }) => attempts.at(-1)?.end === 'done');
   const unused = report?.unusedFailures;
   return [
     `${formatCounted(jobs.length, 'job')} and ${formatCounted(workers.length, 'worker')} in ${formatDuration(lengthMs * 1_000)}.`,
     ...(lost + open + running + requeued === 0 && !unused ? ['All were done.'] : []),
     ...(lost > 0 ? [`${formatCounted(lost, 'job')} never got done.`] : []),
+    ...(lost > 1 && !hasSuccess ? ['No attempt succeeded, so look first for a cause that all jobs share.'] : []),
     ...(poison > 0 ? [describePoisonJobs(poison, lost)] : []),
     ...(running > 0 ? [`${formatCounted(running, 'job was', 'jobs were')} still running when the log ended.`] : []),
     ...(requeued > 0 ? [`A shutdown put ${formatCounted(requeued, 'job')} back in the queue.`] : []),

@@ -1,5 +1,5 @@
 import { LogParseError } from './logParseError.ts';
-import { delayStart, getToleranceMs, type StartedAttempt } from './startedAttempt.ts';
+import { compareStarts, delayStart, getToleranceMs, isProvenOverlap, type StartedAttempt } from './startedAttempt.ts';
 
 /*
  * Attempts are first assigned to threads, by the names in the file. Restarts bring new names, so the threads are then
@@ -41,8 +41,10 @@ export class ThreadAssignment {
     thread.freeAtMs = getFreeMs(attempt);
   }
 
-  private findFreeThread({ job, worker, startMs }: StartedAttempt): Thread | undefined {
-    const same = this.byName.get(worker ?? '') ?? [];
+  private findFreeThread(attempt: StartedAttempt): Thread | undefined {
+    const { job, worker, startMs } = attempt;
+    const named = this.byName.get(worker ?? '') ?? [];
+    const same = named.filter(({ attempts }) => !isProvenOverlap(attempts.at(-1)!, attempt));
     const findOpen = (matches: (last: StartedAttempt) => boolean) =>
       same.find(({ attempts }) => attempts.at(-1)!.endMs === undefined && matches(attempts.at(-1)!));
     // Without names, a job that is delivered again replaces its lost attempt, and needs no further thread.
@@ -70,9 +72,12 @@ type Turn = { readonly attempt: StartedAttempt; readonly thread: Lane; readonly 
 
 type Worker = { readonly turns: Turn[]; freeAtMs: number };
 
-/** Whether the overlap between a worker's last attempt and the next may come from rounding alone. */
-function mayFollow({ turns, freeAtMs }: Worker, { startMs }: StartedAttempt, precisionMs: number): boolean {
+/** Whether a worker is free for the next attempt, or the overlap with its last may come from rounding alone. */
+function mayFollow({ turns, freeAtMs }: Worker, next: StartedAttempt, precisionMs: number): boolean {
+  const { startMs } = next;
   const { attempt: last, isThreadsLast } = turns.at(-1)!;
+  if (isProvenOverlap(last, next)) return false;
+  if (freeAtMs <= startMs) return true;
   if (freeAtMs - startMs >= Math.max(precisionMs, 2)) return false;
   // Two threads that start in the same second, and both work again later, probably ran in parallel.
   return isThreadsLast || last.endMs === last.startMs || last.startMs < startMs;
@@ -98,7 +103,7 @@ function countWorkers(turns: readonly Turn[], precisionMs: number): number {
   for (const turn of turns) {
     const attempt = { ...turn.attempt };
     let worker = findLowest(
-      workers.filter((other) => other.freeAtMs <= attempt.startMs || mayFollow(other, attempt, precisionMs)),
+      workers.filter((other) => mayFollow(other, attempt, precisionMs)),
       ({ freeAtMs }) => freeAtMs,
     );
     if (worker === undefined) {
@@ -122,7 +127,7 @@ export function mergeThreads(threads: readonly Lane[], precisionMs: number): rea
         .filter(({ fate }) => fate !== 'omitted')
         .map((attempt, index, kept): Turn => ({ attempt, thread, isThreadsLast: index === kept.length - 1 })),
     )
-    .sort((a, b) => a.attempt.startMs - b.attempt.startMs || getFreeMs(a.attempt) - getFreeMs(b.attempt) || 0);
+    .sort((a, b) => compareStarts(a.attempt, b.attempt) || getFreeMs(a.attempt) - getFreeMs(b.attempt) || 0);
   const count = countWorkers(turns, precisionMs);
   if (count === threads.length) return threads;
 

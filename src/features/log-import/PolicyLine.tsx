@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { MAX_ATTEMPTS } from '../../log-parser/attemptLimit.ts';
 import { MAX_BACKOFF_MS } from '../../log-parser/backoff.ts';
-import { getPolicy, type ImportedLog, type QueuePolicy } from '../../log-parser/index.ts';
+import { describeMaxDelay, getPolicy, type ImportedLog, type QueuePolicy } from '../../log-parser/index.ts';
 import { NumberField } from '../../ui/index.ts';
 import styles from './LogImportDialog.module.css';
 
@@ -20,7 +20,8 @@ type PolicyLineProps = {
 };
 
 /** The settings that were inferred from a log, as a line of fields that the user can correct. */
-export function PolicyLine({ imported: { settings, assumed, account }, edits, onChange }: PolicyLineProps) {
+export function PolicyLine({ imported, edits, onChange }: PolicyLineProps) {
+  const { settings, assumed, maxDelayMs, account } = imported;
   const id = useId();
   const policy = { ...getPolicy(settings), ...edits };
   const { workers, maxAttempts, delayMs } = policy;
@@ -40,6 +41,8 @@ export function PolicyLine({ imported: { settings, assumed, account }, edits, on
     </span>
   );
   const jitter = delayMs > 0 && settings.jitter !== undefined ? `, with ${settings.jitter} jitter` : '';
+  const isBackoffEdited = edits.delayMs !== undefined || edits.factor !== undefined;
+  const growth = `times as long each time${isBackoffEdited ? '' : describeMaxDelay(maxDelayMs)}`;
   return (
     <>
       <fieldset className={styles.policy}>
@@ -47,7 +50,7 @@ export function PolicyLine({ imported: { settings, assumed, account }, edits, on
         {renderField('workers', workers === 1 ? 'worker' : 'workers')}
         {renderField('maxAttempts', ['means unlimited attempts', 'attempt'][maxAttempts] ?? 'attempts')}
         {maxAttempts !== 1 && renderField('delayMs', `between them${jitter}`)}
-        {maxAttempts !== 1 && maxAttempts !== 2 && delayMs > 0 && renderField('factor', 'times as long each time')}
+        {maxAttempts !== 1 && maxAttempts !== 2 && delayMs > 0 && renderField('factor', growth)}
       </fieldset>
       {account.workersCaveat && <p className={styles.caution}>{account.workersCaveat}</p>}
     </>

@@ -13,6 +13,8 @@ type Attempt = { -readonly [Key in keyof ParsedAttempt]: ParsedAttempt[Key] } & 
   isFailure?: boolean;
   /** The duration that the log states, if its times are too coarse to show it. */
   statedMs?: number;
+  /** The rank of its start among the events, if its time is rounded. */
+  startRank?: number;
 };
 
 /** The attempts that share an id, or a worker and a job type if they have none. */
@@ -56,10 +58,13 @@ class Pairing {
   private readonly byOrder = new Map<string, Track>();
   private readonly latestByThread = new Map<string, Attempt>();
 
+  private eventCount = 0;
+
   constructor(private readonly counter: LineCounter) {}
 
   add(timed: TimedEvent): void {
     const { type } = timed.event;
+    this.eventCount++;
     if (type === 'details') this.addDetails(timed);
     else if (type === 'arrived') this.arrive(timed);
     else if (type === 'started') this.start(timed);
@@ -87,8 +92,9 @@ class Pairing {
         attemptNumber,
         isRequeued,
         isLastAttempt,
+        span,
       } = attempt;
-      const { startedMs, endedMs, isRounded } = getTimes(attempt);
+      const { startedMs, endedMs, isRounded, startSlackMs } = getTimes(attempt);
       const end = attempt.isFailure ? 'failed' : attempt.end;
       const error = end === 'done' ? undefined : attempt.error;
       if (start?.event.isTentative && end === undefined) this.counter.skip(start.line, NOT_ABOUT_A_JOB);
@@ -101,6 +107,8 @@ class Pairing {
           endedMs,
           notBeforeMs,
           isRounded,
+          span,
+          startSlackMs,
           isRequeued,
           isLastAttempt,
           worker,
@@ -161,6 +169,7 @@ class Pairing {
     if (isLost || track.open.length >= MAX_OPEN) track.open.shift();
     if (track.lastEnded !== undefined) track.requeuedMs = timed.event.arrivedMs ?? track.requeuedMs;
     const attempt = this.createAttempt(timed, track, timed);
+    if (timed.isRounded) attempt.startRank = this.eventCount;
     track.open.push(attempt);
     track.seenMs = timed.atMs;
     this.update(attempt, timed);
@@ -176,6 +185,7 @@ class Pairing {
       attempt.endedMs = atMs;
       attempt.end = end;
       attempt.isTentativeEnd = event.isTentative;
+      if (attempt.startRank !== undefined) attempt.span ??= { from: attempt.startRank, to: this.eventCount };
     } else if (end === 'failed') attempt.end = end;
     attempt.isRequeued ||= event.isRequeued;
     attempt.isLastAttempt ||= event.isLastAttempt;
@@ -265,7 +275,8 @@ function getTimes({ startedMs, endedMs, notBeforeMs, statedMs, hasStart }: Attem
   if (statedMs === undefined || startedMs === undefined) return { startedMs, endedMs };
   const isEarly = !hasStart && notBeforeMs !== undefined && notBeforeMs > startedMs && notBeforeMs - startedMs <= 1_000;
   const fromMs = isEarly ? notBeforeMs : startedMs;
-  return { startedMs: fromMs, endedMs: fromMs + statedMs, isRounded: true };
+  const startSlackMs = hasStart && endedMs !== undefined ? endedMs + 1_000 - (fromMs + statedMs) : undefined;
+  return { startedMs: fromMs, endedMs: fromMs + statedMs, isRounded: true, startSlackMs };
 }
 
 /**

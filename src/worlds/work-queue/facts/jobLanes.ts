@@ -1,4 +1,5 @@
-import { greatest } from 'd3-array';
+import { greatest, group } from 'd3-array';
+import { formatDuration } from '../../../format/format.ts';
 import { formatTimes } from '../../../format/inWords.ts';
 import type { Fact } from '../../../scene/result/fact.ts';
 import { formatTimesDone, nameOrCount } from '../../../scene/result/factText.ts';
@@ -15,7 +16,7 @@ const name = (jobs: readonly Job[]) => nameOrCount(jobs.map(({ id }) => id));
 
 /** One lane for each job: its attempts, its waits, and how it ended. */
 export function getJobLaneFacts(trace: readonly Entry[], jobs: readonly Job[], untilMicros: Micros): Fact[] {
-  const describeOutcome = createOutcomeDescriber(jobs);
+  const describeOutcome = createOutcomeDescriber(jobs, trace);
   return [
     ...jobs.flatMap((job): Fact[] => [
       ...job.attempts.map((attempt) => describeAttempt(job, attempt, untilMicros)),
@@ -64,12 +65,35 @@ function getWaits({ id: job, events }: Job, untilMicros: Micros): Fact[] {
 
 type Outcome = Pick<Fact, 'kind' | 'result' | 'tone' | 'sentence' | 'severity'> & { readonly label?: string };
 
+const isRedrive = (entry: Entry) => entry.kind === 'commanded' && entry.data.command.do === 'redrive';
+const isFix = (entry: Entry) =>
+  entry.kind === 'parameterChanged' && entry.data.name === 'poisonMended' && entry.data.value === true;
+
+/** For each of these former dead letters, a sentence about the redrive that it needed. */
+function describeRedrives(redriven: readonly Job[], trace: readonly Entry[]): ReadonlyMap<Job, string> {
+  const redrives = trace.filter(isRedrive);
+  const fixId = trace.find(isFix)?.id ?? Number.POSITIVE_INFINITY;
+  const findRedrive = ({ events }: Job) => {
+    const back = events[events.findLastIndex(({ kind }) => kind === 'itemDeadLettered') + 1];
+    return redrives.findLast(({ id }) => back !== undefined && id < back.id);
+  };
+  const nameRedrive = (redrive: Entry | undefined) => {
+    if (redrive === undefined) return 'A redrive';
+    const when = redrives.length > 1 ? ` at ${formatDuration(redrive.atMicros)}` : '';
+    return `${redrive.id > fixId ? 'After the fix, the' : 'The'} redrive${when}`;
+  };
+  const sentences = [...group(redriven, findRedrive)].flatMap(([redrive, jobs]) => {
+    const sentence = `${nameRedrive(redrive)} got ${name(jobs)} done.`;
+    return jobs.map((job) => [job, sentence] as const);
+  });
+  return new Map(sentences);
+}
+
 /** The sentences are about all jobs that ended alike. */
-function createOutcomeDescriber(jobs: readonly Job[]): (job: Job) => Outcome {
+function createOutcomeDescriber(jobs: readonly Job[], trace: readonly Entry[]): (job: Job) => Outcome {
   const lost = jobs.filter(isLost);
   const dead = jobs.filter(isDeadLetter);
   const done = jobs.filter((job) => countEffects(job) === 1);
-  const redriven = done.filter(wasDeadLetter);
   const luckiest = greatest(
     done.filter((job) => !wasDeadLetter(job) && countFailures(job) > 0),
     countFailures,
@@ -78,7 +102,7 @@ function createOutcomeDescriber(jobs: readonly Job[]): (job: Job) => Outcome {
     ? `${capitalize(name(lost))} ran out of attempts.`
     : `${capitalize(name(lost))} ${lost.length === 1 ? 'was' : 'were'} lost.`;
   const deadSentence = `${capitalize(name(dead))} ${dead.length === 1 ? 'is a dead letter' : 'are dead letters'}.`;
-  const redrivenSentence = `The redrive got ${name(redriven)} done.`;
+  const redrivenSentences = describeRedrives(done.filter(wasDeadLetter), trace);
   return (job) => {
     if (isLost(job))
       return { kind: 'lostJob', label: '', result: 'lost', tone: 'failed', sentence: lostSentence, severity: 3 };
@@ -96,7 +120,8 @@ function createOutcomeDescriber(jobs: readonly Job[]): (job: Job) => Outcome {
       result: formatTimesDone(count),
       tone: count > 1 ? 'duplicate' : count === 1 ? 'working' : 'soft',
     } as const;
-    if (count === 1 && wasDeadLetter(job)) return { ...outcome, kind: 'redrivenJob', sentence: redrivenSentence };
+    if (count === 1 && wasDeadLetter(job))
+      return { ...outcome, kind: 'redrivenJob', sentence: redrivenSentences.get(job) };
     if (job !== luckiest) return { ...outcome, kind: 'outcome' };
     return {
       ...outcome,
@@ -108,7 +133,6 @@ function createOutcomeDescriber(jobs: readonly Job[]): (job: Job) => Outcome {
 
 function getIntervention(entry: Entry): Fact[] {
   const moment = { kind: 'intervention', tone: 'active', fromMicros: entry.atMicros } as const;
-  if (entry.kind === 'commanded' && entry.data.command.do === 'redrive') return [{ ...moment, label: 'redrive' }];
-  const isFix = entry.kind === 'parameterChanged' && entry.data.name === 'poisonMended' && entry.data.value;
-  return isFix ? [{ ...moment, label: 'fix', tone: 'working' }] : [];
+  if (isRedrive(entry)) return [{ ...moment, label: 'redrive' }];
+  return isFix(entry) ? [{ ...moment, label: 'fix', tone: 'working' }] : [];
 }

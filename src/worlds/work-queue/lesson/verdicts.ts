@@ -148,7 +148,7 @@ const texts: Verdicts = {
     result: 'All {metric.completions} done',
     tone: 'good',
     concept: 'Redrive',
-    say: 'A redrive alone fixes nothing: the jobs fail as before. And a fix alone moves no dead letter. Read the reasons, fix the cause, and then redrive slowly.',
+    say: 'A redrive before the fix changes nothing: the jobs fail again. And the fix alone moves no dead letter. Read the reasons, fix the cause, and then redrive slowly.',
     ownFix: {
       say: 'Fix the cause, then redrive slowly.',
       price: 'someone has to read the dead letters, and to deploy first.',

@@ -38,7 +38,7 @@ export const deadLetters = workQueueScenario('dead-letters', {
       text: 'They fail again.',
       right: true,
       because:
-        'Nobody has fixed the cause, so they fail as before and become dead letters again. After the fix, a redrive works.',
+        'At the first redrive, nobody has fixed the cause, so they become dead letters again. The second, after the fix, works.',
     },
     { text: 'They succeed, because time has passed.' },
     { text: 'They are lost for good.' },

@@ -167,12 +167,12 @@ const readings: Vocabulary['readings'] = [
   // Elections.
   templateVerifier('{who} timed out {at}', 'electionStarted'),
   templateVerifier('The election timeout of {who} ran out(?: first)?, (?:{at}|{span} later)', 'electionStarted'),
-  templateVerifier('In all, nobody led for {span}', ({ entries }, { span }) => {
+  templateVerifier('In all, (?:nobody led|no leader had a quorum) for {span}', ({ entries }, { span }) => {
     const ends = entries.filter(({ kind }) => LEADERSHIP_STARTS.includes(kind));
     return entries.some((start) => ends.some((end) => matchesDuration(span, end.atMicros - start.atMicros)));
   }),
   templateVerifier(
-    'Nobody led {at} until [{]{n}[}]',
+    '(?:Nobody led|No leader had a quorum) {at} until [{]{n}[}]',
     (context, { n }) => findMatchingEntries(LEADERSHIP_STARTS, context, { at: n }).length > 0,
   ),
   templateVerifier('{who} refused {other} its vote, because its own log was newer', (context, { who, other }) =>
@@ -463,7 +463,7 @@ const readings: Vocabulary['readings'] = [
     '{who} (?:didn’t lead, and )?turned its request away',
     (context, { who }) => getDeliveries(/^request$/, who, undefined, context).length > 0,
   ),
-  templateVerifier('There was no leader at that moment', (context) => context.entries.length > 0),
+  templateVerifier('There was no leader(?: with a quorum)? at that moment', (context) => context.entries.length > 0),
   templateVerifier(
     '{who} stepped down before it could commit the request',
     (context, { who }) => findMatchingEntries('steppedDown', context, { who }).length > 0,

@@ -27,7 +27,7 @@ type Ongoing = {
   /** The metric that says how much of it there is now. */
   readonly metricId: MetricId;
   /** Set for an outage, which is listed first. */
-  readonly describe?: (duration: string) => string;
+  readonly describe?: (duration: string, read: (id: MetricId) => number) => string;
   readonly about?: Subject;
 };
 
@@ -35,7 +35,11 @@ type Ongoing = {
 const ONGOING: { readonly [harmId: string]: Ongoing } = {
   leaderlessMs: {
     metricId: 'leaderlessNowMs',
-    describe: (duration) => `There has been no leader for ${duration}.`,
+    // A server may still lead in the picture, although it can't reach a majority.
+    describe: (duration, read) =>
+      read('leadersNow') > 0
+        ? `No leader has had a quorum for ${duration}.`
+        : `There has been no leader for ${duration}.`,
     about: { kind: 'noLeader' },
   },
   splitBrainMs: {
@@ -92,7 +96,12 @@ export function findCurrentHarms(session: Session, rules: HarmRules): readonly C
     const invariantId = violatedId ?? harm.invariantIds?.[0];
     const verdict = frame.invariants.find(({ id }) => id === invariantId)?.verdict;
     const detail = verdict?.kind === 'pending' ? verdict.because : undefined;
-    return { text: ongoing.describe(formatAmount(harm, amount)), detail, about: ongoing.about ?? about, invariantId };
+    return {
+      text: ongoing.describe(formatAmount(harm, amount), read),
+      detail,
+      about: ongoing.about ?? about,
+      invariantId,
+    };
   }
 
   const isOutage = ({ id }: Harm) => Number(ONGOING[id]?.describe !== undefined);

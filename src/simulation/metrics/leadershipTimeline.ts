@@ -8,6 +8,8 @@ export type LeadershipPeriod = {
   readonly term: number;
   /** The reason, if the trace gives a simple one. */
   readonly because: string | undefined;
+  /** It has no `leader`, but at some time in it a server led without a quorum. */
+  readonly hasStaleLeader?: boolean;
 };
 
 export type MomentKind = 'election' | 'leader' | 'stepDown' | 'commit' | 'refusal' | 'drop' | 'fault';

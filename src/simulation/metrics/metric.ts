@@ -62,6 +62,8 @@ export type Band = {
   readonly short: readonly string[];
   /** The term or the token of a leader. It decides the colour. */
   readonly term?: number;
+  /** Nobody leads in effect, but at some time in it a server leads without a quorum. */
+  readonly hasStaleLeader?: boolean;
   /** The job that was lost. */
   readonly jobId?: number;
 };

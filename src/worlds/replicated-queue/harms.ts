@@ -15,7 +15,11 @@ export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {
     duplicates('jobsDoneTwice'),
     deadLetters('deadLetters'),
     countedHarm('operationsUnknown', 3, 'unanswered request'),
-    leaderlessTime('leaderWithin', ({ electionTimeoutMaxMs }) => 2 * Number(electionTimeoutMaxMs)),
+    leaderlessTime(
+      'leaderWithin',
+      ({ electionTimeoutMaxMs }) => 2 * Number(electionTimeoutMaxMs),
+      'leader with a quorum',
+    ),
     leaderChanges('leaderChanges', ['leaderUndisturbed']),
     durationHarm(
       'operationLatencyP95Ms',

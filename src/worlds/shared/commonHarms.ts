@@ -30,17 +30,18 @@ export const backlog = <Id extends string>(id: Id): Harm<Id> =>
 export const leaderChanges = <Id extends string>(id: Id, invariantIds: readonly string[] = []): Harm<Id> =>
   countedHarm(id, invariantIds.length > 0 ? 2 : 1, ['change of leader', 'changes of leader'], { invariantIds });
 
-/** `getElectionMs` is how long the first election may take before it counts as harm. */
+/** `getElectionMs` is how long the first election may take before it counts as harm. `leader` names what is missing. */
 export const leaderlessTime = (
   invariantId: string,
   getElectionMs: (parameters: Parameters) => number,
+  leader = 'leader',
 ): Harm<'leaderlessMs'> =>
   durationHarm(
     'leaderlessMs',
     2,
     {
-      describe: (time) => `${time} without a leader`,
-      summarize: (time) => `In total, there was no leader for ${time}`,
+      describe: (time) => `${time} without a ${leader}`,
+      summarize: (time) => `In total, there was no ${leader} for ${time}`,
     },
     {
       invariantIds: [invariantId],

@@ -108,7 +108,8 @@ function getVerdict(state: LeaderWithinState, { atMicros, view }: VerdictContext
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
   if (findConnectedMajority(view, state.committed) === undefined)
     return { kind: 'pending', because: 'No quorum is up and connected, so no leader can be elected.' };
-  return { kind: 'pending', because: 'A quorum is up, but has no leader.' };
+  const lack = listLeaders(view).length > 0 ? 'doesn’t follow the old leader' : 'has no leader';
+  return { kind: 'pending', because: `A quorum is up, but ${lack}.` };
 }
 
 function findOverdue(

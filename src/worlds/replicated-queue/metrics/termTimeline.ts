@@ -31,8 +31,12 @@ export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
   getValues: () => [],
   bands: ({ periods }) => {
     const all = periods.toArray();
-    return all.map(({ fromMicros, leader, term, because }, k): Band => {
+    return all.map(({ fromMicros, leader, term, because, hasStaleLeader }, k): Band => {
       const when = { fromMicros, toMicros: all[k + 1]?.fromMicros, because };
+      if (hasStaleLeader) {
+        const words = 'no leader with a quorum';
+        return { ...when, kind: 'nobody', words, short: [words, 'no quorum', 'none'], hasStaleLeader };
+      }
       if (leader === undefined) return { ...when, kind: 'nobody', words: 'no leader', short: ['no leader', 'none'] };
       const name = `S${parseAddress(leader).number}`;
       const short = [`term ${term} · ${name} leads`, `T${term} · ${name}`, `T${term}`];
@@ -45,10 +49,14 @@ function step(before: LeadershipTimeline, entry: RaftTraceEntry, view: RaftView)
   const tape = withMarker(before, entry);
   const last = tape.periods.last;
   if (!mayChangeLeader(entry, last?.leader !== undefined)) return tape;
-  const { leader, term } = getLeaderStatus(view);
-  if (last !== undefined && last.leader === leader && last.term === term) return tape;
+  const { leader, term, leaders } = getLeaderStatus(view);
+  const hasStaleLeader = leader === undefined && leaders > 0;
+  if (last !== undefined && last.leader === leader && last.term === term) {
+    if (!hasStaleLeader || last.hasStaleLeader) return tape;
+    return { ...tape, periods: tape.periods.setLast({ ...last, hasStaleLeader }) };
+  }
   const because = leader === undefined ? getEndReason(last?.leader, entry) : START_REASONS[entry.kind];
-  const period: LeadershipPeriod = { fromMicros: entry.atMicros, leader, term, because };
+  const period: LeadershipPeriod = { fromMicros: entry.atMicros, leader, term, because, hasStaleLeader };
   // Replace the previous period if it has zero length.
   const isSameInstant = last?.fromMicros === entry.atMicros;
   return { ...tape, periods: isSameInstant ? tape.periods.setLast(period) : tape.periods.append(period) };

@@ -12,7 +12,10 @@ export type Gap = Band & {
   readonly failed: readonly Election[];
 };
 
-/** undefined) */
+/** "nobody led", which would be untrue of a gap in which a server led without a quorum. */
+export const describeLeaderless = ({ hasStaleLeader }: Band): string =>
+  hasStaleLeader ? 'no leader had a quorum' : 'nobody led';
+
 export function findGapAt(atMicros: Micros, run: RaftHistory): Gap | undefined {
   const { bands } = run.recorded;
   const isWithin = (band: Band, { atMicros }: { atMicros: Micros }) =>

@@ -8,6 +8,7 @@ import type { WorkFact } from '../protocol/facts.ts';
 import type { RaftMessage } from '../protocol/messages.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
 import { findNewestLeader, formatElapsed, getCause } from './clusterHistory.ts';
+import { describeLeaderless } from './gaps.ts';
 import { findCommitImpediments } from './replies.ts';
 
 type Work = RaftTraceEntry<WorkFact['kind']>;
@@ -83,7 +84,7 @@ function explainLeaderlessTime(
     ({ kind, fromMicros, toMicros = 0 }) =>
       kind === 'nobody' && toMicros > sinceMicros && toMicros <= untilMicros && fromMicros > 0,
   );
-  return gap && cite(`Nobody led from {${gap.fromMicros}} until {${gap.toMicros}}.`);
+  return gap && cite(`${capitalize(describeLeaderless(gap))} from {${gap.fromMicros}} until {${gap.toMicros}}.`);
 }
 
 /** The same request put the job into the queue twice. */

@@ -26,7 +26,7 @@ import {
   explainStalledElection,
   findCampaignStart,
 } from './elections.ts';
-import { findGapAt, type Gap } from './gaps.ts';
+import { describeLeaderless, findGapAt, type Gap } from './gaps.ts';
 import { citeSilence } from './heartbeats.ts';
 import { explainFaultsBetween, explainIsolation, explainNoMajority } from './majority.ts';
 import { getMembers, getOtherMembers, getReachableMembers, hasMajority } from './membership.ts';
@@ -37,7 +37,7 @@ export function explainNoLeader(run: RaftHistory, atMicros: Micros): RaftReason 
   const gap = findGapAt(atMicros, run);
   if (gap === undefined) return undefined;
   const isOver = gap.toMicros !== undefined;
-  const question = isOver ? 'Why was there no leader?' : 'Why is there no leader?';
+  const question = `Why ${isOver ? 'was' : 'is'} there no leader${gap.hasStaleLeader ? ' with a quorum' : ''}?`;
   const untilId = getEntryIdAt(run, gap.toMicros === undefined ? run.untilMicros : gap.toMicros - 1);
   const blocked = explainNoMajority(run, untilId, isOver);
   if (blocked !== undefined)
@@ -80,8 +80,10 @@ function explainSlowElection(
   return describeImpediments(impediments, run, said) ?? explainStaleCandidate(failed, run);
 }
 
-const describeLength = ({ fromMicros, toMicros }: Gap): ExplanationSentence | undefined =>
-  toMicros === undefined ? undefined : cite(`In all, nobody led for ${formatSpan((toMicros - fromMicros) / 1_000)}.`);
+function describeLength(gap: Gap): ExplanationSentence | undefined {
+  if (gap.toMicros === undefined) return undefined;
+  return cite(`In all, ${describeLeaderless(gap)} for ${formatSpan((gap.toMicros - gap.fromMicros) / 1_000)}.`);
+}
 
 /** A majority is connected, but message loss, disks or settings keep every server from winning. */
 function explainStall(gap: Gap, run: RaftHistory, untilId: number): PartialReason<ReplicatedQueue> | undefined {

@@ -152,8 +152,10 @@ function explainPendingRequest(
   return [cite(text, sent), describeImpediments(findCommitImpediments(server, period, run), run)];
 }
 
-const explainGapAt = (run: RaftHistory, atMicros: Micros): ExplanationSentence | undefined =>
-  findGapAt(atMicros, run) && cite('There was no leader at that moment.');
+function explainGapAt(run: RaftHistory, atMicros: Micros): ExplanationSentence | undefined {
+  const gap = findGapAt(atMicros, run);
+  return gap && cite(`There was no leader${gap.hasStaleLeader ? ' with a quorum' : ''} at that moment.`);
+}
 
 /** What a client or a worker waits for. */
 export function explainRequester(address: Address, run: RaftHistory, atMicros: Micros): RaftReason {

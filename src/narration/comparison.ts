@@ -1,11 +1,11 @@
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { Micros, TraceEntry, WorldTypes } from '../simulation/kernel/types.ts';
 import type { SideName } from '../simulation/scenarios/types.ts';
-import { escapeRegExp, uncapitalize } from '../utils/text.ts';
+import { escapeRegExp } from '../utils/text.ts';
 import { type CaptionCandidate, Priority } from './captionRule.ts';
 
 export type ComparedRun<W extends WorldTypes = WorldTypes> = {
-  /** The side's label, for use within a sentence. */
+  /** The side's label. It may be any phrase, so it stands only before a colon, at the start of a sentence. */
   readonly label: string;
   readonly entries: readonly TraceEntry<W>[];
 };
@@ -55,24 +55,17 @@ const withLabel = (candidate: CaptionCandidate, side: string): CaptionCandidate 
 });
 
 /**
- * The parts of a comparison's caption that are about one side. A label starts that side's part, either as a prefix
- * ("Random: …") or, in a difference, within the sentence. What precedes the first label is about both.
+ * The parts of a comparison's caption that are about one side. A label starts that side's part: "Random: …". What
+ * precedes the first label is about both.
  */
 export function getTextAboutSide(
   text: string,
   sides: { readonly [side in SideName]: { readonly label: string } },
   side: SideName,
 ): string {
-  const labels = [sides[side].label, sides[side === 'first' ? 'second' : 'first'].label];
-  const split = (names: readonly string[], before: string, after: string) => {
-    // One label may contain the other.
-    const pattern = names.toSorted((a, b) => b.length - a.length).map(escapeRegExp);
-    const [shared, ...rest] = text.split(new RegExp(`${before}(${pattern.join('|')})${after}`));
-    const found = rest.filter((_, i) => i % 2 === 0);
-    return { found, own: [shared, ...rest.filter((_, i) => i % 2 === 1 && rest[i - 1] === names[0])].join('').trim() };
-  };
-  const prefixed = split(labels, '(?<=^|[.?!] )', ': ');
-  if (prefixed.found.length > 0) return prefixed.own;
-  const inline = split(labels.map(uncapitalize), String.raw`(?<!\w)`, String.raw`(?!\w)`);
-  return new Set(inline.found).size === labels.length ? inline.own : text;
+  // One label may contain the other.
+  const labels = [sides.first.label, sides.second.label].toSorted((a, b) => b.length - a.length).map(escapeRegExp);
+  const [shared, ...rest] = text.split(new RegExp(`(?<=^|[.?!] )(${labels.join('|')}): `));
+  const own = rest.filter((_, i) => i % 2 === 1 && rest[i - 1] === sides[side].label);
+  return [shared, ...own].join('').trim();
 }

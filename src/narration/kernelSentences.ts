@@ -9,7 +9,7 @@ import type {
   WorldTypes,
   WorldView,
 } from '../simulation/kernel/types.ts';
-import { getUnitLabel } from '../simulation/scenarios/formatParameter.ts';
+import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ParameterDescription, ProcessDescription, Sentence } from '../simulation/scenarios/types.ts';
 import { capitalize, formatList } from '../utils/text.ts';
@@ -153,22 +153,13 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
     }
   };
 
-  /** Formats a parameter value as its control shows it. */
+  /** Formats a parameter value as its control shows it. A value in words stands in quotes. */
   function formatValue(name: string, value: Json): string {
     const parameter = described.get(name);
-    if (parameter?.kind === 'choice') {
-      const chosen = parameter.choices.find((choice) => choice.value === value);
-      return chosen === undefined ? String(value) : `“${chosen.label}”`;
-    }
-    if (parameter?.kind === 'boolean') return value === true ? 'yes' : 'no';
-    if (Array.isArray(value)) return value.join(', ') || 'none';
-    if (parameter?.kind === 'number' && typeof value === 'number') {
-      const word = parameter.words?.[value];
-      if (word !== undefined) return `“${word}”`;
-      if (parameter.unit === 'ms') return formatMsOrSeconds(value);
-      if (parameter.unit === 'perSecond') return `${String(value)} ${getUnitLabel(parameter)}`;
-    }
-    return String(value);
+    if (parameter === undefined) return String(value);
+    const text = formatParameterValue(parameter, value);
+    const isWord = parameter.kind === 'number' && parameter.words?.[Number(value)] !== undefined;
+    return parameter.kind === 'choice' || isWord ? `“${text}”` : text;
   }
 
   function describeAwaited(data: KernelEntry<'messageAwaited'>['data']): string {

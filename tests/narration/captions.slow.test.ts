@@ -133,7 +133,9 @@ test('a comparison names the side of a sentence, unless it applies to both', () 
   const texts = narratePreset('one-slow-worker').captions.map(({ text }) => text);
   expect(texts).toContain('Worker 3 now needs 4 times as long.');
   expect(texts).toContain('Round robin: At least 4 jobs wait for worker 3.');
-  expect(texts).toContain('Job 11: round robin sent it to worker 3, least outstanding requests to worker 4.');
+  expect(texts).toContain(
+    'Job 11 goes different ways. Round robin: to worker 3. Least outstanding requests: to worker 4.',
+  );
   expect(
     narratePreset('full-house')
       .captions.map(({ text }) => text)

@@ -52,7 +52,7 @@ describe('a caption of a comparison', () => {
     { text: 'Random (two choices): Worker 1 gets a random job 2.', first: [], second: ['worker 1', 'job 2'] },
     { text: 'Random: Job 1 fails. Random (two choices): Job 2 fails.', first: ['job 1'], second: ['job 2'] },
     {
-      text: 'Job 7: random sent it to worker 3, random (two choices) to worker 4.',
+      text: 'Job 7 goes different ways. Random: to worker 3. Random (two choices): to worker 4.',
       first: ['job 7', 'worker 3'],
       second: ['job 7', 'worker 4'],
     },

@@ -58,6 +58,6 @@ export function describeParticipantAction(command: Command, world: World): strin
       const value = command[field];
       return typeof value === 'string' ? formatTarget(value, world) : String(value);
     }
-    return field === 'value' ? formatParameterValue(parameter, command.value) : parameter.label.toLowerCase();
+    return field === 'value' ? formatParameterValue(parameter, command.value) : `“${parameter.label}”`;
   });
 }

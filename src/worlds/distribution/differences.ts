@@ -1,3 +1,4 @@
+import { formatCounted } from '../../format/format.ts';
 import type { ComparedRun, Difference, FindDifferences } from '../../narration/comparison.ts';
 import { formatSpan } from '../../narration/wording.ts';
 import { capitalize } from '../../utils/text.ts';
@@ -25,7 +26,7 @@ function findDifferentRetry(
     .filter((entry) => entry.kind === 'retryPlanned')
     .find(({ data, atMicros }) => giveUpTimes.get(data.itemId) === atMicros);
   if (retry === undefined) return [];
-  const text = `No answer for ${jobNoun} ${retry.data.itemId}. ${capitalize(givingUp.label)}: its client gives up. ${capitalize(retrying.label)}: it retries.`;
+  const text = `No answer for ${jobNoun} ${retry.data.itemId}. ${givingUp.label}: its client gives up. ${retrying.label}: it retries.`;
   return [{ atMicros: retry.atMicros, text }];
 }
 
@@ -44,7 +45,7 @@ const findDifferentWorkers: FindDifferences<Distribution> = (first, second, name
     isFirstSinceAction = false;
     differences.push({
       atMicros: Math.max(entry.atMicros, other.atMicros),
-      text: `${capitalize(jobNoun)} ${entry.data.itemId}: ${first.label} sent it to ${name(entry.data.to)}, ${second.label} to ${name(other.data.to)}.`,
+      text: `${capitalize(jobNoun)} ${entry.data.itemId} goes different ways. ${first.label}: to ${name(entry.data.to)}. ${second.label}: to ${name(other.data.to)}.`,
     });
   }
   return differences;
@@ -59,7 +60,7 @@ function compareFailureCounts(first: ComparedDistributionRun, second: ComparedDi
   for (let threshold = 8; times.some(({ length }) => length >= threshold); threshold *= 2) {
     const atMicros = Math.min(...times.flatMap((side) => side[threshold - 1] ?? []));
     const [firstCount, secondCount] = times.map((side) => side.filter((at) => at <= atMicros).length);
-    const text = `Failures in the first ${formatSpan(atMicros / 1_000)}: ${firstCount} with ${first.label}, ${secondCount} with ${second.label}.`;
+    const text = `${first.label}: ${formatCounted(firstCount!, 'failure')} in the first ${formatSpan(atMicros / 1_000)}. ${second.label}: ${secondCount}.`;
     if (firstCount !== secondCount) differences.push({ atMicros, text });
   }
   return differences;

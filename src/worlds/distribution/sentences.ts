@@ -1,4 +1,4 @@
-import { formatCounted } from '../../format/format.ts';
+import { formatCounted, formatLongDurationMs, formatNumber } from '../../format/format.ts';
 import {
   createKernelEntryFormatter,
   createSentence,
@@ -23,9 +23,11 @@ const kernelSentence = createKernelEntryFormatter<Distribution>({
   settings: {
     brokenWorkers: describeBrokenWorkers,
     bigJobEvery: (count) => (count === 0 ? 'no more videos arrive' : `one job in ${count} is a video now`),
-    processingMs: (ms) => `each job now takes ${formatMsOrSeconds(ms)}`,
+    processingMs: (ms) => `each job now takes ${formatLongDurationMs(ms)}`,
     arrivalRatePerSecond: (rate) =>
-      rate === 0 ? 'no new jobs arrive now' : `${rate} ${rate === 1 ? 'job arrives' : 'jobs arrive'} each second now`,
+      rate === 0
+        ? 'no new jobs arrive now'
+        : `${formatNumber(rate)} ${rate === 1 ? 'job arrives' : 'jobs arrive'} each second now`,
   },
 });
 

@@ -19,5 +19,8 @@ export function formatSharedStateHeadline(
   ] as const;
   const shown = parts.filter(({ name }) => name === id || (name !== 'blocked' && value(name) > 0));
   if (isShort) return (shown.find(({ name }) => value(name) > 0) ?? shown[0])?.text ?? done;
-  return [done, ...shown.map(({ text }) => text)].join(' · ');
+  // Without the jobs that may still be done, "6 of 7 done · 0 left undone" would seem not to add up.
+  const pending = value('arrivals') - value('completions') - value('forgotten');
+  const showsPending = pending > 0 && shown.some(({ name }) => name === 'forgotten');
+  return [done, ...(showsPending ? [`${pending} pending`] : []), ...shown.map(({ text }) => text)].join(' · ');
 }

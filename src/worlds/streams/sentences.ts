@@ -1,4 +1,4 @@
-import { formatCounted } from '../../format/format.ts';
+import { formatCounted, formatLongDurationMs, formatNumber } from '../../format/format.ts';
 import {
   createKernelEntryFormatter,
   createSentence,
@@ -25,11 +25,11 @@ const describeKernelEntry = createKernelEntryFormatter<Streams>({
   parameters: streamsParameters,
   describeMessage: describeDropped,
   settings: {
-    processingMs: (ms) => `processing a record now takes ${formatMsOrSeconds(ms)}`,
+    processingMs: (ms) => `processing a record now takes ${formatLongDurationMs(ms)}`,
     arrivalRatePerSecond: (rate) =>
       rate === 0
         ? 'no new records arrive now'
-        : `${rate} ${rate === 1 ? 'record arrives' : 'records arrive'} each second now`,
+        : `${formatNumber(rate)} ${rate === 1 ? 'record arrives' : 'records arrive'} each second now`,
   },
 });
 

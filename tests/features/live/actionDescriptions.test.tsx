@@ -16,6 +16,6 @@ test('uses display names for targets and parameters', () => {
   const world = worlds.find(({ id }) => id === 'work-queue')!;
   expect(describeParticipantAction({ do: 'crash', target: 'worker-2' }, world)).toBe('crashed worker 2');
   expect(describeParticipantAction({ do: 'set', parameter: 'failureProbability', value: 0.5 }, world)).toBe(
-    'set failure rate to 50%',
+    'set “Failure rate” to 50%',
   );
 });

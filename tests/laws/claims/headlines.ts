@@ -257,9 +257,12 @@ const getSharedStateNumbers = (id: string) => (truth: GroundTruth) => {
     forgotten: [...truth.jobs('jobLost')].filter(isForgotten).length,
     duplicates: countRepeatedEffects(truth),
   };
+  const pending = saved - finished.size - failures.forgotten;
+  const showsForgotten = id === 'forgotten' || failures.forgotten > 0;
   return [
     finished.size,
     saved,
+    ...(showsForgotten && pending > 0 ? [pending] : []),
     ...Object.entries(failures).flatMap(([name, value]) => (name === id || value > 0 ? [value] : [])),
     ...(id === 'blocked' ? [truth.memoryOrDisk('database')?.database?.waiters.length ?? 0] : []),
   ];

@@ -151,10 +151,10 @@ const environmentRules: readonly CaptionRule[] = [
     priority: (_, run) => (run.partition() === undefined ? Priority.High : undefined),
     format: (_, run) => ({
       text: run.rules.some(({ kind }) => kind === 'cut')
-        ? 'The partition is over, but a link is still cut.'
+        ? 'The network partition is over, but a link is still cut.'
         : 'The network is whole again.',
       holds: run.untilNext(...NETWORK_CHANGES),
-      past: 'The partition ended.',
+      past: 'The network partition ended.',
     }),
   }),
   rule({

@@ -1,4 +1,5 @@
 import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
+import { applyTerms } from '../simulation/scenarios/terms.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import { escapeRegExp } from '../utils/text.ts';
 
@@ -63,7 +64,7 @@ export function findMentions(text: string, world: Pick<World, 'processes' | 'job
   const getRanges = memoize((noun) => findRanges(lowerCase, noun));
   const includes = (ranges: readonly Range[], id: number) => ranges.some(([from, to]) => from <= id && id <= to);
   const has = memoize((name) => {
-    const plain = name.toLowerCase().replace(/^the /, '');
+    const plain = applyTerms(world, name).toLowerCase().replace(/^the /, '');
     const [, noun, id] = NUMBERED_NAME.exec(plain) ?? [];
     return noun === undefined ? hasUniqueName(lowerCase, plain) : includes(getRanges(noun), Number(id));
   });

@@ -12,7 +12,7 @@ const getPreset = (id: string) => catalogue.presets.find(({ preset }) => preset 
 test.each([
   ['Worker 2 has 3 jobs.', 'Node 2 has 3 pods.'],
   ['The load balancer’s workers', 'The scheduler’s nodes'],
-  ['Change “Workers” and `job`.', 'Change “Workers” and `job`.'],
+  ['Change “Workers” and `job`.', 'Change “Nodes” and `job`.'],
   ['A coworker of worker-2 is jobless.', 'A coworker of worker-2 is jobless.'],
 ])('terms reword “%s” as “%s”', (text, expected) => {
   expect(applyTerms({ terms: { worker: 'node', job: 'pod', 'load balancer': 'scheduler' } }, text)).toBe(expected);
@@ -33,8 +33,7 @@ describe.each([
   ])('%s uses the names of the picture', async (_, [command, ...options]) => {
     const { stdout } = await runCli([command!, `#/play?s=${id}&do=crash:${target}@12000`, ...options]);
     expect(stdout).toMatch(says);
-    // Counts and guarantees keep their titles, as settings do.
-    expect(stdout.split('\nCounts\n')[0]).not.toMatch(never);
+    expect(stdout).not.toMatch(never);
   });
 
   test('the captions use the names of the picture', () => {

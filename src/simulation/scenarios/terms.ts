@@ -1,16 +1,26 @@
 import { capitalize, escapeRegExp } from '../../utils/text.ts';
+import type { Checker } from '../invariants/checker.ts';
+import type { Metric } from '../metrics/metric.ts';
 import { getSideScenario, SIDES } from './compare.ts';
-import type { Scenario, Terms, World } from './types.ts';
+import type { ParameterDescription, Scenario, Terms, World } from './types.ts';
 
-/** A label in quotes and a key in backticks are names, which users look for as they are. */
-const QUOTED = '“[^”]*”|`[^`]*`';
+const patterns = new WeakMap<Terms, RegExp>();
+
+/** Matches a term, the longest first. It skips a key in backticks, which users look for as it is. */
+function getPattern(terms: Terms): RegExp {
+  const known = patterns.get(terms);
+  if (known !== undefined) return known;
+  const words = Object.keys(terms).toSorted((a, b) => b.length - a.length);
+  const term = String.raw`(?<![\w-])(${words.map(escapeRegExp).join('|')})(?=s?(?![\w-]))`;
+  const pattern = new RegExp(`\`[^\`]*\`|${term}`, 'gi');
+  patterns.set(terms, pattern);
+  return pattern;
+}
 
 /** Rewords a generated text: "Worker 2 has 3 jobs" → "Node 2 has 3 pods". */
 export function applyTerms({ terms }: Pick<World, 'terms'>, text: string): string {
   if (terms === undefined) return text;
-  const nouns = Object.keys(terms).map(escapeRegExp).join('|');
-  const pattern = new RegExp(String.raw`${QUOTED}|(?<![\w-])(${nouns})(?=s?(?![\w-]))`, 'gi');
-  return text.replace(pattern, (match, noun: string | undefined) => {
+  return text.replace(getPattern(terms), (match, noun: string | undefined) => {
     if (noun === undefined) return match;
     const term = terms[noun.toLowerCase()]!;
     return noun === noun.toLowerCase() ? term : capitalize(term);
@@ -24,7 +34,9 @@ const originals = new WeakMap<World, World>();
 /** The world in a scenario's own terms. It simulates the same. Sides with different terms get the usual ones. */
 export function withTerms(given: World, scenario: Scenario): World {
   const world = originals.get(given) ?? given;
-  const [terms, otherTerms] = SIDES.map((side) => world.getTerms?.(getSideScenario(scenario, side).parameters));
+  const [terms, otherTerms] = SIDES.map((side) =>
+    world.getTerms?.(getSideScenario(scenario, side).parameters, scenario.preset),
+  );
   if (terms === undefined || terms !== otherTerms) return world;
   const variants = variantsByWorld.get(world) ?? new Map<Terms, World>();
   const variant = variants.get(terms) ?? createVariant(world, terms);
@@ -33,22 +45,77 @@ export function withTerms(given: World, scenario: Scenario): World {
   return variant;
 }
 
+/** A copy in which the texts under these keys are reworded. */
+function reword<T extends object>(terms: Terms, item: T, ...keys: readonly string[]): T {
+  const entries = Object.entries(item).map(([key, value]) =>
+    keys.includes(key) && typeof value === 'string' ? [key, applyTerms({ terms }, value)] : [key, value],
+  );
+  return Object.fromEntries(entries);
+}
+
+const rewordAll = <T extends object>(terms: Terms, texts: T): T => reword(terms, texts, ...Object.keys(texts));
+
+function rewordParameter(terms: Terms, parameter: ParameterDescription): ParameterDescription {
+  if (parameter.selectsTerms) return reword(terms, parameter, 'label', 'group');
+  const common = {
+    ...reword(terms, parameter, 'label', 'sentence', 'group'),
+    ...(parameter.hiddenCosts && { hiddenCosts: rewordAll(terms, parameter.hiddenCosts) }),
+  };
+  if (common.kind === 'choice')
+    return { ...common, choices: common.choices.map((choice) => reword(terms, choice, 'label', 'sentence')) };
+  if (common.kind !== 'number') return common;
+  return {
+    ...common,
+    ...(common.unit === 'perSecond' && { noun: applyTerms({ terms }, common.noun ?? 'job') }),
+    ...(common.words && { words: rewordAll(terms, common.words) }),
+  };
+}
+
+function rewordChecker(terms: Terms, checker: Checker): Checker {
+  const { describe, verdict } = checker;
+  return {
+    ...reword(terms, checker, 'title', 'sentence'),
+    ...(describe && { describe: (parameters) => rewordAll(terms, describe(parameters)) }),
+    verdict: (state, ending) => reword(terms, verdict(state, ending), 'because'),
+  };
+}
+
+function rewordMetric(terms: Terms, metric: Metric): Metric {
+  const { getValues, series, bands, jobPlaces } = metric;
+  const reworded: Metric = {
+    ...metric,
+    getValues: (state, nowMicros) => getValues(state, nowMicros).map((value) => reword(terms, value, 'label')),
+  };
+  if (series) reworded.series = (state) => series(state).map((line) => reword(terms, line, 'label', 'chart'));
+  if (bands)
+    reworded.bands = (state) =>
+      bands(state).map((band) => ({
+        ...reword(terms, band, 'words', 'because'),
+        short: band.short.map((text) => applyTerms({ terms }, text)),
+      }));
+  if (jobPlaces)
+    reworded.jobPlaces = (view, state) =>
+      jobPlaces(view, state).map((place) => ({
+        ...reword(terms, place, 'title'),
+        jobs: place.jobs.map((job) => reword(terms, job, 'words')),
+      }));
+  return reworded;
+}
+
 function createVariant(world: World, terms: Terms): World {
-  const reword = (text: string) => applyTerms({ terms }, text);
-  const rewordControl = <Control extends { label: string; sentence: string }>(control: Control): Control => ({
-    ...control,
-    label: reword(control.label),
-    sentence: reword(control.sentence),
-  });
   return {
     ...world,
     terms,
     ...(terms.job !== undefined && { jobNoun: terms.job }),
-    actions: world.actions.map(rewordControl),
-    commands: world.commands.map(rewordControl),
+    actions: world.actions.map((action) => reword(terms, action, 'label', 'sentence')),
+    commands: world.commands.map((command) => reword(terms, command, 'label', 'sentence')),
+    parameters: world.parameters.map((parameter) => rewordParameter(terms, parameter)),
+    checkers: world.checkers.map((checker) => rewordChecker(terms, checker)),
+    metrics: world.metrics.map((metric) => rewordMetric(terms, metric)),
+    headline: (id, metrics, isShort) => applyTerms({ terms }, world.headline(id, metrics, isShort)),
     describeEntry(entry, view) {
       const sentence = world.describeEntry(entry, view);
-      return sentence && { ...sentence, text: reword(sentence.text) };
+      return sentence && reword(terms, sentence, 'text');
     },
   };
 }

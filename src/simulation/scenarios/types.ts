@@ -40,6 +40,8 @@ export type ParameterDescription = {
   readonly hearers?: readonly string[];
   /** Applies only to a run that starts from an imported log. The user's first action there turns it off. */
   readonly ofRecord?: true;
+  /** It decides the world's terms. Its texts describe both systems, so they keep their words. */
+  readonly selectsTerms?: true;
   /** Invariants that some value, or a change during the run, may violate. All others hold for every value. */
   readonly mayBreak?: readonly string[];
   /**
@@ -204,7 +206,10 @@ export type ProcessDescription<W extends WorldTypes = WorldTypes> = {
   | { selectProcess(parameters: W['params']): Process | undefined }
 );
 
-/** Replacements for a world's nouns, in lower case and singular. Plurals end in "s", and articles are not adapted. */
+/**
+ * Replacements for a world's words, in lower case and singular. Plurals end in "s", and articles are not adapted. A
+ * phrase that is mapped to itself keeps the words in it.
+ */
 export type Terms = Readonly<Record<string, string>>;
 
 /** What a world simulates, and what users can do to it. */
@@ -215,8 +220,8 @@ type WorldModel<W extends WorldTypes> = {
   readonly teaches: string;
   /** What users call a job in this world, if not "job". Its plural ends in "s". */
   readonly jobNoun?: string;
-  /** For parameters that make it a model of a system with other words. The result is a constant. */
-  getTerms?(parameters: W['params']): Terms | undefined;
+  /** For parameters or a library scenario that make it a model of a system with other words. The result is a constant. */
+  getTerms?(parameters: W['params'], preset: string | undefined): Terms | undefined;
   /** Those of one run. Only `withTerms` sets them. */
   readonly terms?: Terms;
   readonly parameters: readonly ParameterDescription[];

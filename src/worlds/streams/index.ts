@@ -13,9 +13,10 @@ import { groupPeriodsMetric } from './metrics/bands.ts';
 import { streamsMetric } from './metrics/index.ts';
 import { removalsMetric } from './metrics/removals.ts';
 import { notModelled } from './notModelled.ts';
-import { isParameterUsed, streamsParameters, usesLeases } from './parameters.ts';
+import { isParameterUsed, streamsParameters } from './parameters.ts';
 import { processes } from './processes.ts';
 import { describeStreamsEntry } from './sentences.ts';
+import { getTerms } from './terms.ts';
 import type { Streams } from './types.ts';
 
 const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandOf<Streams>, 'do'>)[] = [
@@ -52,8 +53,6 @@ const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandO
   { do: 'startAll', label: 'Start all', sentence: 'Each consumer that is down starts again.', fields: [] },
 ];
 
-const LEASE_TERMS: Terms = { coordinator: 'lease store' };
-
 /** Producer → partitioned log → consumer group → album. */
 export const world: World<Streams> = {
   id: 'streams',
@@ -62,7 +61,7 @@ export const world: World<Streams> = {
   jobNoun: 'record',
   parameters: withMayBreak(streamsParameters, MAY_BREAK),
   isParameterUsed,
-  getTerms: (parameters) => (usesLeases(parameters) ? LEASE_TERMS : undefined),
+  getTerms,
   commands: [...commands, ...createPlannedStopCommands('consumer')],
   actions: streamsActions,
   roles: [

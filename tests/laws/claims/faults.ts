@@ -82,7 +82,7 @@ export const faultVerifiers: readonly CaptionVerifier[] = [
   verifier('links? (?:was|were) cut', (truth) => truth.has('linkCut')),
   verifier('is whole again', (truth) => !hasRule(truth, 'partition') && !hasRule(truth, 'cut')),
   verifier('a link is still cut', (truth) => !hasRule(truth, 'partition') && hasRule(truth, 'cut')),
-  verifier('The partition ended', (truth) => truth.has('healed')),
+  verifier('The network partition ended', (truth) => truth.has('healed')),
   verifier('(links?) works? again', (truth, noun) =>
     getMendedCuts(truth).some(
       (cuts) =>

@@ -132,9 +132,6 @@ function describeLag({ partition, itemId }: RecordRef, run: StreamsCaptionContex
   };
 }
 
-const describeCommit = ({ parameters }: StreamsCaptionContext): string =>
-  usesLeases(parameters) ? 'With leases, a commit is called a checkpoint.' : 'A commit says where to resume.';
-
 export const commitRules: readonly CaptionRule[] = [
   rule({
     id: 'uncommitted',
@@ -162,9 +159,9 @@ export const commitRules: readonly CaptionRule[] = [
     maxCount: 1,
     priority: ({ data }, run) => (data.offsets.length > 0 && isOpening(run) ? Priority.Normal : undefined),
     format: ({ data: { consumer, offsets } }, run) => ({
-      text: `${run.subject(consumer)} commits ${formatOffsets(offsets.slice(0, 1))}. ${describeCommit(run)}`,
+      text: `${run.subject(consumer)} commits ${formatOffsets(offsets.slice(0, 1))}. A commit says where to resume.`,
       holds: unchanged(() => getCommittedOffset(getGroup(run.view), offsets[0]!.partition)),
-      past: `${run.subject(consumer)} committed ${formatOffsets(offsets.slice(0, 1))}. ${describeCommit(run)}`,
+      past: `${run.subject(consumer)} committed ${formatOffsets(offsets.slice(0, 1))}. A commit says where to resume.`,
     }),
   }),
   rule({

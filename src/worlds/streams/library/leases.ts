@@ -3,7 +3,7 @@ import { streamsScenario } from './define.ts';
 
 export const leaseStolen = streamsScenario('lease-stolen', {
   title: 'A second Kinesis consumer',
-  watch: 'Watch partitions 2 and 3 when consumer 2 starts. These are the leases of KCL 2.',
+  watch: 'Watch shards 2 and 3 when consumer 2 starts. These are the leases of KCL 2.',
   untilMs: 30_000,
   parameters: {
     ownership: 'leases',

@@ -121,12 +121,11 @@ export function explainCommittedOffset(
 ): ExplanationSentence {
   const change = findOffsetChange(partition, run, beforeId, offset);
   const log = formatPartition(partition);
-  const commit = usesLeases(run.recorded.end.parameters) ? 'checkpoint' : 'commit';
-  if (change === undefined) return cite(`No ${commit} for ${log} had been accepted.`);
+  if (change === undefined) return cite(`No commit for ${log} had been accepted.`);
   if (change.kind === 'diskWiped') return run.explainFault(change);
   return change.kind === 'offsetsReset'
     ? cite(`The offset of ${log} was reset to ${offset} ${timeLink(change)}.`, change)
-    : cite(`The last accepted ${commit} for ${log} was offset ${offset}, ${timeLink(change)}.`, change);
+    : cite(`The last accepted commit for ${log} was offset ${offset}, ${timeLink(change)}.`, change);
 }
 
 /** Where a new owner began, and why there. */

@@ -4,6 +4,7 @@ import type { Outlet, Port, TopicProps } from '../../../scene/shapes/topic.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
+import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { formatList } from '../../../utils/text.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { usesLeases } from '../parameters.ts';
@@ -34,7 +35,7 @@ export function getPartitionsProps(
     const log = getLog(getTopics(view), partition);
     const committed = getCommittedOffset(getGroup(view), partition);
     return {
-      ...getNames(partition, view),
+      ...getNames(partition, context),
       // As a key, the photo id is on the card. The line below the cards then says whose they are.
       keyHeading: view.parameters.key === 'photo' ? 'from' : 'key',
       reader: describeReader(partition, ownership, context),
@@ -68,9 +69,13 @@ function getTies(ownership: Ownership, view: View): Tie[] {
   return heir === undefined ? zombies : [{ kind: 'next', address: heir }, ...zombies];
 }
 
-function getNames(partition: Partition, { parameters }: View): Pick<PartitionProps, 'name' | 'shortName' | 'contents'> {
+function getNames(
+  partition: Partition,
+  { view: { parameters }, terms }: Context,
+): Pick<PartitionProps, 'name' | 'shortName' | 'contents'> {
   if (partition === RETRY_TOPIC) return { name: 'retry topic', shortName: 'retry', contents: ['records that failed'] };
-  const names = { name: `partition ${partition}`, shortName: `P${partition}` };
+  const initial = applyTerms({ terms }, 'Partition').charAt(0);
+  const names = { name: `partition ${partition}`, shortName: `${initial}${partition}` };
   if (parameters.key === 'photo') return { ...names, contents: ['key: the photo id', 'key: photo id'] };
   const customers = getCustomers(parameters.partitions).filter(
     (customer) => getPartition(customer, parameters.partitions) === partition,

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { createWorkerHandler } from '../../src/analysis/worker.ts';
 import { createSession } from '../../src/playback/session.ts';
+import { findMentions } from '../../src/scene/mentions.ts';
 import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
 import { applyTerms, withTerms } from '../../src/simulation/scenarios/terms.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+import { LAPTOP, runTo } from '../scene/support.ts';
 import { runCli } from '../support/runCli.ts';
 
 const getPreset = (id: string) => catalogue.presets.find(({ preset }) => preset === id)!;
@@ -64,4 +66,42 @@ test('a comparison of nodes with workers keeps the usual terms', () => {
   const world = getWorld('distribution')!;
   const compare = { first: { label: 'Nodes' }, second: { label: 'Workers', parameters: { nodeCpus: 0 } } };
   expect(withTerms(world, { ...getPreset('pending-pod'), compare })).toBe(world);
+});
+
+describe.each([
+  { id: 'pending-pod', says: /\bpods?\b/, never: /\b(?:worker|job|load balancer|video|photo)s?\b(?!-)/i },
+  { id: 'lease-stolen', says: /\bshard 2\b/, never: /\b(?:partition|(?:un)?commit|worker|job)/i },
+  { id: 'defaults-event-hubs', says: /\bpartition 2\b/, never: /\b(?:shard|(?:un)?commit|worker|job)/i },
+])('$id', ({ id, says, never }) => {
+  test('has its own terms in settings, charts, guarantees and the headline', () => {
+    const scenario = getPreset(id);
+    const session = createSession({ world: getWorld(scenario.world)!, scenario, now: () => 0 });
+    session.getState().seek(scenario.untilMs * 1_000);
+    const { world, frame } = session.getState();
+    const texts = [
+      ...world.parameters
+        .filter(({ selectsTerms }) => !selectsTerms)
+        .flatMap(({ label, sentence }) => [label, sentence]),
+      ...frame.series().flatMap(({ chart, label }) => [chart, label]),
+      ...[...frame.metrics.values()].map(({ label }) => label),
+      ...frame.invariants.flatMap(({ title, verdict }) => [title, verdict.kind === 'kept' ? '' : verdict.because]),
+      world.headline('revocations', frame.metrics),
+    ];
+    expect(texts.join('\n')).toMatch(says);
+    expect(texts.filter((text) => never.test(text))).toEqual([]);
+  });
+});
+
+test('Kinesis has shards in its picture, and still network partitions', () => {
+  const scenario = getPreset('lease-stolen');
+  const world = withTerms(getWorld('streams')!, scenario);
+  const mentions = findMentions('Consumer 2 takes shard 3.', world);
+  const { scene } = runTo(scenario, 12_000).draw(LAPTOP, false, { terms: world.terms, mentions });
+  const texts = JSON.stringify([scene.nodes, scene.staticObjects])
+    .match(/"text":"[^"]*"/g)!
+    .join();
+  expect(texts).toContain('shard 3');
+  expect(texts).not.toMatch(/partition|commit/);
+  expect(mentions.has('partition 3')).toBe(true);
+  expect(applyTerms(world, 'The network partition ended.')).toBe('The network partition ended.');
 });

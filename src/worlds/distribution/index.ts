@@ -37,6 +37,8 @@ const KUBERNETES_TERMS: Terms = {
   worker: 'node',
   job: 'pod',
   video: 'large pod',
+  photo: 'small pod',
+  uploaded: 'created',
   'load balancer': 'scheduler',
   album: 'result store',
 };

@@ -2,7 +2,7 @@ import type { CommandOf, EntryKind } from '../../simulation/kernel/types.ts';
 import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
 import { forMs } from '../../simulation/scenarios/commands.ts';
 import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
-import type { CommandDescription, Terms, World } from '../../simulation/scenarios/types.ts';
+import type { CommandDescription, World } from '../../simulation/scenarios/types.ts';
 import { createPlannedStopCommands } from '../shared/plannedStop.ts';
 import { streamsActions } from './actions.ts';
 import { formatStreamsHeadline } from './headlines.ts';

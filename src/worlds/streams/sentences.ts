@@ -1,10 +1,5 @@
 import { formatCounted, formatLongDurationMs, formatNumber } from '../../format/format.ts';
-import {
-  createKernelEntryFormatter,
-  createSentence,
-  type DroppedMessage,
-  formatMsOrSeconds,
-} from '../../narration/kernelSentences.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../narration/kernelSentences.ts';
 import { formatOrdinal } from '../../narration/wording.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';

@@ -8,7 +8,7 @@ const LEASE_TERMS: Terms = {
   commit: 'checkpoint',
   committed: 'checkpointed',
   committing: 'checkpointing',
-  uncommitted: 'not checkpointed',
+  uncommitted: 'uncheckpointed',
   'auto-commit': 'auto-checkpoint',
 };
 

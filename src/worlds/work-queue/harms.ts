@@ -36,6 +36,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
     {
       ...deadLetters('deadLettered'),
       getWorseDelayMs: getBlockedGroupMs,
+      intendedBy: ['maxReceiveCount'],
       // A redrive empties the dead-letter queue, so the headline's count may be lower.
       summarize: (count) => `In total, there ${count === 1 ? 'was' : 'were'} ${formatCounted(count, 'dead letter')}`,
     },
@@ -67,7 +68,9 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
       },
       { isStatistic: true, getFloor: getWaitFloorMs },
     ),
-    countedHarm('retries', 1, ['retry', 'retries']),
+    countedHarm('retries', 1, ['retry', 'retries'], {
+      intendedBy: ['retryStrategy', 'maxAttempts', 'maxReceiveCount'],
+    }),
     ignoredDuplicates('recognised'),
   ],
   work: [{ id: 'completions', noun: 'finished job' }],

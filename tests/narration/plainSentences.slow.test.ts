@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { formatParameterValue } from '../../src/simulation/scenarios/formatParameter.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+import { facts } from '../../src/worlds/work-queue/facts.ts';
 import { runCli } from '../support/runCli.ts';
+import { getStill } from '../support/stills.ts';
 
 test.each(catalogue.worlds.map((world) => [world.id, world] as const))(
   '%s: a changed setting is told with the value that its control shows',
@@ -38,8 +40,16 @@ test('“Why?” doesn’t say that nobody leads while a server that is cut off 
   expect(stdout).not.toMatch(/nobody led/i);
 });
 
-test('“Why?” finds no poison message in a log in which nothing succeeded', async () => {
+test('“Why?” blames neither the jobs nor chance in a log in which nothing succeeded', async () => {
   const { stdout } = await runCli(['saved', 'tests/log-parser/logs/sidekiq-backoff-a.log']);
   expect(stdout).toContain('3 jobs were lost');
-  expect(stdout).not.toMatch(/poison/i);
+  expect(stdout).not.toMatch(/poison|transient/i);
+});
+
+test('the result of two redrives says which one got the jobs done', () => {
+  const scenario = catalogue.presets.find(({ preset }) => preset === 'dead-letters')!;
+  const { still } = getStill(facts, { scenario, evidence: undefined });
+  expect(still.runs[0]!.facts.map(({ sentence }) => sentence)).toContain(
+    'After the fix, the redrive at 18 s got jobs 1 and 3 done.',
+  );
 });

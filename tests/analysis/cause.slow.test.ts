@@ -125,7 +125,7 @@ describe('the cause', () => {
   ])('says how long nobody led in %s, and which timer decided that', (world, timer, untilMs) => {
     const scenario = { ...createScenario(world, {}, [{ atMs: untilMs / 2, do: 'crash', target: 'leader' }]), untilMs };
     const { causeText } = ask(scenario, { kind: 'run' });
-    expect(causeText).toMatch(/^In total, there was no leader for [\d.]+ m?s\. .*crash of/);
+    expect(causeText).toMatch(/^In total, there was no leader (with a quorum )?for [\d.]+ m?s\. .*crash of/);
     expect(causeText).toMatch(timer);
   });
 

@@ -6,7 +6,7 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 const MIN_DURATION_SHARE = 0.005;
 /** A backlog is normal below this many jobs, and below this share of all jobs. */
 const NORMAL_BACKLOG = { jobs: 3, share: 0.1 };
-const WORK_IN_PROGRESS_JOBS = 5;
+const WORK_IN_PROGRESS_JOBS = 3;
 const MESSAGES_PER_JOB = 4;
 
 type RunFacts = {

@@ -1,4 +1,3 @@
-import { group } from 'd3-array';
 import { type Fault, findFirstEffect, findScriptedFaults } from '../../failures/faults.ts';
 import { type RecordedRun, RunHistory } from '../../narration/runHistory.ts';
 import { timeLink } from '../../narration/wording.ts';
@@ -139,7 +138,8 @@ function toChangeSuspect(change: Change): readonly Suspect[] {
  * and the run without only the last step would say little.
  */
 function toSettingSuspects(changes: readonly Change[], sinceMs: number): readonly Suspect[] {
-  return [...group(changes, ({ parameter }) => parameter).entries()].flatMap(([parameter, steps]) => {
+  return [...new Set(changes.map(({ parameter }) => parameter))].flatMap((parameter) => {
+    const steps = changes.filter((change) => change.parameter === parameter);
     const first = steps[0]!.before;
     const isHarmful = ({ effect }: Change) => canHarm(parameter, effect.data.value, first);
     const earlier = steps.findLast(({ entry }) => entry.atMs < sinceMs);

@@ -1,14 +1,12 @@
-import { getHarmFloor, getWorkInProgressMs, isWorkInProgress } from '../../failures/harmFloor.ts';
+import { getHarmFloor } from '../../failures/harmFloor.ts';
 import type { HarmRules } from '../../failures/harmRules.ts';
 import type { Subject } from '../../narration/why.ts';
-import type { History } from '../../playback/history.ts';
-import { MetricSampler } from '../../playback/metricSamples.ts';
 import type { Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Band } from '../../simulation/metrics/metric.ts';
 import { formatAmount, type Harm, invariantHarm } from '../../simulation/scenarios/harm.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { MetricId } from '../../worlds/metricIds.ts';
+import { isBacklogStuck } from './backlogTrend.ts';
 import { getBands } from './bands.ts';
 
 /** Something that is wrong at the moment in view. */
@@ -77,9 +75,7 @@ export function findCurrentHarms(session: Session, rules: HarmRules): readonly C
   const measured = rules.harms
     .map((harm) => ({ harm, amount: getCurrentAmount(harm) }))
     .filter(({ harm, amount }) => amount >= getHarmFloor(harm, facts))
-    .filter(
-      ({ harm, amount }) => harm.unit !== 'backlog' || !isWorkInProgress(harm, amount, countNewJobs(session, rules)),
-    );
+    .filter(({ harm }) => harm.unit !== 'backlog' || isBacklogStuck(session, harm, rules));
   const unmeasured = violated
     .filter(({ id }) => !measured.some(({ harm }) => harm.invariantIds?.includes(id)))
     .map(({ id, title }) => {
@@ -112,24 +108,4 @@ export function findCurrentHarms(session: Session, rules: HarmRules): readonly C
         isOutage(b) - isOutage(a) || isViolation(b) - isViolation(a) || b.severity - a.severity,
     )
     .map(toCurrentHarm);
-}
-
-/** The past is sampled this many times within the period of work in progress, so that most frames find it cached. */
-const SAMPLES_PER_PERIOD = 5;
-
-const samplers = new WeakMap<History, MetricSampler>();
-
-/** The last arrivals, which still count as work in progress. */
-function countNewJobs(session: Session, { loadMetricId }: HarmRules): number {
-  const { world, scenario, frame } = session.getState();
-  const arrivals = frame.metrics.get(loadMetricId as MetricId)?.value ?? 0;
-  const periodMicros = msToMicros(getWorkInProgressMs(scenario.parameters));
-  const stepMicros = Math.max(1, Math.round(periodMicros / SAMPLES_PER_PERIOD));
-  const sinceMicros = Math.floor((frame.atMicros - periodMicros) / stepMicros) * stepMicros;
-  if (sinceMicros <= 0) return arrivals;
-  const history = session.history();
-  const sampler = samplers.get(history) ?? new MetricSampler([loadMetricId]);
-  samplers.set(history, sampler);
-  const [earlier] = sampler.read(world, history, [sinceMicros]);
-  return arrivals - (earlier!.values.get(loadMetricId) ?? 0);
 }

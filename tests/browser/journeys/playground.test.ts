@@ -197,6 +197,19 @@ test('the status line names a harm, Why? asks about it and then resumes, and a s
     .waitFor();
 });
 
+test.for([LAPTOP, PHONE])('Try it flips the switch in the running run, and the harm ends', async (device, { open }) => {
+  const page = await openPlaying(open, 'sandbox-queue&do=set:processingMs=3000@6100', device);
+  await status(page)
+    .getByText(/duplicate/)
+    .waitFor();
+  await button(page, 'Why?').click();
+  await page.getByRole('heading', { name: 'Switch on “Timeout renewal”' }).waitFor();
+  await button(page, 'Try it').first().click();
+  await expectPlaying(page);
+  await expectActions(page, ['set:processingMs:3000', 'set:heartbeatMs:1000']);
+  await expect.poll(() => status(page).innerText(), { timeout: 30_000 }).not.toMatch(/duplicate/);
+});
+
 test('on a phone, Messages has a way back to the picture', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue', PHONE);
   await button(page, 'More').tap();

@@ -363,7 +363,7 @@ const reads: Verdicts = {
     result: 'No answer for {metric.smallSideUnavailableMs}',
     tone: 'neutral',
     concept: 'CAP: waiting is unavailability',
-    subject: { kind: 'run', harmId: 'operationLatencyP95Ms' },
+    subject: { kind: 'address', id: 'client-2' },
     say: 'Retries hide the errors, but they can’t create a quorum. The answers are correct and late, which to a waiting user is an outage.',
     code: { vendor: 'etcd', say: '`WithRequireLeader(ctx)` fails a request if its member has no leader' },
   },

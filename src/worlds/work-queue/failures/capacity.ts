@@ -25,15 +25,17 @@ export const WAITS = ['open', 'quietWaitMs', 'timeInSystemP95Ms'] as const;
 const BURST_SHARE = 0.1;
 const MAX_LONG_POLL_MS = 20 * SECOND_MS;
 
-/** The engine bounds by `explainsMs` only delays since the evidence's start. This also keeps advice from explaining much older jobs. */
-export const ifOldestFits = (
+/** The engine bounds only delays by `explainsMs`. This also keeps advice from explaining much older unfinished jobs. */
+export function ifOldestFits(
   run: WorkQueueEvidence,
   harmId: string,
   detection: WorkQueueDetection & { readonly explainsMs: number },
-): WorkQueueDetection | undefined =>
-  (harmId !== 'open' && run.startMs === 0) || run.metric('ageOfOldestMs') <= HEADROOM * detection.explainsMs
-    ? detection
-    : undefined;
+): WorkQueueDetection | undefined {
+  const ageMs = run.metric('ageOfOldestMs');
+  const isOlderThanEvidence = run.startMs > 0 && ageMs > run.endMs - run.startMs;
+  const isTooOld = harmId === 'open' && ageMs > HEADROOM * detection.explainsMs;
+  return isOlderThanEvidence || isTooOld ? undefined : detection;
+}
 
 const isImported = (run: WorkQueueEvidence): boolean => run.recorded.scenario.start !== undefined;
 

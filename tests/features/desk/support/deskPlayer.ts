@@ -1,6 +1,8 @@
 import { explain } from '../../../../src/analysis/explain.ts';
 import { getButtons, readSlider } from '../../../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskReading, findAlarmSubject } from '../../../../src/features/desk/meters.ts';
+import { getDeskScope, toDeskDiagnosis } from '../../../../src/features/panels/deskAnswers.ts';
+import type { Diagnosis } from '../../../../src/narration/fix.ts';
 import type { Answer } from '../../../../src/narration/why.ts';
 import { createSession, type Session } from '../../../../src/playback/session.ts';
 import type { Command, Micros } from '../../../../src/simulation/kernel/types.ts';
@@ -105,12 +107,24 @@ export class DeskPlayer {
     return this.perform(...getSwitchCommands(this.desk.switches.find((fix) => fix.id === id)!, isOn));
   }
 
-  /** The steps with which *Why?* answers about the status line. */
-  askWhy(): Answer | undefined {
+  private explainStatus() {
     const { scenario, world, viewMicros } = this.state;
     const about = findAlarmSubject(this.session, this.read().status!.alarm);
-    const [answer] = explain(scenario, world, { about, atMicros: viewMicros, knownMicros: viewMicros });
+    const scope = getDeskScope(this.desk, world, scenario, this.view);
+    return explain(scenario, world, { about, atMicros: viewMicros, knownMicros: viewMicros, scope });
+  }
+
+  /** The steps with which *Why?* answers about the status line. */
+  askWhy(): Answer | undefined {
+    const [answer] = this.explainStatus();
     return answer;
+  }
+
+  /** The cause and the fixes that follow those steps, as the page shows them. */
+  diagnose(): Diagnosis | undefined {
+    const [, answer] = this.explainStatus();
+    const first = answer?.failures?.[0];
+    return first && toDeskDiagnosis(first, this.desk, this.state.world);
   }
 }
 

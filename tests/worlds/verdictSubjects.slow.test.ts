@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { explain } from '../../src/analysis/explain.ts';
+import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import { getWorld } from '../../src/worlds/index.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
+import { WORLD_IDS } from '../../src/worlds/order.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+/** What each verdict with a subject is about, as a part of the question or of the failure's name. */
+const EXPECTED: Record<string, RegExp> = {
+  'one-is-not-enough': /job \d+ wait/,
+  'whole-batch': /dead-letter queue/,
+  'defaults-sqs': /visibility timeout of job 1/,
+  'defaults-pub-sub': /visibility timeout of job 1/,
+  'broker-dies': /give up on job/,
+  'liveness-kills-busy': /restarted/,
+  'broken-worker': /job \d+ fail/,
+  'busy-or-dead': /get no jobs/,
+  'full-house': /rejected/,
+  'gmail-2009': /get no jobs/,
+  'paused-zombie': /stale write/,
+  'check-before-write': /stale write/,
+  'fence-forgotten': /stale write/,
+  'aws-2025': /stale write/,
+  bully: /At most one leader/,
+  'herd-of-watchers': /Herd effect/i,
+  'cloudflare-2020': /healthy leader stays/,
+  'partition-3-2': /can’t server 1 commit/,
+  'minority-writes': /client 1 not know what became of its request/,
+  'figure-7': /truncate/,
+  'disk-hangs': /client 1 wait/,
+  'slow-disk': /no leader/,
+  'at-most-once': /client 1 not know/,
+  'cap-consistent': /client 2 not know/,
+  'cap-wait': /client 2 wait/,
+  'six-consumers': /record \d+ wait/,
+  'rebalance-loop': /commit .* refused/,
+};
+
+const outcomes = await Promise.all(WORLD_IDS.map((id) => getLoaders(id).outcome()));
+const withSubject = outcomes.flatMap(({ verdicts }) => Object.entries(verdicts)).filter(([, { subject }]) => subject);
+
+it('expects a question for each verdict that names its subject', () => {
+  expect(withSubject.map(([preset]) => preset).toSorted()).toEqual(Object.keys(EXPECTED).toSorted());
+});
+
+it.each(withSubject)('at the verdict of %s, *Why?* asks about its subject', (id, { subject }) => {
+  const preset = catalogue.presets.find((candidate) => candidate.preset === id)!;
+  const world = getWorld(preset.world)!;
+  const { scenario, atMicros } = playToVerdict(world, preset);
+  const knownMicros = subject!.kind === 'run' ? msToMicros(scenario.untilMs) : atMicros;
+  const [traced, diagnosed] = explain(scenario, world, { about: subject!, atMicros: knownMicros, knownMicros });
+  const topic = traced!.steps.length > 0 ? traced!.question : diagnosed!.failures![0]!.failure!.name;
+  expect(topic).toMatch(EXPECTED[id]!);
+});

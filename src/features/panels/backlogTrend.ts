@@ -9,7 +9,7 @@ import type { MetricId } from '../../worlds/metricIds.ts';
 
 /** The past is sampled this many times within the period of work in progress, so that most frames find it cached. */
 const SAMPLES_PER_PERIOD = 5;
-/** Fewer old jobs than this may be the start of a burst. */
+/** Fewer old jobs than this may be the start of a burst, unless nothing gets done. */
 const MIN_OLD_JOBS = 3;
 /** A backlog that has fallen to this share in one period is being worked off. */
 const SHRINKING_SHARE = 0.9;
@@ -31,5 +31,7 @@ export function isBacklogStuck(session: Session, backlog: Harm, { loadMetricId }
   const readNow = (id: string) => frame.metrics.get(id as MetricId)?.value ?? 0;
   const readEarlier = (id: string) => sample!.values.get(id) ?? 0;
   const oldJobs = readNow(backlog.id) - (readNow(loadMetricId) - readEarlier(loadMetricId));
-  return oldJobs >= MIN_OLD_JOBS && readNow(backlog.id) > SHRINKING_SHARE * readEarlier(backlog.id);
+  const isAtStandstill = oldJobs > 0 && oldJobs >= readEarlier(backlog.id);
+  const isShrinking = readNow(backlog.id) <= SHRINKING_SHARE * readEarlier(backlog.id);
+  return isAtStandstill || (oldJobs >= MIN_OLD_JOBS && !isShrinking);
 }

@@ -1,7 +1,14 @@
-import { type FieldValue, formatPlace, type IgnoredKey, type Refusal, type Subject } from '../config-reader/types.ts';
+import {
+  describeServer,
+  type FieldValue,
+  formatPlace,
+  type IgnoredKey,
+  type Refusal,
+  type Subject,
+} from '../config-reader/types.ts';
 import { toSettings } from './fields.ts';
 import { createFixes } from './fixes.ts';
-import { type Judgement, judgeRules } from './judgeRules.ts';
+import { getKnownValues, type Judgement, judgeRules } from './judgeRules.ts';
 import { AT_ANY_JOB_TIME, type JobTimes } from './rule.ts';
 import { type Diagnosis, withReplay } from './setup.ts';
 import { getStackCheck } from './stacks.ts';
@@ -12,8 +19,21 @@ export function checkSubject(subject: Subject, jobs: JobTimes | undefined): Subj
   const stack = getStackCheck(subject.stack);
   const settings = toSettings(stack, subject.values);
   const isEntered = (id: string) => subject.values.some((field) => field.id === id && field.origin.kind === 'user');
+  const { notes = [], facts = {} } = subject;
+  const unjudged = {
+    settings,
+    notes,
+    findings: [],
+    margins: [],
+    warnings: [],
+    budgets: [],
+    refusals: [],
+    missing: [],
+    used: [],
+  };
+  if (subject.server !== undefined) return { ...unjudged, notes: [describeServer(subject)] };
   if (subject.refusal !== undefined && !subject.values.every(({ id }) => isEntered(id)))
-    return { settings, findings: [], margins: [], warnings: [], budgets: [], refusals: [subject.refusal], missing: [] };
+    return { ...unjudged, refusals: [subject.refusal] };
 
   const judgements = judgeRules(stack, subject, jobs);
   const qualify = (text: string, { assumed }: Judgement) =>
@@ -49,12 +69,14 @@ export function checkSubject(subject: Subject, jobs: JobTimes | undefined): Subj
     findings,
     margins,
     warnings,
+    notes: [...notes, ...(stack.getNotes?.(getKnownValues(stack, subject.values), facts) ?? [])],
     budgets: judgements.flatMap(({ outcome }) => outcome?.budget ?? []),
     refusals: [
       ...malformed.map((field) => refuse('value', field, 'Lockstep can’t use')),
       ...skipped.map(({ title, missing }) => refuse('unresolved', missing, `“${title}” needs`)),
     ],
     missing: [...new Set([...malformed, ...skipped.map(({ missing }) => missing)].map(({ id }) => id))],
+    used: [...new Set(judgements.flatMap(({ used }) => used))],
   };
 }
 

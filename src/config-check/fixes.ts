@@ -58,6 +58,7 @@ export function createFixes(diagnosis: Diagnosis, rule: Rule<Settings>, before: 
   const candidates = problem.getCandidates?.(
     getSetup(diagnosis, subject.values),
     getKnownValues(stack, subject.values),
+    subject.facts ?? {},
   );
   return (candidates ?? [])
     .flatMap((candidate) => complete(candidate) ?? [])

@@ -18,6 +18,8 @@ export type Judgement = {
   readonly missing?: FieldValue;
   /** The assumed values that the rule has read. */
   readonly assumed: readonly FieldValue[];
+  /** The ids of all fields that it has read. */
+  readonly used: readonly string[];
 };
 
 export const getKnownValues = ({ constants }: StackCheck, fields: readonly FieldValue[]): Settings =>
@@ -32,19 +34,21 @@ export function judgeRules(
   const known = getKnownValues(stack, fields);
   return stack.rules.map((rule) => {
     const assumed = new Set<FieldValue>();
+    const used = new Set<string>();
     const values = { ...known };
     for (const field of fields)
       Object.defineProperty(values, field.id, {
         get() {
+          used.add(field.id);
           if (field.value === undefined) throw new UnknownValue(field);
           if (field.origin.kind === 'assumed') assumed.add(field);
           return field.value;
         },
       });
     try {
-      return { rule, outcome: rule.judge({ values, known, facts, jobs }), assumed: [...assumed] };
+      return { rule, outcome: rule.judge({ values, known, facts, jobs }), assumed: [...assumed], used: [...used] };
     } catch (error) {
-      if (error instanceof UnknownValue) return { rule, missing: error.field, assumed: [] };
+      if (error instanceof UnknownValue) return { rule, missing: error.field, assumed: [], used: [...used] };
       throw error;
     }
   });

@@ -133,13 +133,13 @@ const judgePoisonInBatch: Judge = (get) => {
 };
 
 const judgeDeploy: Judge = (get) => {
-  const hasFailed = get('deliveries') > 1;
-  const summary = hasFailed ? 'The job was cut off, and had to start again.' : 'The job was delivered only once.';
+  const hasFailed = get('interrupted') > 0;
+  const summary = hasFailed ? 'The job was cut off, and has to start again.' : 'The job ended within the grace period.';
   return {
     hasFailed,
     title: hasFailed ? 'The deploy kills the job' : 'The deploy waits for the job',
     text: summary,
-    evidence: lanes('process', summary, ['crash', 'down', 'timeout', 'redelivery', 'work', 'failedWork']),
+    evidence: lanes('process', summary, ['crash', 'down', 'work', 'failedWork']),
     failure: FAILURES.killedMidJob,
     recipe: 'graceful-shutdown',
   };

@@ -36,8 +36,8 @@ export type Problem<S extends Settings> = {
   readonly failure?: FailureRef;
   readonly recipe?: RecipeRef;
   /** A fix is replayed with the workload that made `original` fail. */
-  createReplay?(setup: Setup<S>, original: Setup<S>): Replay;
-  getCandidates?(setup: Setup<S>, known: Partial<S>): readonly Candidate<S>[];
+  createReplay?(setup: Setup<S>, original: Setup<S>, facts: Facts): Replay;
+  getCandidates?(setup: Setup<S>, known: Partial<S>, facts: Facts): readonly Candidate<S>[];
 };
 
 export type Outcome<S extends Settings> = { readonly budget?: Budget } & (
@@ -68,6 +68,8 @@ export type StackCheck<S extends Settings = Settings> = StackKeys & {
   fitTimeLimits?(setup: Setup<S>, known: Partial<S>): Partial<S>;
   /** The sentence that follows a result which rests on these assumed values. */
   describeAssumptions(assumed: readonly FieldValue[]): string;
+  /** Advice that is no finding. */
+  getNotes?(known: Partial<S>, facts: Facts): readonly string[];
   getNotChecked(jobs: JobTimes | undefined): readonly string[];
 };
 

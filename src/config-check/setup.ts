@@ -1,6 +1,7 @@
 import type { FieldValue, Subject } from '../config-reader/types.ts';
 import { formatList } from '../utils/text.ts';
 import { getKnownValues } from './judgeRules.ts';
+import { writeLinkedFinding } from './linkedFinding.ts';
 import { toScenario, WORLD_PARAMETERS } from './replay.ts';
 import { type JobTimes, type Problem, type Settings, type Setup, type StackCheck, time } from './rule.ts';
 import type { Replayed } from './types.ts';
@@ -28,7 +29,11 @@ export function withReplay(
   text: string,
 ): Replayed & { text: string } {
   const { stack, subject, jobs, problem } = diagnosis;
-  const replay = problem.createReplay?.(getSetup(diagnosis, values), getSetup(diagnosis, subject.values));
+  const replay = problem.createReplay?.(
+    getSetup(diagnosis, values),
+    getSetup(diagnosis, subject.values),
+    subject.facts ?? {},
+  );
   if (replay === undefined) return { text, scenario: undefined, standIns: undefined };
   const scenario = toScenario(replay);
   if (!scenario.ok) return { text: `${text} ${scenario.problem.sentence}`, scenario: undefined, standIns: undefined };
@@ -46,5 +51,6 @@ export function withReplay(
     describe(false, 'an assumed'),
     jobs !== undefined || stack.ignoresJobs ? [] : `jobs of ${time(STAND_IN_JOBS.usualMs)}`,
   ].flat();
-  return { text, scenario: scenario.value, standIns: standIns.join(', and ') || undefined };
+  const finding = writeLinkedFinding({ id: problem.id, subject, jobs });
+  return { text, scenario: { ...scenario.value, finding }, standIns: standIns.join(', and ') || undefined };
 }

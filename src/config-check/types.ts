@@ -47,9 +47,12 @@ export type SubjectReport = {
   readonly margins: readonly string[];
   /** The explanations of the findings about validity. */
   readonly warnings: readonly string[];
+  readonly notes: readonly string[];
   readonly budgets: readonly Budget[];
   /** The skipped rules, and the values that have a wrong form. */
   readonly refusals: readonly Refusal[];
   /** The ids of the fields that those wait for. */
   readonly missing: readonly string[];
+  /** The ids of the fields that a rule has read. */
+  readonly used: readonly string[];
 };

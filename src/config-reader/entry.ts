@@ -1,4 +1,4 @@
-import type { Refusal } from './types.ts';
+import type { Assumption, Refusal } from './types.ts';
 
 /** One key of a file, with its value as text. A list's items are joined by commas. */
 export type Entry = {
@@ -9,6 +9,8 @@ export type Entry = {
   readonly owner?: string | undefined;
   /** It is a variable, a flag, or a key of a file inside a value, and not a key of the document itself. */
   readonly isEmbedded?: boolean;
+  /** Set if the text is derived from the file, and may not be the real value. */
+  readonly assumption?: Assumption | undefined;
 };
 
 export const MAX_DEPTH = 50;

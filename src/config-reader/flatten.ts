@@ -1,4 +1,5 @@
 import { type Entry, MAX_DEPTH, MAX_KEY_LENGTH, readFlags, splitWords, tooComplex } from './entry.ts';
+import { readHookTime } from './preStopHook.ts';
 import type { Spend, Tree } from './tree.ts';
 import { REFERENCE } from './values.ts';
 
@@ -14,6 +15,20 @@ function asVariable(tree: Tree): readonly [string, Tree] | undefined {
   const name = get('name');
   const value = get('valuefrom') ? { line: name?.line ?? tree.line, text: REFERENCE } : get('value');
   return name !== undefined && 'text' in name && value !== undefined ? [name.text, value] : undefined;
+}
+
+export const HOOK_COMMAND = /(?<=preStop\.)exec\.command$/;
+
+/** A preStop hook's command, under the key of the `sleep` action. */
+export function toHookEntry(entry: Omit<Entry, 'text'>, command: readonly string[]): Entry[] {
+  const { key, line } = entry;
+  const { seconds, assumption } = readHookTime(
+    command.map((text) => ({ text, line })),
+    line,
+  );
+  if (seconds === 0) return [];
+  const text = Number.isFinite(seconds) ? String(seconds) : REFERENCE;
+  return [{ ...entry, key: key.replace(HOOK_COMMAND, 'sleep.seconds'), text, assumption }];
 }
 
 /** All keys of a document, by their dotted paths. Variables and flags have only their own names. */
@@ -43,6 +58,10 @@ export function flatten(root: Tree, spend: Spend): Entry[] {
 
     const words = tree.items.filter((item) => 'text' in item);
     for (const word of words) spend(line, 1 + Math.floor(word.text.length / 100));
+    if (HOOK_COMMAND.test(key)) {
+      const command = words.map(({ text }) => text);
+      return void entries.push(...toHookEntry({ ...context, key, line }, command));
+    }
     const flags = readFlags(
       words.flatMap((word) => (/\s-/.test(word.text) ? splitWords(word.text, word.line) : [word])),
     );

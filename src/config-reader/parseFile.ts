@@ -2,7 +2,8 @@
 import { stripComments } from 'jsonc-parser/lib/esm/main.js';
 import { type Entry, FileRefusal, readFlags, splitWords } from './entry.ts';
 import { COMMENT_OR_BLANK, readFlatDocuments } from './flatEntries.ts';
-import { flatten } from './flatten.ts';
+import { flatten, HOOK_COMMAND, toHookEntry } from './flatten.ts';
+import { expandTabs, findTabWidth } from './tabWidth.ts';
 import { createBudget, readTrees, type Tree, type Trees } from './tree.ts';
 import { type ConfigFile, UNNAMED } from './types.ts';
 import { isExpression } from './values.ts';
@@ -23,11 +24,13 @@ type Parsed = Partial<Trees> & { readonly flat?: readonly Entry[][]; readonly ha
 
 const DIRECTIVE = /^\s*\{[{%]|\{\{-?\s*(if|range|with|include|template|toYaml|tpl)\b/;
 const TERRAFORM_BLOCK = /^\s*(resource|module)\s+"/;
+const TERRAFORM_KEY = /^[ \t]*(visibility_timeout_seconds|redrive_policy|function_response_types) +=/m;
 const FLAT_LINE = /^((export|ENV)\s|--?\w|\[[\w. -]+\]\s*$|["']?[%\w][\w.[\]-]*["']?\s*[={])/;
 const YAML_STRUCTURE = /^\s*(-\s|---|[^\s:=][^:=]*:\s*([#&|>].*)?$)/;
 const YAML_PAIR = /^\s*[^\s:=]+:\s.*(?<!\\)$/;
 const CSHARP_CONFIG = /\bnew\s+(Confluent\.Kafka\.)?ConsumerConfig\s*[({]|\bConsumerConfig\s+\w+\s*=\s*new\s*\(/;
 const JAVA_CONFIG = /ConsumerConfig\.[A-Z_]{4}|[A-Z]_CONFIG ?,/;
+const COMMENT = /(^|\s)(\/\*[\s\S]*?(\*\/|$(?![\s\S]))|(#|\/\/).*)|^[ \t]*[!;].*/gm;
 
 const USE_SET = 'give its values with --stack and --set, or type them into the form.';
 const CDK = 'if it defines a CDK stack, check the template that cdk synth writes. Otherwise,';
@@ -54,10 +57,12 @@ export function parseFile({ name, text: source }: ConfigFile, stack: string | un
   const baseName = name.replace(/^.*[\\/]/, '');
   const type = /\.(\w+)$/.exec(baseName)?.[1]?.toLowerCase() ?? '';
   const file = { name, text, baseName, isCSharp: false, trees: [], hasTabs: false, getDocuments: () => [] };
-  if (type === 'cs' || (name === UNNAMED && CSHARP_CONFIG.test(text))) return { ...file, isCSharp: true };
+  // Pasted text has no extension that tells its language.
+  const pastedCode = name === UNNAMED ? text.replace(COMMENT, '') : '';
+  if (type === 'cs' || CSHARP_CONFIG.test(pastedCode)) return { ...file, isCSharp: true };
   // The settings of librdkafka's Python client are a plain dictionary.
   const advice = type === 'py' && stack === 'librdkafka' ? undefined : CODE_ADVICE.get(type);
-  if (advice !== undefined || (name === UNNAMED && JAVA_CONFIG.test(text)))
+  if (advice !== undefined || JAVA_CONFIG.test(pastedCode))
     throw new FileRefusal('code', undefined, `is source code, which Lockstep doesn’t read: ${advice ?? USE_SET}`);
 
   const findLine = (pattern: RegExp) =>
@@ -72,7 +77,7 @@ export function parseFile({ name, text: source }: ConfigFile, stack: string | un
   const directive = findLine(DIRECTIVE);
   let parsed: Parsed;
   try {
-    const hasTrailingComments = stack === 'sqs-lambda' || type.startsWith('tf');
+    const hasTrailingComments = stack === 'sqs-lambda' || type.startsWith('tf') || TERRAFORM_KEY.test(text);
     parsed = type === 'properties' ? { flat: readFlatDocuments(lines, false) } : parse(lines, hasTrailingComments);
   } catch (error) {
     if (!(error instanceof FileRefusal) || error.reason !== 'syntax') throw error;
@@ -129,28 +134,23 @@ function tryYaml(lines: readonly string[]): Trees | FileRefusal {
   }
 }
 
-/** YAML forbids indenting with tabs. Such a file is read only if the width of a tab makes no difference. */
+/** YAML forbids indenting with tabs. Such a file is read only if its lines can be nested in just one way. */
 function parseYaml(lines: readonly string[]): Parsed {
-  const trees = tryYaml(lines);
-  if (!(trees instanceof FileRefusal)) return trees;
-  const line = lines.findIndex((text) => /^ *\t/.test(text) && !COMMENT_OR_BLANK.test(text)) + 1;
-  if (line === 0) throw trees;
-  const readings = [2, 4, 8]
-    .map((width) =>
-      tryYaml(lines.map((text) => text.replace(/^\s+/, (indent) => indent.replaceAll('\t', ' '.repeat(width))))),
-    )
-    .filter((reading): reading is Trees => !(reading instanceof FileRefusal));
-  const getShape = (reading: Trees) =>
-    toDocuments(reading)
-      .flatMap((entries) => entries.map((entry) => `${entry.line} ${entry.key}`))
-      .join('\n');
-  if (new Set(readings.map(getShape)).size === 1) return { ...readings[0]!, hasTabs: true };
-  throw new FileRefusal('syntax', line, 'is indented with a tab: YAML needs spaces.');
+  const findLine = (pattern: RegExp) =>
+    lines.findIndex((text) => pattern.test(text) && !COMMENT_OR_BLANK.test(text)) + 1;
+  const line = findLine(/^ *\t/);
+  // After spaces, a tab may be part of a text.
+  if (findLine(/^\t/) === 0) {
+    const trees = tryYaml(lines);
+    if (!(trees instanceof FileRefusal)) return trees;
+    if (line === 0) throw trees;
+  }
+  const width = findTabWidth(lines);
+  const trees = width === undefined ? undefined : tryYaml(lines.map((text) => expandTabs(text, width)));
+  if (trees === undefined || trees instanceof FileRefusal)
+    throw new FileRefusal('syntax', line, 'is indented with a tab: YAML needs spaces.');
+  return { ...trees, hasTabs: true };
 }
-
-/** The seconds of a preStop command that does nothing but sleep. */
-export const readSleepSeconds = (command: string): string | undefined =>
-  /^(?:\S*sh (?:-\w*c )?)?\S*sleep (\d+)s?;?$/.exec(command.trim())?.[1];
 
 export const findMaxReceiveCounts = (policy: string): readonly string[] =>
   [...policy.matchAll(/maxReceiveCount[\\"']*\s*[:=][\s\\"']*([^,}"'\\\n]*)/g)].map(([, count]) => count!);
@@ -173,8 +173,7 @@ function expand(entry: Entry, lines: readonly string[]): readonly Entry[] {
     const texts = counts.length === 0 && isExpression(text) ? [text] : counts;
     return texts.map((count) => ({ ...entry, key: `${key}.maxReceiveCount`, text: count }));
   }
-  const seconds = key.endsWith('preStop.exec.command') ? readSleepSeconds(text.replaceAll(',', ' ')) : undefined;
-  if (seconds !== undefined) return [{ ...entry, key: key.replace(/exec\.command$/, 'sleep.seconds'), text: seconds }];
+  if (HOOK_COMMAND.test(key)) return toHookEntry(entry, ['sh', '-c', text.replaceAll(',', ' ')]);
   if (!/(^|\s)-[-D]\w/.test(text)) return [entry];
   const flags = readFlags(splitWords(text, isLiteralBlock ? line + 1 : line));
   return [entry, ...flags.map((flag) => ({ ...entry, ...flag }))];

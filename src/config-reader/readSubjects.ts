@@ -1,11 +1,11 @@
 import type { StackId } from '../vendors/stacks.ts';
 import { MAX_CONFIG_BYTES, refuseFile, TOO_LARGE } from './decode.ts';
 import { FileRefusal } from './entry.ts';
+import { findOtherSubjects, readInferredSubjects } from './otherSubjects.ts';
 import { type ParsedFile, parseFile } from './parseFile.ts';
 import { readCSharpConsumers } from './readers/csharp.ts';
 import { readLeases, readWorkloads } from './readers/kubernetes.ts';
 import { isTemplate, readQueueTriggers } from './readers/lambda.ts';
-import { readLooseKeys } from './readers/loose.ts';
 import { readSpringConsumers } from './readers/spring.ts';
 import type { ConfigFile, Refusal, StackKeys, Subject } from './types.ts';
 
@@ -29,8 +29,8 @@ export type Reading = {
 };
 
 /**
- * Finds what the files configure. If the user has named a stack and no reader finds it, that stack's keys are looked
- * for anywhere.
+ * Finds what the files configure. If no reader finds a stack, its keys are looked for anywhere, provided that the user
+ * has named it, or that a file has keys which only this stack has.
  */
 export function readSubjects(
   sources: readonly (ConfigFile | Refusal)[],
@@ -49,21 +49,25 @@ export function readSubjects(
       return undefined;
     }
   }
-  const files = sources.flatMap((source) => {
+  const parsedFiles = sources.flatMap((source) => {
     if ('reason' in source) return [];
     const { name, text } = source;
     const file = attempt(name, () => {
       if (text.length > MAX_CONFIG_BYTES) throw new FileRefusal('size', undefined, TOO_LARGE);
       return parseFile({ name, text }, named?.id);
     });
-    if (file === undefined) return [];
+    return file ?? [];
+  });
+  const files = parsedFiles.map((file) => {
     // A template's keys belong to its resources, so only its own reader may see them.
     const getDocuments = () => (file.trees.some(isTemplate) && named?.id === 'sqs-lambda' ? [] : file.getDocuments());
-    return { ...file, getDocuments: () => attempt(name, getDocuments) ?? [] };
+    return { ...file, getDocuments: () => attempt(file.name, getDocuments) ?? [] };
   });
   const subjects = stacks
     .flatMap((stack) => READERS[stack.id]?.(files, stack) ?? [])
     .map((subject): Subject => ({ ...subject, isRecognised: true }));
+  const inferred = readInferredSubjects(parsedFiles, subjects, stacks, named);
+  for (const subject of inferred.subjects) subjects.push(subject);
   if (named !== undefined && !subjects.some(({ stack }) => stack === named.id))
     for (const subject of findOtherSubjects(files, named)) subjects.push(subject);
   if (subjects.length > MAX_SUBJECTS) {
@@ -76,11 +80,11 @@ export function readSubjects(
       ? refuseFile(name, 'syntax', 'is indented with tabs, which YAML forbids. They were read as spaces.').sentence
       : [],
   );
+  // Without any subject, the caller's refusal says so.
+  const unread = subjects.length === 0 || named !== undefined ? [] : inferred.ambiguousFiles;
+  for (const { name } of unread)
+    notes.push(
+      refuseFile(name, 'nothing', 'has keys that several Kafka clients share: name its stack to check them.').sentence,
+    );
   return { subjects: subjects.slice(0, MAX_SUBJECTS), refusals, notes };
-}
-
-function findOtherSubjects(files: readonly ParsedFile[], stack: StackKeys): readonly Subject[] {
-  // A Job, a custom resource or a fragment has pods too.
-  const pods = stack.id === 'kubernetes' ? readWorkloads(files, stack, { isAnyKind: true }) : [];
-  return pods.length > 0 ? pods : readLooseKeys(files, stack);
 }

@@ -23,11 +23,14 @@ export function get(tree: Tree | undefined, ...path: readonly (string | undefine
 export const getPairs = (tree: Tree | undefined) => (tree !== undefined && 'pairs' in tree ? tree.pairs : []);
 export const getItems = (tree: Tree | undefined) => (tree !== undefined && 'items' in tree ? tree.items : []);
 export const getText = (tree: Tree | undefined) => (tree !== undefined && 'text' in tree ? tree.text : undefined);
+export const getCall = (tree: Tree | undefined) => (tree !== undefined && 'text' in tree ? tree.call : undefined);
 
 /** Counts the work that a file causes, and refuses it if that gets out of hand. */
 export type Spend = (line: number, count?: number) => void;
 
 const MAX_NODES = 100_000;
+/** Scalars and punctuation. The parser needs about 1 kB for each, and 1 MB of short lines has about 250,000. */
+const MAX_LEXEMES = 300_000;
 
 export function createBudget(): Spend {
   let spent = 0;
@@ -53,9 +56,12 @@ export function readTrees(source: string): Trees {
   const parser = new Parser(lineCounter.addNewLine);
   const tokens: CST.Token[] = [];
   lineCounter.addNewLine(0);
+  let lexemes = 0;
   for (const lexeme of new Lexer().lex(source)) {
     tokens.push(...parser.next(lexeme));
-    if (parser.stack.length > MAX_DEPTH) throw tooComplex(getLine(parser.offset));
+    // White space and the lexer's own markers sort first.
+    if (lexeme >= '!') lexemes++;
+    if (parser.stack.length > MAX_DEPTH || lexemes > MAX_LEXEMES) throw tooComplex(getLine(parser.offset));
     const last = tokens.at(-1);
     if (last?.type === 'error') throw syntaxError(getLine(last.offset));
   }
@@ -111,13 +117,27 @@ export function readTrees(source: string): Trees {
     return { line, pairs: own };
   }
 
-  const documents = [...new Composer({ schema: 'failsafe', uniqueKeys: false }).compose(tokens)];
-  const trees = documents.map(({ errors: [error], contents }) => {
+  const trees = [...createComposer(getLine).compose(tokens)].map(({ errors: [error], contents }) => {
     if (error !== undefined) throw syntaxError(getLine(error.pos[0]));
     anchors.clear();
     return visit(contents, 1);
   });
   return { trees, hasTemplateSyntax };
+}
+
+/** The library collects every error, each with a stack trace, and a damaged file can have a million. This stops at the first. */
+function createComposer(getLine: (offset: number) => number): Composer {
+  let refusal: FileRefusal | undefined;
+  function onError(source: number | number[] | { offset: number }, _code: string, _text: string, isWarning?: boolean) {
+    if (isWarning) return;
+    const offset = typeof source === 'number' ? source : Array.isArray(source) ? source[0]! : source.offset;
+    // Each enclosing collection catches the error, and reports it again as its own.
+    refusal ??= syntaxError(getLine(offset));
+    throw refusal;
+  }
+  const composer = new Composer({ schema: 'failsafe', uniqueKeys: false });
+  Object.assign(composer, { onError });
+  return composer;
 }
 
 const toCall = (name: string, argument: Tree, line: number): Tree => ({

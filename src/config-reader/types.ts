@@ -20,6 +20,8 @@ export type Field = {
 export type StackKeys = {
   readonly id: StackId;
   readonly fields: readonly Field[];
+  /** The fields that only some subjects have, such as a framework's timeout. */
+  readonly optionalFields?: readonly Field[];
   /** A key that a file doesn't have, in the style of those that it has. */
   spell(row: VendorRow, usedKeys: readonly string[]): string;
   /** Why a loose key that is absent may still be set. It follows "assumed: ". */
@@ -31,11 +33,15 @@ export type StackKeys = {
   getClient(prefix: readonly string[], key: string, row: VendorRow): string | undefined;
 };
 
+/** Why a value may be another one. `why` is a clause. */
+export type Assumption = { readonly why: string; readonly isLowerBound?: true };
+
 /** `key` is spelt as the user writes it. `why` is a clause. */
 type Origin = { readonly key: string } & (
   | ({ readonly kind: 'line' | 'fallback' } & Place)
-  | { readonly kind: 'default' | 'user' }
-  | { readonly kind: 'assumed'; readonly why: string }
+  | { readonly kind: 'default' }
+  | { readonly kind: 'user'; readonly isFromLink?: true }
+  | ({ readonly kind: 'assumed' } & Assumption)
   | ({ readonly kind: 'unknown'; readonly why: string; readonly isMalformed?: true } & Partial<Place>)
 );
 
@@ -47,8 +53,17 @@ export type FieldValue = {
   readonly origin: Origin;
 };
 
+/** The signals that a preStop hook sends to its own worker, each with the time for which it sleeps before. */
+export type HookFacts = {
+  /** Sidekiq's TSTP: it takes no more jobs, and finishes those that it has. */
+  readonly quietAfterMs?: number | undefined;
+  /** The hook quiets Sidekiq, and waits in a loop. */
+  readonly waitsForJobs?: boolean;
+  readonly sigtermAfterMs?: number | undefined;
+};
+
 /** What a reader saw besides the fields. */
-export type Facts = {
+export type Facts = HookFacts & {
   readonly hasManualAcks?: boolean;
   /** The C# calls `StoreOffset`, and never `Commit`. */
   readonly onlyStoresOffsets?: boolean;
@@ -69,6 +84,8 @@ export type Subject = Place & {
   readonly facts?: Facts;
   readonly ignoredKeys?: readonly IgnoredKey[];
   readonly notes?: readonly string[];
+  /** The well-known server that it runs. It has no jobs, so no rule applies. */
+  readonly server?: string | undefined;
   /** Set if it can't be judged at all. */
   readonly refusal?: Refusal | undefined;
 };
@@ -93,3 +110,11 @@ export type Refusal = {
 
 /** "application.yml:7", or "line 7" in text without a name. */
 export const formatPlace = ({ file, line }: Place): string => (file === UNNAMED ? `line ${line}` : `${file}:${line}`);
+
+export const describeServer = ({
+  name,
+  server,
+  file,
+  line,
+}: Pick<Subject, 'name' | 'server' | 'file' | 'line'>): string =>
+  `${name} (${formatPlace({ file, line })}) is not judged: it runs ${server}, which has no jobs.`;

@@ -1,8 +1,7 @@
 import { formatList } from '../utils/text.ts';
-import { normalizeKey } from '../vendors/lookup.ts';
 import { convertVendorValue } from '../vendors/readValue.ts';
 import type { SettingValue, VendorRow, VendorUnit } from '../vendors/row.ts';
-import type { Field, FieldValue, Place, StackKeys } from './types.ts';
+import type { Assumption, Field, FieldValue, Place, StackKeys } from './types.ts';
 
 /* Turns a key's text into a value. The limits are the vendor's, never the simulation's. */
 
@@ -23,9 +22,6 @@ const FORMS: { readonly [Unit in VendorUnit]?: readonly [pattern: RegExp, hint: 
   springDuration: [/^([1-9]\d{0,14}(ms|s|m|h|d)?|0|PT.{2,20})$/i, 'milliseconds or a duration (10s, PT10S)'],
 };
 
-/** Confluent's `AutoOffsetReset`, whose numbers .NET binds too (confluent-kafka-dotnet, Config_gen.cs). */
-const OFFSET_RESET_NAMES = ['latest', 'earliest', 'error'];
-
 export const isExpression = (text: string): boolean => EXPRESSION.test(text);
 
 /** Whether the vendor takes this value. Our 0 may mean “no limit”, which a vendor's 0 never does. */
@@ -41,11 +37,7 @@ export const describeForm = ({ unit, values = {}, range }: VendorRow): string =>
 
 function parse(row: VendorRow, text: string): SettingValue | undefined {
   if (FORMS[row.unit]?.[0].test(text) === false || (row.unit === 'count' && text === '0')) return undefined;
-  // .NET writes `CooperativeSticky` for `cooperative-sticky`.
-  const word = Object.keys(row.values ?? {}).find((theirs) => normalizeKey(theirs) === text.toLowerCase() && text);
-  const enumName =
-    row.values?.error === undefined ? undefined : OFFSET_RESET_NAMES[/^\d$/.test(text) ? Number(text) : -1];
-  const value = convertVendorValue(row, enumName ?? word ?? text);
+  const value = convertVendorValue(row, text);
   return value !== undefined && isLegalValue(row, value) ? value : undefined;
 }
 
@@ -54,10 +46,15 @@ const isForeignWord = ({ setting }: VendorRow, text: string): boolean =>
   setting === 'assignor' ? /^[["'\s]*(?!org\.apache\.kafka\.)\w+\./.test(text) : text.startsWith('by_duration:');
 
 /** A key's text, where a file has it. */
-export type Found = Place & { readonly key: string; readonly text: string; readonly isFallback?: boolean | undefined };
+export type Found = Place & {
+  readonly key: string;
+  readonly text: string;
+  readonly isFallback?: boolean | undefined;
+  readonly assumption?: Assumption | undefined;
+};
 
 export function readValue({ id }: Field, row: VendorRow, found: Found): FieldValue {
-  const { key, file, line, isFallback } = found;
+  const { key, file, line, isFallback, assumption } = found;
   const text = found.text.trim();
   const unknown = (why: string, isMalformed?: true): FieldValue => ({
     id,
@@ -69,6 +66,7 @@ export function readValue({ id }: Field, row: VendorRow, found: Found): FieldVal
   if (isForeignWord(row, text)) return unknown('Lockstep doesn’t know this choice');
   const value = parse(row, text);
   if (value === undefined) return unknown(`expected ${describeForm(row)}`, true);
+  if (assumption !== undefined) return { id, row, value, origin: { kind: 'assumed', key, ...assumption } };
   return { id, row, value, origin: { kind: isFallback ? 'fallback' : 'line', key, file, line } };
 }
 

@@ -3,6 +3,7 @@ import { formatDurationRange, getTypedUnitMs } from '../simulation/scenarios/dur
 import { checkParameter } from '../simulation/scenarios/parameters.ts';
 import type { Checked, ParameterDescription } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { normalizeKey } from './lookup.ts';
 import type { SettingValue, VendorRow, VendorUnit } from './row.ts';
 
 const INTEGER = /^-?\d+$/;
@@ -30,7 +31,9 @@ export function readVendorValue(
 }
 
 /** Like `readVendorValue`, without the simulation’s ranges. */
-export function convertVendorValue({ unit, values = {} }: VendorRow, text: string): SettingValue | undefined {
+export function convertVendorValue(row: VendorRow, written: string): SettingValue | undefined {
+  const { unit, values = {} } = row;
+  const text = findEnumWord(row, written) ?? written;
   const translate = (word: string) =>
     Object.entries(values).find(([theirs]) => theirs.toLowerCase() === word.toLowerCase())?.[1];
   switch (unit) {
@@ -51,6 +54,10 @@ export function convertVendorValue({ unit, values = {} }: VendorRow, text: strin
     }
   }
 }
+
+/** .NET writes `CooperativeSticky` or `2` for `cooperative-sticky`. */
+const findEnumWord = ({ enumWords = [] }: VendorRow, text: string): string | undefined =>
+  enumWords.find((word, number) => text === String(number) || text.toLowerCase() === normalizeKey(word));
 
 function readDurationMs(unit: VendorUnit, text: string): number | undefined {
   const bareMs = DURATION_FORMS[unit]?.bareMs;

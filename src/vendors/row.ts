@@ -31,6 +31,8 @@ export type VendorRow = {
   readonly default: SettingValue;
   /** The vendor's words, and its numbers that mean something else here, each with our value. */
   readonly values?: { readonly [theirs: string]: SettingValue };
+  /** The words in the order of a .NET enum, whose numbers a configuration may give instead. */
+  readonly enumWords?: readonly string[];
   /** The values that the vendor accepts, in our setting's unit. */
   readonly range?: { readonly min?: number; readonly max?: number };
   /** It is the default for what is created later, so it can't fix a running system. */

@@ -48,3 +48,5 @@ const stacks = {
 
 export type StackId = keyof typeof stacks;
 export const STACKS: Readonly<Record<StackId, Stack>> = stacks;
+
+export const isKafka = (stack: StackId): boolean => STACKS[stack].vendor === 'Kafka';

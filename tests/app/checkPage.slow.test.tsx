@@ -126,3 +126,12 @@ it('refuses a folder or an eleventh file, and keeps what was pasted', async () =
   expect(screen.getByRole('alert')).toHaveTextContent('choose at most 10');
   expect(await screen.findByDisplayValue('77')).toBeVisible();
 });
+
+it('opens a worker before a server, and lists the server as not judged', async () => {
+  render(<CheckPage query={new URLSearchParams()} />);
+  const pod = (name: string) => `kind: Pod\nmetadata: {name: ${name}}\nspec: {containers: [{image: ${name}}]}\n`;
+  fill(FILE, `${pod('redis')}---\n${pod('mailer')}`);
+  expect(await screen.findByRole('radio', { name: /^mailer/ })).toBeChecked();
+  fireEvent.click(screen.getByRole('radio', { name: /^redis ?: not judged/ }));
+  expect(await screen.findByText(/it runs Redis, which has no jobs/)).toBeVisible();
+});

@@ -57,7 +57,7 @@ test('links to the user’s numbers, and passes once a fix is applied', async ()
   for (const { key, value } of finding.fixes) {
     const { status, out } = await checkText(`${key}=${value}\n`, 'kafka-spring', '--job-time 1s');
     expect(status).toBe(0);
-    expect(out).toMatch(/Margin: .*\n\nNot checked\n(.*\n)*Findings: 0\. Skipped: 0\.\n$/);
+    expect(out).toMatch(/Margin: .*\n {2}Settings\n( {4}.*\n)+\nNot checked\n(.*\n)*Findings: 0\. Skipped: 0\.\n$/);
   }
 });
 
@@ -120,7 +120,15 @@ test('refuses a file over 1 MB', async () => {
 });
 
 const CASES = join(import.meta.dirname, '../config-reader/cases');
-type Case = { files?: string[]; args: string[]; exit: number; json: object; hides?: string[] };
+type Case = {
+  files?: string[];
+  stdin?: true;
+  args: string[];
+  exit: number;
+  json: object;
+  hides?: string[];
+  mentions?: string[];
+};
 const cases = Object.entries<Case>(JSON.parse(readFileSync(join(CASES, 'expected.json'), 'utf8')));
 
 /** Lists match in any order, `origins` has only some entries, `null` means absent, and `~` marks a part of a string. */
@@ -137,9 +145,11 @@ function matches(actual: unknown, expected: unknown, name = ''): boolean {
   return Object.entries(expected!).every(([key, value]) => matches((actual as never)?.[key], value, key));
 }
 
-test.each(cases)('the case %s', async (name, { files, args, exit, json, hides = [] }) => {
+test.each(cases)('the case %s', async (name, { files, stdin, args, exit, json, hides = [], mentions = [] }) => {
   const paths = files?.map((file) => join(CASES, name, file)) ?? [join(CASES, name)];
-  const [asJson, asText] = [await check([...paths, ...args, '--json']), await check([...paths, ...args])];
+  const run = (options: readonly string[]) =>
+    stdin ? check(['-', ...options], readFileSync(paths[0]!)) : check([...paths, ...options]);
+  const [asJson, asText] = [await run([...args, '--json']), await run(args)];
   expect([asJson.status, asText.status]).toEqual([exit, exit]);
   const output = JSON.parse(asJson.out);
   expect(output).toSatisfy((actual) => matches(actual, json));
@@ -153,6 +163,7 @@ test.each(cases)('the case %s', async (name, { files, args, exit, json, hides = 
     'refusals',
     'subjects',
   ]);
+  for (const text of mentions) for (const { out } of [asJson, asText]) expect(out).toContain(text);
   for (const secret of hides) expect(JSON.stringify([asJson, asText])).not.toContain(secret);
 });
 
@@ -180,4 +191,45 @@ test('a file that can’t be read keeps the status from 0, beside a subject that
     out: expect.stringMatching(/^parcels /),
     err: expect.stringContaining('source-code-a.ts'),
   });
+});
+
+describe('the text output', () => {
+  const workloads = [join(CASES, 'several-workloads-a.yaml'), '--job-time', '45s'];
+
+  test('has the subjects with findings first, and each finding before its settings', async () => {
+    const { out } = await check([join(CASES, 'not-a-worker-a.yaml'), ...workloads]);
+    const firstLines = [...out.matchAll(/^\w+ \(kubernetes.*\n {2}(\w+)/gm)].map(([, word]) => word);
+    expect(firstLines).toEqual(['Finding', 'Margin', 'Margin']);
+    expect(out).toMatch(/^cache \(.*:15\) is not judged: it runs Redis/m);
+  });
+
+  test('has the defaults that no rule used only with --all', async () => {
+    const text = `${SPRING}spring.kafka.consumer.auto-offset-reset: earliest\n`;
+    const { out } = await checkText(text, 'kafka-spring', '--job-time 1s');
+    expect(out).toContain('max-poll-records: 500 (default)');
+    expect(out).toContain('auto-offset-reset: earliest (line 7)');
+    expect(out).not.toContain('auto-commit-interval');
+    expect((await checkText(text, 'kafka-spring', '--job-time 1s --all')).out).toContain('auto-commit-interval: 5 s');
+  });
+
+  test.each([
+    { options: '--job-time 1s', count: 1 },
+    { options: '--job-time 1s --base http://localhost:4321/', count: 1 },
+    { options: '--job-time 1s --base https://example.org/', count: 0 },
+    { options: '--job-time 1ms', count: 0 },
+  ])('says $count times what serves the links with $options', async ({ options, count }) => {
+    const { out } = await checkText(SPRING, 'kafka-spring', options);
+    expect(out.split('run lockstep')).toHaveLength(count + 1);
+  });
+});
+
+test('a server alone is listed, and is no failure', async () => {
+  const { status, out } = await check([join(CASES, 'not-a-worker-a.yaml'), '--only', 'cache', '--job-time', '45s']);
+  expect({ status, out }).toEqual({ status: 0, out: expect.stringContaining('is not judged') });
+});
+
+test('--set gives Sidekiq’s timeout, and --only takes a workload whose containers stop differently', async () => {
+  const pod = `${readFileSync(join(CASES, 'framework-timeout-a.yaml'), 'utf8').trimEnd()}\n        - {name: logs, image: nginx}\n`;
+  expect((await checkText(pod, 'kubernetes', '--job-time 45s --only reports')).status).toBe(1);
+  expect((await checkText(pod, 'kubernetes', '--job-time 45s --set sidekiq.timeout=80')).status).toBe(0);
 });

@@ -15,7 +15,9 @@ export function createInput(
   jobMs: number,
   longestJobMs = jobMs,
 ): CheckInput {
-  const values = getAbsentValues(getStackCheck(stack)).map((field) => {
+  const check = getStackCheck(stack);
+  const optional = (check.optionalFields ?? []).filter(({ id }) => id in settings);
+  const values = getAbsentValues({ ...check, fields: [...check.fields, ...optional] }).map((field) => {
     const value = settings[field.row.setting];
     const isTaken =
       value !== undefined && (typeof value !== 'string' || writeVendorValue(field.row, value) !== undefined);

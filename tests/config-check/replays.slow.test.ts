@@ -36,7 +36,7 @@ function createReplay(id: string, input: CheckInput, failing: CheckInput) {
     .flatMap(({ outcome }) => (outcome && 'problem' in outcome ? outcome.problem : []))
     .find((found) => found.id === id)!;
   const setup = getSetup({ ...input, stack, problem }, input.subject.values);
-  const replay = toScenario(problem.createReplay!(setup, setup));
+  const replay = toScenario(problem.createReplay!(setup, setup, {}));
   return replay.ok ? replay.value : undefined;
 }
 
@@ -169,6 +169,13 @@ const GRID: readonly Case[] = [
   ...around(20_000, (jobMs) => {
     return { id: 'grace-period', stack: 'kubernetes', settings: { gracePeriodMs: 60_000, preStopMs: 40_000 }, jobMs };
   }),
+  ...[
+    { gracePeriodMs: 90_000, shutdownTimeoutMs: 25_000, limitMs: 25_000 },
+    { gracePeriodMs: 30_000, preStopMs: 10_000, shutdownTimeoutMs: 25_000, limitMs: 20_000 },
+    { gracePeriodMs: 30_000, shutdownTimeoutMs: 600_000, limitMs: 30_000 },
+  ].flatMap(({ limitMs, ...settings }) =>
+    around(limitMs, (jobMs) => ({ id: 'grace-period', stack: 'kubernetes', settings: settings as Settings, jobMs })),
+  ),
   ...[1_000, 30_000, 600_000].flatMap((gracePeriodMs) =>
     around(gracePeriodMs, (longestJobMs) => {
       return { id: 'grace-period', stack: 'kubernetes', settings: { gracePeriodMs }, jobMs: 100, longestJobMs };

@@ -445,7 +445,9 @@ const editsOf = (...insertions: string[]) =>
 function expectSoundReading(file: ConfigFile, stack: StackId): void {
   const { subjects, refusals } = readFiles([file], stack);
   for (const { values } of subjects) {
-    expect(values.map(({ id }) => id)).toEqual(getStackCheck(stack).fields.map(({ id }) => id));
+    const { fields, optionalFields = [] } = getStackCheck(stack);
+    const required = values.filter(({ id }) => !optionalFields.some((field) => field.id === id));
+    expect(required.map(({ id }) => id)).toEqual(fields.map(({ id }) => id));
     for (const { value, origin } of values) {
       expect(value === undefined).toBe(origin.kind === 'unknown');
       if ('line' in origin) expect(origin.line).toBeLessThanOrEqual(file.text.split('\n').length);

@@ -27,9 +27,9 @@ const MAX_FILES = 100;
 export const checkCommand: CliCommand = {
   name: 'check',
   usage:
-    'check FILE… [--stack ID] [--only NAME] [--job-time 400ms] [--longest-job-time 2m] [--set name=value …] [--json] [--base URL]',
+    'check FILE… [--stack ID] [--only NAME] [--job-time 400ms] [--longest-job-time 2m] [--set name=value …] [--all] [--json] [--base URL]',
   description: 'checks your own configuration: each finding’s threshold, replay and fixes; 1 where there is a finding',
-  options: ['--stack', '--only', '--job-time', '--longest-job-time', '--set', '--json', '--base'],
+  options: ['--stack', '--only', '--job-time', '--longest-job-time', '--set', '--all', '--json', '--base'],
   async run(context) {
     const { args, catalogue, stdout, stderr } = context;
     const stack = parseStack(args);
@@ -51,6 +51,7 @@ export const checkCommand: CliCommand = {
       notes,
       notChecked: listNotChecked(stacks, jobs.value),
       lacksJobTime: jobs.value === undefined && stacks.some(({ ignoresJobs }) => !ignoresJobs),
+      showsAllDefaults: args.flags.has('--all'),
       base: base.value,
       getLink: (scenario) => (scenario ? base.value + writeLink(scenario, {}, catalogue) : null),
     };
@@ -135,7 +136,9 @@ function selectSubjects(
     const subject: Subject = { stack: stack.id, name: stack.id, file: args.operands[0]!, line: 1, values };
     return { subjects: [subject], refusals: [], notes: reading.refusals.map(({ sentence }) => sentence) };
   }
-  const subjects = ofStack.filter(({ name }) => only === undefined || name === only);
+  const named = ofStack.filter(({ name }) => only === undefined || name === only);
+  // A workload's or a function's name selects all of its containers or queues.
+  const subjects = named.length > 0 ? named : ofStack.filter(({ name }) => name.startsWith(`${only}/`));
   if (subjects.length > 0 || reading.refusals.length > 0) return { ...reading, subjects };
   const names = formatAlternatives([...new Set(ofStack.map(({ name }) => name))]);
   const others = formatAlternatives([...new Set(reading.subjects.map((subject) => subject.stack))]);

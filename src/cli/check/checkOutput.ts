@@ -4,13 +4,16 @@ import { type FieldValue, formatPlace, type Refusal, type Subject } from '../../
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import type { VendorRow } from '../../vendors/row.ts';
 
+type CheckedSubject = { readonly subject: Subject; readonly report: SubjectReport };
+
 export type CheckResult = {
-  readonly checked: readonly { readonly subject: Subject; readonly report: SubjectReport }[];
+  readonly checked: readonly CheckedSubject[];
   /** About whole files. */
   readonly refusals: readonly Refusal[];
   readonly notes: readonly string[];
   readonly notChecked: readonly string[];
   readonly lacksJobTime: boolean;
+  readonly showsAllDefaults: boolean;
   /** The page's address, before the `#`. */
   readonly base: string;
   getLink(scenario: Scenario | undefined): string | null;
@@ -37,7 +40,7 @@ export function toJson({ checked, refusals, notes, notChecked, getLink }: CheckR
     margins: checked.flatMap(({ report }) => report.margins),
     warnings: checked.flatMap(({ report }) => report.warnings),
     notChecked,
-    notes: [...new Set([...notes, ...checked.flatMap(({ subject }) => subject.notes ?? [])])],
+    notes: [...new Set([...notes, ...checked.flatMap(({ report }) => report.notes)])],
     refusals: [
       ...refusals,
       ...checked.flatMap(({ subject, report }) =>
@@ -112,26 +115,54 @@ function formatFinding(finding: ConfigFinding, { getLink, base }: CheckResult): 
   ];
 }
 
+/** A default that no rule has read says nothing about the result. */
+function getShownValues({ subject, report }: CheckedSubject, { showsAllDefaults }: CheckResult): readonly FieldValue[] {
+  const isDefault = ({ origin }: FieldValue) => origin.kind === 'default' || origin.kind === 'assumed';
+  return subject.values.filter((field) => showsAllDefaults || !isDefault(field) || report.used.includes(field.id));
+}
+
+function formatSubject(checked: CheckedSubject, result: CheckResult): string[] {
+  const { subject, report } = checked;
+  const values = getShownValues(checked, result).map(formatField);
+  return [
+    `${subject.name} (${subject.stack}, ${formatPlace(subject)})`,
+    ...indent([
+      ...report.findings.flatMap((finding) => formatFinding(finding, result)),
+      ...report.refusals.map(({ sentence }) => `Skipped: ${sentence}`),
+      ...report.margins.map((margin) => `Margin: ${margin}`),
+      ...report.notes.map((note) => `Note: ${note}`),
+      ...(values.length === 0 ? [] : ['Settings', ...indent(values)]),
+    ]),
+  ];
+}
+
+/** Findings first, then what was skipped, then what passed. */
+const getRank = ({ report }: CheckedSubject): number =>
+  report.findings.length > 0 ? 0 : report.refusals.length > 0 ? 1 : 2;
+
+/** Links to a published site need nothing else. */
+function describeLinks({ checked, base }: CheckResult): string[] {
+  const hasLinks = checked.some(({ report }) => report.findings.some(({ scenario, failure }) => scenario ?? failure));
+  if (!hasLinks) return [];
+  if (base === '') return ['To open a link, run lockstep, which serves the page, and add the link to its address.'];
+  return /^http:\/\/localhost[:/]/.test(base) ? ['To open a link, first run lockstep, which serves the page.'] : [];
+}
+
 export function formatResult(result: CheckResult): string {
   const { checked, refusals, notes, notChecked, lacksJobTime } = result;
   if (checked.length === 0) return '';
   const count = (pick: (report: SubjectReport) => readonly unknown[]) =>
     checked.flatMap(({ report }) => pick(report)).length;
   const skipped = refusals.length + count((report) => report.refusals);
+  const judged = checked.filter(({ subject }) => subject.server === undefined);
+  const servers = checked.filter(({ subject }) => subject.server !== undefined);
   const sections = [
-    ...checked.map(({ subject, report }) => [
-      `${subject.name} (${subject.stack}, ${formatPlace(subject)})`,
-      ...indent([
-        ...subject.values.map(formatField),
-        ...(subject.notes ?? []).map((note) => `Note: ${note}`),
-        ...report.findings.flatMap((finding) => formatFinding(finding, result)),
-        ...report.margins.map((margin) => `Margin: ${margin}`),
-        ...report.refusals.map(({ sentence }) => `Skipped: ${sentence}`),
-      ]),
-    ]),
+    ...judged.toSorted((a, b) => getRank(a) - getRank(b)).map((subject) => formatSubject(subject, result)),
+    servers.flatMap(({ report }) => report.notes),
     notes.map((note) => `Note: ${note}`),
     ['Not checked', ...indent(notChecked)],
     [
+      ...describeLinks(result),
       `Findings: ${count((report) => report.findings)}. Skipped: ${skipped}.${lacksJobTime ? ' To check the time limits, add --job-time.' : ''}`,
     ],
   ];

@@ -1,17 +1,37 @@
+import type { Facts, FieldValue } from '../../config-reader/types.ts';
 import type { VendorRow } from '../../vendors/row.ts';
 import { FAILURES } from '../failures.ts';
-import { formatKeys, getField } from '../fields.ts';
+import { getField } from '../fields.ts';
 import { LINK_MS } from '../replay.ts';
 import { REPLAY_TEXTS } from '../replayTexts.ts';
-import { ceilToSeconds, type Problem, type Rule, type Setup, type StackCheck, time, validityRule } from '../rule.ts';
+import {
+  ceilToSeconds,
+  type Problem,
+  type Rule,
+  type Setup,
+  type StackCheck,
+  time,
+  validityRule,
+  when,
+} from '../rule.ts';
 import { HEADROOM, judgeTimeLimit } from '../timeLimit.ts';
 
-type PodSettings = { readonly gracePeriodMs: number; readonly preStopMs: number };
+type PodSettings = {
+  readonly gracePeriodMs: number;
+  readonly preStopMs: number;
+  /** Only a container that starts Sidekiq has it. */
+  readonly shutdownTimeoutMs?: number;
+};
 
-const SUBMIT_AT_MS = 1_000;
+const JOB_AT_MS = 1_000;
 /** By then the job has passed through the queue, and worker 1 has just begun it. */
-const DEPLOY_AT_MS = SUBMIT_AT_MS + 2 * LINK_MS + 0.5;
-const HEARTBEAT_MS = 3_000;
+const DEPLOY_AT_MS = JOB_AT_MS + 2 * LINK_MS + 0.5;
+/** Enough to see how the job has ended. */
+const AFTERMATH_MS = 4_000;
+/** A manifest says nothing about the queue. So the replay has the longest visibility timeout, and ends long before it. */
+const VISIBILITY_TIMEOUT_MS = 43_200_000;
+/** What Sidekiq's default of 25 s leaves of the usual 30 s, to push its jobs back and exit. */
+const SIDEKIQ_EXIT_MS = 5_000;
 
 /** The work queue has no preStop hook, so the vendor table has no row for it there. */
 const PRE_STOP: VendorRow = {
@@ -24,63 +44,137 @@ const PRE_STOP: VendorRow = {
   source: 'Kubernetes, core/v1/types.go, PreStop and TerminationGracePeriodSeconds',
 };
 
+const SIDEKIQ_TIMEOUT: VendorRow = {
+  stacks: ['kubernetes'],
+  setting: 'shutdownTimeoutMs',
+  keys: ['sidekiq.timeout'],
+  unit: 's',
+  default: 25_000,
+  range: { min: 1_000 },
+  source: 'Sidekiq’s wiki, “Signals”, and lib/sidekiq/cli.rb',
+};
+
 /** A grace period of 0 is stored as 1 ms, because our 0 means no limit. */
 const getGraceMs = ({ gracePeriodMs }: PodSettings): number => (gracePeriodMs === 1 ? 0 : gracePeriodMs);
-/** A worker takes jobs until SIGTERM, which comes after the hook. */
-const getDrainMs = (settings: PodSettings): number => Math.max(0, getGraceMs(settings) - settings.preStopMs);
 
-const raiseGracePeriod = ({ preStopMs, longestMs }: Setup<PodSettings>) => ({
-  gracePeriodMs: preStopMs + ceilToSeconds(HEADROOM * longestMs),
-});
+/** The moments of a shutdown, from the start of the grace period. */
+type Shutdown = {
+  /** The worker takes its last job. */
+  readonly lastJobAtMs: number;
+  readonly sigtermAtMs: number;
+  /** Sidekiq's timeout ends the job before the grace period does. */
+  readonly isEndedBySidekiq: boolean;
+  /** The time that the last job has. */
+  readonly drainMs: number;
+};
+
+/** A worker takes jobs until SIGTERM, which comes after the hook, unless the hook itself sends a signal. */
+function getShutdown(settings: PodSettings, facts: Facts): Shutdown {
+  const { preStopMs, shutdownTimeoutMs } = settings;
+  const sigtermAtMs = Math.min(preStopMs, facts.sigtermAfterMs ?? Infinity);
+  const quietAtMs = shutdownTimeoutMs === undefined ? Infinity : (facts.quietAfterMs ?? Infinity);
+  const lastJobAtMs = Math.min(sigtermAtMs, quietAtMs);
+  const timeoutAtMs = facts.waitsForJobs ? Infinity : sigtermAtMs + (shutdownTimeoutMs ?? Infinity);
+  const graceMs = getGraceMs(settings);
+  const drainMs = Math.max(0, Math.min(graceMs, timeoutAtMs) - lastJobAtMs);
+  return { lastJobAtMs, sigtermAtMs, isEndedBySidekiq: timeoutAtMs < graceMs, drainMs };
+}
+
+/** Raises what is too short for the longest job. The grace period must also outlast Sidekiq's timeout. */
+function raiseLimits(setup: Setup<PodSettings>, facts: Facts): PodSettings {
+  const { preStopMs, shutdownTimeoutMs, longestMs } = setup;
+  const { lastJobAtMs, sigtermAtMs } = getShutdown(setup, facts);
+  const enoughMs = ceilToSeconds(HEADROOM * longestMs);
+  if (shutdownTimeoutMs === undefined || facts.waitsForJobs)
+    return { preStopMs, gracePeriodMs: lastJobAtMs + enoughMs };
+  const timeoutMs = sigtermAtMs - lastJobAtMs + shutdownTimeoutMs > longestMs ? shutdownTimeoutMs : enoughMs;
+  const gracePeriodMs = Math.max(setup.gracePeriodMs, sigtermAtMs + timeoutMs + SIDEKIQ_EXIT_MS);
+  return { preStopMs, shutdownTimeoutMs: timeoutMs, gracePeriodMs };
+}
 
 const killedJob: Problem<PodSettings> = {
   id: 'grace-period',
   title: 'A deploy kills a running job',
   failure: FAILURES.killedMidJob,
   recipe: 'graceful-shutdown',
-  createReplay: (setup) => ({
-    world: 'work-queue',
-    ...REPLAY_TEXTS.deploy,
-    headline: 'deliveries',
-    untilMs: 20_000 + setup.longestMs + Math.min(setup.longestMs, getDrainMs(setup)),
-    tickMs: HEARTBEAT_MS,
-    parameters: {
-      gracePeriodMs: Math.max(1, getDrainMs(setup)),
-      processingMs: setup.longestMs,
-      heartbeatMs: HEARTBEAT_MS,
-      workers: 2,
-      arrivalRatePerSecond: 0,
-      linkMs: LINK_MS,
-      storeLinkMs: LINK_MS,
-    },
-    script: [
-      { atMs: SUBMIT_AT_MS, do: 'submit' },
-      { atMs: DEPLOY_AT_MS, do: 'deploy' },
-    ],
-  }),
-  getCandidates: (setup) => [{ changes: raiseGracePeriod(setup), note: 'A deploy can then take longer.' }],
+  createReplay(setup, _, facts) {
+    const { drainMs } = getShutdown(setup, facts);
+    return {
+      world: 'work-queue',
+      ...REPLAY_TEXTS.deploy,
+      headline: 'done',
+      untilMs: JOB_AT_MS + Math.min(setup.longestMs, drainMs) + AFTERMATH_MS,
+      tickMs: 3_000,
+      parameters: {
+        gracePeriodMs: Math.max(1, drainMs),
+        processingMs: setup.longestMs,
+        visibilityTimeoutMs: VISIBILITY_TIMEOUT_MS,
+        heartbeatMs: VISIBILITY_TIMEOUT_MS / 2,
+        workers: 1,
+        itemCount: 1,
+        arrivalRatePerSecond: 1_000 / JOB_AT_MS,
+        linkMs: LINK_MS,
+        storeLinkMs: LINK_MS,
+      },
+      script: [{ atMs: DEPLOY_AT_MS, do: 'deploy' }],
+    };
+  },
+  getCandidates: (setup, _, facts) => [{ changes: raiseLimits(setup, facts), note: 'A deploy can then take longer.' }],
 };
+
+function describeLimit(settings: PodSettings, shutdown: Shutdown): string {
+  const { lastJobAtMs, sigtermAtMs, isEndedBySidekiq, drainMs } = shutdown;
+  const grace = time(getGraceMs(settings));
+  if (isEndedBySidekiq) {
+    const timeout = `Sidekiq stops its jobs ${time(settings.shutdownTimeoutMs!)} after SIGTERM`;
+    return lastJobAtMs < sigtermAtMs
+      ? `${timeout}, which is ${time(drainMs)} after the preStop hook has quieted it`
+      : `${timeout}, before the grace period of ${grace} ends`;
+  }
+  if (lastJobAtMs === 0) return `the grace period is ${grace}`;
+  const hook =
+    lastJobAtMs < settings.preStopMs ? 'the preStop hook signals the worker after' : 'the preStop hook takes';
+  return `${hook} ${time(lastJobAtMs)} of the grace period’s ${grace}, which leaves ${time(drainMs)}`;
+}
 
 const drainLimit: Rule<PodSettings> = {
   title: killedJob.title,
-  judge({ values, jobs }) {
-    const grace = time(getGraceMs(values));
-    const hasHook = values.preStopMs > 0;
+  judge({ values, facts, jobs }) {
+    const shutdown = getShutdown(values, facts);
+    const { drainMs, lastJobAtMs, sigtermAtMs } = shutdown;
+    const signal = lastJobAtMs < sigtermAtMs ? 'the hook' : 'SIGTERM';
+    const aboutReplay =
+      drainMs < getGraceMs(values) ? ` The replay has these ${time(drainMs)} as its grace period.` : '';
     // A worker holds one job, so only the longest counts.
     return judgeTimeLimit(jobs && { ...jobs, usualMs: jobs.longestMs }, {
-      limitMs: getDrainMs(values),
+      limitMs: drainMs,
       count: 1,
       noun: 'job',
-      limit: hasHook
-        ? `the preStop hook takes ${time(values.preStopMs)} of the grace period’s ${grace}, which leaves ${time(getDrainMs(values))}`
-        : `the grace period is ${grace}`,
+      limit: describeLimit(values, shutdown),
       describeWork: ({ longestMs }) => `Your longest job takes ${time(longestMs)}`,
       rule: 'A job must end before its pod is killed',
       problem: killedJob,
-      consequence: `A job that begins just before SIGTERM is cut off, and has to start again.${hasHook ? ' The replay’s grace period is what the hook leaves.' : ''}`,
+      consequence: `A job that begins just before ${signal} is cut off, and has to start again.${aboutReplay}`,
     });
   },
 };
+
+function describeAssumption({ id, value, origin }: FieldValue): string {
+  if (id === SIDEKIQ_TIMEOUT.setting) return 'sidekiq.yml doesn’t set another timeout';
+  if (id !== PRE_STOP.setting) return `nothing else sets ${origin.key}`;
+  if (value === 0) return 'a preStop hook takes no time';
+  return `the preStop hook takes ${time(Number(value))}`;
+}
+
+const isLowerBound = ({ origin }: FieldValue): boolean => origin.kind === 'assumed' && origin.isLowerBound === true;
+
+function describeAssumptions(assumed: readonly FieldValue[]): string {
+  const conditions = assumed.filter((field) => !isLowerBound(field)).map(describeAssumption);
+  return [
+    ...when(conditions.length > 0, `That is so if ${conditions.join(', and ')}.`),
+    ...when(assumed.some(isLowerBound), 'Only the hook’s sleep is counted, and its other work takes time too.'),
+  ].join(' ');
+}
 
 /** Words of a key that don't tell one pod from another. */
 const POD_WORDS = ['spec', 'template', 'containers', 'lifecycle'];
@@ -90,6 +184,7 @@ export const kubernetes: StackCheck<PodSettings> = {
   title: 'Kubernetes grace period',
   about: 'A worker’s manifest, or the output of helm template.',
   fields: [getField('kubernetes', 'gracePeriodMs'), { id: PRE_STOP.setting, rows: [PRE_STOP] }],
+  optionalFields: [{ id: SIDEKIQ_TIMEOUT.setting, rows: [SIDEKIQ_TIMEOUT] }],
   replayOnly: [],
   elsewhere: 'the rest of the manifest may set it',
   spell: (row) => row.keys[0]!,
@@ -99,15 +194,18 @@ export const kubernetes: StackCheck<PodSettings> = {
   rules: [
     validityRule(
       'The preStop hook takes the whole grace period, so your process gets at most 2 s between SIGTERM and SIGKILL.',
-      ({ values }) => values.preStopMs > 0 && values.preStopMs >= getGraceMs(values),
+      ({ values, facts }) => {
+        const sigtermAtMs = Math.min(values.preStopMs, facts.sigtermAfterMs ?? Infinity);
+        return sigtermAtMs > 0 && sigtermAtMs >= getGraceMs(values);
+      },
       {
         id: 'prestop-outlasts-grace',
         title: 'The preStop hook uses up the grace period',
         failure: FAILURES.killedMidJob,
         recipe: 'graceful-shutdown',
-        getCandidates: (setup) => [
+        getCandidates: (setup, _, facts) => [
           {
-            changes: { gracePeriodMs: Math.max(raiseGracePeriod(setup).gracePeriodMs, setup.preStopMs + 30_000) },
+            changes: { gracePeriodMs: Math.max(raiseLimits(setup, facts).gracePeriodMs, setup.preStopMs + 30_000) },
             note: 'A deploy can then take longer.',
           },
         ],
@@ -115,17 +213,15 @@ export const kubernetes: StackCheck<PodSettings> = {
     ),
     drainLimit,
   ],
-  describeAssumptions(assumed) {
-    const others = assumed.filter(({ id }) => id !== PRE_STOP.setting);
-    const conditions = [
-      others.length > 0 && `nothing else sets ${formatKeys(others)}`,
-      others.length < assumed.length && 'a preStop hook takes no time',
-    ];
-    return `That is so if ${conditions.filter(Boolean).join(', and ')}.`;
-  },
+  describeAssumptions,
+  getNotes: ({ shutdownTimeoutMs }, { waitsForJobs }) =>
+    when(
+      shutdownTimeoutMs !== undefined && waitsForJobs === true,
+      'The preStop hook quiets Sidekiq, and has a loop. If that loop doesn’t wait for the jobs, Sidekiq’s timeout ends them earlier.',
+    ),
   getNotChecked: () => [
     'Whether SIGTERM reaches your process, and whether it then stops taking jobs.',
     'Prefetched jobs, which use up the grace period too.',
-    'Your framework’s own shutdown timeout, which may be shorter.',
+    'The shutdown timeout of a framework other than Sidekiq, which may be shorter.',
   ],
 };

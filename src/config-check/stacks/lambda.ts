@@ -179,6 +179,17 @@ const maximumRule = (id: keyof LambdaSettings, max: number, explanation: string)
     getCandidates: () => [{ changes: { [id]: max }, note: 'That is the maximum.' }],
   });
 
+/** A timeout above the visibility timeout is a finding, whose fix has the same advice. */
+function adviseVisibility({ jobTimeoutMs, visibilityTimeoutMs, batchWindowMs = 0 }: Partial<LambdaSettings>): string[] {
+  if (jobTimeoutMs === undefined) return [];
+  const advisedMs = RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs + batchWindowMs;
+  const isKnown = visibilityTimeoutMs !== undefined;
+  if (isKnown && (visibilityTimeoutMs >= advisedMs || visibilityTimeoutMs < jobTimeoutMs)) return [];
+  const window = batchWindowMs > 0 ? ' plus the batch window' : '';
+  const advice = `AWS advises a visibility timeout of at least six times the function’s timeout${window}, here ${time(advisedMs)}, so that Lambda can retry a throttled batch.`;
+  return [isKnown ? `${advice} The queue’s is ${time(visibilityTimeoutMs)}.` : advice];
+}
+
 /** What the AWS CLI prints around the attributes. */
 const WRAPPERS = ['', 'attributes', 'configuration', 'eventsourcemappings'];
 
@@ -234,6 +245,7 @@ export const lambda: StackCheck<LambdaSettings> = {
     batchFailure,
   ],
   fitTimeLimits: raiseTimeouts,
+  getNotes: adviseVisibility,
   describeAssumptions: (assumed) => `That is so if nothing else sets ${formatKeys(assumed)}.`,
   getNotChecked: () => [
     'Cold starts, throttling, the time in the batch window, and the order in FIFO queues.',

@@ -10,7 +10,7 @@ import { checkGroupProtocol } from './kafka.ts';
 
 const CREATION = /\bnew\s+(?:Confluent\.Kafka\.)?ConsumerConfig\b|\bConsumerConfig\??\s+\w+\s*=\s*new(?=\s*\()/g;
 const LITERAL =
-  /^(?:(?:Confluent\.Kafka\.)?(?:AutoOffsetReset|PartitionAssignmentStrategy|GroupProtocol)\.(\w+)|(true|false|\d[\d_]*))$/;
+  /^(?:(?:Confluent\.Kafka\.)?(?:AutoOffsetReset|PartitionAssignmentStrategy|GroupProtocol)\.(\w+)|(?:\([\w.]+\??\)\s*)?(true|false|\d[\d_]*))$/;
 const INTO_BUILDER = /ConsumerBuilder<[^();]*>\s*\(\s*(?:this\.)?$/;
 const MAX_SITES = 50;
 /** How far before a name its declaration or its builder may begin. */

@@ -20,8 +20,10 @@ export function findIntendedField({ fields }: StackKeys, key: string): Field | u
 }
 
 /** Refuses a consumer unless it uses the classic group protocol. */
-export function checkGroupProtocol(protocol: Found | undefined, { fields }: StackKeys): Refusal | undefined {
-  if (protocol === undefined || /^classic$/i.test(protocol.text.trim())) return undefined;
+export function checkGroupProtocol(protocol: Found | undefined, { id, fields }: StackKeys): Refusal | undefined {
+  // `Classic` is 0 in Confluent's enum for .NET.
+  const classic = id === 'librdkafka' ? /^(classic|0)$/i : /^classic$/i;
+  if (protocol === undefined || classic.test(protocol.text.trim())) return undefined;
   const isOpen = isExpression(protocol.text.trim());
   return {
     reason: isOpen ? 'unresolved' : 'notModelled',

@@ -1,8 +1,19 @@
 import { readFlags, splitWords } from '../entry.ts';
-import { type ParsedFile, readSleepSeconds } from '../parseFile.ts';
+import type { ParsedFile } from '../parseFile.ts';
+import { readHookTime } from '../preStopHook.ts';
+import type { Variables, Word } from '../shell.ts';
 import { get, getItems, getText, type Tree } from '../tree.ts';
-import type { Field, FieldValue, StackKeys, Subject } from '../types.ts';
+import {
+  type Assumption,
+  describeServer,
+  type FieldValue,
+  type HookFacts,
+  type StackKeys,
+  type Subject,
+} from '../types.ts';
 import { absentValue, REFERENCE, readValue, toName } from '../values.ts';
+import { findServer } from './serverImages.ts';
+import { findSidekiqArguments, readSidekiqTimeout } from './sidekiq.ts';
 
 const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Pod'];
 /** Bounds what aliases can multiply. */
@@ -12,6 +23,7 @@ type Workload = {
   readonly file: string;
   readonly line: number;
   readonly name: string;
+  readonly kind: string;
   readonly pod: Tree;
   readonly containers: readonly Tree[];
 };
@@ -27,9 +39,17 @@ function findWorkloads(files: readonly ParsedFile[], isAnyKind: boolean): Worklo
         const spec = get(tree, 'spec', 'jobTemplate', 'spec') ?? get(tree, 'spec');
         const pod = get(spec, 'template', 'spec') ?? spec;
         const hasPods = get(pod, 'containers') ?? get(pod, 'terminationGracePeriodSeconds');
-        if (!hasPods || !(isAnyKind || WORKLOAD_KINDS.includes(getText(get(tree, 'kind')) ?? ''))) return [];
+        const kind = getText(get(tree, 'kind')) ?? '';
+        if (!hasPods || !(isAnyKind || WORKLOAD_KINDS.includes(kind))) return [];
         const name = toName(getText(get(tree, 'metadata', 'name'))) ?? 'workload';
-        return { file, line: tree.line, name, pod: pod!, containers: getItems(get(pod, 'containers')).slice(0, 50) };
+        return {
+          file,
+          line: tree.line,
+          name,
+          kind,
+          pod: pod!,
+          containers: getItems(get(pod, 'containers')).slice(0, 50),
+        };
       }),
   );
   return workloads.slice(0, MAX_ITEMS);
@@ -38,48 +58,114 @@ function findWorkloads(files: readonly ParsedFile[], isAnyKind: boolean): Worklo
 const getContainerName = ({ name }: Workload, container: Tree) =>
   `${name}/${toName(getText(get(container, 'name'))) ?? 'container'}`;
 
-type Hook = { readonly line: number; readonly seconds: string | undefined };
+const getWords = (list: Tree | undefined): Word[] =>
+  getSome(list).map((item) => ({ text: getText(item) ?? REFERENCE, line: item.line }));
 
-function readHook(container: Tree): Hook | undefined {
+/** The container's variables that have a literal value, and a reference for the others. */
+const getVariables = (container: Tree): Variables =>
+  new Map(
+    getSome(get(container, 'env')).map((variable) => [
+      getText(get(variable, 'name')) ?? '',
+      getText(get(variable, 'value')) ?? REFERENCE,
+    ]),
+  );
+
+/** `command` and `args`, in which Kubernetes replaces `$(NAME)`. */
+const getCommandLine = (container: Tree, variables: Variables): Word[] =>
+  [...getWords(get(container, 'command')), ...getWords(get(container, 'args'))].map(({ text, line }) => ({
+    text: text.replace(
+      /\$\((\w+)\)/g,
+      (reference, name: string) => variables.get(name)?.slice(0, MAX_ITEMS) ?? reference,
+    ),
+    line,
+  }));
+
+type Hook = {
+  readonly line: number;
+  readonly seconds: string;
+  readonly assumption?: Assumption | undefined;
+  readonly facts?: HookFacts;
+};
+
+function readHook(container: Tree, variables: Variables, graceSeconds: number): Hook | undefined {
   const hook = get(container, 'lifecycle', 'preStop');
   if (hook === undefined) return undefined;
   const sleep = get(hook, 'sleep', 'seconds');
   if (sleep !== undefined) return { line: sleep.line, seconds: getText(sleep) ?? REFERENCE };
   const command = get(hook, 'exec', 'command');
-  return { line: (command ?? hook).line, seconds: readSleepSeconds(getSome(command).map(getText).join(' ')) };
+  const { line } = command ?? hook;
+  const { seconds, assumption, facts } = readHookTime(getWords(command), line, variables);
+  return { line, seconds: String(Number.isFinite(seconds) ? seconds : graceSeconds), assumption, facts };
 }
 
-/** One subject for each workload, or for each of its containers if their preStop hooks differ. */
-export function readWorkloads(files: readonly ParsedFile[], stack: StackKeys, { isAnyKind = false } = {}): Subject[] {
-  return findWorkloads(files, isAnyKind).flatMap((workload) => {
-    const { file, line, pod, containers } = workload;
-    const elsewhere = containers.some((container) => get(container, 'image')) ? undefined : 'this is a patch';
-    function read(field: Field, hook: Hook | undefined): FieldValue {
-      const [row] = field.rows;
-      const key = row.keys[0]!;
-      if (field.id !== 'preStopMs') {
-        const node = get(pod, key);
-        if (node === undefined) return absentValue(field, key, elsewhere);
-        return readValue(field, row, { key, file, line: node.line, text: getText(node) ?? REFERENCE });
-      }
-      if (hook === undefined) return absentValue(field, key, elsewhere);
-      if (hook.seconds !== undefined) return readValue(field, row, { key, file, line: hook.line, text: hook.seconds });
-      return absentValue(field, key, `the hook on line ${hook.line} doesn’t just wait, so its duration is unknown`);
-    }
-    const toSubject = (name: string, hook: Hook | undefined): Subject => ({
-      stack: stack.id,
+/** What a container adds to its pod's grace period. */
+type Container = Pick<Subject, 'name' | 'server' | 'facts' | 'notes'> & { readonly values: readonly FieldValue[] };
+
+function readWorkload(workload: Workload, files: readonly ParsedFile[], stack: StackKeys): Subject[] {
+  const { file, line, kind, pod } = workload;
+  const getField = (id: string) => [...stack.fields, ...(stack.optionalFields ?? [])].find((field) => field.id === id)!;
+  const elsewhere = workload.containers.some((container) => get(container, 'image')) ? undefined : 'this is a patch';
+
+  function read(id: string, found: Omit<Hook, 'facts'> | undefined): FieldValue {
+    const field = getField(id);
+    const [row] = field.rows;
+    const key = row.keys[0]!;
+    if (found === undefined) return absentValue(field, key, elsewhere);
+    return readValue(field, row, { key, file, line: found.line, text: found.seconds, assumption: found.assumption });
+  }
+  const graceNode = get(pod, 'terminationGracePeriodSeconds');
+  const grace = read('gracePeriodMs', graceNode && { line: graceNode.line, seconds: getText(graceNode) ?? REFERENCE });
+
+  function readContainer(container: Tree): Container {
+    const variables = getVariables(container);
+    const commandLine = getCommandLine(container, variables);
+    const image = getText(get(container, 'image')) ?? '';
+    const hook = readHook(container, variables, Math.floor(Number(grace.value ?? 0) / 1_000));
+    const sidekiq = findSidekiqArguments(commandLine, variables);
+    const timeout = sidekiq && readSidekiqTimeout(getField('shutdownTimeoutMs'), sidekiq, file, files);
+    const name = getContainerName(workload, container);
+    // A Job with a database's image runs one of its tools, such as a backup.
+    const server = kind.endsWith('Job') ? undefined : findServer(image, commandLine);
+    const mayRunSidekiq = sidekiq === undefined && server === undefined && /sidekiq/i.test(`${name} ${image}`);
+    return {
       name,
-      file,
-      line,
-      values: stack.fields.map((field) => read(field, hook)),
-    });
-    const hooks = containers.map(readHook);
-    // A hook delays only its own container's SIGTERM.
-    const areAlike = new Set(hooks.map((hook) => hook && (hook.seconds ?? 'other'))).size <= 1;
-    if (areAlike) return toSubject(workload.name, hooks[0]);
-    return containers.map((container, index) => toSubject(getContainerName(workload, container), hooks[index]));
+      server,
+      values: [read('preStopMs', hook), ...(timeout ? [timeout] : [])],
+      facts: hook?.facts ?? {},
+      notes: mayRunSidekiq ? [SIDEKIQ_NOT_SEEN] : [],
+    };
+  }
+  const toSubject = (container: Container): Subject => ({
+    ...container,
+    stack: stack.id,
+    file,
+    line,
+    values: [grace, ...container.values],
   });
+
+  const containers = workload.containers.map(readContainer);
+  // A hook delays only its own container's SIGTERM.
+  if (new Set(containers.map(getShutdownSignature)).size > 1) return containers.map(toSubject);
+  const worker = containers.find(({ server }) => server === undefined);
+  const sidecars = worker === undefined ? [] : containers.filter(({ server }) => server !== undefined);
+  const notes = [
+    ...new Set(containers.flatMap((container) => container.notes ?? [])),
+    ...sidecars.map((sidecar) => describeServer({ ...sidecar, file, line })),
+  ];
+  const main = worker ?? containers[0] ?? { values: [read('preStopMs', undefined)] };
+  return [toSubject({ ...main, name: workload.name, notes })];
 }
+
+const SIDEKIQ_NOT_SEEN =
+  'The manifest doesn’t show Sidekiq’s command. If the image starts Sidekiq, its own timeout ends jobs too: 25 s after SIGTERM by default.';
+
+/** Equal for containers that stop in the same way. */
+const getShutdownSignature = ({ values, facts }: Container): string =>
+  JSON.stringify([values.map(({ value, origin }) => [value, origin.kind]), facts]);
+
+/** One subject for each workload, or for each of its containers if they stop differently. */
+export const readWorkloads = (files: readonly ParsedFile[], stack: StackKeys, { isAnyKind = false } = {}): Subject[] =>
+  findWorkloads(files, isAnyKind).flatMap((workload) => readWorkload(workload, files, stack));
 
 const LEASE_FLAG = /^--?leader-elect(?:ion)?-(lease-duration|renew-deadline|retry-period)$/;
 

@@ -1,7 +1,20 @@
+import { refuseFile } from '../decode.ts';
 import { findMaxReceiveCounts, type ParsedFile } from '../parseFile.ts';
 import { get, getItems, getPairs, getText, type Tree } from '../tree.ts';
 import type { FieldValue, StackKeys, Subject } from '../types.ts';
 import { absentValue, type Found, REFERENCE, readValue, toName, unknownValue } from '../values.ts';
+import { findMisplacedEvents, isSqsEvent } from './serverlessEvents.ts';
+import {
+  getBranches,
+  getQueueName,
+  getResourceId,
+  getResources,
+  indexQueues,
+  MAX_TRIGGERS,
+  type Queue,
+  type QueueIndex,
+  type Template,
+} from './templateQueues.ts';
 
 /* CloudFormation, SAM and Serverless Framework: each SQS trigger, with its queue and its function. */
 
@@ -9,8 +22,6 @@ import { absentValue, type Found, REFERENCE, readValue, toName, unknownValue } f
 const SERVERLESS_TIMEOUT_MS = 6_000;
 /** SQS API reference, “SetQueueAttributes”: for a redrive policy that names no count. */
 const REDRIVE_RECEIVE_COUNT = 10;
-/** Bounds what aliases can multiply. */
-const MAX_TRIGGERS = 250;
 const MAX_REFERENCE_DEPTH = 5;
 
 type EventKeys = Readonly<Record<'fetchCount' | 'batchWindowMs' | 'batchFailure', string>>;
@@ -41,97 +52,133 @@ type Trigger = {
 
 export const isTemplate = (tree: Tree): boolean => Boolean(get(tree, 'Resources') ?? get(tree, 'provider'));
 
-export const readQueueTriggers = (files: readonly ParsedFile[], stack: StackKeys): Subject[] =>
-  files.flatMap(({ name, trees }) => trees.filter(isTemplate).flatMap((tree) => readTemplate(name, tree, stack)));
-
-/** The logical id in `!Ref X`, `!GetAtt X.Arn` or `!Sub ${X.Arn}`. */
-function getResourceId(node: Tree | undefined): string | undefined {
-  const call = node !== undefined && 'text' in node ? node.call : undefined;
-  const text = getText(getItems(call?.argument)[0] ?? call?.argument);
-  if (call?.name === 'Sub') return /^\$\{(\w+)(?:\.\w+)?\}$/.exec(text ?? '')?.[1];
-  return call?.name === 'Ref' || call?.name === 'GetAtt' ? text?.split('.')[0] : undefined;
+export function readQueueTriggers(files: readonly ParsedFile[], stack: StackKeys): Subject[] {
+  if (!files.some(({ trees }) => trees.some(isTemplate))) return [];
+  const queues = indexQueues(files);
+  return files.flatMap((file) =>
+    file.trees
+      .filter(isTemplate)
+      .flatMap((root) => [
+        ...readTemplate({ file: file.name, root }, queues, stack),
+        ...refuseMisplacedEvents(file, root, stack),
+      ]),
+  );
 }
 
-function readTemplate(file: string, root: Tree, stack: StackKeys): Subject[] {
-  const sections = [root, get(root, 'resources'), ...getItems(get(root, 'resources')).slice(0, MAX_TRIGGERS)];
-  const resources = new Map([...new Set(sections)].flatMap((section) => getPairs(get(section, 'Resources'))));
+const refuseMisplacedEvents = (file: ParsedFile, root: Tree, stack: StackKeys): Subject[] =>
+  findMisplacedEvents(root, file.text).map(({ functionName, line, mistake }) => ({
+    stack: stack.id,
+    name: toName(functionName) ?? 'function',
+    file: file.name,
+    line,
+    values: stack.fields.map((field) => unknownValue(field, field.rows[0].keys[0]!, 'the event can’t be read')),
+    refusal: refuseFile(file.name, 'syntax', MISTAKES[mistake], line),
+  }));
+
+const MISTAKES = {
+  empty:
+    'has an empty sqs event: expected a queue’s ARN after sqs:, or arn: on the next line, indented further than sqs.',
+  keysBeside: 'has an sqs event with keys beside it: expected arn, batchSize and the others indented further than sqs.',
+  outsideList: 'has an sqs event in the wrong place: expected “- sqs:” as an item of a function’s events.',
+};
+
+const VARIABLE = /^\$\{(\w+):([\w.-]+)(?:, ?'?(\w+)'?)?\}$/;
+
+/** The node that Serverless Framework's `${self:…}` names. */
+function findSelfReference(node: Tree | undefined, root: Tree): Tree | undefined {
+  const [, source, path] = VARIABLE.exec(getText(node) ?? '') ?? [];
+  return source === 'self' ? get(root, ...path!.split('.')) : undefined;
+}
+
+function readTemplate(template: Template, queues: QueueIndex, stack: StackKeys): Subject[] {
+  const { file, root } = template;
+  const resources = getResources(root);
   const getResource = (id: string | undefined, type: RegExp) => {
     const resource = resources.get(id ?? '');
     return type.test(getText(get(resource, 'Type')) ?? '') ? resource : undefined;
   };
-  const deadLetterQueues = new Set(
-    [...resources.values()].map((resource) =>
-      getResourceId(get(resource, 'Properties', 'RedrivePolicy', 'deadLetterTargetArn')),
-    ),
-  );
 
   /** Follows a parameter to its default, and `${self:…}` to its value or its fallback. */
-  function resolve(node: Tree, depth = 0): Omit<Found, 'key' | 'file'> {
-    const { line } = node;
-    if ('items' in node)
-      return {
-        line,
-        text:
-          node.items
-            .slice(0, 9)
-            .map((item) => getText(item) ?? REFERENCE)
-            .join() || '[]',
-      };
-    if (!('text' in node) || depth > MAX_REFERENCE_DEPTH) return { line, text: REFERENCE };
-    const parameter = node.call?.name === 'Ref' ? get(root, 'Parameters', getText(node.call.argument)) : undefined;
+  function resolve(node: Tree, home: Template, depth = 0): Omit<Found, 'key'> {
+    const place = { file: home.file, line: node.line };
+    if ('items' in node) {
+      const texts = node.items.slice(0, 9).map((item) => getText(item) ?? REFERENCE);
+      return { ...place, text: texts.join() || '[]' };
+    }
+    if (!('text' in node) || depth > MAX_REFERENCE_DEPTH) return { ...place, text: REFERENCE };
+    const parameter = node.call?.name === 'Ref' ? get(home.root, 'Parameters', getText(node.call.argument)) : undefined;
     // The default of a parameter from Systems Manager is a path.
     const usual = getText(get(parameter, 'Type'))?.includes('SSM') ? undefined : get(parameter, 'Default');
-    if (usual !== undefined) return { ...resolve(usual, depth + 1), isFallback: true };
-    const [, source, path, fallback] = /^\$\{(\w+):([\w.-]+)(?:, ?'?(\w+)'?)?\}$/.exec(node.text) ?? [];
-    const target = source === 'self' ? get(root, ...path!.split('.')) : undefined;
-    if (target !== undefined) return resolve(target, depth + 1);
-    return fallback === undefined ? { line, text: node.text } : { line, text: fallback, isFallback: true };
+    if (usual !== undefined) return { ...resolve(usual, home, depth + 1), isFallback: true };
+    // In an included file, `self` is the service that includes it.
+    const service = get(home.root, 'provider') ? home : template;
+    const target = findSelfReference(node, service.root);
+    if (target !== undefined) return resolve(target, service, depth + 1);
+    const fallback = VARIABLE.exec(node.text)?.[3];
+    return fallback === undefined ? { ...place, text: node.text } : { ...place, text: fallback, isFallback: true };
   }
 
-  function readField(id: string, { key, owners, usual }: Source): FieldValue {
+  function readField(id: string, { key, owners, usual }: Source, home = template): FieldValue {
     const field = stack.fields.find((candidate) => candidate.id === id)!;
     for (const owner of owners) {
       // The owner is an expression, or a file that is loaded later.
-      if (getText(owner)) return unknownValue(field, key, 'it is set elsewhere', { file, line: owner!.line });
+      if (getText(owner))
+        return unknownValue(field, key, 'it is set elsewhere', { file: home.file, line: owner!.line });
       const node = get(owner, key);
-      if (node !== undefined) return readValue(field, field.rows[0], { ...resolve(node), key, file });
+      if (node !== undefined) return readValue(field, field.rows[0], { ...resolve(node, home), key });
     }
     return { ...absentValue(field, key), ...(usual !== undefined && { value: usual }) };
   }
 
-  function readReceiveCount(properties: Tree | undefined): FieldValue {
+  function readReceiveCount(queue: Queue): FieldValue {
     const key = 'maxReceiveCount';
+    const { properties } = queue;
     const policy = get(properties, 'RedrivePolicy');
-    if (policy === undefined) return readField(key, { key, owners: [getText(properties) ? properties : undefined] });
+    if (policy === undefined)
+      return readField(key, { key, owners: [getText(properties) ? properties : undefined] }, queue);
     // The policy may be JSON in a string.
     const [text] = findMaxReceiveCounts(getText(policy) ?? '');
     const { line } = policy;
     const owner: Tree = text === undefined ? policy : { line, pairs: [[key, { line, text }]] };
-    return readField(key, { key, owners: [owner], usual: REDRIVE_RECEIVE_COUNT });
+    return readField(key, { key, owners: [owner], usual: REDRIVE_RECEIVE_COUNT }, queue);
   }
 
-  function toSubject({ functionName, line, queue: arn, event, keys, timeout }: Trigger): Subject {
-    const queueId = getResourceId(arn);
-    const queue = getResource(queueId, /^AWS::SQS::Queue$/);
-    const properties = get(queue, 'Properties');
+  function toSubject({ functionName, line, event, keys, timeout }: Trigger, arn: Tree | undefined): Subject {
+    const candidates = queues.find(arn, template);
+    const queue = candidates.length === 1 ? candidates[0] : undefined;
+    const whyNoQueue = candidates.length > 1 ? 'several files define the queue' : 'the queue is not in the given files';
     const values = stack.fields.map((field) => {
       const { id, rows } = field;
       const key = rows[0].keys[0]!;
       if (id in keys) return readField(id, { key: keys[id as keyof EventKeys], owners: [event] });
       if (id === 'jobTimeoutMs')
         return timeout ? readField(id, timeout) : unknownValue(field, key, 'the function is not in this file');
-      if (queue === undefined) return unknownValue(field, key, 'the queue is not in this file');
-      return id === 'maxReceiveCount' ? readReceiveCount(properties) : readField(id, { key, owners: [properties] });
+      if (queue === undefined) return unknownValue(field, key, whyNoQueue);
+      return id === 'maxReceiveCount'
+        ? readReceiveCount(queue)
+        : readField(id, { key, owners: [queue.properties] }, queue);
     });
-    const isFifo = getText(get(properties, 'FifoQueue')) === 'true' || (getText(arn) ?? '').endsWith('.fifo');
+    const queueName = getQueueName(arn) ?? getText(arn) ?? '';
+    const isFifo = getText(get(queue?.properties, 'FifoQueue')) === 'true' || queueName.endsWith('.fifo');
     return {
       stack: stack.id,
-      name: [toName(functionName) ?? 'function', toName(queueId)].filter(Boolean).join('/'),
+      name: [toName(functionName) ?? 'function', toName(getResourceId(arn))].filter(Boolean).join('/'),
       file,
       line,
       values,
-      facts: { isFifo, isDeadLetterQueue: queue !== undefined && deadLetterQueues.has(queueId) },
+      facts: { isFifo, isDeadLetterQueue: queue !== undefined && queues.isDeadLetterQueue(queue) },
     };
+  }
+
+  /** One for each queue that the trigger may have. */
+  function toSubjects(trigger: Trigger): Subject[] {
+    const arns = getBranches(findSelfReference(trigger.queue, root) ?? trigger.queue);
+    if (arns.length <= 1) return [toSubject(trigger, arns[0])];
+    // Branches without a logical id would have the same name.
+    return arns.map((arn, index) => {
+      const subject = toSubject(trigger, arn);
+      return getResourceId(arn) === undefined ? { ...subject, name: `${subject.name}/branch-${index + 1}` } : subject;
+    });
   }
 
   function getTimeout(id: string | undefined): Source | undefined {
@@ -143,9 +190,8 @@ function readTemplate(file: string, root: Tree, stack: StackKeys): Subject[] {
   function* findTriggers(): Generator<Trigger> {
     for (const [id, resource] of resources) {
       const properties = get(resource, 'Properties');
-      for (const [, trigger] of getResource(id, /^AWS::Serverless::Function$/)
-        ? getPairs(get(properties, 'Events'))
-        : []) {
+      const events = getResource(id, /^AWS::Serverless::Function$/) ? getPairs(get(properties, 'Events')) : [];
+      for (const trigger of events.flatMap(([, event]) => getBranches(event))) {
         const event = get(trigger, 'Properties');
         const common = { functionName: id, line: trigger.line, keys: CLOUDFORMATION_KEYS };
         if (getText(get(trigger, 'Type')) === 'SQS')
@@ -170,7 +216,7 @@ function readTemplate(file: string, root: Tree, stack: StackKeys): Subject[] {
     for (const [id, definition] of getPairs(get(root, 'functions')).slice(0, MAX_TRIGGERS))
       for (const trigger of getItems(get(definition, 'events')).slice(0, MAX_TRIGGERS)) {
         const sqs = get(trigger, 'sqs');
-        if (sqs === undefined) continue;
+        if (sqs === undefined || !isSqsEvent(trigger)) continue;
         // The event may be just the queue's ARN, or a file that is loaded later.
         const isArn = 'text' in sqs && !sqs.text.startsWith('${file');
         yield {
@@ -185,6 +231,6 @@ function readTemplate(file: string, root: Tree, stack: StackKeys): Subject[] {
   }
 
   const subjects: Subject[] = [];
-  for (const trigger of findTriggers()) if (subjects.push(toSubject(trigger)) >= MAX_TRIGGERS) break;
+  for (const trigger of findTriggers()) if (subjects.push(...toSubjects(trigger)) >= MAX_TRIGGERS) break;
   return subjects;
 }

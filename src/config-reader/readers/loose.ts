@@ -1,18 +1,25 @@
 import { normalizeKey } from '../../vendors/lookup.ts';
 import type { VendorRow } from '../../vendors/row.ts';
-import { STACKS } from '../../vendors/stacks.ts';
+import { isKafka } from '../../vendors/stacks.ts';
 import type { Entry } from '../entry.ts';
 import type { ParsedFile } from '../parseFile.ts';
 import { type Field, type IgnoredKey, type StackKeys, type Subject, UNNAMED } from '../types.ts';
 import { absentValue, type Found, readValue, resolvePlaceholder, toName, unknownValue } from '../values.ts';
 import { getLayer, layerAppSettings } from './appSettings.ts';
 import { checkGroupProtocol, findIntendedField, getClientRow, getKafkaNotes, getReferencedNames } from './kafka.ts';
+import { listOwnNames, type OwnName, readOwnDuration } from './ownDurations.ts';
 
 /* A stack's keys wherever they stand: in properties, appsettings, variables, Helm values or flags. */
 
 export type FileEntry = Entry & Found;
 
-type Match = { readonly entry: FileEntry; readonly field: Field; readonly row: VendorRow };
+type Match = {
+  readonly entry: FileEntry;
+  readonly field: Field;
+  readonly row: VendorRow;
+  /** Set if the application has its own name for a duration. */
+  readonly ownName?: OwnName;
+};
 
 /** The keys of one client. */
 type Group = {
@@ -54,18 +61,17 @@ function getPrefix(key: string, name: string): readonly string[] | undefined {
 const getWrittenPrefix = (key: string, words: readonly string[]): string =>
   key.slice(0, new RegExp(`^[\\W_]*${words.join('[\\W_]*')}`, 'i').exec(key)?.[0].length ?? 0).replace(/^\W+/, '');
 
-const isKafka = ({ id }: StackKeys) => STACKS[id].vendor === 'Kafka';
-
 function findGroups(entries: readonly FileEntry[], stack: StackKeys): Group[] {
   const groups = new Map<string, Group>();
   const brokerClients = new Set<string>();
   const keys = stack.fields.flatMap((field) =>
     field.rows.flatMap((row) => row.keys.map((name) => ({ field, row, name, ending: normalizeKey(name) }))),
   );
+  const ownNames = isKafka(stack.id) ? listOwnNames(stack) : [];
   for (const entry of entries) {
     const normalized = normalizeKey(entry.key);
     // A pod's grace period and its containers' hooks belong together, and so do the outputs of the AWS CLI.
-    const owner = isKafka(stack) || stack.id === 'client-go' ? entry.owner : undefined;
+    const owner = isKafka(stack.id) || stack.id === 'client-go' ? entry.owner : undefined;
     const locate = (name: string, row: VendorRow) => {
       const words = normalized.endsWith(normalizeKey(name)) ? getPrefix(entry.key, name) : undefined;
       const client = words && stack.getClient(words, entry.key, row);
@@ -80,7 +86,14 @@ function findGroups(entries: readonly FileEntry[], stack: StackKeys): Group[] {
       const location = normalized.endsWith(ending) ? locate(name, row) : undefined;
       if (location !== undefined) join(location).matches.push({ entry, field, row });
     }
-    if (!isKafka(stack) || !/(groupid|groupprotocol|bootstrapservers)$/.test(normalized)) continue;
+    // Spring Boot binds only its own names.
+    for (const ownName of normalized.includes('springkafka') ? [] : ownNames) {
+      const { field, row, name, ending, needsKafkaPrefix } = ownName;
+      const location = normalized.endsWith(ending) ? locate(name, row) : undefined;
+      if (location !== undefined && (!needsKafkaPrefix || /kafka|consumer/.test(location.words.join(''))))
+        join(location).matches.push({ entry, field, row, ownName });
+    }
+    if (!isKafka(stack.id) || !/(groupid|groupprotocol|bootstrapservers)$/.test(normalized)) continue;
     const locateKey = (name: string) => locate(name, { ...stack.fields[0]!.rows[0], keys: [name] });
     const [groupId, protocol, brokers] = ['group.id', 'group.protocol', 'bootstrap.servers'].map(locateKey);
     if (groupId) join(groupId).groupId = entry;
@@ -119,7 +132,7 @@ export function readEntries(
   const definitions = new Map(entries.map((entry) => [normalizeKey(entry.key), entry]));
   const resolve = (found: Found) => resolvePlaceholder(found, (name) => definitions.get(normalizeKey(name)));
   const referenced = getReferencedNames(entries);
-  const notes = isKafka(stack) ? getKafkaNotes(entries, stack) : [];
+  const notes = isKafka(stack.id) ? getKafkaNotes(entries, stack) : [];
   const isDefinition = ({ key, text }: FileEntry) => referenced.has(normalizeKey(key)) && !text.includes('${');
   const isVariable = ({ first, matches, groupId }: Group) =>
     groupId === undefined &&
@@ -135,16 +148,23 @@ export function readEntries(
   return (clients.length > 0 ? clients : groups).map((group): Subject => {
     const { first, prefix, groupId, protocol } = group;
     // Only a properties file is handed to the client as it is.
-    const isWhole = isKafka(stack) && prefix === '' && /\.properties$/i.test(first.file) && !first.isEmbedded;
+    const isPropertiesFile = prefix === '' && /\.properties$/i.test(first.file) && !first.isEmbedded;
+    const hasDotnetNames = stack.id === 'librdkafka' && /^([A-Z][a-z]+)+$/.test(first.key);
+    const isWhole = isKafka(stack.id) && isPropertiesFile && !hasDotnetNames;
     const ignoredKeys = isWhole ? findMisspeltKeys(entries, stack, referenced) : [];
     const matches = group.matches.filter(({ entry }) => !ignoredKeys.some(({ line }) => line === entry.line));
     const usedKeys = [...matches.map(({ entry }) => entry.key), groupId?.key ?? ''];
     const values = stack.fields.map((field) => {
-      const own = matches.filter((match) => match.field === field);
+      const ofField = matches.filter((match) => match.field === field);
+      const exact = ofField.filter(({ ownName }) => ownName === undefined);
+      const own = exact.length > 0 ? exact : ofField;
       const last = own.at(-1);
       if (last === undefined)
         return absentValue(field, stack.spell(field.rows[0], usedKeys), isWhole ? undefined : stack.elsewhere);
-      const read = ({ entry, row }: Match) => readValue(field, row, row.unit === 'presence' ? entry : resolve(entry));
+      const read = ({ entry, row, ownName }: Match) =>
+        ownName
+          ? readOwnDuration(ownName, resolve(entry))
+          : readValue(field, row, row.unit === 'presence' ? entry : resolve(entry));
       // In a flat file, a later line replaces an earlier one with the same key.
       const isRepeated = own.every(
         ({ entry }) => entry.key === last.entry.key && entry.file === last.entry.file && !entry.isEmbedded,

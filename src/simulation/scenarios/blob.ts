@@ -10,15 +10,20 @@ const HASH_LENGTH = 7;
 
 /**
  * Versions of the blob format (JSON, raw deflate, base64url). Version 2 marks fields that Lockstep 1.0.0 doesn't know,
- * so that it asks for an update instead of reporting an unknown key.
+ * and version 3 one that 1.4.0 doesn't know, so that it asks for an update instead of reporting an unknown key.
  */
-const BLOB_FORMATS = ['1', '2'] as const;
+const BLOB_FORMATS = ['1', '2', '3'] as const;
 
 const needsFormat2 = ({ by, lang, stops }: JsonObject): boolean =>
   by !== undefined ||
   lang !== undefined ||
   (Array.isArray(stops) &&
     stops.some((stop) => isJsonObject(stop) && (stop.at !== undefined || stop.stale !== undefined)));
+
+function getBlobFormat(content: JsonObject): (typeof BLOB_FORMATS)[number] {
+  if (content.finding !== undefined) return '3';
+  return needsFormat2(content) ? '2' : '1';
+}
 
 /** Limit on the inflated size, against decompression bombs: 50 MB of zeros fit in a short link. */
 export const MAX_BLOB_BYTES = 65_536;
@@ -37,7 +42,7 @@ export function encodeBlob(content: JsonObject, covered: string): string {
     json += ' ';
     blob = compress(json);
   }
-  return `${BLOB_FORMATS[needsFormat2(content) ? 1 : 0]}.${computeChecksum(`${covered}|${blob}`, blob.length)}.${blob}`;
+  return `${getBlobFormat(content)}.${computeChecksum(`${covered}|${blob}`, blob.length)}.${blob}`;
 }
 
 function compress(json: string): string {

@@ -28,6 +28,7 @@ const KEY_ORDER: { readonly [key in keyof Scenario]-?: true } = {
   shownWhen: true,
   panels: true,
   expects: true,
+  finding: true,
 };
 
 /** A scenario's fields in canonical order. */

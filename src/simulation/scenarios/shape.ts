@@ -203,6 +203,7 @@ const shape = v.strictObject({
   shownWhen: v.optional(condition),
   panels: v.optional(list(id('the id of a panel'), 12, 'panels')),
   expects: v.optional(list(v.lazy(expectationFor), 60, 'expectations')),
+  finding: v.optional(plainObject),
 });
 
 export type ParsedScenario = v.InferOutput<typeof shape>;

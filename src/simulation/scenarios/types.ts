@@ -397,6 +397,8 @@ export type Scenario = {
   readonly by?: string;
   /** The language of the text: `de`, `pt-BR`. */
   readonly lang?: string;
+  /** In a replay of the configuration check, the settings and job times from which its finding can be shown again. */
+  readonly finding?: { readonly [key: string]: Json };
 };
 
 /** A validated scenario of a known world: all its parameters are present. */

@@ -4,6 +4,7 @@ import type { StackId } from '../stacks.ts';
 const CONSUMER_CONFIG = 'Apache Kafka, ConsumerConfig.java, commit 0025adef';
 const BROKER_CONFIG = 'Apache Kafka, the broker’s source (LogConfig)';
 const LIBRDKAFKA = 'librdkafka, CONFIGURATION.md and src/rdkafka_conf.c, commit 4c3b017c3';
+const WITH_DOTNET_ENUM = `${LIBRDKAFKA}; confluent-kafka-dotnet, Config_gen.cs, commit 004c0c17f`;
 const BOTH_CLIENTS = `${CONSUMER_CONFIG}; ${LIBRDKAFKA}`;
 const SPRING_KAFKA = 'Spring for Apache Kafka, “Committing Offsets”, commit 3f3cf7d88';
 const SPRING_BOOT = 'Spring Boot, KafkaProperties.Consumer, and pull request 44901';
@@ -162,7 +163,8 @@ const kafkaRows: readonly VendorRow[] = [
       beginning: 'earliest',
       error: 'none',
     },
-    source: LIBRDKAFKA,
+    enumWords: ['latest', 'earliest', 'error'],
+    source: WITH_DOTNET_ENUM,
   },
   {
     stacks: ['librdkafka'],
@@ -171,7 +173,8 @@ const kafkaRows: readonly VendorRow[] = [
     unit: 'list',
     default: 'range',
     values: { range: 'range', roundrobin: 'roundRobin', 'cooperative-sticky': 'cooperativeSticky' },
-    source: LIBRDKAFKA,
+    enumWords: ['range', 'roundrobin', 'cooperative-sticky'],
+    source: WITH_DOTNET_ENUM,
   },
   // A poll returns one record. Its `max.poll.records` is for share consumers.
   { stacks: ['librdkafka'], setting: 'maxPollRecords', keys: [], unit: 'count', default: 1, source: LIBRDKAFKA },

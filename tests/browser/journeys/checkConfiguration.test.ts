@@ -1,3 +1,6 @@
+import { writeLink } from '../../../src/simulation/scenarios/link.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { checkConfig, createInput } from '../../config-check/configs.ts';
 import { button, expect, PHONE, test } from '../../support/journey.ts';
 
 const SERVERLESS = 'provider: {name: aws}\nfunctions:\n  render:\n    events:\n      - sqs: arn:aws:sqs:invoices\n';
@@ -21,4 +24,17 @@ test('a finding’s replay ends in a verdict with its evidence, and leads back t
     await button(page, 'Back to the finding').tap();
     await expect.poll(() => finding.evaluate((card) => card === document.activeElement)).toBe(true);
   }
+});
+
+test('a replay’s link leads back to its finding in a tab that has never seen the form', async ({ open }) => {
+  const [finding] = checkConfig(
+    createInput('kubernetes', { gracePeriodMs: 60_000, preStopMs: 50_000 }, 45_000),
+  ).findings;
+  const { page } = await open(writeLink(finding!.scenario!, {}, catalogue), PHONE);
+  await button(page, 'Back to the finding').tap();
+  const card = page.getByRole('region', { name: 'A deploy kills a running job' });
+  await expect.poll(() => card.evaluate((element) => element === document.activeElement)).toBe(true);
+  expect(await card.textContent()).toContain('Breaks above 10 s a job.');
+  expect(await page.getByLabel('Usual job time').inputValue()).toBe('45s');
+  expect(await page.getByLabel('terminationGracePeriodSeconds').inputValue()).toBe('60');
 });

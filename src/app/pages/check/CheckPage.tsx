@@ -18,6 +18,7 @@ import { openDroppedFiles } from './openFiles.ts';
 import { Results } from './Results.tsx';
 import { Settings } from './Settings.tsx';
 import { TextField } from './TextField.tsx';
+import { useLinkedFinding } from './useLinkedFinding.ts';
 import { getSubjectKey, useSubjects } from './useSubjects.ts';
 
 function allowDrop(event: DragEvent): void {
@@ -37,6 +38,7 @@ function chooseStack(id: string): void {
 
 /** Checks a real system's settings. The URL holds only the stack. */
 export default function CheckPage({ query }: { readonly query: URLSearchParams }) {
+  useLinkedFinding();
   const { subjects, selected, refusals, notes, isLoading } = useSubjects(findStackCheck(query.get('stack')));
   const { jobTime, longestJobTime, edits } = useFormStore();
   const usual = readJobTime(jobTime);
@@ -154,7 +156,8 @@ function SubjectChoice({ subjects, selected, jobs }: SubjectChoiceProps) {
               onChange={() => useFormStore.setState({ selection: key })}
             />
             <span>
-              <strong>{subject.name}</strong>: {formatCounted(findings.length, 'finding')}
+              <strong>{subject.name}</strong>:{' '}
+              {subject.server ? 'not judged' : formatCounted(findings.length, 'finding')}
               {refusals.length > 0 && `, ${refusals.length} skipped`}{' '}
               <small className={styles.hint}>
                 {getStackCheck(subject.stack).title}, {formatPlace(subject)}

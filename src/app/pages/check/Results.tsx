@@ -36,15 +36,15 @@ export function Results({ subject, jobs, obstacle }: ResultsProps) {
   return (
     <>
       <p role="status" className={styles.summary}>
-        {obstacle ?? summarize(report, jobs === undefined && !stack.ignoresJobs)}
+        {obstacle ?? (subject.server ? 'Not judged.' : summarize(report, jobs === undefined && !stack.ignoresJobs))}
       </p>
       {obstacle === undefined && (
         <>
-          {subject.notes?.map((note) => (
-            <p key={note}>{note}</p>
-          ))}
           {report.findings.map((finding) => (
             <FindingCard key={finding.explanation} finding={finding} />
+          ))}
+          {report.notes.map((note) => (
+            <p key={note}>{note}</p>
           ))}
           <SentenceList title="Skipped" sentences={report.refusals.map(({ sentence }) => sentence)} />
           <SentenceList title="Margins" sentences={report.margins} />
@@ -112,7 +112,7 @@ function ReplayLink({ scenario, findingId, label, subject, isPrimary }: ReplayLi
   if (href === undefined) return null;
   function leave(): void {
     autoplayRequest.ask();
-    useReplayOrigin.setState({ origin: { href: location.hash, findingId, title: scenario!.title } });
+    useReplayOrigin.setState({ origin: { href: location.hash, findingId, finding: scenario!.finding } });
   }
   return (
     <LinkButton

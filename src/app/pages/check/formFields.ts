@@ -78,7 +78,7 @@ function describeOrigin({ row, origin }: FieldValue, usual: SettingValue): strin
       return `Unknown${line === undefined ? '' : ` (${formatPlace({ file, line })})`}: ${why}. Enter your value.`;
     }
     case 'user':
-      return `Entered by you. Default: ${formatFieldValue(row, usual)}`;
+      return `${origin.isFromLink ? 'From the link' : 'Entered by you'}. Default: ${formatFieldValue(row, usual)}`;
   }
 }
 

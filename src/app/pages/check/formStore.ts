@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { ConfigFile, Refusal } from '../../../config-reader/types.ts';
+import type { ConfigFile, Refusal, Subject } from '../../../config-reader/types.ts';
 
 /** What the user typed or chose, by the field's id. */
 export type Edits = { readonly [fieldId: string]: string };
@@ -10,6 +10,8 @@ export type OpenedFile = { readonly name: string; readonly content: ConfigFile |
 type FormState = {
   readonly pastedText: string;
   readonly files: readonly OpenedFile[];
+  /** The settings of a replay's link, until the user gives files. */
+  readonly linkedSubject: Subject | undefined;
   /** Why the last files were not taken. */
   readonly fileError: string | undefined;
   readonly jobTime: string;
@@ -24,6 +26,7 @@ type FormState = {
 export const useFormStore = create<FormState>(() => ({
   pastedText: '',
   files: [],
+  linkedSubject: undefined,
   fileError: undefined,
   jobTime: '',
   longestJobTime: '',
@@ -37,6 +40,7 @@ export const setSources = (sources: Partial<Pick<FormState, 'pastedText' | 'file
     pastedText: '',
     files: [],
     ...sources,
+    linkedSubject: undefined,
     fileError: undefined,
     selection: undefined,
     edits: {},

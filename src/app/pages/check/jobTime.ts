@@ -15,3 +15,5 @@ export function readJobTime(text: string, usualMs = 0): JobTime {
   if (ms < usualMs) return { error: 'The longest job can’t be shorter than the usual one.' };
   return { ms: Math.round(ms) };
 }
+
+export const writeJobTime = (ms: number): string => (ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`);

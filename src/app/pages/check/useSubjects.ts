@@ -6,7 +6,7 @@ import { formatPlace, type Refusal, type Subject, UNNAMED } from '../../../confi
 import { getAbsentValues, unknownValue } from '../../../config-reader/values.ts';
 import { lazyModule } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
-import { STACKS } from '../../../vendors/stacks.ts';
+import { isKafka } from '../../../vendors/stacks.ts';
 import { useFormStore } from './formStore.ts';
 
 /** Loaded on demand, because it contains a YAML parser. */
@@ -24,11 +24,9 @@ export type Subjects = {
   readonly isLoading: boolean;
 };
 
-const isKafka = (stack: Subject['stack']) => STACKS[stack].vendor === 'Kafka';
-
 /** Reads the form's files. `stack` is the one in the URL, which a subject overrules until the user chooses it again. */
 export function useSubjects(stack: StackCheck | undefined): Subjects {
-  const { pastedText, files, selection } = useFormStore();
+  const { pastedText, files, selection, linkedSubject } = useFormStore();
   const sources = useMemo(
     () => (pastedText.trim() === '' ? files.map(({ content }) => content) : [{ name: UNNAMED, text: pastedText }]),
     [pastedText, files],
@@ -50,16 +48,20 @@ export function useSubjects(stack: StackCheck | undefined): Subjects {
   const hasOtherClient =
     stack && isKafka(stack.id) && all.some((subject) => subject.isRecognised && isKafka(subject.stack));
   const subjects = hasOtherClient && !isStackChosen ? all.filter((subject) => subject.isRecognised) : all;
+  const judgedFirst = subjects.toSorted((a, b) => Number(a.server !== undefined) - Number(b.server !== undefined));
   const found =
     subjects.find((subject) => getSubjectKey(subject) === selection) ??
-    subjects.find((subject) => subject.stack === stack?.id) ??
-    (isStackChosen ? undefined : (subjects.find((subject) => hasOtherClient && isKafka(subject.stack)) ?? subjects[0]));
+    judgedFirst.find((subject) => subject.stack === stack?.id) ??
+    (isStackChosen
+      ? undefined
+      : (subjects.find((subject) => hasOtherClient && isKafka(subject.stack)) ?? judgedFirst[0]));
+  const linked = stack === undefined || stack.id === linkedSubject?.stack ? linkedSubject : undefined;
   const names = files.length > 0 ? files.map(({ name }) => name) : [UNNAMED];
   const next = stack ? 'check the stack, or use another file.' : 'if the keys stand alone, choose their stack below.';
   const isEmpty = reading !== undefined && found === undefined && refusals.length === 0;
   return {
     subjects,
-    selected: found ?? (stack && createBlankSubject(stack, hasSources)),
+    selected: found ?? linked ?? (stack && createBlankSubject(stack, hasSources)),
     refusals: isEmpty ? [refuseNothing(names, stack, next)] : refusals,
     notes,
     isLoading: hasSources && reading === undefined,

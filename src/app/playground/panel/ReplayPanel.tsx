@@ -5,6 +5,7 @@ import type { Phase } from '../../../curriculum/step.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
 import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
+import { type JsonObject, sortedJson } from '../../../simulation/scenarios/json.ts';
 import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { cx } from '../../../ui/index.ts';
 import { to } from '../../route.ts';
@@ -23,15 +24,16 @@ type ReplayPanelProps = {
   readonly onPhase: (phase: Phase) => void;
 };
 
-/** The way to the finding, or to the empty form if the link came from the command line or from somebody else. */
-function useWayBack(title: string): PanelAction {
+/** Leads to the form as the user left it, or else to one that is filled from the replay. Older links have no finding. */
+function useBackAction(finding: JsonObject | undefined): PanelAction {
   const origin = useReplayOrigin((state) => state.origin);
-  if (origin?.title !== title) return { label: 'Check your configuration', onPress: () => location.assign(to.check()) };
+  if (finding === undefined) return { label: 'Check your configuration', onPress: () => location.assign(to.check()) };
+  const isFromForm = origin !== undefined && sortedJson(origin.finding) === sortedJson(finding);
   return {
     label: 'Back to the finding',
     onPress() {
-      useReplayOrigin.setState({ returnsTo: origin.findingId });
-      location.assign(origin.href);
+      useReplayOrigin.setState(isFromForm ? { returnsTo: origin.findingId } : { linked: finding, origin: undefined });
+      location.assign(isFromForm ? origin.href : to.check());
     },
   };
 }
@@ -39,7 +41,7 @@ function useWayBack(title: string): PanelAction {
 /** The replay of a configuration's finding or fix. It must be remounted for each run. */
 export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
   const session = useSessionStore();
-  const { title, watch } = useSession((state) => state.opened);
+  const { title, watch, finding } = useSession((state) => state.opened);
   const run = useRunPhase('bet');
   const phase = run.phase === 'verdict' ? 'verdict' : 'run';
   const reportPhase = useEffectEvent(onPhase);
@@ -51,7 +53,7 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
   useStepEvidence(verdict?.evidence, end?.atMicros);
   const stage = useVerdictStage({ ...run, phase }, { hasMoment: false, hasEvidence: true, opensAtVerdict: true });
   const playback = usePlaybackAction();
-  const wayBack = useWayBack(title);
+  const wayBack = useBackAction(finding);
   usePanelControls({
     layout: stage.showsTimeline ? 'run' : 'text',
     primary: phase === 'run' ? playback.action : stage.showsTimeline ? stage.showVerdict : wayBack,

@@ -39,6 +39,7 @@ function describeWork({ id: job, attempts }: Job, attempt: Attempt, untilMicros:
   const { worker, fromMicros, toMicros = untilMicros, outcome } = attempt;
   const bar = { job, process: worker, label: `job ${job}`, shortLabel: String(job), fromMicros, toMicros };
   if (outcome === 'failed') return { ...bar, kind: 'failedWork', tone: 'failed' };
+  if (outcome === 'crashed' || outcome === 'interrupted') return { ...bar, kind: 'work', tone: 'failed' };
   const isRepeat = attempts
     .slice(0, attempts.indexOf(attempt))
     .some((earlier) => (earlier.outcome ?? 'done') === 'done');

@@ -1,0 +1,51 @@
+import { getProgram, listCommands, type Word } from '../shell.ts';
+
+/** Each server, with the last part of its images' names: the official ones, and those of Bitnami and of its makers. */
+const SERVERS: { readonly [server: string]: readonly string[] } = {
+  Redis: ['redis', 'redis-cluster', 'redis-sentinel', 'redis-stack', 'redis-stack-server'],
+  Valkey: ['valkey', 'valkey-cluster', 'valkey-sentinel'],
+  memcached: ['memcached'],
+  nginx: ['nginx', 'nginx-unprivileged', 'nginx-ingress', 'nginx-ingress-controller', 'openresty'],
+  'Apache httpd': ['httpd', 'apache'],
+  HAProxy: ['haproxy'],
+  Traefik: ['traefik'],
+  Caddy: ['caddy'],
+  Envoy: ['envoy', 'proxyv2'],
+  Varnish: ['varnish'],
+  PostgreSQL: ['postgres', 'postgresql', 'postgresql-repmgr', 'postgis', 'pgvector', 'timescaledb'],
+  PgBouncer: ['pgbouncer'],
+  'the Cloud SQL proxy': ['cloud-sql-proxy', 'gce-proxy'],
+  MySQL: ['mysql', 'mysql-server'],
+  MariaDB: ['mariadb', 'mariadb-galera'],
+  MongoDB: ['mongo', 'mongodb', 'mongodb-community-server'],
+  Cassandra: ['cassandra'],
+  ClickHouse: ['clickhouse', 'clickhouse-server'],
+  Elasticsearch: ['elasticsearch'],
+  OpenSearch: ['opensearch'],
+  RabbitMQ: ['rabbitmq'],
+  NATS: ['nats'],
+  Kafka: ['kafka', 'cp-kafka'],
+  ZooKeeper: ['zookeeper', 'cp-zookeeper'],
+  etcd: ['etcd'],
+  MinIO: ['minio'],
+  Prometheus: ['prometheus'],
+  Grafana: ['grafana'],
+  'a metrics exporter': [
+    'redis_exporter',
+    'redis-exporter',
+    'memcached-exporter',
+    'postgres-exporter',
+    'node-exporter',
+  ],
+};
+
+const WORKER_PROGRAM = /(^|[_-])(worker|consumer|sidekiq|celery)(\.\w+)?$/;
+
+/** The well-known server that a container runs. A server's image can also be the base for a worker's script. */
+export function findServer(image: string, commandLine: readonly Word[]): string | undefined {
+  const name = image.split('@')[0]!.split('/').at(-1)!.split(':')[0]!;
+  const server = Object.keys(SERVERS).find((candidate) => SERVERS[candidate]!.includes(name));
+  if (server === undefined) return undefined;
+  const words = listCommands(commandLine).flatMap((command) => command.words);
+  return words.some((word) => WORKER_PROGRAM.test(getProgram(word))) ? undefined : server;
+}

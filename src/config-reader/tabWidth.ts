@@ -57,10 +57,11 @@ function getOutline(lines: readonly string[], width: number): Outline {
       if (NO_VALUE.test(value) && FLOW_COLLECTION.test(content)) openBrackets = countOpenBrackets(content);
       continue;
     }
-    const hasSibling = levels.some((level) => level.column === column);
-    const hasPlace = isDeeper ? NO_VALUE.test(value) : hasSibling && !isPlainText;
-    isAligned &&= hasPlace;
     // A list's dashes may stand in the column of its key.
+    const beginsValue = NO_VALUE.test(value) && (isDeeper || (isDash && levels.at(-1)?.column === column));
+    const hasSibling = levels.some((level) => level.column === column && level.isDash === isDash);
+    const hasPlace = beginsValue || (hasSibling && !isPlainText);
+    isAligned &&= hasPlace;
     const parent = levels.findLastIndex(
       (level) => level.column < column || (level.column === column && isDash && !level.isDash),
     );

@@ -8,11 +8,13 @@ import { REPLAY_VERDICTS } from '../../src/config-check/replayVerdicts.ts';
 import type { Settings } from '../../src/config-check/rule.ts';
 import { getSetup } from '../../src/config-check/setup.ts';
 import { getStackCheck } from '../../src/config-check/stacks.ts';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { linkClass, readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import type { StackId } from '../../src/vendors/stacks.ts';
 import { getWorld } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+import { facts } from '../../src/worlds/work-queue/facts.ts';
 import { type CheckInput, checkConfig, createInput } from './configs.ts';
 
 /** Opens the scenario through its link, and runs it. */
@@ -265,4 +267,13 @@ test('Spring’s defaults loop at 1 s a record, and a smaller max-poll-records f
   expect(play(finding!.fixes[0]!.scenario)).toSatisfy(isStreamClean);
   const { promises } = runScenario(finding!.fixes[0]!.scenario!, getWorld('streams')!);
   expect(promises.filter(({ kept }) => kept === false)).toEqual([]);
+});
+
+test('a deploy’s replay shows job 1 as failed, and nothing of a visibility timeout', () => {
+  const scenario = checkConfig(createInput('kubernetes', {}, 120_000)).findings[0]!.scenario!;
+  const trace: TraceEntry[] = [];
+  runScenario(scenario, getWorld('work-queue')!, { onEntry: (entry) => trace.push(entry) });
+  const bars = facts.getFacts(trace, scenario.untilMs * 1_000).filter(({ kind }) => kind === 'work');
+  expect(bars).toMatchObject([{ label: 'job 1', tone: 'failed' }]);
+  expect(trace.filter(({ kind }) => kind.startsWith('visibility'))).toEqual([]);
 });

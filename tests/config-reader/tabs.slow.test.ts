@@ -33,6 +33,12 @@ test.each([
   });
 });
 
+test('a list can’t follow a key that has a value, which rules out the narrower tabs', () => {
+  const text =
+    'kind: Pod\nspec:\n  terminationGracePeriodSeconds: 60\n  containers:\n\t- image: a\nmetadata:\n  name: b\n';
+  expect(checkFiles(text.replace(/^ {2}/gm, '    ')).subjects).toMatchObject([{ settings: { gracePeriodMs: 60_000 } }]);
+});
+
 const fill = (unit: string) => unit.repeat(1_000_000 / unit.length);
 
 test.each([

@@ -171,3 +171,8 @@ describe('an image', () => {
     ]);
   });
 });
+
+test('a script that aliases multiply beyond a file’s size is refused', () => {
+  const text = `x: &c {image: a, args: [sh, -c, "${'a; '.repeat(10_000)}"]}\nkind: Pod\nspec: {containers: [${Array(50).fill('*c')}]}`;
+  expect(checkFiles(text).subjects).toMatchObject([{ refusals: [{ reason: 'size' }] }]);
+});

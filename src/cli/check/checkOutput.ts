@@ -118,7 +118,9 @@ function formatFinding(finding: ConfigFinding, { getLink, base }: CheckResult): 
 /** A default that no rule has read says nothing about the result. */
 function getShownValues({ subject, report }: CheckedSubject, { showsAllDefaults }: CheckResult): readonly FieldValue[] {
   const isDefault = ({ origin }: FieldValue) => origin.kind === 'default' || origin.kind === 'assumed';
-  return subject.values.filter((field) => showsAllDefaults || !isDefault(field) || report.used.includes(field.id));
+  if (showsAllDefaults) return subject.values;
+  const values = subject.refusal ? subject.values.filter(({ value }) => value !== undefined) : subject.values;
+  return values.filter((field) => !isDefault(field) || report.used.includes(field.id));
 }
 
 function formatSubject(checked: CheckedSubject, result: CheckResult): string[] {

@@ -28,7 +28,7 @@ const JOB_AT_MS = 1_000;
 const DEPLOY_AT_MS = JOB_AT_MS + 2 * LINK_MS + 0.5;
 /** Enough to see how the job has ended. */
 const AFTERMATH_MS = 4_000;
-/** A manifest says nothing about the queue. So the replay has the longest visibility timeout, and ends long before it. */
+/** A manifest says nothing about the queue. So the replay has the longest visibility timeout, and ends before it. */
 const VISIBILITY_TIMEOUT_MS = 43_200_000;
 /** What Sidekiq's default of 25 s leaves of the usual 30 s, to push its jobs back and exit. */
 const SIDEKIQ_EXIT_MS = 5_000;
@@ -47,7 +47,8 @@ const PRE_STOP: VendorRow = {
 const SIDEKIQ_TIMEOUT: VendorRow = {
   stacks: ['kubernetes'],
   setting: 'shutdownTimeoutMs',
-  keys: ['sidekiq.timeout'],
+  // `--set` takes the first, which needs no quotes.
+  keys: ['sidekiq.timeout', 'sidekiq -t'],
   unit: 's',
   default: 25_000,
   range: { min: 1_000 },
@@ -103,7 +104,8 @@ const killedJob: Problem<PodSettings> = {
       world: 'work-queue',
       ...REPLAY_TEXTS.deploy,
       headline: 'done',
-      untilMs: JOB_AT_MS + Math.min(setup.longestMs, drainMs) + AFTERMATH_MS,
+      // Long enough for a fix that *Why?* tries to finish the job.
+      untilMs: JOB_AT_MS + setup.longestMs + AFTERMATH_MS,
       tickMs: 3_000,
       parameters: {
         gracePeriodMs: Math.max(1, drainMs),
@@ -187,7 +189,7 @@ export const kubernetes: StackCheck<PodSettings> = {
   optionalFields: [{ id: SIDEKIQ_TIMEOUT.setting, rows: [SIDEKIQ_TIMEOUT] }],
   replayOnly: [],
   elsewhere: 'the rest of the manifest may set it',
-  spell: (row) => row.keys[0]!,
+  spell: (row) => row.keys.at(-1)!,
   // A probe has a grace period of its own.
   getClient: (prefix) =>
     prefix.at(-1) === 'probe' ? undefined : prefix.filter((word) => !POD_WORDS.includes(word)).join(''),

@@ -1,4 +1,6 @@
-import { readFlags, splitWords } from '../entry.ts';
+import { sumBy } from '../../utils/math.ts';
+import { MAX_CONFIG_BYTES, refuseFile } from '../decode.ts';
+import { readFlags, splitWords, tooComplex } from '../entry.ts';
 import type { ParsedFile } from '../parseFile.ts';
 import { readHookTime } from '../preStopHook.ts';
 import type { Variables, Word } from '../shell.ts';
@@ -11,7 +13,7 @@ import {
   type StackKeys,
   type Subject,
 } from '../types.ts';
-import { absentValue, REFERENCE, readValue, toName } from '../values.ts';
+import { absentValue, REFERENCE, readValue, toName, unknownValue } from '../values.ts';
 import { findServer } from './serverImages.ts';
 import { findSidekiqArguments, readSidekiqTimeout } from './sidekiq.ts';
 
@@ -164,8 +166,33 @@ const getShutdownSignature = ({ values, facts }: Container): string =>
   JSON.stringify([values.map(({ value, origin }) => [value, origin.kind]), facts]);
 
 /** One subject for each workload, or for each of its containers if they stop differently. */
-export const readWorkloads = (files: readonly ParsedFile[], stack: StackKeys, { isAnyKind = false } = {}): Subject[] =>
-  findWorkloads(files, isAnyKind).flatMap((workload) => readWorkload(workload, files, stack));
+export function readWorkloads(files: readonly ParsedFile[], stack: StackKeys, { isAnyKind = false } = {}): Subject[] {
+  return files.flatMap((source) => {
+    const subjects: Subject[] = [];
+    let commandSize = 0;
+    for (const workload of findWorkloads([source], isAnyKind)) {
+      const { file, line, name } = workload;
+      commandSize += sumBy(workload.containers, measureCommands);
+      // Only aliases can make the commands longer than their file.
+      if (commandSize > MAX_CONFIG_BYTES) {
+        const refusal = refuseFile(file, 'size', tooComplex(line).message, line);
+        const values = stack.fields.map((field) => unknownValue(field, field.rows[0].keys[0]!, 'it was not read'));
+        return [...subjects, { stack: stack.id, name, file, line, values, refusal }];
+      }
+      subjects.push(...readWorkload(workload, files, stack));
+    }
+    return subjects;
+  });
+}
+
+function measureCommands(container: Tree): number {
+  const lists = [
+    get(container, 'command'),
+    get(container, 'args'),
+    get(container, 'lifecycle', 'preStop', 'exec', 'command'),
+  ];
+  return sumBy(lists.flatMap(getWords), ({ text }) => text.length + 1) + getSome(get(container, 'env')).length;
+}
 
 const LEASE_FLAG = /^--?leader-elect(?:ion)?-(lease-duration|renew-deadline|retry-period)$/;
 

@@ -13,8 +13,8 @@ const findSqs = (tree: Tree | undefined): Tree | undefined => getPairs(tree).fin
 function findMistake(event: Tree): Mistake | undefined {
   const sqs = findSqs(event);
   if (sqs === undefined) return undefined;
-  if (getPairs(event).length > 1) return 'keysBeside';
-  return getText(sqs) || getPairs(sqs).length > 0 ? undefined : 'empty';
+  if (!getText(sqs) && getPairs(sqs).length === 0) return 'empty';
+  return getPairs(event).length > 1 ? 'keysBeside' : undefined;
 }
 
 /** Whether an item of a function's events is a well-formed `sqs` event. */

@@ -68,11 +68,11 @@ export function readHookTime(words: readonly Word[], line: number, variables: Va
 
   function getAssumption(): Assumption | undefined {
     const hook = `the hook on line ${line}`;
-    if (sleeps.length === 0) return { why: `${hook} has no sleep of a known length, so its duration is unknown` };
+    if (sleeps.length === 0) return { why: `${hook} has no wait of a known length, so its duration is unknown` };
     if (sleeps.some(({ isCertain }) => !isCertain))
-      return { why: `${hook} has a sleep in a loop or behind a condition, which counts once` };
+      return { why: `${hook} has a wait in a loop or behind a condition, which counts once` };
     const onlySleeps = sleeps.length === commands.length && Number.isInteger(seconds);
-    return onlySleeps ? undefined : { why: `${hook} sleeps that long, and may take longer`, isLowerBound: true };
+    return onlySleeps ? undefined : { why: `${hook} waits that long, and may take longer`, isLowerBound: true };
   }
   return {
     seconds: Math.floor(seconds),

@@ -174,7 +174,7 @@ function describeAssumptions(assumed: readonly FieldValue[]): string {
   const conditions = assumed.filter((field) => !isLowerBound(field)).map(describeAssumption);
   return [
     ...when(conditions.length > 0, `That is so if ${conditions.join(', and ')}.`),
-    ...when(assumed.some(isLowerBound), 'Only the hook’s sleep is counted, and its other work takes time too.'),
+    ...when(assumed.some(isLowerBound), 'Only the hook’s wait is counted, and its other work takes time too.'),
   ].join(' ');
 }
 
@@ -224,6 +224,6 @@ export const kubernetes: StackCheck<PodSettings> = {
   getNotChecked: () => [
     'Whether SIGTERM reaches your process, and whether it then stops taking jobs.',
     'Prefetched jobs, which use up the grace period too.',
-    'The shutdown timeout of a framework other than Sidekiq, which may be shorter.',
+    'Your framework’s own shutdown timeout, unless the manifest’s command starts Sidekiq.',
   ],
 };

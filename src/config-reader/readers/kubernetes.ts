@@ -159,7 +159,7 @@ function readWorkload(workload: Workload, files: readonly ParsedFile[], stack: S
 }
 
 const SIDEKIQ_NOT_SEEN =
-  'The manifest doesn’t show Sidekiq’s command. If the image starts Sidekiq, its own timeout ends jobs too: 25 s after SIGTERM by default.';
+  'The manifest doesn’t show Sidekiq’s command. If the container starts Sidekiq, its own timeout ends jobs too: 25 s after SIGTERM by default.';
 
 /** Equal for containers that stop in the same way. */
 const getShutdownSignature = ({ values, facts }: Container): string =>

@@ -273,7 +273,9 @@ test('a deploy’s replay shows job 1 as failed, and nothing of a visibility tim
   const scenario = checkConfig(createInput('kubernetes', {}, 120_000)).findings[0]!.scenario!;
   const trace: TraceEntry[] = [];
   runScenario(scenario, getWorld('work-queue')!, { onEntry: (entry) => trace.push(entry) });
-  const bars = facts.getFacts(trace, scenario.untilMs * 1_000).filter(({ kind }) => kind === 'work');
+  const bars = facts
+    .getFacts(trace, scenario.untilMs * 1_000, scenario.parameters)
+    .filter(({ kind }) => kind === 'work');
   expect(bars).toMatchObject([{ label: 'job 1', tone: 'failed' }]);
   expect(trace.filter(({ kind }) => kind.startsWith('visibility'))).toEqual([]);
 });

@@ -97,13 +97,13 @@ test.each([
   ['AutoOffsetReset', 1, { offsetReset: 'line earliest' }],
   ['AutoOffsetReset', 2, { offsetReset: 'line none' }],
 ])('.NET’s %s=%i gives %j', (key, number, fields) => {
-  for (const files of [
+  const forms: readonly Files[] = [
     `{"Kafka": {"${key}": ${number}}}`,
     `Kafka__${key}="${number}"`,
     { 'a.properties': `${key}=${number}` },
     { 'A.cs': `var config = new ConsumerConfig { ${key} = (${key})${number} };` },
-  ])
-    expect(checkFiles(files).subjects).toMatchObject([{ fields }]);
+  ];
+  for (const files of forms) expect(checkFiles(files).subjects).toMatchObject([{ fields }]);
 });
 
 test('.NET’s group protocol 0 is the classic one, and Java has no numbers', () => {

@@ -36,5 +36,5 @@ test('a replay’s link leads back to its finding in a tab that has never seen t
   await expect.poll(() => card.evaluate((element) => element === document.activeElement)).toBe(true);
   expect(await card.textContent()).toContain('Breaks above 10 s a job.');
   expect(await page.getByLabel('Usual job time').inputValue()).toBe('45s');
-  expect(await page.getByLabel('terminationGracePeriodSeconds').inputValue()).toBe('60');
+  expect(await page.getByRole('textbox', { name: 'terminationGracePeriodSeconds' }).inputValue()).toBe('60');
 });

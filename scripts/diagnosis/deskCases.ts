@@ -1,5 +1,6 @@
 import { getButtons, readSlider } from '../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskStatus } from '../../src/features/desk/meters.ts';
+import { getSwitchCommands, readSwitch } from '../../src/features/panels/deskSwitches.ts';
 import { SLOW_FACTOR } from '../../src/features/panels/NodeMenu/nodeActions.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { draw } from '../../src/simulation/kernel/random.ts';
@@ -10,7 +11,6 @@ import { WORLD_IDS } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { SANDBOXES } from '../../src/worlds/sandboxes.ts';
 import type { Desk } from '../../src/worlds/shared/desk.ts';
-import { getSwitchCommands, readSwitch } from '../../src/worlds/shared/deskSwitches.ts';
 import { getWorld, pick, type Random } from './libraryCases.ts';
 
 /* Plays a playground with its desk, until the status line names a harm. Durations are in viewing time. */

@@ -1,8 +1,8 @@
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import { cx, Switch } from '../../ui/index.ts';
 import type { DeskSwitch } from '../../worlds/shared/desk.ts';
-import { getSwitchCommands, readSwitch } from '../../worlds/shared/deskSwitches.ts';
 import { ACTION_ICONS } from '../panels/actionIcons.tsx';
+import { getSwitchCommands, readSwitch } from '../panels/deskSwitches.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { BreakSlider } from './BreakSlider.tsx';
 import styles from './Controls.module.css';

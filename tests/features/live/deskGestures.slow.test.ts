@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getButtons, readSlider } from '../../../src/features/desk/controls.ts';
 import { performParticipantAction } from '../../../src/features/live/participantActions.ts';
+import { getSwitchCommands, readSwitch } from '../../../src/features/panels/deskSwitches.ts';
 import { getRestoreCommands, getToolEffect } from '../../../src/features/panels/tools.ts';
 import { packGesture } from '../../../src/live-protocol/messages.ts';
 import { PLAYGROUND_RESTARTED } from '../../../src/playback/restart.ts';
@@ -10,7 +11,6 @@ import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { createVerifiedLink } from '../../../src/state/links.ts';
 import { getDesk } from '../../../src/state/worldModules.ts';
-import { getSwitchCommands, readSwitch } from '../../../src/worlds/shared/deskSwitches.ts';
 import { getWorldIdOfPreset } from '../../../src/worlds/worldIndex.ts';
 
 async function openSandbox(name: string, change: Partial<Scenario> = {}): Promise<Session> {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { getButtons, readSlider } from '../../../src/features/desk/controls.ts';
+import { getSwitchCommands, readSwitch } from '../../../src/features/panels/deskSwitches.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import type { Command, WorldView } from '../../../src/simulation/kernel/types.ts';
 import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
 import type { World } from '../../../src/simulation/scenarios/types.ts';
 import { getLoaders } from '../../../src/worlds/loaders.ts';
 import type { Desk } from '../../../src/worlds/shared/desk.ts';
-import { getSwitchCommands, readSwitch } from '../../../src/worlds/shared/deskSwitches.ts';
 
 /** A gesture after some viewing time. The numbers, from 0 to 1, choose among the gestures that are possible by then. */
 export type DeskStep = { readonly afterMs: number; readonly kind: number; readonly choice: number };

@@ -2,6 +2,7 @@ import { explain } from '../../../../src/analysis/explain.ts';
 import { getButtons, readSlider } from '../../../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskReading, findAlarmSubject } from '../../../../src/features/desk/meters.ts';
 import { getDeskScope, toDeskDiagnosis } from '../../../../src/features/panels/deskAnswers.ts';
+import { getSwitchCommands, readSwitch } from '../../../../src/features/panels/deskSwitches.ts';
 import type { Diagnosis } from '../../../../src/narration/fix.ts';
 import type { Answer } from '../../../../src/narration/why.ts';
 import { createSession, type Session } from '../../../../src/playback/session.ts';
@@ -14,7 +15,6 @@ import { WORLD_IDS, type WorldId } from '../../../../src/worlds/order.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { SANDBOXES } from '../../../../src/worlds/sandboxes.ts';
 import type { Desk } from '../../../../src/worlds/shared/desk.ts';
-import { getSwitchCommands, readSwitch } from '../../../../src/worlds/shared/deskSwitches.ts';
 
 const desks = new Map<string, Desk>(
   await Promise.all(WORLD_IDS.map(async (id) => [id, (await getLoaders(id).play()).desk] as const)),

@@ -12,8 +12,8 @@ import { toEvidence } from './toEvidence.ts';
 /** A job that has been in work for this share of the run holds up every measure of waiting. */
 const LONG_JOB_SHARE = 0.25;
 
-/** What had not ended when the replay did: the first job, a long job, or a timer that the change shortens. */
-export type Unfinished = 'firstJob' | 'longJob' | 'timer';
+/** What had not ended when the replay did: the first job, a long job, or a timer that the change shortens or lengthens. */
+export type Unfinished = 'firstJob' | 'longJob' | 'shorterTimer' | 'longerTimer';
 
 type Replayed = { readonly harm: Harm; readonly before: RunSummary; readonly after: RunSummary };
 
@@ -27,7 +27,7 @@ export function findWhyNotRefuted({ harm, before, after }: Replayed): Unfinished
   // A timer starts with the fault, and the recovery after it takes time too.
   const leftMs = evidence.faults.flatMap(({ hasEnded, durationMs }) => (hasEnded ? [] : durationMs));
   const shortened = getChangedDurations(before, after).filter(({ fromMs, toMs }) => toMs < fromMs);
-  return shortened.some(({ toMs }) => leftMs.some((ms) => HEADROOM * toMs > ms)) ? 'timer' : undefined;
+  return shortened.some(({ toMs }) => leftMs.some((ms) => HEADROOM * toMs > ms)) ? 'shorterTimer' : undefined;
 }
 
 /** A timeout that is longer than the run never fires in it. That confirms nothing while the job it waits for goes on. */
@@ -37,8 +37,7 @@ export function findWhyNotConfirmed({ before, after }: Replayed): Unfinished | u
   const couldFire = (ms: number) => ms > 0 && ms < lengthMs;
   if (!getChangedDurations(before, after).some(({ fromMs, toMs }) => couldFire(fromMs) && toMs > lengthMs))
     return undefined;
-  if (endsWithinFirstJob(after)) return 'firstJob';
-  return getJobsInWork(toEvidence(after)).some((job) => outlastsRun(job, after)) ? 'longJob' : undefined;
+  return getJobsInWork(toEvidence(after)).some((job) => outlastsRun(job, after)) ? 'longerTimer' : undefined;
 }
 
 function endsWithinFirstJob(run: RunSummary): boolean {

@@ -52,6 +52,7 @@ test('a fix is not checked if it shows no effect in a run that is shorter than o
 });
 
 const LONG_JOB = 'Not checked: the run ends before its longest job can finish.';
+const LONG_TIMEOUT = 'Not checked: the run ends before its longest job can finish, or the new timeout can expire.';
 const TIMER = 'Not checked: the run ends too soon after the fault for the new timers to show.';
 
 test.each([
@@ -65,7 +66,7 @@ test.each([
   ['s=delete-after&do=set:processingMs=2h@5000', 'job-timeout', LONG_JOB],
   ['s=kill-the-coordinator&set=processingMs:1h', 'more-workers', LONG_JOB],
   // No client times out only because the run is shorter than the new timeout.
-  ['s=client-timeout&do=set:processingMs=10m@5000', 'longer-client-timeout', LONG_JOB],
+  ['s=client-timeout&do=set:processingMs=10m@5000', 'longer-client-timeout', LONG_TIMEOUT],
   ['s=kill-the-coordinator&set=leaseDurationMs:1h,renewDeadlineMs:30m&do=crash:leader@30000', 'shorter-timers', TIMER],
   [
     's=hot-key&set=hotKey:false,sessionTimeoutMs:10m,maxPollIntervalMs:10m&do=crash:consumer-1@5000',

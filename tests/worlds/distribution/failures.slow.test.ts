@@ -41,6 +41,7 @@ testFailures('distribution', {
     'dead-worker': PROBE_CEILING,
     'busy-or-dead': PROBE_CEILING,
     'gmail-2009': PROBE_CEILING,
+    'reports/h2-liveness-one-replica': 'No probe timeout of at most 2 min outlasts the jobs.',
     'reports/readiness-flaps-6624': PROBE_CEILING,
     's=dead-worker&set=healthCheckMs:5m': PROBE_CEILING,
     's=dead-worker&set=healthCheckMs:2s,healthTimeoutMs:2m': PROBE_CEILING,

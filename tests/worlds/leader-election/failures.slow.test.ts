@@ -33,6 +33,9 @@ testFailures('leader-election', {
     'reports/k8s-lease-3256': CEILING,
     'reports/kube-vip-flaps-1429': CEILING,
     'reports/l1-lease-opensearch-1545': CEILING,
+    'reports/l1-one-try-to-renew': CEILING,
+    's=kill-the-coordinator&set=leaseDurationMs:60000,renewDeadlineMs:30000,retryPeriodMs:20000,arrivalRatePerSecond:0.2&until=200000&do=pause:lock-service;forMs=40000@55000':
+      CEILING,
     's=kill-the-coordinator&set=strategy:session&do=cut:coordinator-1;lock-service@8200,mend:coordinator-1;lock-service@9200&until=40000':
       CEILING,
     'defaults-kubernetes': FLOOR,

@@ -5,6 +5,7 @@ import { testFailures } from '../../support/testFailures.ts';
 
 const NO_COST = 'The model charges nothing for the size or the number of messages.';
 const SNAPSHOTS_ARE_FREE = 'The model charges nothing for taking a snapshot, or for a long log.';
+const FIXED_DISTANCES = 'The distances between continents don’t stretch.';
 const STALLS_TOO_LONG = 'No election timeout is offered for stalls of more than 5 s.';
 
 testFailures('replicated-queue', {
@@ -31,7 +32,9 @@ testFailures('replicated-queue', {
     'slow-disk': STALLS_TOO_LONG,
     's=kill-the-leader&set=diskSyncMs:200&do=slow:server-5;100@1310': STALLS_TOO_LONG,
     's=kill-the-leader&set=geography:threeContinents,clients:3,electionTimeoutMinMs:3000,electionTimeoutMaxMs:6000,clientTimeoutMs:2000&until=4000':
-      'The distances between continents don’t stretch.',
+      FIXED_DISTANCES,
+    'three-continents': FIXED_DISTANCES,
+    's=three-continents&do=transfer:server-3@799': FIXED_DISTANCES,
   },
   verdictExceptions: {
     'at-most-once': 'The lesson first retries without an idempotency key, to show the duplicates that follow.',

@@ -64,7 +64,7 @@ test.each([
   ['s=hot-key&set=hotKey:false&do=set:processingMs=30s@18000', 'longer-poll-interval', LONG_JOB],
   ['s=one-queue-or-four&do=set:processingMs=1h@5000', 'more-workers', LONG_JOB],
   ['s=delete-after&do=set:processingMs=2h@5000', 'job-timeout', LONG_JOB],
-  ['s=kill-the-coordinator&set=processingMs:1h', 'more-workers', LONG_JOB],
+  ['s=kill-the-coordinator&do=set:processingMs=1h@5000', 'more-workers', LONG_JOB],
   // No client times out only because the run is shorter than the new timeout.
   ['s=client-timeout&do=set:processingMs=10m@5000', 'longer-client-timeout', LONG_TIMEOUT],
   ['s=kill-the-coordinator&set=leaseDurationMs:1h,renewDeadlineMs:30m&do=crash:leader@30000', 'shorter-timers', TIMER],

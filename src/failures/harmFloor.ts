@@ -1,6 +1,7 @@
 import type { Parameters } from '../simulation/kernel/types.ts';
 import type { Harm } from '../simulation/scenarios/harm.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
+import { SECOND_MS } from './formulas.ts';
 
 /** A duration below this share of the run's length is not worth a mention. */
 const MIN_DURATION_SHARE = 0.005;
@@ -8,6 +9,7 @@ const MIN_DURATION_SHARE = 0.005;
 const NORMAL_BACKLOG = { jobs: 3, share: 0.1 };
 const WORK_IN_PROGRESS_JOBS = 3;
 const MESSAGES_PER_JOB = 4;
+const FAR_OVERLOAD_FACTOR = 10;
 
 type RunFacts = {
   readonly scenario: Scenario;
@@ -35,5 +37,12 @@ export const getWorkInProgressMs = ({ processingMs, linkMs }: Parameters): numbe
   WORK_IN_PROGRESS_JOBS * (Number(processingMs) + MESSAGES_PER_JOB * Number(linkMs));
 
 /** A backlog of only new jobs is no harm, however large. `newJobs` arrived within `getWorkInProgressMs`. */
-export const isWorkInProgress = ({ unit }: Harm, amount: number, newJobs: number): boolean =>
-  unit === 'backlog' && amount <= newJobs;
+export const isWorkInProgress = ({ unit }: Harm, amount: number, newJobs: number, parameters: Parameters): boolean =>
+  unit === 'backlog' && amount <= newJobs && !isFarOverloaded(parameters);
+
+/** Such a backlog never drains, however new its jobs are. A job that outlasts the run would otherwise hide it. */
+function isFarOverloaded({ arrivalRatePerSecond, processingMs, workers, consumers, nodeCpus }: Parameters): boolean {
+  const load = (Number(arrivalRatePerSecond ?? 0) * Number(processingMs)) / SECOND_MS;
+  const capacity = Number(workers ?? consumers) * Math.max(1, Number(nodeCpus ?? 0));
+  return load > FAR_OVERLOAD_FACTOR * Math.max(1, capacity);
+}

@@ -84,3 +84,11 @@ test('a shorter timer is checked if the run has room for it', () => {
     outcome: expect.stringMatching(/ends|helps/),
   });
 });
+
+test.each([
+  ['s=delete-after&set=processingMs:2h', 'heartbeat'],
+  ['s=one-queue-or-four&set=processingMs:2h', 'more-workers'],
+  ['s=kill-the-coordinator&set=processingMs:1h', 'more-workers'],
+])('jobs that outlast the run and pile up are not taken for work in progress: %s', (link, id) => {
+  expect(getFixes(loadCase(link))[0]).toMatchObject({ id, outcome: 'notChecked' });
+});

@@ -1,7 +1,6 @@
 import type { Parameters } from '../simulation/kernel/types.ts';
 import type { Harm } from '../simulation/scenarios/harm.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { SECOND_MS } from './formulas.ts';
 
 /** A duration below this share of the run's length is not worth a mention. */
 const MIN_DURATION_SHARE = 0.005;
@@ -9,7 +8,6 @@ const MIN_DURATION_SHARE = 0.005;
 const NORMAL_BACKLOG = { jobs: 3, share: 0.1 };
 const WORK_IN_PROGRESS_JOBS = 3;
 const MESSAGES_PER_JOB = 4;
-const FAR_OVERLOAD_FACTOR = 10;
 
 type RunFacts = {
   readonly scenario: Scenario;
@@ -25,8 +23,9 @@ export const getLengthMs = ({ scenario, sinceMs = 0 }: RunFacts): number => scen
 export function getHarmFloor(harm: Harm, run: RunFacts): number {
   const { scenario, arrivals, violatedIds } = run;
   const { unit, invariantIds } = harm;
-  // The invariant's own limit has decided that it matters.
-  if (unit === 'ms' && invariantIds?.some((id) => violatedIds.includes(id))) return Number.MIN_VALUE;
+  // The invariant's own limit has decided that it matters. A percentile may miss the few jobs that violated it.
+  const isViolation = invariantIds?.some((id) => violatedIds.includes(id));
+  if (unit === 'ms' && isViolation && harm.statistic !== 'percentile') return Number.MIN_VALUE;
   const floor = harm.getFloor?.(scenario.parameters);
   if (unit === 'backlog') return Math.max(NORMAL_BACKLOG.jobs + (floor ?? 0), NORMAL_BACKLOG.share * arrivals);
   return floor ?? (unit === 'ms' ? MIN_DURATION_SHARE * getLengthMs(run) : 1);
@@ -35,14 +34,3 @@ export function getHarmFloor(harm: Harm, run: RunFacts): number {
 /** How long a job counts as work in progress. It includes the job's messages, and a few jobs before it. */
 export const getWorkInProgressMs = ({ processingMs, linkMs }: Parameters): number =>
   WORK_IN_PROGRESS_JOBS * (Number(processingMs) + MESSAGES_PER_JOB * Number(linkMs));
-
-/** A backlog of only new jobs is no harm, however large. `newJobs` arrived within `getWorkInProgressMs`. */
-export const isWorkInProgress = ({ unit }: Harm, amount: number, newJobs: number, parameters: Parameters): boolean =>
-  unit === 'backlog' && amount <= newJobs && !isFarOverloaded(parameters);
-
-/** Such a backlog never drains, however new its jobs are. A job that outlasts the run would otherwise hide it. */
-function isFarOverloaded({ arrivalRatePerSecond, processingMs, workers, consumers, nodeCpus }: Parameters): boolean {
-  const load = (Number(arrivalRatePerSecond ?? 0) * Number(processingMs)) / SECOND_MS;
-  const capacity = Number(workers ?? consumers) * Math.max(1, Number(nodeCpus ?? 0));
-  return load > FAR_OVERLOAD_FACTOR * Math.max(1, capacity);
-}

@@ -3,7 +3,9 @@ import type { Command, Micros, Parameters } from '../../simulation/kernel/types.
 import { mergeScripts } from '../../simulation/scenarios/compare.ts';
 import type { Scenario, ScenarioEntry, World } from '../../simulation/scenarios/types.ts';
 import { clamp } from '../../utils/math.ts';
-import type { RunSummary } from './summary.ts';
+
+/** A run, and the start of the period that counts, if it has one. */
+type ScopedRun = { readonly scenario: Scenario; readonly world: World; readonly sinceMs?: number | undefined };
 
 const isChangeOf = (entry: ScenarioEntry, changes: Parameters): boolean =>
   entry.do === 'set' && String(entry.parameter) in changes;
@@ -18,7 +20,7 @@ export const needsRestart = (changes: Parameters, world: World): boolean =>
   world.parameters.some((parameter) => parameter.name in changes && parameter.changes === 'restart');
 
 /** The settings that a fix really changes, within their ranges. A value that the script changes later counts. */
-export function getEffectiveChanges(wanted: Parameters, { scenario, world, sinceMs = 0 }: RunSummary): Parameters {
+export function getEffectiveChanges(wanted: Parameters, { scenario, world, sinceMs = 0 }: ScopedRun): Parameters {
   const parameters = getParametersBefore(scenario, sinceMs);
   const script = scenario.script.filter(({ atMs }) => atMs >= sinceMs);
   const changes = Object.entries(wanted).flatMap(([name, wantedValue]) => {
@@ -38,7 +40,7 @@ export const withChanges = (scenario: Scenario, changes: Parameters): Scenario =
 });
 
 /** The run with a fix. If only a period counts, the fix comes at its start, so that both runs have the same past. */
-export const withFix = ({ scenario, world, sinceMs = 0 }: RunSummary, changes: Parameters): Scenario =>
+export const withFix = ({ scenario, world, sinceMs = 0 }: ScopedRun, changes: Parameters): Scenario =>
   sinceMs === 0 || needsRestart(changes, world)
     ? withChanges(scenario, changes)
     : withCommandsAt(scenario, toCommands(changes), msToMicros(sinceMs));

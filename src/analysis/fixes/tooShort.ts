@@ -4,16 +4,18 @@ import { getLengthMs } from '../../failures/harmFloor.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import { getHarmRules } from '../../worlds/harms.ts';
 import { getParametersBefore } from './changes.ts';
-import type { RunSummary } from './summary.ts';
+import { getAmount, type RunSummary, showsHarm } from './summary.ts';
 import { toEvidence } from './toEvidence.ts';
 
 /* Whether a replay ends before it can show what a change does. */
 
 /** A job that has been in work for this share of the run holds up every measure of waiting. */
 const LONG_JOB_SHARE = 0.25;
+/** A change has only postponed the losses if this share of the jobs that it saves is unfinished. */
+const POSTPONED_SHARE = 0.9;
 
-/** What had not ended when the replay did: the first job, a long job, or a timer that the change shortens or lengthens. */
-export type Unfinished = 'firstJob' | 'longJob' | 'shorterTimer' | 'longerTimer';
+/** What had not ended when the replay did: the first job, a long job, a timer that the change moves, or the saved jobs. */
+export type Unfinished = 'firstJob' | 'longJob' | 'shorterTimer' | 'longerTimer' | 'savedJobs';
 
 type Replayed = { readonly harm: Harm; readonly before: RunSummary; readonly after: RunSummary };
 
@@ -31,13 +33,24 @@ export function findWhyNotRefuted({ harm, before, after }: Replayed): Unfinished
 }
 
 /** A timeout that is longer than the run never fires in it. That confirms nothing while the job it waits for goes on. */
-export function findWhyNotConfirmed({ before, after }: Replayed): Unfinished | undefined {
+export function findWhyNotConfirmed(replayed: Replayed): Unfinished | undefined {
+  if (onlyPostpones(replayed)) return 'savedJobs';
+  const { before, after } = replayed;
   const lengthMs = getLengthMs(after);
   // A duration of 0 turns its timer off.
   const couldFire = (ms: number) => ms > 0 && ms < lengthMs;
   if (!getChangedDurations(before, after).some(({ fromMs, toMs }) => couldFire(fromMs) && toMs > lengthMs))
     return undefined;
   return getJobsInWork(toEvidence(after)).some((job) => outlastsRun(job, after)) ? 'longerTimer' : undefined;
+}
+
+/** A period is cut off while the trouble goes on. Jobs that are still being retried then may fail a moment later. */
+function onlyPostpones({ harm, before, after }: Replayed): boolean {
+  const backlog = getHarmRules(after.world.id).harms.find(({ unit }) => unit === 'backlog');
+  if (before.sinceMs === undefined || !harm.invariantIds?.includes('noJobLost') || backlog === undefined) return false;
+  const saved = getAmount(before, harm) - getAmount(after, harm);
+  const added = getAmount(after, backlog) - getAmount(before, backlog);
+  return showsHarm(after, backlog) && added >= POSTPONED_SHARE * saved;
 }
 
 function endsWithinFirstJob(run: RunSummary): boolean {

@@ -1,5 +1,6 @@
 import type { HarmRules } from '../../failures/harmRules.ts';
-import type { Parameters } from '../../simulation/kernel/types.ts';
+import type { RunHistory } from '../../narration/runHistory.ts';
+import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
 import { countedHarm, durationHarm } from '../../simulation/scenarios/harm.ts';
 import { backlog, deadLetters, duplicates, leaderChanges, leaderlessTime, sumOf } from '../shared/commonHarms.ts';
 import type { ReplicatedQueueMetricId } from './metrics/index.ts';
@@ -9,6 +10,11 @@ import type { ReplicatedQueue } from './types.ts';
 /** A write takes two round trips. Twice that is slow. */
 export const getSlowRequestMs = (parameters: Parameters): number =>
   8 * sumOf(parameters, ['linkMs', 'linkJitterMs', 'diskSyncMs']);
+
+const hasLeaderAt = (atMicros: Micros, { recorded }: RunHistory<ReplicatedQueue>): boolean =>
+  recorded.bands.some(
+    ({ kind, fromMicros, toMicros = Infinity }) => kind === 'leader' && fromMicros <= atMicros && atMicros < toMicros,
+  );
 
 export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {
   harms: [
@@ -28,7 +34,7 @@ export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {
         describe: (time) => `the slowest requests take ${time}`,
         summarize: (time) => `The slowest requests took ${time}`,
       },
-      { isStatistic: true, getFloor: getSlowRequestMs },
+      { statistic: 'percentile', getFloor: getSlowRequestMs },
     ),
     // The latency counts only answered requests, so it misses a cluster that has a leader and answers nothing.
     durationHarm(
@@ -60,6 +66,12 @@ export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {
       isBad: ({ id, data }, run) => run.first('workSucceeded', (other) => other.data.jobId === data.jobId)?.id !== id,
     },
     workFailed: { harmId: 'deadLetters' },
+    electionStarted: {
+      harmId: 'elections',
+      // An election without a leader is how Raft recovers.
+      isBad: ({ data, atMicros }, run) => !data.isPreVote && !data.isTransfer && hasLeaderAt(atMicros, run),
+      getVictim: ({ address }) => address,
+    },
     steppedDown: { harmId: 'leaderChanges' },
     entriesDiscarded: { harmId: 'leaderChanges' },
     operationRetried: { harmId: 'leaderlessMs' },
@@ -74,6 +86,10 @@ export const harmRules: HarmRules<ReplicatedQueue, ReplicatedQueueMetricId> = {
     const { operation } = entry.data;
     return operation.op === 'submit' ? operation.jobId : undefined;
   },
+  findProcessEntry: (address, run) =>
+    run.recorded.end.process(address)?.state === 'candidate'
+      ? run.last('electionStarted', (election) => election.address === address)
+      : undefined,
   leaderKind: 'server',
   faultCommands: {
     hangDisk: { describe: (target) => `the hanging disk of ${target}` },

@@ -5,7 +5,7 @@ import { cite, type ExplanationSentence, type RunHistory } from '../../narration
 import { formatSpan } from '../../narration/wording.ts';
 import { isKind } from '../../simulation/kernel/trace.ts';
 import type { Address, EntryOf, KernelEntry, TraceEntry, WorldTypes } from '../../simulation/kernel/types.ts';
-import { explainDrop, explainSlowdown, NOW, type Sentences } from './faultExplanations.ts';
+import { explainDrop, explainSlowdown, formatPercent, NOW, type Sentences } from './faultExplanations.ts';
 
 /*
  * The faults that acted on a job: on the processes that had it, and on the messages that it depended on. A network fault
@@ -101,6 +101,14 @@ export function findRaisedDelay(run: RunHistory, toId = NOW): Impediments {
   const [firstMs, nowMs] = [Number(run.recorded.scenario.parameters.linkMs), Number(change?.data.value)];
   if (change === undefined || nowMs <= firstMs) return [];
   return [cite(`The network’s delay has been ${formatSpan(nowMs)} since {${change.atMicros}}.`, change)];
+}
+
+/** The latest change of the network's loss rate, if messages now get lost. */
+export function findRaisedLoss(run: RunHistory, toId = NOW): Impediments {
+  const change = run.last('parameterChanged', ({ id, data }) => id <= toId && data.name === 'messageLossProbability');
+  if (change === undefined || change.data.value === 0) return [];
+  const rate = formatPercent(Number(change.data.value));
+  return [cite(`The network has lost ${rate} of the messages since {${change.atMicros}}.`, change)];
 }
 
 /** Adds the length of a fault that is over, so that it doesn't read as if it went on. */

@@ -54,7 +54,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
         summarize: (time) => `A job outside the import waited ${time}`,
       },
       {
-        isStatistic: true,
+        statistic: 'maximum',
         appliesTo: ({ script }) => script.some((entry) => entry.do === 'bulkImport'),
         getFloor: getWaitFloorMs,
       },
@@ -66,7 +66,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
         describe: (time) => `the slowest jobs take ${time}`,
         summarize: (time) => `The slowest jobs took ${time}`,
       },
-      { isStatistic: true, getFloor: getWaitFloorMs },
+      { statistic: 'percentile', getFloor: getWaitFloorMs },
     ),
     countedHarm('retries', 1, ['retry', 'retries'], {
       intendedBy: ['retryStrategy', 'maxAttempts', 'maxReceiveCount'],

@@ -6,6 +6,12 @@ import { type DeskPlayer, getDesk, openSandbox } from './support/deskPlayer.ts';
 
 type Play = (player: DeskPlayer) => DeskPlayer;
 
+const listFollowers = ({ view }: DeskPlayer) =>
+  view.addresses().filter((address) => view.process(address)!.state === 'follower');
+
+const cutOffFollower: Play = (player) =>
+  player.perform({ do: 'partition', sides: [listFollowers(player).slice(0, 1), ['rest']] });
+
 function playUntil(worldId: WorldId, play: Play, status: RegExp): DeskPlayer {
   const player = play(openSandbox(worldId, 3));
   expect(player.waitFor(() => status.test(player.status))).toBeLessThan(30);
@@ -29,6 +35,8 @@ it.each([
   ],
   ['leader-election', (player) => player.slide('cut-off', 1), /2 leaders/, 'step-down'],
   ['replicated-queue', (player) => player.slide('delay', 250), /no leader/, 'timeouts'],
+  ['replicated-queue', cutOffFollower, /has raised its term/, 'pre-vote'],
+  ['work-queue', (player) => player.slide('fails', 1), /just lost/, 'dlq'],
   ['streams', (player) => player.press('poison-next'), /blocks partition/, 'dlt'],
   ['shared-state', (player) => player.slide('apps', 3).slide('load', 1), /duplicate/, 'conditional'],
 ] satisfies [WorldId, Play, RegExp, string][])(
@@ -93,10 +101,24 @@ it('compares a job with one of the same moment if a lower load would not have br
 
 it('doesn’t blame a disruptive server for a lost quorum', () => {
   const player = openSandbox('replicated-queue');
-  const followers = player.view
-    .addresses()
-    .filter((address) => player.view.process(address)!.state === 'follower')
-    .slice(0, 2);
-  player.perform({ do: 'partition', sides: [followers, ['rest']] }).wait(10);
+  player.perform({ do: 'partition', sides: [listFollowers(player).slice(0, 2), ['rest']] }).wait(10);
   expect(player.press('kill-leader').wait(2).diagnose()!.failure!.id).toBe('no-quorum');
+});
+
+it('doesn’t confirm retries that only postpone the losses', () => {
+  const { fixes, foldedFixes } = playUntil('work-queue', (desk) => desk.slide('fails', 1), /just lost/).diagnose()!;
+  expect([...fixes, ...foldedFixes].find(({ offerId }) => offerId === 'retries')?.outcome ?? 'rejected').toMatch(
+    /notChecked|rejected/,
+  );
+});
+
+it('names the same side of a partition in the steps and in the cause', () => {
+  const player = playUntil('replicated-queue', (desk) => desk.slide('cut-off', 2), /still thinks that it leads/);
+  const [, side] = /: (servers \d and \d) could no longer/.exec(JSON.stringify(player.askWhy()))!;
+  expect(player.diagnose()!.cause).toContain(`cut off ${side}`);
+});
+
+it('explains a backlog on a lossy network by the losses', () => {
+  const player = playUntil('work-queue', (desk) => desk.flip('idempotent').slide('loss', 0.3).wait(10), /are waiting/);
+  expect(player.diagnose()!.cause).toMatch(/^30% of the messages get lost/);
 });

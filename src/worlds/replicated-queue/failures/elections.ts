@@ -161,7 +161,7 @@ export const disruptiveServer: RaftFailure = {
     const isViolation =
       run.violates('leaderUndisturbed') &&
       (deposed !== undefined || harmId === 'leaderChanges' || harmId === 'elections');
-    if (deposed === undefined && !isViolation) return undefined;
+    if (deposed === undefined && !isViolation && harmId !== 'elections') return undefined;
     const effect = deposed
       ? `A higher term then deposed ${run.name(deposed.leader)}, a healthy leader.`
       : 'A higher term deposes any leader that hears of it.';

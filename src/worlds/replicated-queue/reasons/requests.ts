@@ -5,7 +5,7 @@ import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts
 import { formatSpan, timeLink } from '../../../narration/wording.ts';
 import type { Address, Micros } from '../../../simulation/kernel/values.ts';
 import { capitalize } from '../../../utils/text.ts';
-import { findRaisedDelay } from '../../shared/jobImpediments.ts';
+import { findRaisedDelay, findRaisedLoss } from '../../shared/jobImpediments.ts';
 import { formatOperation } from '../format.ts';
 import type { Params } from '../parameters.ts';
 import type { Operation } from '../protocol/operations.ts';
@@ -199,7 +199,7 @@ export function explainRequester(address: Address, run: RaftHistory, atMicros: M
     sentences: [
       cite(`${name} wants ${formatGoal(operation)}, and has waited for ${waited}.`, open),
       ...explainUnansweredRequest(sent, run, untilId),
-      ...findRaisedDelay(run, untilId),
+      joinSentences(...findRaisedDelay(run, untilId), ...findRaisedLoss(run, untilId)),
     ],
   };
 }

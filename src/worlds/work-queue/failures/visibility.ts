@@ -111,7 +111,10 @@ export const visibilityTooShort: WorkQueueFailure = {
     const expiry = findMax(findExpiries(run, harmId, 'job'), ({ workMs }) => workMs);
     if (expiry === undefined) return undefined;
     const { parameters } = expiry;
-    const { visibilityTimeoutMs, heartbeatMs, lateDeleteAccepted } = parameters;
+    const { visibilityTimeoutMs, heartbeatMs, lateDeleteAccepted, messageLossProbability } = parameters;
+    // A job that fits is long only while it waits for a lost message. Other jobs then wait because of the losses.
+    const isHeldUpByLoss = messageLossProbability > 0 && getPlainJobMs(parameters) < visibilityTimeoutMs;
+    if (isHeldUpByLoss && (harmId === 'open' || harmId === 'timeInSystemP95Ms')) return undefined;
     const longer = raiseVisibility(run, parameters);
     const wantedMs = longer ? longer.changes.visibilityTimeoutMs! : Infinity;
     // A timeout that is already beyond a vendor's limit shows that the queue is another vendor's.

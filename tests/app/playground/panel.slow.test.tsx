@@ -452,6 +452,14 @@ describe('what covers the panel', () => {
     await expectPrimary('Try the fix');
   });
 
+  it('Why? asks about the verdict’s subject, although another harm is worse at that moment', async () => {
+    open('s=minority-writes');
+    await betAndRun();
+    await playOn();
+    await press('Why?');
+    await screen.findByRole('heading', { name: 'Why does client 1 not know what became of its request?' });
+  });
+
   it('Escape closes Why?, and keeps the focus in the panel', async () => {
     await openAtVerdict('commit-first');
     await heading('At-most-once delivery');

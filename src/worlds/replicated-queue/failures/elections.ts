@@ -157,11 +157,10 @@ export const disruptiveServer: RaftFailure = {
     if (first === undefined) return undefined;
     const { election, fault } = first;
     const deposed = getEndedTenures(run).find(({ toMs, endedBy }) => !endedBy && toMs >= getEntryMs(election));
-    // A raised term violates the guarantee, but costs no time until it reaches the leader.
-    const isViolation =
-      run.violates('leaderUndisturbed') &&
-      (deposed !== undefined || harmId === 'leaderChanges' || harmId === 'elections');
-    if (deposed === undefined && !isViolation && harmId !== 'elections') return undefined;
+    const isViolation = run.violates('leaderUndisturbed');
+    // Until its term reaches the leader, the server's elections are needless, but cost the cluster no time.
+    const isHarmful = deposed !== undefined || harmId === 'elections' || (isViolation && harmId === 'leaderChanges');
+    if (!isHarmful) return undefined;
     const effect = deposed
       ? `A higher term then deposed ${run.name(deposed.leader)}, a healthy leader.`
       : 'A higher term deposes any leader that hears of it.';

@@ -12,9 +12,13 @@ export function toRecentRun(recorded: RecordedRun, rules: HarmRules, sinceMs: nu
   const isPast = (entry: TraceEntry) => getEntryMs(entry) < sinceMs;
   const isEnd = ({ kind }: TraceEntry) => kind === rules.jobDoneKind || rules.jobOutcomeKinds.includes(kind);
   const parameters = { ...recorded.scenario.parameters };
+  const changesInForce = new Map<string, TraceEntry>();
   const pastJobIds = new Set<number>();
   for (const entry of recorded.entries) {
-    if (isPast(entry) && isKind(entry, 'parameterChanged')) parameters[entry.data.name] = entry.data.value;
+    if (isPast(entry) && isKind(entry, 'parameterChanged')) {
+      parameters[entry.data.name] = entry.data.value;
+      changesInForce.set(entry.data.name, entry);
+    }
     const jobId = rules.getJobId(entry);
     if (jobId === undefined) continue;
     if (!isPast(entry)) pastJobIds.delete(jobId);
@@ -22,8 +26,10 @@ export function toRecentRun(recorded: RecordedRun, rules: HarmRules, sinceMs: nu
   }
   const isKept = (entry: TraceEntry) => {
     if (!isPast(entry)) return true;
+    // A cause may say since when a setting has had its value.
+    if (isKind(entry, 'parameterChanged')) return changesInForce.get(entry.data.name) === entry;
     const jobId = rules.getJobId(entry);
-    return jobId === undefined ? entry.kind !== 'parameterChanged' : !pastJobIds.has(jobId);
+    return jobId === undefined || !pastJobIds.has(jobId);
   };
   return { ...recorded, scenario: { ...recorded.scenario, parameters }, entries: recorded.entries.filter(isKept) };
 }

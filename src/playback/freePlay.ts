@@ -1,6 +1,7 @@
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros, Parameters } from '../simulation/kernel/types.ts';
 import { DAY_MS } from '../simulation/scenarios/commands.ts';
+import { JOB_LIMITS, liftsJobLimit } from '../simulation/scenarios/jobLimit.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import { isOnCall } from '../simulation/scenarios/onCall.ts';
 import { isSandbox } from '../simulation/scenarios/sandbox.ts';
@@ -13,9 +14,6 @@ import { isFault, withoutLaterFaults } from './takeover.ts';
 const EXTENSION_MS = 60_000;
 /** The run is extended when this much of it is left. */
 const HORIZON_MS = 15_000;
-
-/** The parameters that limit a world's jobs or requests. 0 is no limit. */
-const JOB_LIMITS = ['itemCount', 'operationCount'];
 
 /** Whether a run can be played freely. A rule's recorded decisions end with the run that they were recorded for. */
 export function canHaveDesk(scenario: Scenario): boolean {
@@ -47,10 +45,6 @@ export function toDeskState(scenario: Scenario, world: World, preset: Scenario |
   const own = scenario.script.map((entry) => isSandbox(scenario) || isUserAction(entry));
   return { scenario, own, off: [], hasDesk: true };
 }
-
-/** Such an entry belongs to the scenario, so that an action before it doesn't drop it. */
-const liftsJobLimit = ({ parameter, value }: ScenarioEntry): boolean =>
-  JOB_LIMITS.some((name) => name === parameter) && value === 0;
 
 /**
  * The scenario that *Keep playing* opens: the same run up to `atMicros`, and then no fault or setting that the user

@@ -6,6 +6,7 @@ import type { Command, Json, KernelEntry, Parameters } from '../../simulation/ke
 import { getCommands } from '../../simulation/scenarios/commands.ts';
 import { mergeScripts } from '../../simulation/scenarios/compare.ts';
 import { formatParameterValue, formatPhrase } from '../../simulation/scenarios/formatParameter.ts';
+import { liftsJobLimit } from '../../simulation/scenarios/jobLimit.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import { createRecovery } from '../../simulation/scenarios/recoveries.ts';
 import type { ParameterDescription, Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
@@ -104,7 +105,7 @@ function toFaultSuspect(fault: Fault, { world, sinceMs = 0 }: RunSummary): Suspe
 function findChanges(history: RunHistory): readonly Change[] {
   const { scenario, world } = history.recorded;
   return scenario.script.flatMap((entry) => {
-    const effect = entry.do === 'set' ? findFirstEffect(entry, history) : undefined;
+    const effect = entry.do === 'set' && !liftsJobLimit(entry) ? findFirstEffect(entry, history) : undefined;
     if (effect === undefined || !isKind(effect, 'parameterChanged')) return [];
     const parameter = world.parameters.find(({ name }) => name === effect.data.name)!;
     const before = history.setting(parameter.name, effect.id - 1)!;

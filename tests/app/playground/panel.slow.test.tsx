@@ -455,8 +455,9 @@ describe('what covers the panel', () => {
   it('Why? asks about the verdict’s subject, although another harm is worse at that moment', async () => {
     open('s=minority-writes');
     await betAndRun();
-    await playOn();
-    await press('Why?');
+    await skipToResult();
+    await heading('Appended is not committed');
+    await press(/^Why\?/);
     await screen.findByRole('heading', { name: 'Why does client 1 not know what became of its request?' });
   });
 

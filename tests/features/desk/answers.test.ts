@@ -88,6 +88,11 @@ describe('in a long run', () => {
     );
   });
 
+  it('says since when an old setting has been in force', () => {
+    const player = openSandbox('work-queue').slide('fails', 1).wait(90);
+    expect(plainText(player.diagnose()!.cause)).toMatch(/^The outage at 7 s has not ended after 1 min 30 s/);
+  });
+
   it('says so if a backlog is older than anything that it suspects', () => {
     const player = openSandbox('work-queue').slide('load', 6).wait(60).slide('load', 0.5).wait(30);
     expect(player.diagnose()).toMatchObject({ failure: undefined, cause: expect.stringMatching(/^That began at/) });

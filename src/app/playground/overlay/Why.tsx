@@ -62,13 +62,14 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
   // An example would give the fix away. An embed has no Back, so its link opens a new tab.
   const nameProps = { examples: showsFixes ? examples : undefined, onOpen: place === 'panel' ? onOpen : undefined };
   const period = answer?.period ?? { knownMicros, untilMicros: msToMicros(scenario.untilMs) };
-  function perform(atMicros: Micros, { commands }: Fix) {
-    performAt(session, atMicros, commands);
+  function perform({ commands }: Fix) {
+    performAt(session, knownMicros, commands);
     closeWhy();
   }
   function tryFix(fix: Fix) {
-    if (isSwitch(fix)) return perform(knownMicros, fix);
-    onOpen(compareWithFix(getSideScenario(scenario, side), fix), session.getState().frontierMicros);
+    if (isSwitch(fix)) return perform(fix);
+    const comparison = compareWithFix(getSideScenario(scenario, side), fix, answer?.period);
+    onOpen(comparison, answer?.period?.knownMicros ?? session.getState().frontierMicros);
     closeWhy();
   }
   const renderFix = (fix: Fix) => <FixCard fix={fix} onPress={() => tryFix(fix)} />;
@@ -110,13 +111,7 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
       <div className={styles.result} aria-live="polite">
         {first && <CauseAndFixes diagnosis={first} period={period} renderFix={renderFix} />}
         <OtherFailures diagnoses={others} period={period} {...nameProps} renderFix={renderFix} />
-        {action && (
-          <FixCard
-            fix={action}
-            buttonLabel="Do it now"
-            onPress={() => perform(session.getState().frontierMicros, action)}
-          />
-        )}
+        {action && <FixCard fix={action} buttonLabel="Do it now" onPress={() => perform(action)} />}
         {hasFailed && <p>{describeError(query)}</p>}
       </div>
       {answer && !isLoading && !isRound(scenario) && (

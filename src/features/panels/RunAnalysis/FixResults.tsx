@@ -41,7 +41,8 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
   const untilMicros = msToMicros(run.untilMs);
   const period = report?.period ?? { knownMicros: untilMicros, untilMicros };
   function tryFix(fix: Fix) {
-    if (!isSwitch(fix)) return onOpen(compareWithFix(run, fix), session.getState().viewMicros);
+    const viewMicros = report?.period?.knownMicros ?? session.getState().viewMicros;
+    if (!isSwitch(fix)) return onOpen(compareWithFix(run, fix, report?.period), viewMicros);
     performAt(session, askedMicros, fix.commands);
     closeRunAnalysis();
   }

@@ -23,8 +23,11 @@ let cancelQuery = () => {};
  */
 export function queryFixes(session: Session, invariantId?: string, attempt?: OnCallAttempt): void {
   const base = createQuery(session, attempt?.original);
-  const askedMicros = getWhyQuery()?.knownMicros ?? session.getState().viewMicros;
-  const scope = getScope(session, askedMicros);
+  // After “Why?”, the question is about the same period, even if a link in that answer has moved the playhead.
+  const why = getWhyQuery();
+  const askedMicros = why?.knownMicros ?? session.getState().viewMicros;
+  const scope = why ? why.scope : getScope(session, askedMicros);
+  const untilMs = microsToMs(why?.answer?.period?.knownMicros ?? askedMicros);
   // A drawer would cover the answer.
   setOpenDrawer(undefined);
   startQuery(
@@ -32,7 +35,7 @@ export function queryFixes(session: Session, invariantId?: string, attempt?: OnC
     { ...base, question: 'fixes', invariantId, attempt, askedMicros, report: undefined },
     {
       kind: 'fixes',
-      scenario: scope ? { ...base.run, untilMs: microsToMs(askedMicros) } : base.run,
+      scenario: scope ? { ...base.run, untilMs } : base.run,
       options: { invariantId, hasDeadlines: attempt !== undefined, playerCommands: attempt?.actions, scope },
     },
   );

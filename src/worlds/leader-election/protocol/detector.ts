@@ -14,6 +14,7 @@ import type { Detector } from './types.ts';
 export const NEW_DETECTOR: Detector = {
   watched: undefined,
   lastHeardMicros: undefined,
+  lastHeartbeatMicros: undefined,
   intervalsMicros: [],
   isSuspected: false,
 };
@@ -29,32 +30,35 @@ export function createDetector(who: Address | undefined, env: Env): Detector {
   return { ...NEW_DETECTOR, watched: who, lastHeardMicros: env.elapsedMicros };
 }
 
-/** A heartbeat of the watched leader has arrived. */
+/** Any message of the watched leader ends the silence. */
+export function recordContact(detector: Detector, env: Env): Detector {
+  return { ...detector, lastHeardMicros: env.elapsedMicros, isSuspected: false };
+}
+
+/** Only the time between two heartbeats is a sample. The wait for the first one can be almost zero. */
 export function recordHeartbeat(detector: Detector, env: Env): Detector {
-  const { lastHeardMicros, intervalsMicros } = detector;
-  const interval = lastHeardMicros === undefined ? undefined : env.elapsedMicros - lastHeardMicros;
+  const { lastHeartbeatMicros, intervalsMicros } = detector;
+  const interval = lastHeartbeatMicros === undefined ? undefined : env.elapsedMicros - lastHeartbeatMicros;
   return {
-    ...detector,
-    lastHeardMicros: env.elapsedMicros,
+    ...recordContact(detector, env),
+    lastHeartbeatMicros: env.elapsedMicros,
     // After the clock was set back, the interval says nothing about the network.
     intervalsMicros:
       interval === undefined || interval < 0
         ? intervalsMicros
         : appendBounded(intervalsMicros, interval, MAX_INTERVALS),
-    isSuspected: false,
   };
 }
 
-/** Mean and deviation of the intervals, in milliseconds. Before the first one, they follow from the configured interval. */
-function getIntervalStats({ intervalsMicros }: Detector, parameters: Params) {
-  const count = intervalsMicros.length;
-  if (count === 0) {
-    const meanMs = parameters.heartbeatIntervalMs;
-    return { meanMs, deviationMs: Math.max(MIN_DEVIATION_MS, meanMs / 4) };
-  }
-  const meanMs = microsToMs(sum(intervalsMicros) / count);
-  const variance =
-    sumBy(intervalsMicros, (micros) => (microsToMs(micros) - meanMs) * (microsToMs(micros) - meanMs)) / count;
+/**
+ * Mean and deviation of the intervals, in milliseconds. The window starts with two estimates, a quarter below and above
+ * the configured interval, so that one early heartbeat doesn't make the next one look late.
+ */
+function getIntervalStats({ intervalsMicros }: Detector, { heartbeatIntervalMs }: Params) {
+  const estimatesMs = [0.75 * heartbeatIntervalMs, 1.25 * heartbeatIntervalMs];
+  const samplesMs = [...estimatesMs, ...intervalsMicros.map(microsToMs)].slice(-MAX_INTERVALS);
+  const meanMs = sum(samplesMs) / samplesMs.length;
+  const variance = sumBy(samplesMs, (ms) => (ms - meanMs) * (ms - meanMs)) / samplesMs.length;
   return { meanMs, deviationMs: Math.max(MIN_DEVIATION_MS, Math.sqrt(variance)) };
 }
 

@@ -12,7 +12,7 @@ import {
   send,
   startTimer,
 } from './coordinator.ts';
-import { createDetector, getPhi, getSuspicionMicros, recordHeartbeat } from './detector.ts';
+import { createDetector, getPhi, getSuspicionMicros, recordContact, recordHeartbeat } from './detector.ts';
 import type { PeerMessage } from './messages.ts';
 import type { CoordinatorSpec } from './specs.ts';
 import type { Coordinator, Detector } from './types.ts';
@@ -63,10 +63,21 @@ export function watchLeader(leader: Address | undefined, env: Env, extraMicros: 
   return { data: { leader, detector }, effects: [startSuspicionTimer(detector, env, extraMicros)] };
 }
 
-/** Counts a heartbeat of the leader that it watches, or begins to watch another one. */
-export function followLeader(coordinator: Coordinator, leader: Address, env: Env, extraMicros: Micros = 0): Result {
-  if (leader !== coordinator.detector.watched) return watchLeader(leader, env, extraMicros);
-  const detector = recordHeartbeat(coordinator.detector, env);
+const recordMessage = (detector: Detector, { message, env }: LeaderEvent): Detector =>
+  message.kind === 'heartbeat' ? recordHeartbeat(detector, env) : recordContact(detector, env);
+
+/** Resets the failure detector, and watches the sender from this message on. */
+export function watchNewLeader(event: LeaderEvent, extraMicros: Micros = 0): Result {
+  const { from: leader, env } = event;
+  const detector = recordMessage(createDetector(leader, env), event);
+  return { data: { leader, detector }, effects: [startSuspicionTimer(detector, env, extraMicros)] };
+}
+
+/** Counts a message of the leader that it watches, or begins to watch another one. */
+export function followLeader(coordinator: Coordinator, event: LeaderEvent, extraMicros: Micros = 0): Result {
+  const { from: leader, env } = event;
+  if (leader !== coordinator.detector.watched) return watchNewLeader(event, extraMicros);
+  const detector = recordMessage(coordinator.detector, event);
   const timer = startSuspicionTimer(detector, env, extraMicros);
   const effects = coordinator.detector.isSuspected ? [note({ kind: 'suspicionWrong', who: leader }), timer] : [timer];
   return { data: { detector }, effects };

@@ -47,8 +47,10 @@ type LeaseObservation = {
 export type Detector = {
   /** The leader that it watches. */
   readonly watched: Address | undefined;
-  /** Own clock; undefined before the first one. */
+  /** When the current silence began, by its own clock. */
   readonly lastHeardMicros: Micros | undefined;
+  /** Undefined before the watched leader's first heartbeat. */
+  readonly lastHeartbeatMicros: Micros | undefined;
   /** The latest intervals between heartbeats, the newest last; at most 100. */
   readonly intervalsMicros: readonly Micros[];
   readonly isSuspected: boolean;

@@ -10,7 +10,7 @@ import {
   send,
   startTimer,
 } from '../coordinator.ts';
-import { followLeader, type LeaderEvent, watchLeader } from '../heartbeats.actions.ts';
+import { followLeader, type LeaderEvent, watchLeader, watchNewLeader } from '../heartbeats.actions.ts';
 import type { CoordinatorSpec } from '../specs.ts';
 import type { Coordinator } from '../types.ts';
 
@@ -27,12 +27,12 @@ export function awaitLeader({ leader }: Coordinator, { env }: Event): Result {
   return leader === undefined ? watchLeader(undefined, env) : {};
 }
 
-export function watchSender(_: Coordinator, { from, env }: LeaderEvent): Result {
-  return watchLeader(from, env);
+export function watchSender(_: Coordinator, event: LeaderEvent): Result {
+  return watchNewLeader(event);
 }
 
-export function followSender(coordinator: Coordinator, { from, env }: LeaderEvent): Result {
-  return followLeader(coordinator, from, env);
+export function followSender(coordinator: Coordinator, event: LeaderEvent): Result {
+  return followLeader(coordinator, event);
 }
 
 // ————— elections —————

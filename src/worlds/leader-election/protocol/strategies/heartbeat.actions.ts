@@ -3,7 +3,7 @@ import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
 import { getNumber } from '../addresses.ts';
 import { type Env, type Event, note, type Result } from '../coordinator.ts';
-import { followLeader, watchLeader } from '../heartbeats.actions.ts';
+import { followLeader, watchLeader, watchNewLeader } from '../heartbeats.actions.ts';
 import type { CoordinatorSpec } from '../specs.ts';
 import type { Coordinator } from '../types.ts';
 
@@ -38,12 +38,12 @@ export function awaitLeader({ leader }: Coordinator, { env }: Event): Result {
   return leader === undefined ? watchLeader(undefined, env, getStaggerMicros(undefined, env)) : {};
 }
 
-export function watchSender(_: Coordinator, { from, env }: HeartbeatEvent): Result {
-  return watchLeader(from, env, getStaggerMicros(from, env));
+export function watchSender(_: Coordinator, event: HeartbeatEvent): Result {
+  return watchNewLeader(event, getStaggerMicros(event.from, event.env));
 }
 
-export function followSender(coordinator: Coordinator, { from, env }: HeartbeatEvent): Result {
-  return followLeader(coordinator, from, env, getStaggerMicros(from, env));
+export function followSender(coordinator: Coordinator, event: HeartbeatEvent): Result {
+  return followLeader(coordinator, event, getStaggerMicros(event.from, event.env));
 }
 
 /** The leader that it has replaced turns out to be alive. */

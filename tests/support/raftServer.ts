@@ -334,6 +334,7 @@ export class RaftServer {
       nowMicros: this.nowMicros,
       elapsedMicros: this.nowMicros,
       parameters: this.parameters as never,
+      initialParameters: this.parameters as never,
       random: () => this.chance,
       fate: () => this.chance,
     };

@@ -45,6 +45,51 @@ describe.each([
   });
 });
 
+describe.each([
+  { change: 'grows', counts: [1, 3] },
+  { change: 'shrinks', counts: [3, 1] },
+  { change: 'shrinks and grows', counts: [2, 1, 2] },
+  { change: 'grows twice from none', counts: [0, 2, 0, 3] },
+])('if the number of Raft clients $change', ({ counts: [clients, ...later] }) => {
+  const script = later.flatMap((value, index): ScenarioEntry[] => [
+    { atMs: 1_000 * (index + 1), do: 'set', parameter: 'clients', value },
+    { atMs: 1_000 * (index + 1) + 500, do: 'submit' },
+  ]);
+  const createRun = () =>
+    new WorldRun(getWorld('replicated-queue')!, { workload: 'jobs', clients }, script).runUntil(4_000);
+
+  it('no job id is reused', () => {
+    const ids = getCreatedJobs(createRun()).map(({ id }) => id);
+    expect(ids.length).toBeGreaterThan(20);
+    expect(ids).toEqual([...new Set(ids)]);
+  });
+
+  it('no client reuses a request number', () => {
+    const requests = createRun()
+      .facts('operationInvoked')
+      .map(({ address, number }) => `${address} ${number}`);
+    expect(requests).toEqual([...new Set(requests)]);
+  });
+});
+
+it.each(['client-1', 'worker-1'])('Raft’s %s reuses no request number after a wiped disk', (target) => {
+  const script = ['crash', 'wipeDisk', 'restart'].map((verb) => ({ atMs: 1_000, do: verb, target }));
+  const run = new WorldRun(getWorld('replicated-queue')!, { workload: 'jobs', workers: 1 }, script).runUntil(2_000);
+  const requests = run.facts('operationInvoked').filter(({ address }) => address === target);
+  const numbers = requests.map(({ number }) => number);
+  expect(requests.at(-1)!.atMs).toBeGreaterThan(1_000);
+  expect(numbers).toEqual([...new Set(numbers)]);
+});
+
+it.each([
+  { staticMembers: false, isNew: true },
+  { staticMembers: true, isNew: false },
+])('after a wiped disk, a consumer is a new member unless it is static: %o', ({ staticMembers, isNew }) => {
+  const script = ['crash', 'wipeDisk', 'restart'].map((verb) => ({ atMs: 4_000, do: verb, target: 'consumer-1' }));
+  const run = new WorldRun(getWorld('streams')!, { staticMembers }, script).runUntil(5_000);
+  expect(run.times('memberJoined', { consumer: 'consumer-1', isNew: true })).toHaveLength(isNew ? 2 : 1);
+});
+
 it('restarted clients upload only the remaining jobs', () => {
   const script = [
     { atMs: 2_200, do: 'crash', target: 'clients' },

@@ -13,13 +13,13 @@ const MAX_CACHED_STREAMS = 64;
  */
 export function getProcessEnv(run: KernelRun, slot: ProcessSlot): Env {
   const { address, clock, env: last } = slot;
-  const { parameters, fate, decider } = run;
+  const { parameters, initialParameters, fate, decider } = run;
   const nowMicros = readClock(clock, run.nowMicros);
   const elapsedMicros = readElapsed(clock, run.nowMicros);
   if (last?.nowMicros === nowMicros && last.elapsedMicros === elapsedMicros && last.parameters === parameters)
     return last;
   const random = last?.random ?? createRandom(run, address);
-  slot.env = { address, nowMicros, elapsedMicros, parameters, random, fate, decider };
+  slot.env = { address, nowMicros, elapsedMicros, parameters, initialParameters, random, fate, decider };
   return slot.env;
 }
 

@@ -89,8 +89,6 @@ export type ProcessSlot = {
   readonly process: Process;
   state: unknown;
   disk: unknown;
-  /** `Process.getIdCounters` at its latest crash. */
-  idCounters: unknown;
   status: ProcessStatus;
   statusSinceMicros: Micros;
   /** The name of the latest state. It survives a crash, for display. */
@@ -135,7 +133,6 @@ export function createProcessSlot(
     process,
     state: undefined,
     disk,
-    idCounters: undefined,
     status: 'up',
     statusSinceMicros: nowMicros,
     stateName: '',

@@ -68,6 +68,7 @@ export type RunSnapshot = {
   readonly version: number;
   readonly deploy: Deploy | undefined;
   readonly announcedStops: readonly Address[];
+  readonly idCounters: ReadonlyMap<Address, unknown>;
   readonly streams: StreamCounts;
   readonly digest: Digest | undefined;
   readonly folds: readonly unknown[];
@@ -77,6 +78,7 @@ export type RunSnapshot = {
 export class KernelRun {
   readonly world: KernelWorld;
   readonly seed: number;
+  readonly initialParameters: Parameters;
   readonly decider: Decider | undefined;
   readonly streams = new RandomStreams();
   readonly links: LinkCache;
@@ -98,6 +100,8 @@ export class KernelRun {
   deploy: Deploy | undefined = undefined;
   /** The addresses whose planned stop the router was told of, until a process boots there. */
   announcedStops: readonly Address[] = [];
+  /** `Process.getIdCounters` of the process that last crashed or left at each address. */
+  idCounters: ReadonlyMap<Address, unknown> = new Map();
   /** For the router. Empty between events. */
   readonly notices: { readonly about: Address; readonly notice: Message; readonly causeId: number }[] = [];
   eventQueue = new EventQueue<ScheduledEvent>();
@@ -111,6 +115,7 @@ export class KernelRun {
   constructor({ world, parameters, seed, folds = [], decider, onEntry, hash }: KernelRunOptions) {
     this.world = world;
     this.seed = seed;
+    this.initialParameters = parameters;
     this.parameters = parameters;
     this.decider = decider;
     this.links = new LinkCache(world, this.streams);
@@ -180,6 +185,7 @@ export class KernelRun {
     return {
       ...{ nowMicros, lastEventMicros, eventCount, seq, lastId, parameters, rules, version, deploy, digest },
       announcedStops: this.announcedStops,
+      idCounters: this.idCounters,
       slots: [...this.slots.values()].map(copyProcessSlot),
       eventQueue: this.eventQueue.copy(),
       inFlight: this.inFlight.copy(),
@@ -199,6 +205,7 @@ export class KernelRun {
     this.version = snapshot.version;
     this.deploy = snapshot.deploy;
     this.announcedStops = snapshot.announcedStops;
+    this.idCounters = snapshot.idCounters;
     this.digest = snapshot.digest;
     this.slots = new Map(snapshot.slots.map((slot) => [slot.address, copyProcessSlot(slot)]));
     this.eventQueue = new EventQueue(snapshot.eventQueue);

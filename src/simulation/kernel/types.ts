@@ -73,6 +73,8 @@ export type Env<P = Parameters> = {
   /** The process's monotonic clock, counted from the start of the run. Use it to measure durations. */
   readonly elapsedMicros: Micros;
   readonly parameters: P;
+  /** The parameters with which the run began. */
+  readonly initialParameters: P;
   /**
    * The next draw in [0, 1) from the process's own stream for `purpose`. For its own decisions; a job's properties use
    * `fate`.
@@ -103,8 +105,8 @@ export interface Process<S = unknown, D = unknown> {
   /** The state as shown by the page, the CLI and the inspector. */
   inspect(state: S): Json;
   /**
-   * What a process that numbers jobs boots from after a crash if its disk is empty. Job ids identify jobs to metrics and
-   * invariants, so no fault may reset their counters. This is not in the trace.
+   * What the next process at this address boots from if its disk is empty, after a wipe or a scale-in. Ids identify jobs,
+   * requests and group members, also to metrics and invariants, so nothing may reset their counters. This is not in the trace.
    */
   getIdCounters?(state: S): D | undefined;
   /** Whether the process receives `diskSynced` events. The trace records the sync either way. */

@@ -64,6 +64,17 @@ const CORRECTIONS: readonly Correction[] = [
   })),
   // A leader that is past its deadline steps down as soon as it is told to.
   { since: 5, world: 'leader-election', scriptSets: 'leaderStopsAtDeadline' },
+  // φ-accrual starts from the configured interval, and samples only the time between two heartbeats.
+  { since: 5, world: 'leader-election', settings: { detector: ['phiAccrual'] } },
+  // The ids of jobs, requests and group members are not reused after a wiped disk or a change of the pool.
+  ...[
+    { world: 'replicated-queue', kind: 'client' },
+    { world: 'replicated-queue', kind: 'worker' },
+    { world: 'streams', kind: 'consumer' },
+  ].flatMap(({ world, kind }) => [
+    { since: 5, world, commands: ['wipeDisk'], targetKind: kind },
+    { since: 5, world, scriptSets: `${kind}s` },
+  ]),
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */

@@ -13,7 +13,15 @@ const totals = { steps: 0, timersFired: 0, moves: 0, endless: 0 };
 function createRandomEnv(seed: number): Env {
   let draws = 0;
   const random = (purpose: string) => draw(seed, purpose, draws++);
-  return { address: 'm', nowMicros: 0, elapsedMicros: 0, parameters: {}, random, fate: () => 0.5 };
+  return {
+    address: 'm',
+    nowMicros: 0,
+    elapsedMicros: 0,
+    parameters: {},
+    initialParameters: {},
+    random,
+    fate: () => 0.5,
+  };
 }
 
 /** Feeds events to a process, tracking its timers so that only running ones fire. */

@@ -14,6 +14,7 @@ function env(nowMicros = 0): Env {
     nowMicros,
     elapsedMicros: nowMicros,
     parameters: { answerTimeoutMs: 12.5 },
+    initialParameters: { answerTimeoutMs: 12.5 },
     random: () => 0.5,
     fate: () => 0.25,
   };

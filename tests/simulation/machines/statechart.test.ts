@@ -94,7 +94,15 @@ describe('a statechart', () => {
 it('a process reports the transitions of its latest event only', () => {
   const process = machineProcess({ machine: door });
   const parameters = { ...PLAIN, hasLock: true };
-  const env = { address: 'door', nowMicros: 0, elapsedMicros: 0, parameters, random: () => 0, fate: () => 0 };
+  const env = {
+    address: 'door',
+    nowMicros: 0,
+    elapsedMicros: 0,
+    parameters,
+    initialParameters: parameters,
+    random: () => 0,
+    fate: () => 0,
+  };
   let { state } = process.boot(undefined, env);
   const send = (kind: string) => {
     ({ state } = process.handle(state, { type: 'message', from: 'guest', message: { kind } }, env));

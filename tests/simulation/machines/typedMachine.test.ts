@@ -70,7 +70,7 @@ describe('a typed machine', () => {
     const process = compareWithXState(own, own.machine);
     const env: Env = {
       ...{ address: 'counter', nowMicros: 0, elapsedMicros: 0 },
-      ...{ parameters: { limit: 2 }, random: () => 0, fate: () => 0 },
+      ...{ parameters: { limit: 2 }, initialParameters: { limit: 2 }, random: () => 0, fate: () => 0 },
     };
     const { state } = process.boot(5, env);
     const after = (event: Parameters<typeof process.handle>[1]) =>

@@ -117,6 +117,11 @@ test.each([
   ['s=two-leaders&do=set:leaderStopsAtDeadline=true@9000', true],
   ['s=two-leaders&set=leaderStopsAtDeadline:false', false],
   ['s=two-leaders&do=set:storageChecksTokens=true@9000', false],
+  ['s=timeout-too-short&set=detector:phiAccrual', true],
+  ['s=kill-the-leader&do=set:clients=2@700', true],
+  ['s=kill-the-leader&do=crash:client-1@400,wipeDisk:client-1@500', true],
+  ['s=kill-the-leader&do=crash:server-1@400,wipeDisk:server-1@500', false],
+  ['s=hot-key&do=crash:consumer-1@4000,wipeDisk:consumer-1@5000', true],
 ])('whether the link %s of engine 4 shows a notice is %s', (query, hasNotice) => {
   const opened = readLink(`#/play?${query}&e=4`, catalogue);
   expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);

@@ -39,6 +39,9 @@ const WORKLOAD_KEY = 'x';
 const FIRST_MANUAL_JOB_ID = 9_001;
 const MANUAL_JOB_ID_COUNT = 999;
 
+/** More jobs than fit into a run's event limit. */
+const ID_RANGE_SIZE = 1_000_000;
+
 /** Client c writes c·1000 + n. From its thousandth write on, the values get longer, so that they differ from those of client c + 1. */
 const SHORT_VALUES = 1_000;
 
@@ -74,7 +77,7 @@ export function submitJob(client: Client, { command: { item }, env }: EventOf<Cl
   if (item !== undefined) return enqueue(client, { operation: createSubmit(item, env), pinnedTo: undefined }, env);
   const next = copyClient(client);
   next.madeByHand += 1;
-  const operation = createSubmit(getManualJobId(getPosition(next.madeByHand, env)), env);
+  const operation = createSubmit(getJobId(next, 'user', env), env);
   return enqueue(next, { operation, pinnedTo: undefined }, env);
 }
 
@@ -153,7 +156,7 @@ function dequeue(client: Client, env: RaftEnv): { readonly client: Client; reado
   }
   next.made += 1;
   next.owed -= 1;
-  const operation = createWorkloadOperation(next.made, env);
+  const operation = createWorkloadOperation(next, env);
   return {
     client: next,
     queued: { operation, pinnedTo: operation.op === 'read' ? getStaleReadServer(env) : undefined },
@@ -174,10 +177,11 @@ function getStaleReadServer(env: RaftEnv): Address | undefined {
   return env.parameters.readMode === 'stale' ? getHomeServer(env) : undefined;
 }
 
-function createWorkloadOperation(nth: number, env: RaftEnv): Operation {
+function createWorkloadOperation(client: Client, env: RaftEnv): Operation {
+  const nth = client.made;
   switch (env.parameters.workload) {
     case 'jobs':
-      return createSubmit(getJobId(getPosition(nth, env)), env);
+      return createSubmit(getJobId(client, 'workload', env), env);
     case 'readsAndWrites':
       return nth % 2 === 1 ? createWrite(nth, env) : { op: 'read', key: WORKLOAD_KEY };
     default:
@@ -198,28 +202,41 @@ function createSubmit(jobId: number, { parameters }: RaftEnv): Operation {
 }
 
 /** The position in the order of all clients: they take turns, so client c of C makes positions c, c + C, c + 2C … */
-function getPosition(nth: number, env: RaftEnv): number {
-  return (nth - 1) * env.parameters.clients + parseAddress(env.address).number!;
+function getPosition(nth: number, client: number, clientCount: number): number {
+  return (nth - 1) * clientCount + client;
 }
 
-/** The number of the job at a position. It skips the numbers that are reserved for a user's jobs. */
-function getJobId(position: number): number {
+/**
+ * The id of the job that a client has just counted. The first clients share the ids in turns, and keep their turns when
+ * `clients` changes. A client that joins later can't know which ids are taken, so it has a range of its own.
+ */
+function getJobId({ made, madeByHand }: Client, source: 'workload' | 'user', env: RaftEnv): number {
+  const client = parseAddress(env.address).number!;
+  const firstClientCount = Math.max(1, env.initialParameters.clients);
+  if (client > firstClientCount) return client * ID_RANGE_SIZE + made + madeByHand;
+  if (source === 'user') return getManualJobId(getPosition(madeByHand, client, firstClientCount));
+  return getWorkloadJobId(getPosition(made, client, firstClientCount));
+}
+
+/** It skips the numbers that are reserved for a user's jobs. */
+function getWorkloadJobId(position: number): number {
   return position < FIRST_MANUAL_JOB_ID ? position : position + MANUAL_JOB_ID_COUNT;
 }
 
 function getManualJobId(position: number): number {
-  return position <= MANUAL_JOB_ID_COUNT ? FIRST_MANUAL_JOB_ID - 1 + position : 1_000_000 + position;
+  return position <= MANUAL_JOB_ID_COUNT ? FIRST_MANUAL_JOB_ID - 1 + position : ID_RANGE_SIZE + position;
 }
 
 /** Operations are evenly spaced, and the clients are spread over one interval. `operationCount` counts all clients together. */
 function scheduleNext(client: Client, env: RaftEnv): readonly Effect[] {
   const { parameters, address } = env;
   const nth = client.made + client.owed + 1;
+  const number = parseAddress(address).number!;
   const limit = parameters.operationCount;
-  if (parameters.workload === 'nothing' || (limit > 0 && getPosition(nth, env) > limit)) {
+  if (parameters.workload === 'nothing' || (limit > 0 && getPosition(nth, number, parameters.clients) > limit)) {
     return [{ kind: 'cancelTimer', name: 'operation' }];
   }
-  const share = nth === 1 ? parseAddress(address).number! / parameters.clients : 1;
+  const share = nth === 1 ? number / parameters.clients : 1;
   const gapMs = Math.max(MIN_INTERVAL_MS, parameters.operationIntervalMs * share);
   return [{ kind: 'startTimer', name: 'operation', afterMicros: msToMicros(gapMs) }];
 }

@@ -3,7 +3,7 @@ import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
 import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import * as actions from './client.actions.ts';
 import { type Client, type ClientDisk, type ClientSpec, inspectClient, NEW_CLIENT } from './client.ts';
-import { isRegistering } from './requester.ts';
+import { getRequestCounter, isRegistering } from './requester.ts';
 
 const { types, guard, action, on } = typedMachine<ClientSpec>();
 
@@ -81,7 +81,7 @@ export const clientMachine = clientSetup.createMachine(config);
 export const client = machineProcess<Client>({
   machine: clientMachine,
   inspect: inspectClient,
-  getIdCounters: ({ made, madeByHand }): ClientDisk => ({ nextNumber: 1, session: undefined, made, madeByHand }),
+  getIdCounters: ({ asker, made, madeByHand }): ClientDisk => ({ ...getRequestCounter(asker), made, madeByHand }),
   keyFacts: ({ asker, returned, refused, unknown }) => ({
     'Asks first': asker.preferred,
     'Open requests': asker.open.length,

@@ -125,6 +125,11 @@ export function toDisk({ nextNumber, session }: Requester): RequesterDisk {
   return { nextNumber, session };
 }
 
+/** A new machine has no session. It continues the numbers, or it would take a late answer for that of a new request. */
+export function getRequestCounter({ nextNumber }: Requester): RequesterDisk {
+  return { nextNumber, session: undefined };
+}
+
 /** The server that this client or worker asks first: they are spread evenly. */
 export function getHomeServer({ address, parameters }: RaftEnv): Address {
   return createAddress('server', ((parseAddress(address).number! - 1) % parameters.servers) + 1);

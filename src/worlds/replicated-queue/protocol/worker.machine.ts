@@ -1,6 +1,7 @@
 import { setup } from 'xstate';
 import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
 import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
+import { getRequestCounter } from './requester.ts';
 import * as actions from './worker.actions.ts';
 import { NEW_WORKER, type RaftWorker, type WorkerSpec } from './worker.ts';
 
@@ -105,6 +106,7 @@ export const workerMachine = workerSetup.createMachine(config);
 /** A worker as a process. Its disk keeps its request numbers and its session, but not its job. */
 export const raftWorker = machineProcess<RaftWorker>({
   machine: workerMachine,
+  getIdCounters: ({ asker }) => getRequestCounter(asker),
   keyFacts: ({ asker, held, succeeded, failed }) => ({
     Job: held?.jobId,
     Delivery: held?.receiveCount,

@@ -15,7 +15,7 @@ export type ConsumerSpec = {
   facts: ConsumerFact;
   commands: never;
   timers: 'request' | 'join' | 'heartbeat' | 'pollDeadline' | 'autoCommit' | 'work' | 'backoff';
-  disk: { readonly starts: number; readonly memberId: string };
+  disk: Pick<ConsumerData, 'starts' | 'memberId'>;
 };
 
 export type ConsumerEvent = BaseEvent<ConsumerSpec>;
@@ -44,6 +44,8 @@ export type OwnedPartition = {
 export type BatchRecord = LogRecord & { readonly status: RecordStatus };
 
 export type ConsumerData = {
+  /** How many times a consumer has started at this address. */
+  readonly starts: number;
   readonly memberId: string;
   /** The generation that it last joined. Undefined before that, and once it has dropped its membership. */
   readonly generation: number | undefined;
@@ -73,6 +75,7 @@ export type ConsumerData = {
 };
 
 export const NEW_CONSUMER: ConsumerData = {
+  starts: 0,
   memberId: '',
   generation: undefined,
   membership: 'current',

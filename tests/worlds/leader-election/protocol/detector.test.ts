@@ -12,6 +12,7 @@ import {
   recordHeartbeat,
 } from '../../../../src/worlds/leader-election/protocol/detector.ts';
 import { logNormalTail, phiAt, silenceFor } from '../../../../src/worlds/leader-election/protocol/phi.ts';
+import { WorldRun } from '../../../support/worldRun.ts';
 
 /** P(Z > z) by Simpson's rule over 40 standard deviations: slow, but independent of our implementation. */
 function tailBySimpson(z: number): number {
@@ -62,6 +63,7 @@ describe('the detector', () => {
     nowMicros: ms * 1_000,
     elapsedMicros: ms * 1_000,
     parameters,
+    initialParameters: parameters,
     random: () => 0,
     fate: () => 0,
   });
@@ -72,6 +74,28 @@ describe('the detector', () => {
     const even = heardAt(1_000, 2_000, 3_000, 4_000);
     const uneven = heardAt(400, 2_000, 2_500, 4_000);
     expect(getSuspicionMs(even, parameters)).toBeLessThan(getSuspicionMs(uneven, parameters));
+  });
+
+  test('the wait for the first heartbeat is no sample', () => {
+    expect(heardAt(5, 1_005).intervalsMicros).toEqual([1_000_000]);
+  });
+
+  test('one early heartbeat doesn’t make a punctual one suspicious', () => {
+    expect(getSuspicionMs(heardAt(1_000, 1_100), parameters)).toBeGreaterThan(parameters.heartbeatIntervalMs);
+  });
+
+  describe.each(['heartbeat', 'bully'])('with the strategy %s on a healthy network', (strategy) => {
+    const settings = { strategy, detector: 'phiAccrual', coordinators: 3 };
+
+    test('suspects nobody at the start', () => {
+      expect(new WorldRun(leaderElection, settings).runUntil(10_000).facts('leaderSuspected')).toEqual([]);
+    });
+
+    test('suspects a crashed leader, but not its successor', () => {
+      const run = new WorldRun(leaderElection, settings, [{ atMs: 5_000, do: 'crash', target: 'leader' }]);
+      const suspects = run.runUntil(20_000).facts('leaderSuspected');
+      expect(new Set(suspects.map(({ who }) => who))).toEqual(new Set([run.facts('crashed')[0]!.address]));
+    });
   });
 
   test('a fixed timeout ignores regularity', () => {
@@ -87,7 +111,7 @@ describe('the detector', () => {
   test('keeps only the latest intervals, and none caused by a clock that was set back', () => {
     const many = heardAt(...Array.from({ length: 300 }, (_, k) => (k + 1) * 10));
     expect(many.intervalsMicros).toHaveLength(100);
-    expect(heardAt(1_000, 500).intervalsMicros).toEqual([1_000_000]);
+    expect(heardAt(0, 1_000, 500).intervalsMicros).toEqual([1_000_000]);
   });
 
   test('suspects nothing while it monitors nobody', () => {

@@ -32,6 +32,7 @@ export class ProcessHarness {
       nowMicros: this.nowMicros,
       elapsedMicros: this.nowMicros,
       parameters,
+      initialParameters: parameters,
       random: () => 0.5,
       fate: () => 0.5,
     };

@@ -14,7 +14,7 @@ import type { Env, Micros } from '../../simulation/kernel/types.ts';
 type RecordedEnd = 'done' | 'failed' | 'failedInOutage' | 'failedAtShutdown' | 'unknown';
 
 export type RecordedAttempt = {
-  /** The number of the worker, from 1. */
+  /** The number of the worker, from 1. It is 0 if the record names no workers. */
   readonly worker: number;
   readonly startMicros: Micros;
   readonly workMicros: Micros;

@@ -37,8 +37,8 @@ function scenarioWith(parameters: object = {}, script: readonly object[] = [], r
 type Attempt = readonly [job: number, worker: string, startMs: number, workMs: number | undefined, ending: string];
 
 /** Every attempt in a run's trace. */
-function attemptsIn(parameters?: object, script?: readonly object[]): readonly Attempt[] {
-  const checked = scenarioWith(parameters, script);
+function attemptsIn(parameters?: object, script?: readonly object[], record?: object): readonly Attempt[] {
+  const checked = scenarioWith(parameters, script, record);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   const attempts: Attempt[] = [];
   const begun = new Map<string, [number, number]>();
@@ -193,4 +193,15 @@ test.each([
 ])('an invalid record is rejected with a one-sentence error: %j', (record, sentence) => {
   const checked = scenarioWith({}, [], record);
   expect(checked.ok ? 'taken' : checked.problem.sentence).toContain(sentence);
+});
+
+const WORKLOAD = { arrivals: '0 100 100', attempts: '1 2 1', works: '300 300 300 300', ends: '.!..' };
+
+test.each([
+  ['names no workers', WORKLOAD],
+  ['has waits, but names no workers', { ...WORKLOAD, waits: '5 5 2000 5' }],
+  ['names workers that the run doesn’t have', { ...WORKLOAD, workers: '0 3 1 9' }],
+])('if the record %s, a replay gives its attempts to any free worker', (_, record) => {
+  const endings = attemptsIn({ retryStrategy: 'requeue' }, [], record).map(([job, , , , ending]) => `${job} ${ending}`);
+  expect(endings.toSorted()).toEqual(['1 done', '2 done', '2 release', '3 done']);
 });

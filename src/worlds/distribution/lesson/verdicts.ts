@@ -173,7 +173,7 @@ const texts: Verdicts = {
     code: { vendor: '.NET', say: '`AddStandardResilienceHandler()` sets Polly’s `MaxRetryAttempts = 3`' },
     fix: {
       preset: 'storm-cures',
-      say: 'Delay the retries, or ration them.',
+      say: 'Ration the retries with a retry budget.',
       price: 'a client may give up although one more try would have worked.',
     },
     recipe: 'retry-budget',

@@ -4,6 +4,7 @@ import { createGoalScenario } from '../../../../src/curriculum/challenge.ts';
 import { getSideScenario } from '../../../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { challenge } from '../../../../src/worlds/distribution/lesson/challenge.ts';
+import { verdicts } from '../../../../src/worlds/distribution/lesson/verdicts.ts';
 import { getPreset, getPresetWorld } from '../../../curriculum/support/library.ts';
 
 type Changes = Partial<Pick<Scenario, 'parameters' | 'script'>>;
@@ -59,6 +60,16 @@ describe('what Workshop 2 says about variants of its runs', () => {
   ])('answers a retry storm with $action: it ends is $ends', ({ script, ends }) => {
     const countInTime = (untilMs: number) => Number(measure('slow-spell', 'second', untilMs, { script }).inTime);
     expect(countInTime(60_000) - countInTime(50_000)).toBe(ends ? 20 : 0);
+  });
+
+  it.for([
+    { side: 'first', words: /delay|backoff|wait/i, recovers: false },
+    { side: 'second', words: /retry budget/i, recovers: true },
+  ] as const)('advises $words against a retry storm only if the service recovers: $recovers', (remedy) => {
+    const { preset, say } = verdicts['slow-spell']!.fix!;
+    const countInTime = (untilMs: number) => Number(measure(preset, remedy.side, untilMs).inTime);
+    expect(countInTime(60_000) > countInTime(50_000)).toBe(remedy.recovers);
+    expect(remedy.words.test(say)).toBe(remedy.recovers);
   });
 
   it.for<Scenario['parameters']>([{ routingDelayMs: 5_000 }, { gracePeriodMs: 2_000 }])(

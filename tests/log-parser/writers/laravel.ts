@@ -28,7 +28,9 @@ const formatStatus = (step: 0 | 1 | 2, { startMs, endMs }: WrittenAttempt) => {
 
 export const laravelWriters = [
   createWriter('Laravel 5.5', (step, time) => `[${time}] ${OLD[step]} ${JOB}`, { lacksJobIds: true }),
-  createWriter('Laravel 8', (step, time, { job }) => `[${time}][${job}] ${OLD[step]} ${JOB}`),
+  createWriter('Laravel 8', (step, time, { job }) => `[${time}][${job}] ${OLD[step]} ${JOB}`, {
+    mayFailSilently: true,
+  }),
   createWriter('Laravel 10', (step, time, attempt) => `  ${time} ${JOB} ....... ${formatStatus(step, attempt)}`, {
     lacksJobIds: true,
   }),

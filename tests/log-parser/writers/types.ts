@@ -34,6 +34,8 @@ export type LogWriter = {
   /** A failure has only an end, and a running attempt isn't seen. */
   readonly lacksStarts?: boolean;
   readonly lacksErrors?: boolean;
+  /** It logs only a job's last failure, so an attempt without an end has failed once its worker starts another. */
+  readonly mayFailSilently?: boolean;
 };
 
 export const toIso = (ms: number): string => new Date(ms).toISOString();

@@ -68,7 +68,7 @@ describe('a valid file', () => {
 
   test('the generator covers every verb, with and without each optional field', () => {
     const seen = new Map<string, number>();
-    for (const input of fc.sample(arbitraryScenario(belfry), { numRuns: 500 })) {
+    for (const input of fc.sample(arbitraryScenario(belfry), { numRuns: 1_500 })) {
       for (const { do: verb, atMs: _, ...fields } of input.script as { do: string; atMs: number }[]) {
         seen.set(verb, (seen.get(verb) ?? 0) + 1);
         for (const name of Object.keys(fields)) seen.set(`${verb}.${name}`, (seen.get(`${verb}.${name}`) ?? 0) + 1);

@@ -152,8 +152,8 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
         return isOwn ? `You ${verb} ${name} ${when}.` : `${capitalize(name)} ${verb} ${when}.`;
       }
       case 'paused': {
-        const end = this.first('resumed', (candidate) => candidate.address === address && candidate.id > entry.id);
-        const length = end === undefined ? '' : `, for ${formatSpan(getEntryMs(end) - getEntryMs(entry))}`;
+        const end = this.first(['resumed', 'crashed'], (next) => next.address === address && next.id > entry.id);
+        const length = end?.kind === 'resumed' ? `, for ${formatSpan(getEntryMs(end) - getEntryMs(entry))}` : '';
         return isOwn ? `You paused ${name} ${when}${length}.` : `${capitalize(name)} was paused ${when}${length}.`;
       }
       case 'diskWiped':

@@ -1,5 +1,6 @@
 import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { Coordinator, JobBoard, LockService, Storage } from '../../src/worlds/leader-election/protocol/index.ts';
+import { faultVerifiers } from './whyFaults.ts';
 import { submissionVerifiers } from './whyInWorkQueue.ts';
 import { getParameterValues, lostContactVerifiers } from './whyLostContact.ts';
 import {
@@ -56,6 +57,7 @@ const ENDS = ['leadershipEnded', 'crashed', 'paused'];
 
 const readings: Vocabulary['readings'] = [
   ...submissionVerifiers,
+  ...faultVerifiers,
   ...lostContactVerifiers,
   // Jobs.
   templateVerifier('{who} assigned {job} to {other} {at}', 'writeAccepted'),
@@ -313,7 +315,7 @@ const readings: Vocabulary['readings'] = [
     (context, { job, who }) => findMatchingEntries('writeAccepted', context, { job, who }).length > 0,
   ),
   templateVerifier(
-    'Nobody led for {n} s, although a coordinator was up and no fault kept it from leading',
+    'Nobody led for (?<n>[\\d.]+) s, although a coordinator was up and no fault kept it from leading',
     ({ view }, { n }) => view.nowMicros >= Number(n) * 1_000_000,
   ),
   templateVerifier('{who} and the storage cannot reach each other [(]{at}[)]', ['partitioned', 'linkCut']),
@@ -383,7 +385,8 @@ const readings: Vocabulary['readings'] = [
   ),
   templateVerifier(
     'It waits for the first write of a leader',
-    (context) => getProcessState<Storage>('storage', context).written === 0,
+    // A write counts once it is on the disk.
+    (context) => findMatchingEntries(['writeAccepted', 'writeRefused'], context).length === 0,
   ),
   templateVerifier('Storage accepted a write with the old fencing token {n}', ({ entries }, { n }) =>
     entries.some(({ kind, data }) => kind === 'writeAccepted' && data.token === Number(n)),

@@ -252,8 +252,22 @@ const readings: Vocabulary['readings'] = [
         context.entries.some((it) => it.kind === 'electionStarted' && it.address === one),
       ),
   ),
-  templateVerifier('{who} asked for votes in terms? {n}(?: to {m})?, but got no majority', (context, { n, m }) =>
-    hasNoWinner(context, n, m),
+  templateVerifier(
+    '{who} asked for votes in terms? {n}(?: to {m})?, but got no majority',
+    (context, { who, n, m = n }) => {
+      // A server that was cut off lags behind, so the range may include a term that another server won.
+      const hasEntry = (kind: string, server: Address) =>
+        context.entries.some(
+          (entry) =>
+            entry.kind === kind &&
+            entry.address === server &&
+            getTerm(entry) >= Number(n) &&
+            getTerm(entry) <= Number(m),
+        );
+      return parseAddresses(who!, context).every(
+        (server) => hasEntry('electionStarted', server) && !hasEntry('leaderElected', server),
+      );
+    },
   ),
   templateVerifier('{who} was told to transfer the leadership to {other} {at}', 'transferStarted'),
   templateVerifier('{who} waits for the votes of the others', 'electionStarted'),
@@ -476,6 +490,12 @@ const readings: Vocabulary['readings'] = [
       getDeliveries(/^request$/, who, undefined, context).length > 0 &&
       (at === undefined ||
         findMatchingEntries(['partitioned', 'linkCut', 'crashed', 'paused'], context, { at }).length > 0),
+  ),
+  templateVerifier(
+    '{who}(?:, without a quorum {at},)? trusted its lease, because its clock was slow',
+    (context, { who }) =>
+      getParameterValues('readMode', context).includes('lease') &&
+      findMatchingEntries('skewed', context, { who }).some(({ data }) => Number(data.ratePpm) < 1_000_000),
   ),
   templateVerifier('[a-z] = {n} had been confirmed before {who} asked', (context, { n, who }) => {
     const wrote = context.entries.find((one) => one.kind === 'operationInvoked' && matchesOperation(n, one))!;

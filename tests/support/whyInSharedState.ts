@@ -52,10 +52,11 @@ const accesses = [
     return next?.data.by === toAddress(who, context) && Number(next.data.row!.likes) <= Number(commit!.data.row!.likes);
   }),
   templateVerifier('{who} committed a write to that row {at}', 'rowCommitted'),
-  templateVerifier('Both read before either wrote', (context) => {
-    const { task, claiming, scheduling } = getView(context).parameters;
-    return task === 'claim' ? claiming === 'readThenWrite' : scheduling === 'checkFirst';
-  }),
+  templateVerifier('Both read before either wrote', (context) =>
+    getView(context).parameters.task === 'claim'
+      ? hadSetting('claiming', (value) => value === 'readThenWrite', context)
+      : hadSetting('scheduling', (value) => value === 'checkFirst', context),
+  ),
   templateVerifier(
     '{who} asked for (?:the counter|the row of {job}) {at}, but {other} held its lock',
     (context, { other, ...groups }) =>

@@ -8,6 +8,7 @@ import type {
   ProducerData,
   QueueMessage,
 } from '../../src/worlds/work-queue/protocol/index.ts';
+import type { Delivery } from '../../src/worlds/work-queue/protocol/queueMessage.ts';
 import { faultVerifiers, getSettingsOverTime, hadSetting } from './whyFaults.ts';
 import {
   type AnswerContext,
@@ -94,6 +95,10 @@ const readings: Vocabulary['readings'] = [
   templateVerifier('It hides {jobs}(?=[,:])', (context, { jobs }) =>
     matchesJobs(jobs, getJobIds(getMessages(context))),
   ),
+  templateVerifier('It hides {n} copies of (?<jobs>\\d+ jobs?):', (context, { n, jobs }) => {
+    const messages = getMessages(context);
+    return messages.length === Number(n) && matchesJobs(jobs, getJobIds(messages));
+  }),
   templateVerifier(
     '(?<=It hides .*){n} (?:is|are) delivered to workers',
     (context, { n }) => getBroker(context).inFlight === Number(n),
@@ -232,8 +237,9 @@ const readings: Vocabulary['readings'] = [
     findMatchingEntries('itemCreated', context, groups).some(({ data }) => data.poison === true),
   ),
   templateVerifier(
-    '{job} is a poison message',
-    (context, groups) => findMatchingEntries('itemCreated', context, groups)[0]!.data.poison === true,
+    // After “Job 7 failed at …:”, “it” is that job, and not the one that was asked about.
+    '(?:Job {n} failed {at}: )?{job} is a poison message',
+    (context, { n, job = n }) => findMatchingEntries('itemCreated', context, { job })[0]?.data.poison === true,
   ),
   templateVerifier('it has failed {times}(?:, and is tried again and again)?', (context, { times }) =>
     context.jobs.some(
@@ -310,7 +316,13 @@ const readings: Vocabulary['readings'] = [
       );
     },
   ),
-  templateVerifier('{job} reached {who} only {at}', 'messageDelivered'),
+  templateVerifier('{job} reached {who} only {at}', (context, { job, who, at }) =>
+    findMatchingEntries('messageDelivered', context, { who, at }).some(({ data }) => {
+      const { others = [], ...first } = data.message as Partial<Delivery> & { others?: readonly Delivery[] };
+      return [first, ...others].some(({ item }) => item?.id === Number(job));
+    }),
+  ),
+  templateVerifier('Nobody has {job} any more', 'jobLost'),
   templateVerifier('{job} did not reach {who} in time', 'visibilityExpired'),
   templateVerifier(
     '{who}, which had job {n}, ',
@@ -514,9 +526,10 @@ export const submissionVerifiers: Vocabulary['readings'] = [
         .timers.some(({ name, dueMicros }) => name === 'arrival' && matchesDuration(span, dueMicros - view.nowMicros)),
     ),
   ),
-  templateVerifier('If no answer comes, {who} submits a job again', (context, { who }) =>
-    getPending(parseAddresses(who!, context), context).some(({ tries }) => tries < getMaxSubmitAttempts(context)),
-  ),
+  templateVerifier('If no answer comes, {who} (?<action>submits a job again|gives up)', (context, { who, action }) => {
+    const pending = getPending(parseAddresses(who!, context), context);
+    return pending.some(({ tries }) => tries < getMaxSubmitAttempts(context)) === (action !== 'gives up');
+  }),
   templateVerifier('{other} has not confirmed yet that it has {jobs}', (context, { jobs }) =>
     matchesJobs(jobs, getJobIds(getPending(context.asked, context))),
   ),

@@ -1,5 +1,5 @@
 import type { Answer, Subject } from '../../src/narration/why.ts';
-import type { Address } from '../../src/simulation/kernel/types.ts';
+import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import { distribution } from './whyInDistribution.ts';
 import { leaderElection } from './whyInLeaderElection.ts';
@@ -196,6 +196,22 @@ function getBestConnectivity({ view }: RunSoFar) {
   return found;
 }
 
+/** Whether the cluster has committed this server's removal. A server that missed the change still counts it as a voter. */
+function isRemoved(server: Address, { entries }: RunSoFar): boolean {
+  const isCommitted = (change: TraceEntry) =>
+    entries.some(
+      ({ kind, id, address, data }) =>
+        kind === 'committed' &&
+        id > change.id &&
+        address === change.address &&
+        Number(data.to) >= Number(change.data.index),
+    );
+  const change = entries.findLast((entry) => entry.kind === 'configurationChanged' && isCommitted(entry));
+  if (change === undefined) return false;
+  const { voters, outgoing = [] } = change.data as Server['configuration'];
+  return ![...voters, ...outgoing].includes(server);
+}
+
 /** The processes that hold waiting jobs. While one is down, no job progresses. */
 const HUBS: readonly Address[] = ['broker', 'dispatcher'];
 
@@ -223,7 +239,8 @@ export function findOmissions(about: Subject, answer: Answer, run: RunSoFar): re
     const { canDecide, voters } = getBestConnectivity(run);
     const isRaft = view.addresses().includes('server-1');
     const others = view.addresses().filter((one) => one === 'lock-service');
-    return isRaft ? (canDecide ? [] : missing(voters)) : missing(others);
+    if (!isRaft) return missing(others);
+    return canDecide ? [] : missing(voters.filter((voter) => !isRemoved(voter, run)));
   }
   const isWaiting =
     about.kind === 'job'

@@ -85,7 +85,7 @@ export const desk: Desk<LeaderElection, LeaderElectionMetricId> = {
       findSubject: (_, moment) => aboutReplacedLeader(moment),
     },
     duplicateAlarm('jobsDoneTwice'),
-    lossAlarm('jobsLost', (moment) => getStats(moment).work.tracker.losses.at(-1)!.jobId),
+    lossAlarm('jobsLost', (moment) => getStats(moment).work.tracker.losses.last!.jobId),
     outageAlarm('broker', 'the job board'),
     outageAlarm('storage', 'the storage'),
     outageAlarm('lock-service', 'the lock service'),

@@ -3,6 +3,7 @@ import { BROKER } from '../shared/addresses.ts';
 import { explainNotQueued, explainProducer, explainResultStore } from '../shared/jobExplanations.ts';
 import { isAboutJob } from './entries.ts';
 import { LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';
+import { SUBMIT_ATTEMPTS } from './protocol/jobProducer.ts';
 import { explainCoordinator } from './reasons/coordinators.ts';
 import { explainDuplicate } from './reasons/duplicates.ts';
 import { explainJobProgress, explainLostJob } from './reasons/jobs.ts';
@@ -46,7 +47,7 @@ export const reasons: Reasons<LeaderElection> = {
     if (address.startsWith('worker-')) return explainWorker(address, run, atMicros);
     if (address.startsWith('coordinator-')) return explainCoordinator(address, run, atMicros);
     const process = run.recorded.end.process(address);
-    if (process?.kind === 'producer') return explainProducer(process, run);
+    if (process?.kind === 'producer') return explainProducer(process, run, SUBMIT_ATTEMPTS);
     return process?.kind === 'result-store' ? explainResultStore(process, run) : undefined;
   },
   noLeader: explainNoLeader,

@@ -96,18 +96,20 @@ export function explainFailedSubmission(
 export function explainProducer(
   { address, data, timers }: ProcessOf<JobsWorld, 'producer'>,
   run: RunHistory<JobsWorld>,
+  maxAttempts: number,
 ): JobReason {
   const pending = data?.pending ?? [];
   const [queue, producer] = [run.name(BROKER), run.name(address)];
   if (pending.length > 0) {
     const ids = formatJobs(pending.map(({ item }) => item.id));
+    const mayRetry = pending.some(({ tries }) => tries < maxAttempts);
     return {
       kind: 'neutral',
       question: `What does ${producer} wait for?`,
       sentences: [
         cite(`${run.capitalisedName(BROKER)} has not confirmed yet that it has ${ids}.`),
         findObstacle(address, BROKER, run),
-        cite(`If no answer comes, ${producer} submits a job again.`),
+        cite(`If no answer comes, ${producer} ${mayRetry ? 'submits a job again' : 'gives up'}.`),
       ],
     };
   }

@@ -9,6 +9,7 @@ import { explanationsByWorld } from '../../../src/worlds/explanations.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
+import { openFirstSide } from '../../support/openLink.ts';
 import { findFalseCaptions } from './findFalseCaptions.ts';
 import { arbitraryUserRun } from './userRuns.ts';
 
@@ -77,4 +78,22 @@ test.each([
   const outcome = narrate(scenario, getWorld(scenario.world)!).captions.find(({ ruleId }) => ruleId === 'outcome')!;
   const caption = { ...outcome, text, atMs: scenario.untilMs, untilMs: scenario.untilMs + 1 };
   expect(findFalseCaptions(scenario, [caption])).toEqual(isTrue ? [] : [expect.stringContaining('is false')]);
+});
+
+test.each([
+  [
+    'a restarted coordinator ends one rebalance and begins the next in the same instant',
+    'commit-after&do=crash:coordinator@15550,set:consumers=3@15700,slowLink:from=consumer-2;to=coordinator;byMs=200@15800,restart:coordinator@19000',
+  ],
+  [
+    'a static member exceeds its max poll interval, and still holds its partitions',
+    'static-members&r=368&until=40000&do=crash:result-store@3998.402',
+  ],
+])('the captions stay true if %s', (_, link) => {
+  const scenario = openFirstSide(link);
+  for (const speed of [0.5, 1]) {
+    const { captions } = narrate(scenario, getWorld(scenario.world)!, { speed, isAuto: true });
+    expect(captions.length).toBeGreaterThan(1);
+    expect(findFalseCaptions(scenario, captions)).toEqual([]);
+  }
 });

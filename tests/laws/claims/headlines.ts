@@ -5,8 +5,9 @@ import { countCommittedLikes, countLostLikes } from './verdicts/sharedState.ts';
 
 /**
  * The numbers that a headline must contain, in order. Undefined skips an aggregate over time that has its own tests.
+ * A list allows any of its numbers.
  */
-export type ExpectedNumbers = (truth: GroundTruth, periods: RunPeriods) => readonly (number | undefined)[];
+export type ExpectedNumbers = (truth: GroundTruth, periods: RunPeriods) => readonly (number | number[] | undefined)[];
 
 /** Measures the periods in which a condition holds. Call `update` after each event. */
 class PeriodTracker {
@@ -118,7 +119,10 @@ const leaderElection = {
     const late = (kind: string): number =>
       truth.findEntries(kind).filter(({ id, data }) => {
         const before = truth.findEntries('writeAccepted').filter((one) => one.id < id);
-        return before.some((one) => (one.data.token as number) > (data.token as number));
+        if (before.some((one) => (one.data.token as number) > (data.token as number))) return true;
+        // Among leaders with equal tokens, the one whose first write came last has replaced the others.
+        const writers = [...new Set(before.flatMap((one) => (one.data.token === data.token ? [one.data.from] : [])))];
+        return writers.slice(0, -1).includes(data.from);
       }).length;
     return [late('writeAccepted'), late('writeRefused')];
   },
@@ -126,10 +130,12 @@ const leaderElection = {
   leaderless(truth: GroundTruth, { leaderless }: RunPeriods) {
     const leaders = getActingLeaders(truth);
     if (leaders.length === 0) return [leaderless.currentPeriodMs(truth.nowMs) / 1_000, undefined];
-    const [newest] = leaders.toSorted((a, b) => truth.memoryOrDisk(b).token - truth.memoryOrDisk(a).token);
+    const getToken = (leader: Address): number => truth.memoryOrDisk(leader).token;
+    const highestToken = Math.max(...leaders.map(getToken));
+    const newest = leaders.filter((leader) => getToken(leader) === highestToken);
     // The time before the first leader doesn't count as a gap.
     const gap = countLeaderChanges(truth) === 0 || leaderless.count < 2 ? [] : [leaderless.lastMs / 1_000];
-    return [Number(newest!.split('-')[1]), ...gap, undefined];
+    return [newest.map((leader) => Number(leader.split('-')[1])), ...gap, undefined];
   },
 };
 

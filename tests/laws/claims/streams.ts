@@ -299,12 +299,13 @@ const groupVerifiers: readonly CaptionVerifier[] = [
   verifier('Reading resumes', (truth) =>
     getGroup(truth).members.every(({ address, partitions }) => partitions.length === 0 || truth.isUp(address)),
   ),
-  verifier(`@ takes over ${PARTITIONS}`, (truth, who, partitions) =>
-    parsePartitions(partitions).every(
-      (one) =>
-        truth.isUp(parseProcess(who)) && getMembers(truth, who).some((member) => member.partitions.includes(one)),
-    ),
-  ),
+  verifier(`@ takes over ${PARTITIONS}`, (truth, who, partitions) => {
+    // The old session of a restarted consumer is a member too, but will never read.
+    const memberId = getConsumer(truth, parseProcess(who))?.memberId;
+    const owned = getMembers(truth, who).find(({ id }) => id === memberId)?.partitions ?? [];
+    const canStart = truth.isUp(parseProcess(who)) && !getGroup(truth).isRebalancing;
+    return canStart && parsePartitions(partitions).every((one) => owned.includes(one));
+  }),
   verifier(
     '@ is a static member, so it gets',
     (truth, who) => truth.isUp(parseProcess(who)) && !getGroup(truth).isRebalancing,

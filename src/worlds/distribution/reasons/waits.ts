@@ -63,7 +63,7 @@ export function explainDispatch(entry: Entry<'jobDispatched'>, run: Distribution
           : [explainWaitAtWorker(entry, trace, run), explainChoice(entry, run)]),
         explainOverload(run, uploaded),
       ],
-      faults,
+      [...faults, trace.arrived === undefined ? findProcessObstacle(DISPATCHER, run) : undefined],
       run,
     ),
   };

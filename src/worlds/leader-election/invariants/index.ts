@@ -59,7 +59,7 @@ const noJobLost: Checker<JobTracker, LeaderElection> = {
   start: jobTrackerFold.start,
   step: jobTrackerFold.step,
   verdict: ({ losses, lost }) => {
-    const [first] = losses;
+    const { first } = losses;
     if (first === undefined) return { kind: 'kept' };
     const others = lost === 1 ? '' : ` (the first of ${lost} so far)`;
     const reason = capitalize(first.because);

@@ -4,6 +4,7 @@ import {
   type JobLocation,
   type ListedJob,
   lostJobs,
+  MAX_LISTED_JOBS,
 } from '../../../simulation/metrics/jobLocations.ts';
 import { BROKER } from '../../shared/addresses.ts';
 import { doneJobs, hasResult } from '../../shared/doneJobs.ts';
@@ -23,7 +24,7 @@ export function getLeaderElectionJobPlaces(view: View, { stats }: LeaderElection
     { title: 'Assigned', rank: 3, jobs: assigned.map(({ jobId, worker }) => ({ id: jobId, who: worker })) },
     lostJobs(
       lost,
-      losses.map(({ jobId, because }) => ({ id: jobId, words: because })),
+      losses.slice(lost - MAX_LISTED_JOBS).map(({ jobId, because }) => ({ id: jobId, words: because })),
     ),
   ] as const;
   return [...assignJobLocations(places, hasResult(view)), doneJobs(view)];

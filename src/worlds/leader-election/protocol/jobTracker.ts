@@ -1,4 +1,5 @@
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
+import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Fold, Micros } from '../../../simulation/kernel/types.ts';
@@ -37,14 +38,19 @@ export type JobTracker = {
    * list.
    */
   readonly strays: readonly number[];
-  /** The first `MAX_LOSSES` losses. */
-  readonly losses: readonly JobLoss[];
+  /** Every loss, the oldest first, so that *Why?* can explain any of them. */
+  readonly losses: ChunkedVector<JobLoss>;
   readonly lost: number;
 };
 
-const MAX_LOSSES = 64;
-
-const INITIAL_TRACKER: JobTracker = { submitted: 0, done: 0, open: emptyMap(), strays: [], losses: [], lost: 0 };
+const INITIAL_TRACKER: JobTracker = {
+  submitted: 0,
+  done: 0,
+  open: emptyMap(),
+  strays: [],
+  losses: emptyVector(),
+  lost: 0,
+};
 
 /** Entry kinds at which a job moves, or at which its last holder may disappear. */
 export const JOB_KINDS: readonly Kind[] = [
@@ -143,7 +149,7 @@ function checkJobs(tracker: JobTracker, jobIds: readonly number[], entry: Entry,
       const loss: JobLoss = { jobId, atMicros: entry.atMicros, entryId: entry.id, because: describeLoss(jobId, entry) };
       next = {
         ...withoutJob(next, jobId),
-        losses: next.losses.length < MAX_LOSSES ? [...next.losses, loss] : next.losses,
+        losses: next.losses.append(loss),
         lost: next.lost + 1,
       };
     }

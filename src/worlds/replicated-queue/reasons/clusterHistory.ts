@@ -62,16 +62,28 @@ export function findLastHeartbeat(address: Address, run: RaftHistory, untilId: n
         run.all(kind, (entry) => entry.address === address && entry.id < beforeId && isVote(entry)).map(getTerm),
       ),
     );
+  const replyTerms = getReplyTerms(address, run);
   let heartbeat: DeliveryEntry | undefined;
   let newestTerm = 0;
   for (const delivery of run.all('messageDelivered', (entry) => entry.address === address && entry.id <= untilId)) {
     const { message } = delivery.data;
     if (message.kind !== 'appendEntries' && message.kind !== 'installSnapshot') continue;
-    if (message.term < Math.max(newestTerm, getLastVoteTerm(delivery.id))) continue;
+    if (message.term < Math.max(newestTerm, getLastVoteTerm(delivery.id), replyTerms.get(delivery.id) ?? 0)) continue;
     newestTerm = message.term;
     heartbeat = delivery;
   }
   return heartbeat;
+}
+
+/** The term in which a server answered a leader's message, by the id of its delivery. A vote that it refused can raise its term too. */
+function getReplyTerms(address: Address, run: RaftHistory): ReadonlyMap<number, Term> {
+  const terms = new Map<number, Term>();
+  for (const { causeId, data } of run.all('messageSent', (sent) => sent.address === address)) {
+    if (data.message.kind !== 'appendEntriesReply') continue;
+    const cause = run.get(causeId);
+    terms.set(cause?.kind === 'diskSynced' ? cause.causeId : causeId, data.message.term);
+  }
+  return terms;
 }
 
 /** The voters that elected a leader, with the requests and replies. */

@@ -110,10 +110,10 @@ function describeOwner(partition: Partition, run: StreamsCaptionContext): string
   const group = getGroup(run.view);
   const owner = findOwner(group, partition);
   if (owner === undefined) return ' It has no owner.';
-  const isReading =
-    !group.isRebalancing &&
-    getOwnership(run.view, partition).kind === 'read' &&
-    [owner.address, COORDINATOR].every((address) => run.isUp(address));
+  const ownership = getOwnership(run.view, partition);
+  // A consumer that has dropped its membership holds on to its partitions until its next poll.
+  const isHeld = ownership.kind === 'read' && ownership.by.data?.membership !== 'lost';
+  const isReading = isHeld && !group.isRebalancing && run.isUp(owner.address) && run.isUp(COORDINATOR);
   return isReading ? ` Only ${run.name(owner.address)} may read it.` : '';
 }
 

@@ -113,6 +113,13 @@ function describeAssignment(entry: Entry<'rebalanceCompleted'>, run: StreamsCapt
   return `${run.subject(gain.consumer)} takes over ${formatPartitions(gain.gained)}, and starts at the committed ${agree(gain.gained, 'offset', 'offsets')}.`;
 }
 
+/** Whether the group still has this assignment, and every owner runs. A restarted consumer is not its old member. */
+function isAssignmentInForce({ data }: Entry<'rebalanceCompleted'>, { view }: StreamsCaptionContext): boolean {
+  const { generation, isRebalancing, members } = getGroup(view);
+  if (isRebalancing || generation !== data.generation) return false;
+  return members.every((member) => member.partitions.length === 0 || getMemberState(member, view) === 'up');
+}
+
 /** The members without a partition, if there are too few partitions for all. */
 function getSpareConsumers({ view }: StreamsCaptionContext): Address[] {
   const { members, isRebalancing } = getGroup(view);
@@ -262,11 +269,9 @@ export const groupRules: readonly CaptionRule[] = [
       return generation === 2 || isCooperativeMove ? Priority.High : Priority.Normal;
     },
     format(entry, run) {
-      const isLatest = run.untilNext('rebalanceStarted', 'memberRemoved');
-      const readers = entry.data.assignment.filter(({ partitions }) => partitions.length > 0);
       return {
         text: describeAssignment(entry, run),
-        holds: () => isLatest() && readers.every(({ consumer }) => run.isUp(consumer)),
+        holds: () => isAssignmentInForce(entry, run),
         about: aboutEntry(entry),
       };
     },

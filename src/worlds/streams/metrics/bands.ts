@@ -17,6 +17,8 @@ type GroupPeriods = {
 export const groupPeriodsMetric: Metric<GroupPeriods, Streams> = {
   id: 'group-periods',
   entryKinds: [
+    'started',
+    'restarted',
     'crashed',
     'diskWiped',
     'paused',

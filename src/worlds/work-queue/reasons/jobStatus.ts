@@ -198,7 +198,10 @@ function explainBuffered({ messageId, holder }: QueueMessage, run: WorkQueueHist
 /** The broker has delivered the message, but no worker has it. */
 function explainInFlight(message: QueueMessage, run: WorkQueueHistory): Sentences {
   const { item, holder, messageId } = message;
-  const hidden = cite(`${formatHidden(message, run)}, then it can deliver it again.`);
+  // A replay's visibility timeout may be endless, which is no setting of the user's.
+  const hidden = run.setting('asRecorded')
+    ? cite('This run replays a log, so a job waits until the log delivered it.')
+    : cite(`${formatHidden(message, run)}, then it can deliver it again.`);
   const delivery = findDelivery(messageId, run);
   if (delivery?.data.receiveCount !== message.receiveCount) return [hidden];
   const { sent, arrived, ignored, ended, crashed, handedBack, requests } = traceDelivery(delivery, run);

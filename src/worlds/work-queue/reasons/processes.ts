@@ -1,3 +1,4 @@
+import { formatCounted } from '../../../format/format.ts';
 import { findObstacle } from '../../../narration/obstacles.ts';
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
 import type { Reason } from '../../../narration/why.ts';
@@ -31,7 +32,7 @@ export function explainProcess(address: Address, run: WorkQueueHistory): Reason<
   const process = run.recorded.end.process(address);
   switch (process?.kind) {
     case 'producer':
-      return explainProducer(process, run);
+      return explainProducer(process, run, run.setting('submitAttempts'));
     case 'broker':
       return explainBroker(run);
     case 'dead-letter-queue':
@@ -143,6 +144,8 @@ function explainBroker(run: WorkQueueHistory): Reason<WorkQueue> {
     const state = inFlight === 1 ? 'it has delivered to a worker' : 'failed and waits for the next attempt';
     return { kind: 'neutral', question, sentences: [cite(`It hides job ${first.item.id}, which ${state}.`)] };
   }
+  const jobCount = new Set([...messages.values()].map(({ item }) => item.id)).size;
+  const noun = jobCount === messages.size ? 'jobs' : `copies of ${formatCounted(jobCount, 'job')}`;
   const counts = [
     inFlight > 0 && `${inFlight} ${inFlight === 1 ? 'is' : 'are'} delivered to workers`,
     delayed > 0 && `${delayed} failed and ${delayed === 1 ? 'waits' : 'wait'} for the next attempt`,
@@ -150,7 +153,7 @@ function explainBroker(run: WorkQueueHistory): Reason<WorkQueue> {
   return {
     kind: 'neutral',
     question,
-    sentences: [cite(`It hides ${messages.size} jobs: ${counts.filter(Boolean).join(', ')}.`)],
+    sentences: [cite(`It hides ${messages.size} ${noun}: ${counts.filter(Boolean).join(', ')}.`)],
   };
 }
 

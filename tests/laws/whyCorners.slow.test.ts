@@ -1,0 +1,157 @@
+import { describe, expect, test } from 'vitest';
+import { explain } from '../../src/analysis/explain.ts';
+import { recordRun } from '../../src/analysis/record.ts';
+import { RunHistory } from '../../src/narration/runHistory.ts';
+import { type Answer, formatAnswer, type Subject } from '../../src/narration/why.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import { getWorld } from '../../src/worlds/index.ts';
+import { openFirstSide } from '../support/openLink.ts';
+import { askEverything } from '../support/overlappingFaults.ts';
+import { runUpTo } from '../support/whyParsing.ts';
+import { findFalseClaims, findOmissions } from '../support/whyVerifiers.ts';
+
+const job = (id: number): Subject => ({ kind: 'job', id });
+const address = (id: string): Subject => ({ kind: 'address', id });
+
+/** Asks at the end of a link's run. `findProblems` verifies the answer, after replacing some of its words. */
+function ask(link: string, about: Subject) {
+  const scenario = openFirstSide(link);
+  const world = getWorld(scenario.world)!;
+  const atMicros = msToMicros(scenario.untilMs);
+  const answer = explain(scenario, world, { about, atMicros, knownMicros: atMicros }).next().value as Answer;
+  const run = runUpTo(scenario, world, atMicros);
+  function findProblems(words = '', replacement = '') {
+    const steps = answer.steps.map((step) => ({ ...step, text: step.text.replaceAll(words, replacement) }));
+    return [...findFalseClaims({ ...answer, steps }, run), ...findOmissions(about, { ...answer, steps }, run)];
+  }
+  return { text: answer.steps.map((step) => step.text).join(' '), findProblems };
+}
+
+type Case = {
+  readonly name: string;
+  readonly link: string;
+  readonly about: Subject;
+  /** A part of the answer, and a false version of it. */
+  readonly says: readonly [isTrue: string, isFalse: string];
+};
+
+describe.each<Case>([
+  {
+    name: 'a crashed load balancer, while a job is on its way to a paused worker',
+    link: 'hung-worker&until=9000&do=crash:dispatcher@6000',
+    about: job(4),
+    says: [' The load balancer crashed at {6000000}.', ''],
+  },
+  {
+    name: 'a poison message in the batch of another job',
+    link: 'whole-batch',
+    about: job(1),
+    says: ['Job 7 failed at', 'Job 1 failed at'],
+  },
+  {
+    name: 'the lengths of two faults',
+    link: 'race&until=30000&set=workers:1,itemCount:1&do=crash:worker-1@100,cut:from=worker-1;to=broker@1000,restart:worker-1@2100,mend:from=worker-1;to=broker@12000',
+    about: job(1),
+    says: ['That lasted 11 seconds', 'That lasted 2 seconds'],
+  },
+  {
+    name: 'a delivery that waited for a paused worker',
+    link: 'sandbox-queue&r=695&until=14249&do=pause:worker-1@9092.536,resume:worker-1@11226.542',
+    about: { kind: 'promise', id: 'eachJobTakesEffectOnce' },
+    says: ['Job 15 reached worker 1', 'Job 14 reached worker 1'],
+  },
+  {
+    name: 'a queue with two copies of a job',
+    link: 'race&until=2000&set=itemCount:1,messageDuplicationProbability:1,processingMs:9000',
+    about: address('broker'),
+    says: ['2 copies of 1 job', '2 jobs'],
+  },
+  {
+    name: 'a producer at its last attempt',
+    link: 'naive&until=4000&set=submitAttempts:1,submitTimeoutMs:9000&do=crash:broker@1',
+    about: address('producer-1'),
+    says: ['producer 1 gives up', 'producer 1 submits a job again'],
+  },
+  {
+    name: 'a job that a replay never delivers again',
+    link: 'your-queue&until=16000&do=crash:worker-2@9903',
+    about: job(12),
+    says: ['This run replays a log', 'The queue hides it for another 4 seconds, then it can deliver it again'],
+  },
+  {
+    name: 'a lease read on a slow clock',
+    link: 'stale-read-lease-drift',
+    about: { kind: 'promise', id: 'linearizable' },
+    says: ['Server 1, without a quorum', 'Server 2, without a quorum'],
+  },
+  {
+    name: 'a paused server that Raft has removed',
+    link: 'membership&r=623&until=375&do=pause:server-1@170.808,partition:server-2~server-3~client-1/rest@229.645',
+    about: { kind: 'noLeader' },
+    says: ['crashed at {300000}', 'crashed at {229645}'],
+  },
+])('the answer about $name', ({ link, about, says: [isTrue, isFalse] }) => {
+  test('is accepted, and a false version is rejected', () => {
+    const { text, findProblems } = ask(link, about);
+    expect(text).toContain(isTrue);
+    expect(findProblems()).toEqual([]);
+    expect(findProblems(isTrue, isFalse)).not.toEqual([]);
+  });
+});
+
+test('a job board’s 101st lost job is explained as lost', () => {
+  const link =
+    'two-leaders&until=9000&set=coordinators:1,arrivalRatePerSecond:20,itemCount:0&do=crash:coordinator-1@1,crash:broker@8000,wipeDisk:broker@8001';
+  expect(ask(link, job(101)).text).toBe(ask(link, job(30)).text.replace('30', '101'));
+  expect(ask(link, job(101)).text).toMatch(/wiped/);
+});
+
+test('a pause that a crash ended doesn’t get the end of a later pause', () => {
+  const faults = 'pause:worker-1@1000,crash:worker-1@2000,restart:worker-1@3000,pause:worker-1;forMs=500@4000';
+  const scenario = openFirstSide(`race&until=5000&do=${faults}`);
+  const run = new RunHistory(recordRun(scenario, getWorld(scenario.world)!), msToMicros(scenario.untilMs));
+  const [first, second] = run.all('paused').map((pause) => run.explainFault(pause).text);
+  expect(first).toMatch(/ at \{1000000\}\.$/);
+  expect(second).toMatch(/ at \{4000000\}, for 500 ms\.$/);
+});
+
+test('a heartbeat of an old term doesn’t count as the end of a Raft server’s silence', () => {
+  const faults = [
+    'slowLink:from=leader;to=server-3;bothWays=false;byMs=740@640',
+    'skew:server-1;ratePpm=5000000@820',
+    'pause:server-1@840',
+    'resume:server-1@900',
+  ];
+  const settings = 'servers:3,preVote:false,workload:readsAndWrites,readMode:leaderLocal,workers:1';
+  const scenario = openFirstSide(`kill-the-leader&r=897&until=1200&set=${settings}&do=${faults.join(',')}`);
+  const script = scenario.script.filter((entry) => entry.do !== 'elect');
+  const texts = askEverything({ ...scenario, script }).map(({ answer }) => formatAnswer(answer).join(' '));
+  const text = texts.find((answer) => answer.startsWith('Why did server 1 ask for votes?'));
+  expect(text).toMatch(/clock of server 1/);
+  expect(text).not.toMatch(/for 0 ms|doesn’t show/);
+});
+
+test('the verifier accepts failed elections whose range of terms includes one that another server won', () => {
+  const faults = [
+    'partition:server-1/rest@680',
+    'skew:server-3;ratePpm=5000000@780',
+    'slowLink:from=server-2;to=server-3;bothWays=false;byMs=480@980',
+    'heal@1460',
+    'mend:from=server-2;to=server-3;bothWays=false@1460',
+    'skew:server-3;ratePpm=1000000@1560',
+  ];
+  const settings = 'preVote:false,duringDiskWrites:nothing,delivery:atMostOnce,workers:1,visibilityTimeoutMs:400';
+  const opened = openFirstSide(`kill-the-leader&r=69&set=${settings}&do=${faults.join(',')}`);
+  const scenario = { ...opened, script: opened.script.filter((entry) => entry.do !== 'elect') };
+  const run = runUpTo(scenario, getWorld(scenario.world)!, msToMicros(scenario.untilMs));
+  const verify = (servers: string) => {
+    const text = `Servers ${servers} asked for votes in terms 5 to 13, but got no majority.`;
+    return findFalseClaims({ question: 'Why?', steps: [{ text }] } as unknown as Answer, run);
+  };
+  expect(run.entries).toContainEqual(
+    expect.objectContaining({ kind: 'leaderElected', address: 'server-4', data: expect.objectContaining({ term: 7 }) }),
+  );
+  expect(verify('1, 3 and 5')).toEqual([]);
+  expect(verify('1, 3 and 4')).not.toEqual([]);
+  expect(verify('1, 2 and 3')).not.toEqual([]);
+});

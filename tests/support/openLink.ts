@@ -1,0 +1,17 @@
+import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+/**
+ * The run of a link such as `naive&do=crash:worker-1@500`. Of a comparison, it is the first side. Unlike in a real link,
+ * `until` may end it before the rest of its script.
+ */
+export function openFirstSide(query: string): Scenario {
+  const [untilKey = '', until] = /&until=(\d+)/.exec(query) ?? [];
+  const opened = readLink(`#/play?s=${query.replace(untilKey, '')}`, catalogue);
+  if (!opened.ok) throw new Error(opened.problem.sentence);
+  const side = getSideScenario(opened.value.scenario, 'first');
+  const untilMs = Number(until ?? side.untilMs);
+  return { ...side, compare: undefined, untilMs, script: side.script.filter(({ atMs }) => atMs <= untilMs) };
+}

@@ -155,3 +155,11 @@ test('the verifier accepts failed elections whose range of terms includes one th
   expect(verify('1, 3 and 4')).not.toEqual([]);
   expect(verify('1, 2 and 3')).not.toEqual([]);
 });
+
+test('a missed deadline for a new leader is explained by the gap, and not by a later change of another setting', () => {
+  const link = 'defaults-consul&until=17000&set=someoneLeadsWithinMs:4000&do=set:storageDiskSyncMs=117@6000';
+  const { text, findProblems } = ask(link, { kind: 'promise', id: 'someoneLeadsEventually' });
+  expect(text).toContain('crashed at {5000000}');
+  expect(text).not.toContain('117');
+  expect(findProblems()).toEqual([]);
+});

@@ -51,4 +51,6 @@ export const reasons: Reasons<LeaderElection> = {
     return process?.kind === 'result-store' ? explainResultStore(process, run) : undefined;
   },
   noLeader: explainNoLeader,
+  // The violation's entry is only the latest disturbance, which need not have caused the gap.
+  promise: ({ id, atMicros }, run) => (id === 'someoneLeadsEventually' ? explainNoLeader(run, atMicros) : undefined),
 };

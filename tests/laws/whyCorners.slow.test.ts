@@ -67,6 +67,18 @@ describe.each<Case>([
     says: ['2 copies of 1 job', '2 jobs'],
   },
   {
+    name: 'a second fault that lasts minutes',
+    link: 'race&until=400000&set=workers:1,itemCount:1&do=crash:worker-1@100,cut:from=worker-1;to=broker@1000,restart:worker-1@2100,mend:from=worker-1;to=broker@343000',
+    about: job(1),
+    says: ['That lasted 5 minutes 42 seconds', 'That lasted 5 minutes 12 seconds'],
+  },
+  {
+    name: 'an idle worker, while jobs wait for one that is being removed',
+    link: 'one-slow-worker&until=9000&set=workers:2,dispatchPolicy:roundRobin,itemCount:6&do=slow:worker-2;factor=20@1,set:workers=1@8000',
+    about: address('worker-1'),
+    says: ['for worker 2', 'for worker 1'],
+  },
+  {
     name: 'a producer at its last attempt',
     link: 'naive&until=4000&set=submitAttempts:1,submitTimeoutMs:9000&do=crash:broker@1',
     about: address('producer-1'),
@@ -131,7 +143,7 @@ test('a heartbeat of an old term doesn’t count as the end of a Raft server’s
   expect(text).not.toMatch(/for 0 ms|doesn’t show/);
 });
 
-test('the verifier accepts failed elections whose range of terms includes one that another server won', () => {
+test('a range of failed terms doesn’t include one that a server won', () => {
   const faults = [
     'partition:server-1/rest@680',
     'skew:server-3;ratePpm=5000000@780',
@@ -144,16 +156,15 @@ test('the verifier accepts failed elections whose range of terms includes one th
   const opened = openFirstSide(`kill-the-leader&r=69&set=${settings}&do=${faults.join(',')}`);
   const scenario = { ...opened, script: opened.script.filter((entry) => entry.do !== 'elect') };
   const run = runUpTo(scenario, getWorld(scenario.world)!, msToMicros(scenario.untilMs));
-  const verify = (servers: string) => {
-    const text = `Servers ${servers} asked for votes in terms 5 to 13, but got no majority.`;
-    return findFalseClaims({ question: 'Why?', steps: [{ text }] } as unknown as Answer, run);
-  };
-  expect(run.entries).toContainEqual(
-    expect.objectContaining({ kind: 'leaderElected', address: 'server-4', data: expect.objectContaining({ term: 7 }) }),
-  );
-  expect(verify('1, 3 and 5')).toEqual([]);
-  expect(verify('1, 3 and 4')).not.toEqual([]);
-  expect(verify('1, 2 and 3')).not.toEqual([]);
+  const hasRange = ({ text }: { text: string }) => text.includes('terms 5 to 13');
+  const { answer } = askEverything(scenario).find((asked) => asked.answer.steps.some(hasRange))!;
+  const step = answer.steps.find(hasRange)!;
+  const verify = (text: string) => findFalseClaims({ ...answer, steps: [{ ...step, text }] }, run);
+  // Server 4 wins term 7, and nobody asks in term 6 during this gap.
+  expect(step.text).toContain('asked for votes in 7 of the terms 5 to 13');
+  expect(verify(step.text)).toEqual([]);
+  expect(verify(step.text.replace('7 of the ', ''))).not.toEqual([]);
+  expect(verify(step.text.replace('7 of the', '9 of the'))).not.toEqual([]);
 });
 
 test('a missed deadline for a new leader is explained by the gap, and not by a later change of another setting', () => {

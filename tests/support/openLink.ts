@@ -9,7 +9,9 @@ import { catalogue } from '../../src/worlds/released.ts';
  */
 export function openFirstSide(query: string): Scenario {
   const [untilKey = '', until] = /&until=(\d+)/.exec(query) ?? [];
-  const opened = readLink(`#/play?s=${query.replace(untilKey, '')}`, catalogue);
+  const preset = catalogue.presets.find(({ preset }) => preset === query.split('&')[0])!;
+  const isShortened = Number(until) < preset.untilMs;
+  const opened = readLink(`#/play?s=${isShortened ? query.replace(untilKey, '') : query}`, catalogue);
   if (!opened.ok) throw new Error(opened.problem.sentence);
   const side = getSideScenario(opened.value.scenario, 'first');
   const untilMs = Number(until ?? side.untilMs);

@@ -7,6 +7,7 @@ import {
   findMatchingEntries,
   getProcessState,
   matchesDuration,
+  type PatternGroups,
   parseAddresses,
   templateVerifier,
   type Vocabulary,
@@ -45,6 +46,16 @@ const hasNoWinner = (context: AnswerContext, from: string | undefined, to = from
   context.entries.every(
     (one) => one.kind !== 'leaderElected' || getTerm(one) < Number(from) || getTerm(one) > Number(to),
   );
+
+const TERMS = String.raw`(?:(?<count>\d+) of the )?terms? {n}(?: to {m})?`;
+
+/** Whether nobody won the terms from `n` to `m`, or at least `count` of those in which a server asked for votes. */
+function wereNotWon(context: AnswerContext, { count, n, m = n }: PatternGroups): boolean {
+  if (count === undefined) return hasNoWinner(context, n, m);
+  const started = new Set(findMatchingEntries('electionStarted', context).map(getTerm));
+  const inRange = [...started].filter((term) => term >= Number(n) && term <= Number(m));
+  return inRange.filter((term) => hasNoWinner(context, String(term))).length >= Number(count);
+}
 
 const matchesOperation = (words: string | undefined, { data }: TraceEntry): boolean =>
   (words!.match(/\d+/g) ?? []).every((number) => JSON.stringify(data.operation).includes(number));
@@ -245,30 +256,14 @@ const readings: Vocabulary['readings'] = [
     },
   ),
   templateVerifier(
-    '{who} (?:asked for votes at the same time, each for itself|waited equally long and asked for votes together): no server won terms? {n}(?: to {m})?',
-    (context, { who, n, m }) =>
-      hasNoWinner(context, n, m) &&
+    `{who} (?:asked for votes at the same time, each for itself|waited equally long and asked for votes together): no server won ${TERMS}`,
+    (context, { who, count, n, m }) =>
+      wereNotWon(context, { count, n, m }) &&
       parseAddresses(who!, context).every((one) =>
         context.entries.some((it) => it.kind === 'electionStarted' && it.address === one),
       ),
   ),
-  templateVerifier(
-    '{who} asked for votes in terms? {n}(?: to {m})?, but got no majority',
-    (context, { who, n, m = n }) => {
-      // A server that was cut off lags behind, so the range may include a term that another server won.
-      const hasEntry = (kind: string, server: Address) =>
-        context.entries.some(
-          (entry) =>
-            entry.kind === kind &&
-            entry.address === server &&
-            getTerm(entry) >= Number(n) &&
-            getTerm(entry) <= Number(m),
-        );
-      return parseAddresses(who!, context).every(
-        (server) => hasEntry('electionStarted', server) && !hasEntry('leaderElected', server),
-      );
-    },
-  ),
+  templateVerifier(`{who} asked for votes in ${TERMS}, but got no majority`, wereNotWon),
   templateVerifier('{who} was told to transfer the leadership to {other} {at}', 'transferStarted'),
   templateVerifier('{who} waits for the votes of the others', 'electionStarted'),
 

@@ -3,12 +3,12 @@ import { findObstacle } from '../../../narration/obstacles.ts';
 import { cite, type ExplanationSentence } from '../../../narration/runHistory.ts';
 import type { Reason } from '../../../narration/why.ts';
 import { formatJobs, timeLink } from '../../../narration/wording.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { explainSlowdown } from '../../shared/faultExplanations.ts';
 import { withFaults } from '../../shared/jobImpediments.ts';
-import { CLIENTS, DISPATCHER, getCopyId, RESULTS } from '../protocol/index.ts';
+import { CLIENTS, DISPATCHER, getCopyId, getWorkerNumber, RESULTS } from '../protocol/index.ts';
 import type { Distribution, Entry } from '../types.ts';
 import { getWorkerLoads, type WorkerLoad } from '../workerLoads.ts';
 import { explainBusyEjections, explainExclusion, isAvailable } from './availability.ts';
@@ -47,9 +47,12 @@ export function explainProcess(
   const exclusion = explainExclusion(address, run, atId);
   if (exclusion !== undefined) return exclusion;
   if (run.setting('nodeCpus') > 0) return explainNode(address, explainPolicy(run, atId), run);
-  return load.working === undefined
-    ? explainIdleWorker(load, loads, run, atId)
-    : explainBusyWorker(load, load.working, run, atId);
+  if (load.working !== undefined) return explainBusyWorker(load, load.working, run, atId);
+  // Jobs may still wait for a worker that a scale-in is removing.
+  const highestWorker = Math.max(
+    ...getProcesses(run.recorded.end, 'worker').map((worker) => getWorkerNumber(worker.address)),
+  );
+  return explainIdleWorker(load, getWorkerLoads(run, isUntil(atMicros), highestWorker), run, atId);
 }
 
 const isIdle = ({ working, waiting }: WorkerLoad): boolean => working === undefined && waiting.length === 0;

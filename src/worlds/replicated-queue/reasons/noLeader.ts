@@ -172,7 +172,11 @@ function explainFailedElections({ failed }: Gap, run: RaftHistory): ExplanationS
   if (earliest === undefined) return undefined;
   const terms = [...new Set(failed.map(getTerm))];
   const [first, last] = [Math.min(...terms), Math.max(...terms)];
-  const range = first === last ? `term ${first}` : `terms ${first} to ${last}`;
+  const span = first === last ? `term ${first}` : `terms ${first} to ${last}`;
+  // A candidate that is cut off lags behind, and a winner may be deposed before a majority follows it.
+  const hasWinner =
+    run.first('leaderElected', (entry) => getTerm(entry) > first && getTerm(entry) < last) !== undefined;
+  const range = hasWinner ? `${terms.length} of the ${span}` : span;
   const formatCandidates = (elections: readonly Election[]) =>
     capitalize(
       formatProcesses(

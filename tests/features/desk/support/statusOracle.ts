@@ -62,7 +62,7 @@ const NO_LEADER: Line = {
   text: /^There is no leader\.$/,
   amount: (facts) => Number(facts.level('leadersNow') === 0),
   alarmsAt: 1,
-  why: /^Why (is there no leader|does nobody lead)\?$/,
+  why: /^Why (is there no leader( with a quorum)?|does nobody lead)\?$/,
 };
 
 const WAIT = /wait|^Where is|[Pp]ending/;

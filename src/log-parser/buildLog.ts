@@ -9,6 +9,13 @@ import { compareStarts, resolveOverlap, type StartedAttempt } from './startedAtt
 import type { StartedJobs } from './startedJobs.ts';
 import { type Lane, mergeThreads, nameWorkers, ThreadAssignment } from './workers.ts';
 
+/** A job's own attempts keep their order, even if they have the same start. */
+function sortByStart(jobs: readonly (readonly StartedAttempt[])[]): StartedAttempt[] {
+  const remaining = jobs.map((attempts) => attempts.values());
+  const sorted = jobs.flat().sort(compareStarts);
+  return sorted.map(({ job }) => remaining[job]!.next().value!);
+}
+
 /** Assigns each attempt to a thread, and resolves overlaps with earlier attempts. */
 function assignThreads(inOrder: readonly StartedAttempt[], precisionMs: number, warnings: string[]): readonly Lane[] {
   const assignment = new ThreadAssignment(precisionMs);
@@ -47,7 +54,7 @@ export function buildLog(
   clockFormat?: ClockFormat,
 ): QueueLog {
   const started = jobs.map(({ attempts }) => attempts);
-  const inOrder = started.flat().sort(compareStarts);
+  const inOrder = sortByStart(started);
   markRunningAttempts(started, inOrder, precisionMs);
   // Assigning workers spreads out attempts with the same rounded start, in an order that the file doesn't have.
   const loggedStarts = new Map(precisionMs > 1 ? inOrder.map((attempt) => [attempt, attempt.startMs]) : []);

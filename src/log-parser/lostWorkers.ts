@@ -50,13 +50,13 @@ export function markLostAttempts(
     warnings.push(`${formatCounted(retriedCount, 'attempt has', 'attempts have')} no end. We take the usual time.`);
 }
 
-/** The crash of each lost attempt's worker, in order of time. `workers` are in order of their numbers. */
+/** The crash of each lost attempt's worker, in order of time. `workers` are in order of their numbers. A crash comes after its attempt's start, because the previous attempt may end at that instant. */
 export function listLostWorkers(workers: readonly Lane[]): readonly LostWorker[] {
   return workers
     .flatMap(({ attempts }, index) =>
       attempts.flatMap(({ fate, startMs, endMs, crashMs = startMs }, position) =>
         fate === 'lost' && endMs === undefined
-          ? [{ worker: index + 1, atMs: Math.max(startMs, crashMs), restartMs: attempts[position + 1]?.startMs }]
+          ? [{ worker: index + 1, atMs: Math.max(startMs + 1, crashMs), restartMs: attempts[position + 1]?.startMs }]
           : [],
       ),
     )

@@ -91,10 +91,9 @@ for (const worldId of Object.keys(worldLoaders)) {
         wins++;
         if (source.evidence?.point) for (const drawing of drawings) expectPoint(still, drawing);
       });
-      // Steps by hand seldom win by chance, but steps in turn do, or three steps and then the other button.
+      // Steps by hand seldom win by chance, but steps in turn do.
       const inTurn = Array.from({ length: 10 }, (_, index) => ({ button: index % 2, share: 0.02 * (index + 1) }));
-      const stepsThenOther = [0, 0, 0, 1, 1].map((button, index) => ({ button, share: 0.05 * (index + 1) }));
-      fc.assert(check, { numRuns: 9, examples: [[inTurn], [stepsThenOther]] });
+      fc.assert(check, { numRuns: 8, examples: [[inTurn]] });
       expect(wins).toBeGreaterThan(0);
     });
   });

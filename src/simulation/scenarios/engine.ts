@@ -66,6 +66,8 @@ const CORRECTIONS: readonly Correction[] = [
   { since: 5, world: 'leader-election', scriptSets: 'leaderStopsAtDeadline' },
   // φ-accrual starts from the configured interval, and samples only the time between two heartbeats.
   { since: 5, world: 'leader-election', settings: { detector: ['phiAccrual'] } },
+  // A worker that is added at time 0 gets jobs.
+  { since: 5, world: 'distribution', scriptSets: 'workers', others: { scaleEveryMs: 0 } },
   // The ids of jobs, requests and group members are not reused after a wiped disk or a change of the pool.
   ...[
     { world: 'replicated-queue', kind: 'client' },

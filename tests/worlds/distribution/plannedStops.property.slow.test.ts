@@ -108,3 +108,10 @@ test('with crashes and pauses too, the dispatcher keeps its own rules, and no at
     OPTIONS,
   );
 });
+
+test('a worker that is added at time 0 gets jobs, although later ones would warm up', () => {
+  const parameters = { dispatchPolicy: 'roundRobin', workers: 1, scaleEveryMs: 700, workerStartMs: 600 };
+  const run = play(parameters, [{ atMs: 0, do: 'set', parameter: 'workers', value: 2 }]);
+  expect(run.facts('jobDispatched', { to: 'worker-2' })[0]!.atMs).toBeLessThan(600);
+  expect(run.dispatcher.starting).toEqual([]);
+});

@@ -7,7 +7,12 @@ import type { Evidence } from '../../src/scene/result/evidence.ts';
 import type { Fact, WorldFacts } from '../../src/scene/result/fact.ts';
 import type { Mark } from '../../src/scene/scene.ts';
 import { formatAddress } from '../../src/simulation/kernel/addresses.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { worldLoaders } from '../../src/worlds/loaders.ts';
+import { GOAL_ATTEMPTS } from '../curriculum/support/goalAttempts.ts';
+import { playGoal } from '../curriculum/support/playGoal.ts';
+import { workshops } from '../curriculum/support/workshops.ts';
 import '../support/propertySeed.ts';
 import { addPresses, getStill, loadStillSources, readRuns, type Still } from '../support/stills.ts';
 
@@ -68,6 +73,7 @@ function expectPoint({ evidence, runs }: Still, drawing: ResultDrawing): void {
 
 for (const worldId of Object.keys(worldLoaders)) {
   const { facts, authored, goals } = await loadStillSources(worldId);
+  await loadCatalogue(worldId);
 
   describe(`the stills of ${worldId}`, () => {
     it.each(authored)('$name shows its highlighted fact, with legible text', (source) => {
@@ -79,8 +85,8 @@ for (const worldId of Object.keys(worldLoaders)) {
     it.each(goals)('$name stays legible after random presses, and highlights a win', (source) => {
       const press = fc.record({ button: fc.nat(3), share: fc.integer({ min: 0, max: 45 }).map((n) => n / 100) });
       let wins = 0;
-      const check = fc.property(fc.array(press, { minLength: 1, maxLength: 8, size: 'max' }), (presses) => {
-        const { still, moment } = getStill(facts, { ...source, scenario: addPresses(source.scenario, presses) });
+      const checkRun = (scenario: Scenario) => {
+        const { still, moment } = getStill(facts, { ...source, scenario });
         const drawings = drawLegibly(still);
         drawLegibly({
           ...still,
@@ -90,10 +96,18 @@ for (const worldId of Object.keys(worldLoaders)) {
         if (!moment.isRevealed) return;
         wins++;
         if (source.evidence?.point) for (const drawing of drawings) expectPoint(still, drawing);
-      });
-      // Steps by hand seldom win by chance, but steps in turn do.
-      const inTurn = Array.from({ length: 10 }, (_, index) => ({ button: index % 2, share: 0.02 * (index + 1) }));
-      fc.assert(check, { numRuns: 8, examples: [[inTurn]] });
+      };
+      const presses = fc.array(press, { minLength: 1, maxLength: 8, size: 'max' });
+      fc.assert(
+        fc.property(presses, (some) => checkRun(addPresses(source.scenario, some))),
+        { numRuns: 7 },
+      );
+      // Random presses need not win, so the goal's recorded solution is played too.
+      const lessonId = workshops.find(({ steps }) =>
+        steps.some((step) => step.kind === 'run' && step.goal === source.goal),
+      )!.lesson.id;
+      const [solution] = Object.values(GOAL_ATTEMPTS[`${lessonId}/${source.name}`]!.solutions);
+      checkRun(playGoal(source.scenario.preset!, source.goal, solution!).scenario);
       expect(wins).toBeGreaterThan(0);
     });
   });

@@ -40,10 +40,12 @@ const MIN_QUEUEING_UTILISATION = 0.5;
 export const limitTooLow: DistributionFailure = {
   id: 'limit-too-low',
   harms: CONGESTION_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const first = run.first(['jobRefused', 'jobHeldBack'], ({ data }) => !('hasNoWorker' in data));
     const peak = findPeak(run, ({ parameters }) => parameters.openJobsLimit === first?.data.limit);
     if (first === undefined || peak === undefined) return undefined;
+    // Timeouts that began before the limit stopped any job have another cause.
+    if (harmId === 'gaveUp' && run.first('clientGaveUp', ({ id }) => id < first.id)) return undefined;
     const { limit } = first.data;
     const workers = getCapacity(peak.parameters);
     // A job also counts while it and its answer travel.

@@ -69,6 +69,8 @@ function findExtraCopies(run: DistributionEvidence, workerFaults: ReturnType<typ
   return delivered.filter((job) => firstCopies.get(job.data.itemId) !== job);
 }
 
+const STORM_CURES: readonly string[] = ['openJobsLimit', 'retryBudget', 'maxAttempts'];
+
 export const retryStorm: DistributionFailure = {
   id: 'retry-storm',
   harms: CONGESTION_HARMS,
@@ -81,8 +83,11 @@ export const retryStorm: DistributionFailure = {
     const { clientTimeoutMs, maxAttempts, retryBudget } = run.getParametersAt(getEntryMs(first));
     const down = new Set(workerFaults.flatMap(({ fault, workers }) => (fault.hasEnded ? [] : workers))).size;
     const workers = getCapacity(phase.parameters) - down;
-    const jobs = run.all('itemCreated', ({ id }) => id > first.id).length;
-    const isStorm = phase.load < workers && phase.load * (1 + copies.length / Math.max(1, jobs)) >= workers;
+    // The calm after a cure would hide the storm in an average.
+    const cure = run.first('parameterChanged', ({ id, data }) => id > first.id && STORM_CURES.includes(data.name));
+    const isInStorm = ({ id }: { readonly id: number }) => id >= first.id && id < (cure?.id ?? Infinity);
+    const copiesPerJob = copies.filter(isInStorm).length / Math.max(1, run.all('itemCreated', isInStorm).length);
+    const isStorm = phase.load < workers && phase.load * (1 + copiesPerJob) >= workers;
     if (!isStorm || (retryBudget > 0 && retryBudget <= HEADROOM * RETRY_BUDGET)) return undefined;
     const budget = retryBudget === 0 ? 'no retry budget' : `a retry budget of ${formatShare(retryBudget)}`;
     return {

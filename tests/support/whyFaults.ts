@@ -98,15 +98,6 @@ export const faultVerifiers: Vocabulary['readings'] = [
   templateVerifier('The number of workers was lowered {at}', (context, { at }) =>
     findMatchingEntries('parameterChanged', context, { at }).some(({ data }) => data.name === 'workers'),
   ),
-  templateVerifier('The network’s delay has been {span} {at}', (context, { span, at }) => {
-    const last = findMatchingEntries('parameterChanged', context).findLast(({ data }) => data.name === 'linkMs');
-    return last?.atMicros === Number(at) && matchesDuration(span, 1_000 * Number(last.data.value));
-  }),
-  templateVerifier('The network has lost {n}% of the messages {at}', (context, { n, at }) => {
-    const changes = findMatchingEntries('parameterChanged', context);
-    const last = changes.findLast(({ data }) => data.name === 'messageLossProbability');
-    return last?.atMicros === Number(at) && Math.abs(100 * Number(last.data.value) - Number(n)) < 0.5;
-  }),
   templateVerifier('That message was dropped on purpose', (context) => wasDropped('byHand', context)),
   templateVerifier('{who} had left {at}', 'left'),
   templateVerifier('The run doesn’t show the cause', () => true),

@@ -40,6 +40,14 @@ export const lostContactVerifiers: readonly SentenceVerifier[] = [
   templateVerifier('at a loss rate of {n}%', (context, { n }) =>
     getParameterValues('messageLossProbability', context).some((rate) => Math.round(Number(rate) * 100) === Number(n)),
   ),
+  templateVerifier('The network’s delay has been {span} {at}', (context, { span, at }) => {
+    const last = getChanges('linkMs', context).at(-1);
+    return last?.atMicros === Number(at) && matchesDuration(span, 1_000 * Number(last.data.value));
+  }),
+  templateVerifier('The network has lost {n}% of the messages {at}', (context, { n, at }) => {
+    const last = getChanges('messageLossProbability', context).at(-1);
+    return last?.atMicros === Number(at) && Math.round(100 * Number(last.data.value)) === Number(n);
+  }),
   templateVerifier('A message from {who} to {other} was dropped on purpose {at}', 'messageDropped'),
   templateVerifier('A message from {who} to {other} was still on its way after {span}', (context, { who, other }) =>
     findMatchingEntries('messageSent', context, { who, other }).some(

@@ -90,7 +90,8 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   const latecomer = await room.openParticipant();
   await controls(latecomer).waitFor();
   await expectFollowing(wall, [phone, latecomer]);
-  expect(await getValue(latecomer, 'Message loss')).toBe('60%');
+  // The latecomer has the run before it has replayed it up to the wall's moment.
+  await expect.poll(() => getValue(latecomer, 'Message loss')).toBe('60%');
 
   await button(wall, 'Start again').click();
   await expect.poll(() => getValue(latecomer, 'Message loss')).toBe('0%');

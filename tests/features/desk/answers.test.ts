@@ -127,3 +127,17 @@ it('explains a backlog on a lossy network by the losses', () => {
   const player = playUntil('work-queue', (desk) => desk.flip('idempotent').slide('loss', 0.3).wait(10), /are waiting/);
   expect(player.diagnose()!.cause).toMatch(/^30% of the messages get lost/);
 });
+
+it('names the overload, and not the slow worker, if even healthy workers couldn’t keep up', () => {
+  const play: Play = (desk) => desk.perform({ do: 'slow', target: 'worker-3', factor: 3 }).wait(3).slide('load', 6);
+  const { failure, fixes } = playUntil('distribution', (desk) => play(desk).wait(6), /timed out/).diagnose()!;
+  expect([failure?.id, fixes[0]?.offerId]).toEqual(['overload', 'limit']);
+});
+
+it('names what the user did to the network, while a client retries on another server', () => {
+  const player = openSandbox('replicated-queue', 3).slide('cut-off', 2).flip('check-quorum');
+  for (let seconds = 0; seconds < 20; seconds++)
+    if (/Nothing has been committed/.test(player.wait(1).status))
+      expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/network split|partition/);
+  expect.hasAssertions();
+});

@@ -16,7 +16,7 @@ import {
   USUAL_BREAK_MS,
   USUAL_THRESHOLD,
 } from './fixes.ts';
-import { getLongestRequestMs, getLongestWorkMs, getPeakLoad } from './load.ts';
+import { findPeak, getLongestRequestMs, getLongestWorkMs, getPeakLoad, getUtilisation } from './load.ts';
 import { findTotalOutage, findWorkerFaults, isDuring, isWorker } from './outages.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
 
@@ -199,6 +199,9 @@ export const slowBackend: DistributionFailure = {
         fault,
         advice: 'Find out what slows the worker down. Run a second one, so that requests can go around it.',
       };
+    // If even healthy workers couldn't keep up, the slow one is not the cause.
+    const peak = findPeak(run, ({ fromMs, toMs }) => fromMs <= fault.toMs && toMs >= fault.fromMs);
+    if (peak !== undefined && getUtilisation(peak) > 1) return undefined;
     const policy = `“${getPolicy(parameters.dispatchPolicy).label}”`;
     return {
       cause: `After ${fault.text}, ${effect}. The policy ${policy} ${isBlind(parameters) ? 'doesn’t notice that, and' : 'still'} gave it ${formatCounted(sent, 'more job')}.`,

@@ -157,6 +157,14 @@ function explainGapAt(run: RaftHistory, atMicros: Micros): ExplanationSentence |
   return gap && cite(`There was no leader${gap.hasStaleLeader ? ' with a quorum' : ''} at that moment.`);
 }
 
+/** What is wrong with the network, unless the `told` sentences say so. An earlier attempt may have failed because of it. */
+function describeNetwork(run: RaftHistory, untilId: number, told: RaftReason['sentences']) {
+  const last = run.last(['partitioned', 'healed'], ({ id }) => id <= untilId);
+  const isTold = told.some((sentence) => sentence?.evidence.some(({ id }) => id === last?.id));
+  const partition = last?.kind === 'partitioned' && !isTold ? run.explainFault(last) : undefined;
+  return joinSentences(partition, ...findRaisedDelay(run, untilId), ...findRaisedLoss(run, untilId));
+}
+
 /** What a client or a worker waits for. */
 export function explainRequester(address: Address, run: RaftHistory, atMicros: Micros): RaftReason {
   const untilId = getEntryIdAt(run, atMicros);
@@ -193,13 +201,14 @@ export function explainRequester(address: Address, run: RaftHistory, atMicros: M
   }
   const operation = open.data.operation;
   const waited = formatSpan((atMicros - open.atMicros) / 1_000);
+  const progress = explainUnansweredRequest(sent, run, untilId);
   return {
     kind: 'neutral',
     question,
     sentences: [
       cite(`${name} wants ${formatGoal(operation)}, and has waited for ${waited}.`, open),
-      ...explainUnansweredRequest(sent, run, untilId),
-      joinSentences(...findRaisedDelay(run, untilId), ...findRaisedLoss(run, untilId)),
+      ...progress,
+      describeNetwork(run, untilId, progress),
     ],
   };
 }

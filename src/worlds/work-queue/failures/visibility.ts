@@ -111,9 +111,10 @@ export const visibilityTooShort: WorkQueueFailure = {
     const expiry = findMax(findExpiries(run, harmId, 'job'), ({ workMs }) => workMs);
     if (expiry === undefined) return undefined;
     const { parameters } = expiry;
-    const { visibilityTimeoutMs, heartbeatMs, lateDeleteAccepted, messageLossProbability } = parameters;
+    const { visibilityTimeoutMs, heartbeatMs, lateDeleteAccepted } = parameters;
     // A job that fits is long only while it waits for a lost message. Other jobs then wait because of the losses.
-    const isHeldUpByLoss = messageLossProbability > 0 && getPlainJobMs(parameters) < visibilityTimeoutMs;
+    const isLossy = run.periods.some(({ messageLossProbability }) => messageLossProbability > 0);
+    const isHeldUpByLoss = isLossy && getPlainJobMs(parameters) < visibilityTimeoutMs;
     if (isHeldUpByLoss && (harmId === 'open' || harmId === 'timeInSystemP95Ms')) return undefined;
     const longer = raiseVisibility(run, parameters);
     const wantedMs = longer ? longer.changes.visibilityTimeoutMs! : Infinity;

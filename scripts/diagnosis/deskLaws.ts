@@ -65,7 +65,7 @@ export function probeDesk(deskCase: DeskCase): DeskProbe {
   }
   checkSwitches(deskCase, failures[0], scope.offers, laws);
   return {
-    link: linkTo(scenario, { viewMs: microsToMs(viewMicros) }, catalogue),
+    link: linkTo(scenario, { viewMs: microsToMs(viewMicros) }, catalogue)!,
     actions: scenario.script.map((entry) => Object.values(entry).join(' ')),
     status: status.text,
     ...describeAnswer(answer),

@@ -22,8 +22,8 @@ const MAX_FRONT_PAGE_BYTES = 140_000;
 const MAX_REQUESTS = 15;
 
 const STATIC_FILES = /^(|index\.html|favicon\.svg|assets\/[\w-]+\.woff2)$/;
-/** What a page fetches in the background without waiting for it: workers, and the verdict that ends a run. */
-const BACKGROUND_FILES = /^assets\/(\w+Worker|verdicts?)-/;
+/** What a page fetches in the background without waiting for it: workers, the verdict that ends a run, and thumbnails. */
+const BACKGROUND_FILES = /^assets\/(\w+Worker|verdicts?|front\.prepared)-/;
 
 const readBuilt = (path: string): Buffer => readFileSync(join(inject('pageFolder'), path));
 

@@ -41,7 +41,7 @@ type FixOutcome = 'ends' | 'helps' | 'notChecked';
 /** A change that the user can make with one press. It is tried before the values of the standard fix that it stands for. */
 export type OfferedChange = {
   readonly id: string;
-  /** "Turn on “Health checks”" */
+  /** "Switch on “Health checks”" */
   readonly title: string;
   readonly changes: Parameters;
   readonly fixIds: readonly string[];

@@ -112,9 +112,7 @@ it('doesn’t blame a disruptive server for a lost quorum', () => {
 
 it('doesn’t confirm retries that only postpone the losses', () => {
   const { fixes, foldedFixes } = playUntil('work-queue', (desk) => desk.slide('fails', 1), /just lost/).diagnose()!;
-  expect([...fixes, ...foldedFixes].find(({ offerId }) => offerId === 'retries')?.outcome ?? 'rejected').toMatch(
-    /notChecked|rejected/,
-  );
+  expect([...fixes, ...foldedFixes].find(({ offerId }) => offerId === 'retries')?.outcome).toBe('notChecked');
 });
 
 it('names the same side of a partition in the steps and in the cause', () => {

@@ -6,7 +6,7 @@ import type { LogFile } from '../state/logFile.ts';
 import { Dialog } from '../ui/index.ts';
 
 /**
- * Handles a file picked or dropped on the front page: a log shows its import card, and a scenario file opens as usual.
+ * Handles a file picked or dropped on a page of the site: a log shows its import card, and a scenario file opens as usual.
  */
 export default function FileImport({ file, onClose }: { readonly file: File; readonly onClose: () => void }) {
   const [importedLog, setImportedLog] = useState<LogFile>();

@@ -4,7 +4,7 @@ import styles from './Footer.module.css';
 import { usePreloadStatus } from './preload.ts';
 
 /** Links for reporting, fixing and discussing problems. The page sends those sites nothing until someone follows a link. */
-export function Footer() {
+export function Footer({ onHelp }: { readonly onHelp: () => void }) {
   const repository = getRepositoryLinks();
   const { message, action } = usePreloadStatus();
   return (
@@ -31,6 +31,9 @@ export function Footer() {
           </Button>
         )}
       </div>
+      <button type="button" className={styles.help} aria-keyshortcuts="?" onClick={onHelp}>
+        Help and keys
+      </button>
     </footer>
   );
 }

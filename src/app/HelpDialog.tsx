@@ -6,6 +6,7 @@ const GLOBAL_SHORTCUTS = {
   title: 'Everywhere',
   rows: [
     { keys: ['?'], description: 'Open or close this help' },
+    { keys: ['/'], description: 'Search, on the pages that have a search field' },
     { keys: ['Tab'], description: 'Go to the next button or field' },
     { keys: ['Esc'], description: 'Close the open menu or dialog' },
   ],

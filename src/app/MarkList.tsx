@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { MarkId, StoredMark } from './clip.ts';
+import type { MarkId, StoredMark } from './markTable.ts';
 
 type Table = readonly StoredMark[];
 

@@ -9,9 +9,9 @@ export function NotFoundPage({ path }: { readonly path: string }) {
       actions={
         <>
           <LinkButton kind="primary" href={to.front}>
-            Go to the start page
+            Home
           </LinkButton>
-          <LinkButton href={to.scenarios()}>Search the scenarios</LinkButton>
+          <LinkButton href={to.scenarios}>All scenarios</LinkButton>
           <LinkButton href={to.workshops}>See the workshops</LinkButton>
         </>
       }

@@ -1,27 +1,62 @@
+import { type KeyboardEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react';
+import { cx, isTyping, SearchIcon } from '../ui/index.ts';
 import styles from './SearchField.module.css';
 
-/** The field that searches the scenarios. */
-export function SearchField({
-  value,
-  onChange,
-  onSubmit,
-}: {
+const MAX_QUERY_LENGTH = 200;
+
+type SearchFieldProps = {
+  readonly size: 'small' | 'large';
   readonly value: string;
   readonly onChange: (value: string) => void;
-  readonly onSubmit?: () => void;
-}) {
+  readonly onSubmit: () => void;
+  readonly ref?: RefObject<HTMLInputElement | null>;
+};
+
+/** The site's search field. A page has at most one, and the key `/` focuses it. */
+export function SearchField({ size, value, onChange, onSubmit, ref }: SearchFieldProps) {
+  const ownRef = useRef<HTMLInputElement>(null);
+  const input = ref ?? ownRef;
+
+  const onShortcut = useEffectEvent((event: globalThis.KeyboardEvent) => {
+    const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+    if (event.key !== '/' || hasModifier || isTyping(event.target) || document.querySelector('dialog[open]')) return;
+    event.preventDefault();
+    input.current!.focus();
+    input.current!.select();
+    // A narrow header hides its field, so the search opens on its own page.
+    if (document.activeElement !== input.current) onSubmit();
+  });
+  useEffect(() => {
+    window.addEventListener('keydown', onShortcut);
+    return () => window.removeEventListener('keydown', onShortcut);
+  }, []);
+
+  const onKeyDown = ({ key, nativeEvent }: KeyboardEvent) => {
+    if (nativeEvent.isComposing) return;
+    if (key === 'Enter') onSubmit();
+    if (key === 'Escape') onChange('');
+  };
+
   return (
-    <input
-      type="search"
-      className={styles.field}
-      aria-label="Search all scenarios"
-      placeholder="An error text, a symptom, a product …"
-      enterKeyHint="search"
-      autoCapitalize="none"
-      maxLength={200}
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
-      onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && onSubmit?.()}
-    />
+    // biome-ignore lint/a11y/useSemanticElements: the oldest browsers that we support have no search element.
+    <div role="search" className={cx(styles.search, styles[size])}>
+      <SearchIcon size={size === 'large' ? 20 : 16} />
+      <input
+        ref={input}
+        type="search"
+        aria-label="Search"
+        aria-keyshortcuts="/"
+        placeholder="Search an error, symptom or topic"
+        enterKeyHint="search"
+        autoCapitalize="none"
+        autoCorrect="off"
+        spellCheck={false}
+        maxLength={MAX_QUERY_LENGTH}
+        value={value}
+        onChange={(event) => onChange(event.target.value)}
+        onKeyDown={onKeyDown}
+      />
+      <span aria-hidden="true">{value === '' ? '/' : 'Esc'}</span>
+    </div>
   );
 }

@@ -2,7 +2,7 @@ import { concepts } from '../curriculum/reference/concepts.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { library } from '../worlds/released.ts';
 import { isListed, worldIndex } from '../worlds/worldIndex.ts';
-import { commonQuestions, outageQuestions } from './questions.ts';
+import { HEADLINES } from './search/headlines.ts';
 
 /*
  * The scenario search index. Evaluated at build time (`scripts/prepared.ts`), so that the Scenarios page bundles neither
@@ -11,10 +11,10 @@ import { commonQuestions, outageQuestions } from './questions.ts';
 
 /** A scenario, or several that ask the same question. */
 export type ScenarioIndexEntry = {
-  /** The question in everyday words, if `questions.ts` has one. */
+  /** The question in everyday words, if it has one. It is search text, and never shown. */
   readonly headline: string | undefined;
   readonly question: string;
-  readonly scenarios: readonly { readonly preset: string; readonly title: string }[];
+  readonly scenarios: readonly { readonly preset: string; readonly title: string; readonly question: string }[];
   /** Search keywords that don't already appear in the question or the titles. */
   readonly keywords: string;
 };
@@ -25,13 +25,13 @@ export type WorldScenarioIndex = {
   readonly entries: readonly ScenarioIndexEntry[];
 };
 
-const headlines = [...commonQuestions, outageQuestions].flatMap(({ questions }) => questions);
+/** On-call rounds are the only listed scenarios without a question of their own. */
+const ON_CALL_QUESTION = 'The outage begins again. Can you stop it?';
 
 const tokenize = (text: string) => text.toLowerCase().match(/[\p{L}\d][\p{L}\d-]+/gu) ?? [];
 
 function createEntry(scenarios: readonly Scenario[]): ScenarioIndexEntry {
-  const { question = '', preset: firstPreset } = scenarios[0]!;
-  const headline = headlines.find(({ preset }) => preset === firstPreset)?.text;
+  const { question = '', preset: firstPreset = '' } = scenarios[0]!;
   const visibleWords = new Set(tokenize([question, ...scenarios.map(({ title }) => title)].join(' ')));
   const relatedConcepts = concepts.filter(({ scenario }) => scenarios.some(({ preset }) => preset === scenario));
   const texts = [
@@ -43,9 +43,9 @@ function createEntry(scenarios: readonly Scenario[]): ScenarioIndexEntry {
   ];
   const words = new Set(tokenize(texts.filter((text) => text !== undefined).join(' ')));
   return {
-    headline,
+    headline: HEADLINES[firstPreset],
     question,
-    scenarios: scenarios.map(({ preset = '', title }) => ({ preset, title })),
+    scenarios: scenarios.map(({ preset = '', title, question = ON_CALL_QUESTION }) => ({ preset, title, question })),
     keywords: [...words].filter((word) => word.length > 2 && !visibleWords.has(word)).join(' '),
   };
 }

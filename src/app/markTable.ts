@@ -1,6 +1,9 @@
 import type { Mark } from '../scene/scene.ts';
 import { round1 } from '../utils/math.ts';
-import type { MarkId, StoredMark } from './clip.ts';
+
+/** An index into the deduplicated table of marks. */
+export type MarkId = number;
+export type StoredMark = Omit<Mark, 'key' | 'marks'> & { readonly marks?: readonly MarkId[] };
 
 /** A table that stores each distinct mark once. Pre-rendered pictures refer to its marks by index. */
 export function createMarkTable() {

@@ -14,6 +14,10 @@ const INITIAL_STATE: PreloadState = { total: 0, failed: 0, isCached: undefined }
 
 const usePreload = create(() => INITIAL_STATE);
 
+/** Whether the user has asked the browser to use less data (`Save-Data`). */
+export const isSavingData = (): boolean =>
+  (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
+
 /** Loads the rest of the page in the background, then caches it for offline use. */
 export async function preloadPage(): Promise<void> {
   usePreload.setState(INITIAL_STATE);

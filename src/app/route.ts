@@ -5,7 +5,7 @@ export type Route =
   | { readonly page: 'front'; readonly query: URLSearchParams }
   | { readonly page: 'play'; readonly query: URLSearchParams }
   | { readonly page: 'lesson'; readonly lesson: string; readonly query: URLSearchParams }
-  | { readonly page: 'workshops' | 'scenarios' | 'reference' | 'trainers' | 'check'; readonly query: URLSearchParams }
+  | { readonly page: 'workshops' | 'scenarios' | 'check' | 'import'; readonly query: URLSearchParams }
   | { readonly page: 'cloud' | 'csharp' | 'limits' | 'notes' | 'reading'; readonly query: URLSearchParams }
   /** A custom lesson: either encoded in the URL, or hosted under this name in the site's `lessons/` folder. */
   | { readonly page: 'own-lesson'; readonly name?: string | undefined; readonly query: URLSearchParams }
@@ -16,10 +16,11 @@ export type Route =
 
 /**
  * Parses a fragment, with or without `#`. Undoes what chat apps do to links: up to two extra levels of
- * percent-encoding, and trailing punctuation. An unrecognised path becomes `unknown`, never another page.
+ * percent-encoding, and trailing punctuation. An unrecognised path becomes `unknown`, never another page. A
+ * former address gives the route that it redirects to.
  */
 export function parseRoute(fragment: string): Route {
-  const { path, query } = splitFragment(fragment);
+  const { path, query } = splitFragment(findRedirect(fragment) ?? fragment);
   const [first = '', second, ...more] = path.split('/').filter((part) => part !== '');
   const unknown: Route = { page: 'unknown', path: `/${path.replace(/^\/+/, '')}`, query };
   if (first === 'failures' && more.length <= 1)
@@ -36,9 +37,8 @@ export function parseRoute(fragment: string): Route {
     case 'play':
     case 'workshops':
     case 'scenarios':
-    case 'reference':
-    case 'trainers':
     case 'check':
+    case 'import':
     case 'cloud':
     case 'csharp':
     case 'limits':
@@ -47,6 +47,25 @@ export function parseRoute(fragment: string): Route {
       return { page: first, query };
     default:
       return unknown;
+  }
+}
+
+/** The `section` of the Workshops page that was once a page of its own. */
+export const TRAINERS_SECTION = 'trainers';
+
+/** Today's address of a page that has moved, with the same keys. Undefined for any other address. */
+export function findRedirect(fragment: string): string | undefined {
+  const { path, query } = splitFragment(fragment);
+  const keys = Object.fromEntries(query);
+  switch (path.replace(/^\/+|\/+$/g, '')) {
+    case 'trainers':
+      return to.workshops + toSearch({ ...keys, section: keys.section || TRAINERS_SECTION });
+    case 'reference':
+      return to.concepts + toSearch(keys);
+    case 'scenarios':
+      return keys.q?.trim() ? to.failures() + toSearch(keys) : undefined;
+    default:
+      return undefined;
   }
 }
 
@@ -90,9 +109,11 @@ export const to = {
     `#/learn/${encodeURIComponent(lesson)}${toSearch({ stage, step })}`,
   lessonEditor: '#/play?s=naive&p=editor',
   workshops: '#/workshops',
-  scenarios: ({ query = '', topic = '' } = {}) => `#/scenarios${toSearch({ topic, q: query })}`,
-  reference: '#/reference',
-  trainers: '#/trainers',
+  trainers: `#/workshops?section=${TRAINERS_SECTION}`,
+  scenarios: '#/scenarios',
+  /** The key `q` puts the focus in the search field, even if it is empty. */
+  search: (query = '') => `#/failures?${new URLSearchParams({ q: query })}`,
+  importLog: '#/import',
   check: (stack = '') => `#/check${toSearch({ stack })}`,
   cloud: '#/cloud',
   csharp: '#/csharp',
@@ -110,16 +131,15 @@ export function getPageTitle(route: Route): string {
   const name = {
     front: undefined,
     play: 'Playground',
-    lesson: 'Lesson',
+    lesson: 'Workshop',
     workshops: 'Workshops',
     scenarios: 'Scenarios',
-    reference: 'Reference',
-    trainers: 'For trainers',
     check: 'Check your configuration',
+    import: 'Import a log',
     cloud: 'In the cloud',
     csharp: 'For C# developers',
     concepts: 'Concepts and patterns',
-    failures: 'Failures',
+    failures: 'Troubleshoot',
     limits: 'What this does not model',
     notes: 'Facilitator notes',
     'own-lesson': 'Lesson',
@@ -127,5 +147,5 @@ export function getPageTitle(route: Route): string {
     'run-sheet': 'Lead a workshop',
     unknown: 'Page not found',
   }[route.page];
-  return name ? `${name} · Lockstep` : 'Lockstep: watch work get lost, and find out why';
+  return name ? `${name} · Lockstep` : 'Lockstep: break it here, fix it at work';
 }

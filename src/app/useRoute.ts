@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { getHistoryEntryId } from '../state/historyEntries.ts';
-import { parseRoute, type Route } from './route.ts';
+import { findRedirect, parseRoute, type Route } from './route.ts';
 
 let entry = '';
 let fragment = '';
@@ -10,6 +10,9 @@ function getSnapshot(): Route {
   // Call this before reading the hash: it may apply a pending URL update to the entry.
   const currentEntry = getHistoryEntryId();
   if (currentEntry !== entry || location.hash !== fragment) {
+    const redirect = findRedirect(location.hash);
+    // Replace the entry, so that Back skips the former address.
+    if (redirect !== undefined) history.replaceState(history.state, '', redirect);
     entry = currentEntry;
     fragment = location.hash;
     route = parseRoute(fragment);

@@ -1,8 +1,8 @@
 let isRequested = false;
 
 /**
- * A one-shot autoplay request, set by the front page's question. The next run plays as soon as it opens, unless it has
- * an unanswered question.
+ * A one-shot autoplay request, for the replay of a log or a finding. The next run plays as soon as it opens, unless it
+ * has an unanswered question.
  */
 export const autoplayRequest = {
   /** Requests autoplay for the next run. */

@@ -101,4 +101,4 @@ export const useRoomVotes = (): RoomVotes | undefined => useContext(RoomVotesCon
 
 /** The section of *For trainers* about phones that can't join. */
 export const JOIN_HELP_SECTION = 'joining';
-export const JOIN_HELP_HREF = `#/trainers?section=${JOIN_HELP_SECTION}`;
+export const JOIN_HELP_HREF = `#/workshops?section=${JOIN_HELP_SECTION}`;

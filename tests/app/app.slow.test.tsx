@@ -3,13 +3,14 @@ import userEvent from '@testing-library/user-event';
 import axe from 'axe-core';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../../src/app/App.tsx';
-import { commonQuestions, outageQuestions } from '../../src/app/questions.ts';
 import { parseRoute } from '../../src/app/route.ts';
+import { scenarioBands } from '../../src/app/scenarioBands.prepared.ts';
 import { saveWorkshopPlace } from '../../src/state/workshopProgress.ts';
 import { preloadModules } from '../../src/ui/index.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
 import { outages } from '../../src/worlds/outages.ts';
 import { isListed, worldIndex } from '../../src/worlds/worldIndex.ts';
+import { readReleases } from '../support/releasedNames.ts';
 
 // Preload the lazy modules once, so that no test waits for their transform.
 beforeAll(() => preloadModules());
@@ -46,22 +47,12 @@ describe('the front page', () => {
     }
   });
 
-  it('links to each workshop', () => {
+  it('links to each playground', () => {
     render(<App />);
-    const cards = within(screen.getByRole('region', { name: /^\w+ workshops$/ })).getAllByRole('link');
-    expect(cards.map((card) => card.getAttribute('href'))).toEqual(lessons.map(({ id }) => `#/learn/${id}`));
-  });
-
-  it('has at most 21 links and buttons besides the workshops’ cards, header and footer included', () => {
-    vi.stubEnv('REPOSITORY_URL', 'https://example.org/owner/name');
-    localStorage.setItem('lockstep.lessons', JSON.stringify([{ key: 'a' }, { key: 'b' }]));
-    render(<App />);
-    screen.getByRole('link', { name: 'Your lessons' });
-    // The header shows either its links or, on a phone, the menu that replaces them.
-    const controls = [...screen.getAllByRole('link'), ...screen.getAllByRole('button')].filter(
-      (control) => control !== screen.getByRole('button', { name: 'Pages' }),
+    const cards = within(screen.getByRole('region', { name: 'Six systems to break' })).getAllByRole('listitem');
+    expect(cards.map((card) => within(card).getByRole('link').getAttribute('href'))).toEqual(
+      ['queue', 'balancer', 'leader', 'raft', 'stream', 'database'].map((id) => `#/play?s=sandbox-${id}`),
     );
-    expect(controls.length - lessons.length).toBeLessThanOrEqual(21);
   });
 
   it('continues a begun workshop at the stage that an earlier release saved', () => {
@@ -69,9 +60,10 @@ describe('the front page', () => {
     render(<App />);
     const href = '#/learn/02-sharing-work?stage=implement';
     expect(screen.getByRole('link', { name: 'Continue Workshop 2' })).toHaveAttribute('href', href);
-    const card = screen.getByRole('link', { name: /^Continue workshop 2,/ });
-    expect(card).toHaveAttribute('href', href);
-    expect(card.closest('li')).toHaveTextContent('Continue: Implement4 of 6');
+    navigate('#/workshops');
+    const link = screen.getByRole('link', { name: 'Continue Workshop 2' });
+    expect(link).toHaveAttribute('href', href);
+    expect(link.closest('li')).toHaveTextContent('Implement, stage 4 of 6');
   });
 
   it('offers the next workshop once the last stage is reached, and ignores invalid progress', () => {
@@ -103,20 +95,13 @@ describe('the front page', () => {
     );
   });
 
-  it('hands a search to the Scenarios page', async () => {
+  it('hands a search to Troubleshoot, whose field takes the place of the header’s', async () => {
     render(<App />);
-    await userEvent.type(screen.getByRole('searchbox'), 'split brain{Enter}');
-    await screen.findByRole('heading', { level: 1, name: 'Scenarios' });
+    await userEvent.keyboard('/split brain{Enter}');
+    await screen.findByRole('heading', { level: 1, name: 'Troubleshoot' });
+    expect(location.hash).toBe('#/failures?q=split+brain');
     expect(screen.getByRole('searchbox')).toHaveValue('split brain');
-  });
-
-  it('offers a file, an example and export queries for a log', async () => {
-    render(<App />);
-    await userEvent.click(screen.getByRole('button', { name: 'Drop a log here' }));
-    const dialog = within(screen.getByRole('dialog'));
-    dialog.getByRole('button', { name: /^Open a log/ });
-    dialog.getByRole('heading', { name: 'How do I get such a log?' });
-    expect(dialog.getByRole('link', { name: 'See an example' })).toHaveAttribute('href', '#/play?s=your-queue');
+    expect(screen.getByRole('searchbox')).toHaveFocus();
   });
 
   it('links to issues, pull requests and discussions, with the current URL prefilled in a new issue', () => {
@@ -143,46 +128,59 @@ describe('the front page', () => {
 });
 
 describe('the Scenarios page', () => {
-  beforeEach(() => history.replaceState(null, '', '#/scenarios'));
-
-  const getLinkedPresets = () =>
-    [...document.querySelectorAll<HTMLAnchorElement>('main a[href^="#/play"]')].map(({ hash }) =>
-      parseRoute(hash).query.get('s'),
+  const getRows = (band?: string) =>
+    scenarioBands.flatMap(({ id, topics }) =>
+      band === undefined || id === band ? topics.flatMap(({ rows }) => rows) : [],
     );
 
-  it('links to every listed scenario once', () => {
-    render(<App />);
+  it('has every listed scenario in exactly one topic, and links to each row', () => {
     const listed = worldIndex.flatMap(({ presets }) => presets.filter((preset) => isListed(preset)));
-    expect(getLinkedPresets().toSorted()).toEqual(listed.toSorted());
+    expect(
+      getRows()
+        .flatMap(({ preset, variants }) => [preset, ...variants])
+        .toSorted(),
+    ).toEqual(listed.toSorted());
+    history.replaceState(null, '', '#/scenarios');
+    render(<App />);
+    const links = [...document.querySelectorAll<HTMLAnchorElement>('main li a')];
+    expect(links.map(({ hash }) => hash)).toEqual(getRows().map(({ preset }) => `#/play?s=${preset}`));
+    expect(links.filter(({ title }) => title === '')).toEqual([]);
   });
 
-  it('shows every common question as a card', () => {
-    render(<App />);
-    for (const { preset, text } of [...commonQuestions, outageQuestions].flatMap(({ questions }) => questions))
-      expect(document.querySelector(`h3 a[href="#/play?s=${preset}"]`)).toHaveTextContent(text);
-  });
-
-  it('narrows to the real outages and their on-call rounds', () => {
-    render(<App />);
-    navigate(screen.getByText('Real outages', { selector: 'a' }).getAttribute('href')!);
+  it('has the real outages and their on-call rounds in one band', () => {
     const onCall = worldIndex.flatMap(({ presets }) =>
       presets.filter((id) => id.startsWith('on-call-') && isListed(id)),
     );
-    expect(getLinkedPresets().toSorted()).toEqual([...outages.map(({ preset }) => preset), ...onCall].toSorted());
+    expect(
+      getRows('outages')
+        .map(({ preset }) => preset)
+        .toSorted(),
+    ).toEqual([...outages.map(({ preset }) => preset), ...onCall].toSorted());
   });
+});
+
+describe('the search', () => {
+  beforeEach(() => history.replaceState(null, '', '#/failures'));
 
   it.each([
     ['DLQ', /dead letters/i],
-    ['split brain', /two leaders/i],
+    ['split brain', /^Split brain/],
     ['zookeeper', /ZooKeeper/],
-    ['done twice', /^Why was this job done twice/],
-  ])('finds a scenario by the words “%s”, and keeps them in the URL', async (words, title) => {
+    ['done twice', /^A short visibility timeout/],
+  ])('follows the words “%s”, and keeps them in the URL', async (words, title) => {
     render(<App />);
     const entryCount = history.length;
-    await userEvent.type(screen.getByLabelText('Search all scenarios'), words);
+    await userEvent.type(screen.getByRole('searchbox'), words);
     expect(screen.getAllByRole('link', { name: title })[0]).toBeVisible();
     expect(parseRoute(location.hash).query.get('q')).toBe(words);
     expect(history.length).toBe(entryCount);
+  });
+
+  it('opens the first result on Enter', async () => {
+    render(<App />);
+    await userEvent.type(screen.getByRole('searchbox'), 'MessageLockLost{Enter}');
+    await screen.findByRole('heading', { level: 1, name: 'Visibility timeout shorter than the job' });
+    expect(document.title).toBe('Visibility timeout shorter than the job · Lockstep');
   });
 
   it.each(['sandbox', 'Playgrounds'])('finds the six playgrounds by “%s”', async (query) => {
@@ -194,11 +192,10 @@ describe('the Scenarios page', () => {
     expect(screen.queryByText(/Nothing found/)).toBeNull();
   });
 
-  it('suggests searches and scenarios when nothing is found', () => {
-    history.replaceState(null, '', '#/scenarios?q=qqq');
+  it('suggests searches when nothing is found', () => {
+    history.replaceState(null, '', '#/failures?q=qqq');
     render(<App />);
     screen.getByText(/^Nothing found/);
-    expect(getLinkedPresets()).toContain('naive');
     for (const { hash } of within(
       screen.getByRole('navigation', { name: 'Suggested searches' }),
     ).getAllByRole<HTMLAnchorElement>('link')) {
@@ -224,8 +221,10 @@ describe('navigation', () => {
   it.each([
     ['#/workshops', 'Workshops'],
     ['#/scenarios?topic=outages', 'Scenarios'],
-    ['#/reference', 'Reference'],
-    ['#/trainers', 'For trainers'],
+    ['#/reference', 'Concepts and patterns'],
+    ['#/trainers', 'Workshops'],
+    ['#/scenarios?q=lease', 'Troubleshoot'],
+    ['#/import', 'Import a log'],
     ['#/check', 'Check your configuration'],
     ['#/cloud', 'In the cloud'],
     ['#/concepts/jitter', 'Concepts and patterns'],
@@ -239,11 +238,22 @@ describe('navigation', () => {
     expect(await getAxeViolations()).toEqual([]);
   });
 
-  it('the menu links to the run sheets, whose steps open in their lesson', async () => {
+  const released = readReleases<{ addresses: readonly string[] }>('released').flatMap(([, { addresses }]) => addresses);
+  // The player's routes have their own tests, and `releasedFailures.slow.test.tsx` opens the failures.
+  it.each(
+    [...new Set(released)].filter((address) => !/^#\/(play|learn|lesson|notes|failures\/|concepts\/)/.test(address)),
+  )('the released address %s opens a page with a heading', async (address) => {
+    history.replaceState(null, '', address);
+    render(<App />);
+    await screen.findByRole('heading', { level: 1 });
+    expect(screen.queryByRole('alert')).toBeNull();
+  });
+
+  it('the header links to the run sheets, whose steps open in their lesson', async () => {
     history.replaceState(null, '', '#/reading');
     render(<App />);
-    navigate(screen.getByRole('link', { name: 'For trainers' }).getAttribute('href')!);
-    navigate(screen.getByRole('link', { name: /^Workshop 1/ }).getAttribute('href')!);
+    navigate(screen.getByRole('link', { name: 'Workshops' }).getAttribute('href')!);
+    navigate(screen.getByRole('link', { name: 'Run sheet of Workshop 1' }).getAttribute('href')!);
     await screen.findByRole('heading', { level: 1, name: /^Workshop 1/ });
     const run = (await screen.findAllByRole('link', { name: '2. Where is wedding-1.jpg?' }))[0]!;
     const route = parseRoute(run.getAttribute('href')!);
@@ -254,12 +264,12 @@ describe('navigation', () => {
     expect(await screen.findByRole('alert')).toHaveTextContent('05-nothing');
   });
 
-  it('shows a not-found page with a link to the start page', async () => {
+  it('shows a not-found page with a link to Home', async () => {
     history.replaceState(null, '', '#/plya?s=naive');
     render(<App />);
     expect(await screen.findByRole('alert')).toHaveTextContent('This page does not exist.');
     expect(screen.getByRole('alert')).toHaveTextContent('/plya');
-    expect(screen.getByRole('link', { name: 'Go to the start page' })).toHaveAttribute('href', '#/');
+    expect(screen.getByRole('link', { name: 'Home' })).toHaveAttribute('href', '#/');
   });
 
   it('follows a hash change, and moves the focus to the content', async () => {

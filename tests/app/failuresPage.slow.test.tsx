@@ -1,7 +1,7 @@
 import { cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import FailuresPage from '../../src/app/pages/FailuresPage.tsx';
+import TroubleshootPage from '../../src/app/pages/troubleshoot/TroubleshootPage.tsx';
 import { parseRoute } from '../../src/app/route.ts';
 import { explanationsByWorld } from '../../src/worlds/explanations.ts';
 
@@ -13,12 +13,12 @@ afterEach(() => {
 function open(fragment: string): void {
   const route = parseRoute(fragment);
   if (route.page !== 'failures') throw new Error(`${fragment} is the page ${route.page}`);
-  render(<FailuresPage world={route.world} id={route.id} />);
+  render(<TroubleshootPage world={route.world} id={route.id} query={route.query} />);
 }
 
 test('the list links to every failure of the catalogue', () => {
   open('#/failures');
-  const links = [...document.querySelectorAll('li > a')].map((link) => link.getAttribute('href'));
+  const links = [...document.querySelectorAll('section li > a')].map((link) => link.getAttribute('href'));
   const all = Object.entries(explanationsByWorld).flatMap(
     ([
       world,
@@ -35,7 +35,7 @@ test('a failure has its symptoms, error texts, fixes, code and scenario, also wi
   expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('Check-then-insert race');
   expect(screen.getByText(/^The cron job runs once on every pod/)).toBeVisible();
   expect(screen.getByText('SQLSTATE 23505')).toBeVisible();
-  expect(screen.getByRole('link', { name: 'Watch it happen' }).getAttribute('href')).toContain('s=cron-times-three');
+  expect(screen.getByRole('link', { name: 'See it happen' }).getAttribute('href')).toContain('s=cron-times-three');
   const fix = screen.getByRole('heading', { name: 'Make the time slot a unique key' }).parentElement!;
   await userEvent.click(within(fix).getByRole('button', { name: '.NET on AWS' }));
   expect(fix).toHaveTextContent('CREATE TABLE runs');
@@ -59,3 +59,10 @@ test.each(['streams/nosuch', 'nosuch', 'streams/lost-update', 'constructor/name'
     expect(screen.getByRole('alert')).toHaveTextContent(`There is no failure "${path}" here.`);
   },
 );
+
+test('a world’s address lists only its failures', () => {
+  open('#/failures/streams');
+  const links = [...document.querySelectorAll('section li > a')].map((link) => link.getAttribute('href'));
+  const ids = Object.keys(explanationsByWorld.streams.failureTexts.failures);
+  expect(links).toEqual(ids.map((id) => `#/failures/streams/${id}`));
+});

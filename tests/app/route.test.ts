@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getPageTitle, parseRoute, to } from '../../src/app/route.ts';
+import { findRedirect, getPageTitle, parseRoute, to } from '../../src/app/route.ts';
 
 describe('routes', () => {
   it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front page', (fragment) => {
@@ -17,9 +17,24 @@ describe('routes', () => {
     expect(parseRoute(to.concept('dead letters/é'))).toMatchObject({ page: 'concepts', concept: 'dead letters/é' });
     expect(parseRoute('#/run-sheet')).toMatchObject({ page: 'run-sheet', lesson: undefined });
     expect(parseRoute(to.runSheet('04-consensus'))).toMatchObject({ page: 'run-sheet', lesson: '04-consensus' });
-    expect(parseRoute(to.scenarios({ query: 'a b&c?d' })).query.get('q')).toBe('a b&c?d');
-    for (const page of ['workshops', 'reference', 'trainers', 'cloud', 'csharp', 'limits', 'reading'] as const)
+    expect(parseRoute(to.search('a b&c?d')).query.get('q')).toBe('a b&c?d');
+    for (const page of ['workshops', 'scenarios', 'cloud', 'csharp', 'limits', 'reading'] as const)
       expect(parseRoute(to[page]).page).toBe(page);
+  });
+
+  it.each([
+    ['#/reference', '#/concepts'],
+    ['#/reference/?theme=dark', '#/concepts?theme=dark'],
+    ['#/trainers.', '#/workshops?section=trainers'],
+    ['#/trainers?theme=projector', '#/workshops?theme=projector&section=trainers'],
+    ['#/trainers?section=joining', '#/workshops?section=joining'],
+    ['#/scenarios?q=split+brain&theme=dark', '#/failures?q=split+brain&theme=dark'],
+    ['#%2Fscenarios%3Fq%3Dlease', '#/failures?q=lease'],
+    ['#/scenarios?topic=streams', undefined],
+    ['#/scenarios?q=', undefined],
+    ['#/trainers/more', undefined],
+  ])('%s redirects to %s', (fragment, target) => {
+    expect(findRedirect(fragment)).toBe(target);
   });
 
   it('accepts a theme on every route', () => {

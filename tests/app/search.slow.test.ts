@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
 import { MISSING_TOPICS } from '../../src/app/search/notModelled.ts';
 import { PRODUCTS } from '../../src/app/search/products.ts';
-import { isAboutConfiguration, searchScenarios } from '../../src/app/search/search.ts';
+import { findResults } from '../../src/app/search/results.ts';
+import { searchScenarios } from '../../src/app/search/search.ts';
 import { TOPICS } from '../../src/app/search/topics.ts';
 
 const searchPresets = (query: string) =>
@@ -260,12 +261,44 @@ describe('the scenario search', () => {
   });
 });
 
-it.each([
-  { query: 'check my config', isOffered: true },
-  { query: 'application.yml', isOffered: true },
-  { query: 'max.poll.records', isOffered: true },
-  { query: 'split brain', isOffered: false },
-  { query: 'health check', isOffered: false },
-])('the search for $query offers the configuration check: $isOffered', ({ query, isOffered }) => {
-  expect(isAboutConfiguration(query)).toBe(isOffered);
+describe('the results', () => {
+  const findFirst = (query: string) => findResults(query).lists[0]?.results[0];
+
+  it.each([
+    ['import log', '#/import'],
+    ['Import a log', '#/import'],
+    ['configuration', '#/check'],
+    ['check my config', '#/check'],
+    ['application.yml', '#/check'],
+    ['sandbox', '#/play?s=sandbox-queue'],
+    ['Raft playground', '#/play?s=sandbox-raft'],
+    ['xstate', '#/play?s=sandbox-raft&view=states'],
+    ['run sheets', '#/workshops?section=trainers'],
+    ['workshop 4', '#/learn/04-consensus'],
+    ['glossary', '#/concepts'],
+    ['C#', '#/csharp'],
+  ])('“%s” names the page %s, which comes first', (query, href) => {
+    expect(findFirst(query)?.href).toBe(href);
+  });
+
+  it.each(['health check', 'bulk import', 'max.poll.interval.ms', 'Invalid configuration: session timeout too short'])(
+    '“%s” names no page',
+    (query) => {
+      expect(findResults(query).lists.map(({ title }) => title)).not.toContain('Pages');
+    },
+  );
+
+  it('put a failure’s page before the scenarios, with the error text that matched', () => {
+    const query = 'AmazonSQSException: The receipt handle has expired.';
+    expect(findResults(query).lists.map(({ title }) => title)).toEqual(['Failures', 'Scenarios']);
+    expect(findFirst(query)).toMatchObject({
+      href: '#/failures/work-queue/visibility-too-short',
+      errorText: 'The receipt handle has expired',
+    });
+  });
+
+  it('show a scenario by its title, also if its headline matched', () => {
+    const { results } = findResults('Why was this job done twice?').lists.at(-1)!;
+    expect(results.map(({ title }) => title)).toContain('A short visibility timeout');
+  });
 });

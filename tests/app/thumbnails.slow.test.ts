@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
-import { thumbnails } from '../../src/app/thumbnails/gallery.prepared.ts';
+import { thumbnails as ofFailures } from '../../src/app/thumbnails/failures.prepared.ts';
 import { findRun, playToTellingMoment } from '../../src/app/thumbnails/renderThumbnails.ts';
+import { thumbnails as ofWorlds } from '../../src/app/thumbnails/worlds.prepared.ts';
 import { isAnswerRevealed } from '../../src/state/runProgress.ts';
 
-const presets = allScenarios.flatMap(({ entries }) => entries.map(({ scenarios }) => scenarios[0]!.preset));
+const pictures = { ...ofWorlds.byPreset, ...ofFailures.byPreset };
 
 /** At this width, 14 px labels are still 6 px high on a card. */
 const MAX_CROP_WIDTH_PX = 700;
 
 describe('thumbnails', () => {
-  test.each(presets)('%s shows a detail of its run from before the answer', (preset) => {
-    const { crop, marks } = thumbnails.byPreset[preset]!;
+  test.each(Object.keys(pictures))('%s shows a detail of its run from before the answer', (preset) => {
+    const { crop, marks } = pictures[preset]!;
     expect(marks.length).toBeGreaterThan(5);
     expect(crop.width).toBeLessThanOrEqual(MAX_CROP_WIDTH_PX);
     const scenario = findRun(preset);
@@ -19,7 +19,7 @@ describe('thumbnails', () => {
   });
 
   test('no label counts the finished or lost jobs', () => {
-    const labels = thumbnails.table.flatMap(({ text }) => text ?? []);
+    const labels = [...ofWorlds.table, ...ofFailures.table].flatMap(({ text }) => text ?? []);
     expect(labels).toContain('album');
     expect(labels.filter((text) => /\d of \d|\d lost/.test(text))).toEqual([]);
   });

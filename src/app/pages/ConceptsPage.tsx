@@ -14,7 +14,7 @@ const GROUPS: readonly {
 }[] = [
   {
     kind: 'challenge',
-    title: 'Challenges: what can go wrong',
+    title: 'Problems: what can go wrong',
     when: 'Where you meet it',
     whenNot: 'Where you don’t',
   },
@@ -23,7 +23,7 @@ const GROUPS: readonly {
 
 const names = new Map(concepts.map((entry) => [entry.id, entry.name]));
 
-/** The glossary and the concepts that the lessons use. A link to a concept scrolls to it and highlights it. */
+/** The concepts that the workshops use, and the glossary. A link to a concept scrolls to it and highlights it. */
 export default function ConceptsPage({ concept }: { readonly concept?: string }) {
   const known = concept === undefined || names.has(concept);
   useUpdateForLink(known ? undefined : concept);
@@ -45,19 +45,6 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
           >{`There is no concept “${concept}” here. This is the full list.`}</p>
         )}
       </header>
-      <section aria-labelledby="words">
-        <h2 id="words" className={page.heading}>
-          Words
-        </h2>
-        <dl className={styles.glossary}>
-          {glossary.map(({ term, means }) => (
-            <div key={term}>
-              <dt>{term}</dt>
-              <dd>{means}</dd>
-            </div>
-          ))}
-        </dl>
-      </section>
       {GROUPS.map((group) => {
         const entries = concepts.filter((entry) => entry.kind === group.kind);
         return (
@@ -120,6 +107,19 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
           </section>
         );
       })}
+      <section aria-labelledby="glossary">
+        <h2 id="glossary" className={page.heading}>
+          Glossary
+        </h2>
+        <dl className={styles.glossary}>
+          {glossary.map(({ term, means }) => (
+            <div key={term}>
+              <dt>{term}</dt>
+              <dd>{means}</dd>
+            </div>
+          ))}
+        </dl>
+      </section>
     </article>
   );
 }

@@ -1,29 +1,25 @@
-import { useEffect, useRef } from 'react';
+import { JOIN_HELP_SECTION } from '../../state/liveSession.ts';
 import styles from './JoinHelp.module.css';
 import page from './page.module.css';
 
 /** The ways to bring participants to a live server. `docs/workshops.md` has the details. */
-export function JoinHelp({ isTarget }: { readonly isTarget: boolean }) {
-  const section = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (isTarget) section.current?.scrollIntoView({ block: 'start' });
-  }, [isTarget]);
+export function JoinHelp() {
   return (
-    <section ref={section} className={styles.help} aria-labelledby="join-help">
-      <h2 id="join-help" className={page.heading}>
+    <section id={JOIN_HELP_SECTION} className={styles.help} aria-labelledby="join-help">
+      <h3 id="join-help" className={page.subheading}>
         If phones can’t join
-      </h2>
+      </h3>
       <p className={page.paragraph}>
         In live mode, phones must reach your laptop. Check that they use the same Wi-Fi, and that your firewall lets
         Node accept connections, also on public networks. Many office and guest networks keep devices apart, and people
         in a video call are on other networks. If so, choose one of these ways.
       </p>
-      <h3>In a small room: a hotspot</h3>
+      <h4>In a small room: a hotspot</h4>
       <p className={page.paragraph}>
         Open a hotspot on a phone, and connect your laptop and everyone’s phone to it. Stop the command with Ctrl+C and
         start it again. The workshop goes on, with a new QR code.
       </p>
-      <h3>In a video call or on any network: a tunnel</h3>
+      <h4>In a video call or on any network: a tunnel</h4>
       <p className={page.paragraph}>
         A tunnel gives your laptop a public address. For example, install Tailscale, sign in, and run this in a second
         terminal. The first time, it asks you to allow Funnel, and the address can take ten minutes to work.
@@ -34,7 +30,7 @@ export function JoinHelp({ isTarget }: { readonly isTarget: boolean }) {
         can lead. Ctrl+C closes the tunnel.
       </p>
       <pre>npm run live -- --url https://laptop.example.ts.net</pre>
-      <h3>For many trainers: a shared server</h3>
+      <h4>For many trainers: a shared server</h4>
       <p className={page.paragraph}>Run this on a server, behind an HTTPS proxy that forwards to port 4321.</p>
       <pre>npx --no lockstep live --many --url https://workshop.example/</pre>
       <p className={page.paragraph}>

@@ -1,63 +1,118 @@
-import { useState } from 'react';
-import { Lazy, lazyModule } from '../../ui/index.ts';
+import { type ReactNode, useEffect } from 'react';
+import { formatCounted } from '../../format/format.ts';
+import { ChevronDownIcon, cx, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
+import { SANDBOXES } from '../../worlds/sandboxes.ts';
+import { workshops } from '../../worlds/workshops.prepared.ts';
+import { allScenarios } from '../allScenarios.prepared.ts';
+import { MoreLink } from '../MoreLink.tsx';
 import { to } from '../route.ts';
-import { SearchField } from '../SearchField.tsx';
-import { scenarioGroups, topics } from '../scenarioGroups.ts';
+import { type ScenarioBand, type ScenarioRow, scenarioBands } from '../scenarioBands.prepared.ts';
+import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import page from './page.module.css';
-import { Group, replaceHistoryEntry, useReturnToOpenedCard } from './ScenarioCards.tsx';
 import styles from './ScenariosPage.module.css';
+import { useReturnToOpenedLink } from './useReturnToOpenedLink.ts';
 
-const searchModule = lazyModule(() => import('./SearchResults.tsx'));
+const QUESTIONS = new Map(
+  allScenarios
+    .flatMap(({ entries }) => entries.flatMap(({ scenarios }) => scenarios))
+    .map(({ preset, question }) => [preset, question]),
+);
 
-/** The gallery of all scenarios. The URL holds the search (`q`) or the topic, so that Back and links restore them. */
+const toElementId = (band: string) => `scenarios-${band}`;
+
+/** All scenarios: a band for each world, with a column for each topic. `topic=` scrolls to a band, and unfolds it. */
 export function ScenariosPage({ query }: { readonly query: URLSearchParams }) {
-  // Typing replaces the URL without a navigation, so the typed text holds until the next one.
-  const [typed, setTyped] = useState<{ readonly query: URLSearchParams; readonly text: string }>();
-  const text = typed?.query === query ? typed.text : (query.get('q') ?? '');
-  const isSearching = text.trim() !== '';
-  const topic = topics.find(({ id }) => id === query.get('topic'));
-  useReturnToOpenedCard();
-
-  const search = (next: string) => {
-    setTyped({ query, text: next });
-    replaceHistoryEntry({}, to.scenarios({ query: next.trim(), topic: query.get('topic') ?? '' }));
-  };
-
+  useEffect(() => {
+    const band = document.getElementById(toElementId(query.get('topic') ?? ''));
+    if (band instanceof HTMLDetailsElement) band.open = true;
+    band?.scrollIntoView?.({ block: 'start' });
+  }, [query]);
+  const rememberLink = useReturnToOpenedLink();
   return (
-    <article className={styles.page}>
-      <header className={styles.header}>
-        <div>
-          <h1 className={page.title}>Scenarios</h1>
-          <p className={page.lead}>Each one asks a question. Place your bet, watch the run, and then change it.</p>
-        </div>
-        <SearchField value={text} onChange={search} />
-        {!isSearching && (
-          <nav className={styles.chips} aria-label="Topics">
-            <a href={to.scenarios()} aria-current={topic ? undefined : 'true'}>
-              All
-            </a>
-            {topics.map(({ id, title }) => (
-              <a key={id} href={to.scenarios({ topic: id })} aria-current={id === topic?.id ? 'true' : undefined}>
-                {title}
-              </a>
-            ))}
-          </nav>
-        )}
-        <p className={styles.status} role="status">
-          {isSearching && (
-            <Lazy name="the search" module={searchModule} silent>
-              {({ SearchStatus }) => <SearchStatus query={text} />}
-            </Lazy>
-          )}
-        </p>
+    <article className={page.page} onClickCapture={rememberLink}>
+      <header>
+        <h1 className={page.title}>Scenarios</h1>
+        <p className={page.lead}>Each answers one question. Start with the bold ones; “+2” counts variants.</p>
       </header>
-      {isSearching ? (
-        <Lazy name="the search" module={searchModule}>
-          {({ SearchResults }) => <SearchResults query={text} />}
-        </Lazy>
-      ) : (
-        (topic ? [topic] : scenarioGroups).map((group) => <Group key={group.title} {...group} />)
-      )}
+      <div>
+        {scenarioBands.map((band) => (
+          <Band key={band.id} {...band} />
+        ))}
+      </div>
     </article>
+  );
+}
+
+function Band({ id, title, topics }: ScenarioBand) {
+  const workshop = workshops.find(({ world }) => world === id);
+  return (
+    <BandFrame id={toElementId(id)} title={title}>
+      {workshop ? (
+        <div className={styles.about}>
+          <MoreLink href={to.play(SANDBOXES[workshop.world].preset)} label={`Playground: ${title}`}>
+            Playground
+          </MoreLink>
+          <MoreLink href={to.lesson(workshop.lesson)}>{`Workshop ${workshop.number}`}</MoreLink>
+          <Thumbnail set="worlds" preset={workshop.picture} />
+        </div>
+      ) : (
+        <p className={cx(styles.about, page.muted)}>Modelled on public incident reports.</p>
+      )}
+      <div className={styles.topics}>
+        {topics.map((topic) => (
+          <div key={topic.title}>
+            <h3 className={page.label}>{topic.title}</h3>
+            <ul className={cx(styles.rows, workshop && styles.inOrder)}>
+              {topic.rows.map((row) => (
+                <Row key={row.preset} {...row} />
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+    </BandFrame>
+  );
+}
+
+/** On a phone, a band is folded. */
+function BandFrame({
+  id,
+  title,
+  children,
+}: {
+  readonly id: string;
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  const heading = <h2 className={styles.title}>{title}</h2>;
+  return useMediaQuery('(max-width: 40em)') ? (
+    <details id={id} className={styles.fold}>
+      <summary>
+        {heading}
+        <ChevronDownIcon />
+      </summary>
+      {children}
+    </details>
+  ) : (
+    <section id={id} className={styles.band} aria-label={title}>
+      {heading}
+      {children}
+    </section>
+  );
+}
+
+function Row({ preset, title, variants }: ScenarioRow) {
+  return (
+    <li>
+      <a className={page.plainLink} href={to.play(preset)} title={QUESTIONS.get(preset)}>
+        {title}
+      </a>
+      {variants.length > 0 && (
+        <>
+          <span className={styles.variants} aria-hidden="true">{`+${variants.length}`}</span>
+          <VisuallyHidden>{` and ${formatCounted(variants.length, 'variant')}`}</VisuallyHidden>
+        </>
+      )}
+    </li>
   );
 }

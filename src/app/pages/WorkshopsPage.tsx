@@ -1,24 +1,77 @@
-import { WORKSHOPS_HEADING, WORKSHOPS_NOTE, WorkshopCards } from '../WorkshopCards.tsx';
-import { YourLessons } from '../YourLessons.tsx';
+import { useEffect } from 'react';
+import { useWorkshopPlaces, type WorkshopPlace } from '../../state/workshopProgress.ts';
+import { LinkButton } from '../../ui/index.ts';
+import { type Workshop, workshops } from '../../worlds/workshops.prepared.ts';
+import { to } from '../route.ts';
+import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
+import { ForTrainers } from './ForTrainers.tsx';
 import page from './page.module.css';
+import styles from './WorkshopsPage.module.css';
+import { YourLessons } from './YourLessons.tsx';
 
-/** The workshops, and the lessons saved in this browser. */
-export function WorkshopsPage() {
+const ROOM_MINUTES = Math.max(...workshops.map(({ minutes }) => minutes));
+
+/** The workshops, the lessons saved in this browser, and what a trainer needs. `section=` scrolls to one of its parts. */
+export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
+  const places = useWorkshopPlaces(workshops);
+  useEffect(() => {
+    const section = query.get('section');
+    if (section) document.getElementById(section)?.scrollIntoView?.({ block: 'start' });
+  }, [query]);
   return (
     <article className={page.page}>
       <header>
         <h1 className={page.title}>Workshops</h1>
         <p className={page.lead}>
-          {`${WORKSHOPS_NOTE}. You place a bet, watch the run, and then write the rule that fixes it. This browser remembers where you left off.`}
+          {`Each takes 30 to 50 minutes alone, or ${ROOM_MINUTES} with a room. You place a bet, watch the run, and then write the rule that fixes it. This browser remembers where you left off.`}
         </p>
       </header>
-      <section aria-labelledby="workshops">
-        <h2 id="workshops" className={page.heading}>
-          {WORKSHOPS_HEADING}
-        </h2>
-        <WorkshopCards />
-      </section>
+      <ol className={styles.workshops}>
+        {workshops.map((workshop) => (
+          <WorkshopRow key={workshop.lesson} workshop={workshop} place={places[workshop.lesson]} />
+        ))}
+      </ol>
       <YourLessons />
+      <ForTrainers />
     </article>
+  );
+}
+
+/** A workshop that the learner has begun opens where they left it. */
+function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonly place: WorkshopPlace | undefined }) {
+  const { lesson, number, title, subtitle, about, picture, stages } = workshop;
+  const reachedCount = stages.findIndex(({ id }) => id === place?.stage) + 1;
+  const stage = stages[reachedCount - 1];
+  const action = stage ? 'Continue' : 'Start';
+  const progress = stage ? `${stage.title}, stage ${reachedCount} of ${stages.length}` : `${stages.length} stages`;
+  return (
+    <li className={styles.workshop}>
+      <Thumbnail set="worlds" preset={picture} />
+      <div className={styles.text}>
+        <p className={page.label}>{`Workshop ${number} · ${title}`}</p>
+        <h2>{subtitle}</h2>
+        <p className={page.muted}>{about}</p>
+      </div>
+      <div className={styles.progress}>
+        <p className={page.muted}>{place?.isFinished ? 'Finished' : progress}</p>
+        <div className={styles.bar} aria-hidden="true">
+          {stages.map(({ id }, index) => (
+            <span key={id} className={index < reachedCount ? styles.reached : undefined} />
+          ))}
+        </div>
+      </div>
+      <div className={styles.actions}>
+        <LinkButton
+          kind="primary"
+          href={to.lesson(lesson, place?.stage, place?.step)}
+          aria-label={`${action} Workshop ${number}`}
+        >
+          {action}
+        </LinkButton>
+        <a className={page.link} href={to.runSheet(lesson)} aria-label={`Run sheet of Workshop ${number}`}>
+          Run sheet
+        </a>
+      </div>
+    </li>
   );
 }

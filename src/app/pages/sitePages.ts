@@ -1,5 +1,4 @@
-// The pages behind the header's links. They load together.
-export { ReferencePage } from './ReferencePage.tsx';
+// Small pages behind the header's links. They load together.
+export { ImportPage } from './ImportPage.tsx';
 export { ScenariosPage } from './ScenariosPage.tsx';
-export { TrainersPage } from './TrainersPage.tsx';
 export { WorkshopsPage } from './WorkshopsPage.tsx';

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { findRemarkAt, openRemarkEditor } from '../../features/authoring/remarks.ts';
 import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
 import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
@@ -7,14 +7,15 @@ import type { Session } from '../../playback/session.ts';
 import { areComparable, sideBySide } from '../../simulation/scenarios/sideBySide.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getPermanentUrl, type LiveHost } from '../../state/absoluteUrl.ts';
-import { getCatalogue, getLoadedPreset, getPairedScenarios } from '../../state/catalogues.ts';
+import { getLoadedPreset, getPairedScenarios } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { createLink } from '../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { getRepositoryLinks } from '../../state/repository.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { Menu, type MenuItem, type MenuProps } from '../../ui/index.ts';
-import { isListed } from '../../worlds/worldIndex.ts';
+import { lazyModule, Menu, type MenuItem, type MenuProps } from '../../ui/index.ts';
+import { to } from '../route.ts';
+import type { ScenarioBand, ScenarioRow } from '../scenarioBands.prepared.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from './useKeyboardShortcuts.ts';
 
 export type ScenarioMenuProps = {
@@ -37,7 +38,30 @@ function openEditor(): void {
   setOpenDrawer({ drawer: 'editor' });
 }
 
-/** Lists the world's other scenarios, paired ones first, and rarely used commands. Under the desk, it has only the commands. */
+const listModule = lazyModule(() => import('../scenarioBands.prepared.ts'));
+
+/** The scenario list, which is not part of the first load. Until it has arrived, the menu does without it. */
+function useScenarioBands(): readonly ScenarioBand[] {
+  const [list, setList] = useState(listModule.get);
+  useEffect(() => {
+    listModule.load().then(setList, console.warn);
+  }, []);
+  return list?.scenarioBands ?? [];
+}
+
+type PlaceInList = { readonly row?: ScenarioRow; readonly others: readonly ScenarioRow[] };
+
+/** A preset's row in the scenario list, and the other rows of its topic. A scripted preset has the row of its original. */
+function findInList(bands: readonly ScenarioBand[], preset = ''): PlaceInList {
+  const listed = preset.replace(/-scripted$/, '');
+  for (const { rows } of bands.flatMap(({ topics }) => topics)) {
+    const row = rows.find((candidate) => [candidate.preset, ...candidate.variants].includes(listed));
+    if (row !== undefined) return { row, others: rows.filter((other) => other !== row) };
+  }
+  return { others: [] };
+}
+
+/** Lists the scenario's variants, the others of its topic, and rarely used commands. Under the desk, it names no scenario. */
 export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: ScenarioMenuProps) {
   const session = useSessionStore();
   const opened = useSession((state) => state.opened);
@@ -50,10 +74,18 @@ export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: 
   const libraryPreset = getLoadedPreset(opened.preset);
   const hasDesk = useSession((state) => state.hasDesk);
   const counterparts = hasDesk ? [] : getPairedScenarios(opened);
-  const others = (hasDesk ? [] : getCatalogue(opened.world).presets).filter(
-    ({ preset }) => isListed(preset) && !counterparts.some((counterpart) => counterpart.preset === preset),
-  );
-  const toMenuItem = (candidate: Scenario, open: (one: Scenario) => void): MenuItem => ({
+  const { row, others } = findInList(useScenarioBands(), hasDesk ? undefined : opened.preset);
+  // Variants that only share the question are no counterparts: they open from their start.
+  const otherVariants = (row ? [row.preset, ...row.variants] : [])
+    .filter((preset) => !counterparts.some((counterpart) => counterpart.preset === preset))
+    .flatMap((preset) => getLoadedPreset(preset) ?? []);
+  const openPreset = (preset: string) => {
+    const loaded = getLoadedPreset(preset);
+    // A topic of real outages spans several worlds.
+    if (loaded?.world === opened.world) onOpen(loaded);
+    else location.assign(to.play(preset));
+  };
+  const toMenuItem = (candidate: Scenario, open: (scenario: Scenario) => void): MenuItem => ({
     id: candidate.preset ?? candidate.title,
     label: candidate.title,
     checked: candidate.preset === opened.preset,
@@ -87,9 +119,16 @@ export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: 
     ...(libraryPreset !== undefined && libraryPreset.compare === undefined && opened.compare !== undefined
       ? [{ id: 'alone', label: `“${libraryPreset.title}” alone`, onSelect: () => onOpen(libraryPreset) }]
       : []),
-    ...(counterparts.length === 0 ? [] : ['line' as const]),
-    ...others.map((candidate) => toMenuItem(candidate, onOpen)),
-    ...(others.length === 0 ? [] : ['line' as const]),
+    ...otherVariants.map((variant) => toMenuItem(variant, onOpen)),
+    ...(counterparts.length + otherVariants.length === 0 ? [] : ['line' as const]),
+    ...others.map(({ preset, title }) => ({
+      id: preset,
+      label: title,
+      checked: false,
+      onSelect: () => openPreset(preset),
+    })),
+    { id: 'all', label: 'All scenarios', onSelect: () => location.assign(to.scenarios) },
+    'line',
     {
       id: 'keys',
       label: 'Single-letter shortcuts',

@@ -45,7 +45,7 @@ export function StartupError({
           <LinkButton kind={backHref ? 'quiet' : 'primary'} href="#/">
             Go to the start page
           </LinkButton>
-          <LinkButton href="#/scenarios">Search the scenarios</LinkButton>
+          <LinkButton href="#/scenarios">All scenarios</LinkButton>
           {repository && <LinkButton href={repository.newIssue(location.href)}>Report this problem</LinkButton>}
         </>
       }

@@ -10,7 +10,7 @@ export const SCENARIO_HITS: readonly Hit[] = allScenarios.flatMap(({ world, entr
   entries.map((entry) => ({ world, entry })),
 );
 
-/** Undefined for a scenario that the gallery doesn't list. */
+/** Undefined for a scenario that the page doesn't list. */
 export const getPresetHit = (preset: string | undefined): Hit | undefined =>
   SCENARIO_HITS.find(({ entry }) => entry!.scenarios.some((scenario) => scenario.preset === preset));
 

@@ -1,3 +1,4 @@
+import type { FailureIndexEntry } from '../failureIndex.prepared.ts';
 import { replaceFormerTerms } from './formerTerms.ts';
 import { searchFullText, type TextMatch } from './fullText.ts';
 import { FAILURE_HITS, getPresetHit, type Hit, mergeHits, SCENARIO_HITS } from './hits.ts';
@@ -21,6 +22,8 @@ const MAX_PARTIAL_MATCHES = 12;
 const ENOUGH_WORDS = 3;
 /** A query of this many words is recognised as a part of an error text. */
 const MIN_FRAGMENT_WORDS = 3;
+/** A shorter query occurs in too many error texts for one of them to be shown as its match. */
+const MIN_ERROR_PART_LENGTH = 8;
 const COMPOUND_KEY = /[a-z][A-Z]|[a-z][._-]\w/;
 
 type Query = {
@@ -105,9 +108,7 @@ function matchTopic(topic: Topic, query: Query): PhraseMatch | undefined {
 
 function matchFailure(hit: Hit, { text, phrases }: Query): PhraseMatch | undefined {
   const { name, errorTexts, keys } = hit.failure!;
-  // An ellipsis stands for a part that varies.
-  const isContained = (phrase: string) =>
-    phrase.split('…').every((part) => normalize(part) === '' || phrases.find(part));
+  const isContained = (phrase: string) => containsErrorText(phrases, phrase);
   // Lambda's key `Timeout` is an ordinary word in a sentence.
   const distinctKeys = keys.filter((key) => COMPOUND_KEY.test(key) || normalize(key) === normalize(text));
   const isFragment =
@@ -120,11 +121,13 @@ function matchFailure(hit: Hit, { text, phrases }: Query): PhraseMatch | undefin
   );
 }
 
-const CONFIGURATION_WORDS =
-  /^\s*check\s*$|\b(?:config|settings?\b|properties|ya?ml|appsettings|spring|librdkafka|confluent|lambda|client-go|max.?poll|terminationGrace)/i;
+/** The failure's error text that the query contains, or begins to spell. */
+export function findMatchingErrorText({ errorTexts }: FailureIndexEntry, query: string): string | undefined {
+  const phrases = new Phrases(query);
+  const isPart = (text: string) => query.length >= MIN_ERROR_PART_LENGTH && normalize(text).includes(normalize(query));
+  return errorTexts.find((text) => containsErrorText(phrases, text)) ?? errorTexts.find(isPart);
+}
 
-/** Whether the query suggests that the user wants to check their own configuration. */
-export const isAboutConfiguration = (query: string): boolean => CONFIGURATION_WORDS.test(query);
-
-/** Whether the query asks for the playgrounds. They have no question and no picture, so they are not among the hits. */
-export const isAboutPlaygrounds = (query: string): boolean => /\b(?:playground|sandbox)/i.test(query);
+/** An ellipsis stands for a part that varies. */
+const containsErrorText = (phrases: Phrases, errorText: string): boolean =>
+  errorText.split('…').every((part) => normalize(part) === '' || phrases.find(part));

@@ -6,8 +6,8 @@ import type { Thumbnails } from './types.ts';
 
 // Not preloaded: the pages work without pictures, and the dev server would simulate every run on each page load.
 const SETS = {
-  front: lazyModule(() => import('./front.prepared.ts'), { preload: false }),
-  gallery: lazyModule(() => import('./gallery.prepared.ts'), { preload: false }),
+  worlds: lazyModule(() => import('./worlds.prepared.ts'), { preload: false }),
+  failures: lazyModule(() => import('./failures.prepared.ts'), { preload: false }),
 };
 
 /** A decorative picture of a preset's run. It reserves its space at once, and is drawn when it nears the viewport. */

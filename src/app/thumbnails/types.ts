@@ -1,5 +1,5 @@
 import type { Box } from '../../scene/parts/box.ts';
-import type { MarkId, StoredMark } from '../clip.ts';
+import type { MarkId, StoredMark } from '../markTable.ts';
 
 /** Pictures of presets, as plain data. Their colours are design tokens, so one picture serves every theme. */
 export type Thumbnails = {

@@ -17,7 +17,6 @@ export function ExportQueries({ initialSystem = '' }: { readonly initialSystem?:
     );
   return (
     <div className={styles.content}>
-      <h3 className={styles.heading}>How do I get such a log?</h3>
       <Select
         label="Your queue"
         value={system}

@@ -131,7 +131,12 @@ export default function LogImportDialog({ logFile: given, onClose, onOpened }: L
         />
       )}
       {columns.length > 0 && <ColumnTable columns={columns} onRoleChange={setColumnRole} />}
-      {!result.ok && !result.question && <ExportQueries initialSystem={result.system} />}
+      {!result.ok && !result.question && (
+        <>
+          <h3 className={styles.heading}>How do I get such a log?</h3>
+          <ExportQueries initialSystem={result.system} />
+        </>
+      )}
       {result.ok && (
         <Switch
           label="Keep the names"

@@ -31,7 +31,7 @@ export default function BadLink({
   const preset = library.find((candidate) => candidate.preset === presetId);
   // A mistyped or cut-off id still has words to search for.
   const searchWords = preset ? undefined : presetId?.slice(0, 60).match(/[a-z\d]+/gi);
-  const searchHref = searchWords ? `#/scenarios?q=${searchWords.join('+')}` : '#/scenarios';
+  const searchHref = searchWords ? `#/failures?q=${searchWords.join('+')}` : '#/scenarios';
   return (
     <div className={styles.page}>
       <UpdateGate>
@@ -57,7 +57,7 @@ export default function BadLink({
               <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
                 Go to the start page
               </LinkButton>
-              <LinkButton href={searchHref}>Search the scenarios</LinkButton>
+              <LinkButton href={searchHref}>{searchWords ? 'Search the scenarios' : 'All scenarios'}</LinkButton>
               <OpenFileButton unchangedNote="Your own run has not changed." />
             </>
           }

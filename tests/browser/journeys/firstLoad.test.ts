@@ -19,11 +19,12 @@ const MAX_SINGLE_RUN_BYTES = 375_000;
 /** A comparison also loads its view, and `panels` for its chart. */
 const MAX_COMPARISON_BYTES = 395_000;
 const MAX_FRONT_PAGE_BYTES = 140_000;
+const MAX_RUNNING_HERO_BYTES = 400_000;
 const MAX_REQUESTS = 15;
 
 const STATIC_FILES = /^(|index\.html|favicon\.svg|assets\/[\w-]+\.woff2)$/;
 /** What a page fetches in the background without waiting for it: workers, the verdict that ends a run, and thumbnails. */
-const BACKGROUND_FILES = /^assets\/(\w+Worker|verdicts?|front\.prepared)-/;
+const BACKGROUND_FILES = /^assets\/(\w+Worker|verdicts?|worlds\.prepared)-/;
 
 const readBuilt = (path: string): Buffer => readFileSync(join(inject('pageFolder'), path));
 
@@ -107,7 +108,21 @@ test('the front page stays within its smaller budget', async ({ browser }) => {
   const files = getChunkFiles(['page', 'front']);
   expectScriptsWithin(files, MAX_FRONT_PAGE_BYTES);
   const visited = await visit(browser, files);
-  await visited.page.getByRole('link', { name: /^Start/ }).waitFor();
+  await visited.page.getByRole('button', { name: 'Kill the leader' }).waitFor();
   await expectRequests(visited, files);
   await closePage(visited.page);
+});
+
+test('the running hero stays within its budget, and needs no analysis worker', async ({ browser }) => {
+  const files = getChunkFiles(['page', 'front', 'hero', 'replicated-queue']);
+  expectScriptsWithin(files, MAX_RUNNING_HERO_BYTES);
+  const visited = await visit(browser, files);
+  const { page } = visited;
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await page.getByText(/leads term 2 ·/).waitFor();
+  await expectRequests(visited, files);
+  expect(urls.filter((url) => /Worker/.test(url) && !/drawingWorker/.test(url))).toEqual([]);
+  await closePage(page);
 });

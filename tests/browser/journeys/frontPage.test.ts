@@ -1,8 +1,10 @@
+import type { Page } from 'playwright';
 import {
   button,
   expect,
   findAccessibilityViolations,
   goToStep,
+  LAPTOP,
   PHONE,
   test,
   waitForPlayground,
@@ -14,29 +16,109 @@ test('a learner leaves a workshop, and continues it from the front page', async 
   await goToStep(page, /Discuss: /);
   await button(page, 'Steps: Discuss').waitFor();
   await page.getByRole('button', { name: 'Lockstep' }).click();
-  await page.getByRole('menuitem', { name: 'Start page' }).click();
-  await page.getByText('3 of 6').waitFor();
+  await page.getByRole('menuitem', { name: 'Home' }).click();
   await page.getByRole('link', { name: 'Continue Workshop 1', exact: true }).click();
   await button(page, 'Steps: Discuss').waitFor();
 });
 
-test('Back from a scenario restores the search, and returns to the card', async ({ open }) => {
-  const { page } = await open('', PHONE);
-  await page.getByRole('searchbox').fill('lead');
+const killButton = (page: Page) => page.getByRole('button', { name: 'Kill the leader' });
+const headline = (page: Page) => page.locator('figure p');
+
+/** Counts the animation frames that the page asks for during some frames of the test's own. */
+const countFrameRequests = (page: Page) =>
+  page.evaluate(async () => {
+    const request = window.requestAnimationFrame;
+    let count = 0;
+    window.requestAnimationFrame = (callback) => {
+      count++;
+      return request(callback);
+    };
+    for (let frame = 0; frame < 10; frame++) await new Promise(request);
+    window.requestAnimationFrame = request;
+    return count;
+  });
+
+// The test devices have Save-Data, so the hero loads only at the first press.
+test('a press before the hero has loaded leads to term 2, and a click on a server kills it', async ({ open }) => {
+  const { page } = await open('#/', LAPTOP);
+  await killButton(page).focus();
+  expect(await page.locator('[data-address]').count()).toBe(0);
   await page.keyboard.press('Enter');
-  await page.getByRole('heading', { level: 1, name: 'Scenarios' }).waitFor();
-  await page.getByRole('searchbox').fill('leader');
-  await page.locator('svg[data-preset]').first().waitFor();
+  const announcement = page.getByRole('status').getByText(/^Server \d leads term 2\.$/);
+  const [leader] = (await announcement.textContent())!.match(/\d/)!;
+  expect(await killButton(page).evaluate((element) => element === document.activeElement)).toBe(true);
+
+  const { x, y, width, height } = (await page
+    .locator(`[data-address="server-${leader}"] > rect`)
+    .first()
+    .boundingBox())!;
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await headline(page)
+    .getByText(/leads term [3-9]/)
+    .waitFor();
   expect(await findAccessibilityViolations(page)).toEqual([]);
-  const card = page.locator('h3 a').nth(12);
-  await card.click();
+  expect(await page.evaluate(() => [location.hash, localStorage.length, sessionStorage.length])).toEqual(['#/', 0, 0]);
+});
+
+test('a swipe over the hero scrolls the page, and out of view it asks for no frames', async ({ open }) => {
+  const { page } = await open('#/', { ...PHONE, isMobile: true });
+  await button(page, 'Play$').click();
+  await page.locator('[data-address]').first().waitFor();
+  await expect.poll(() => countFrameRequests(page)).toBeGreaterThan(0);
+
+  const session = await page.context().newCDPSession(page);
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', y?: number) =>
+    session.send('Input.dispatchTouchEvent', { type, touchPoints: y === undefined ? [] : [{ x: 200, y }] });
+  await touch('touchStart', 400);
+  for (let y = 380; y >= 200; y -= 20) await touch('touchMove', y);
+  await touch('touchEnd');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(100);
+  expect(await headline(page).textContent()).toContain('leads term 1');
+
+  await page.getByRole('contentinfo').scrollIntoViewIfNeeded();
+  await expect.poll(() => countFrameRequests(page)).toBe(0);
+  await killButton(page).scrollIntoViewIfNeeded();
+  await expect.poll(() => countFrameRequests(page)).toBeGreaterThan(0);
+});
+
+test('the scenario list is at most 2,000 px high on a laptop', async ({ open }) => {
+  const { page } = await open('#/scenarios', LAPTOP);
+  await page.getByRole('heading', { name: 'Real outages' }).waitFor();
+  await page.evaluate(() => document.fonts.ready);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(2_000);
+});
+
+test('on a phone, a topic unfolds its band, and Back from a scenario returns to its link', async ({ open }) => {
+  const { page } = await open('#/scenarios?topic=streams', PHONE);
+  await page.getByRole('link', { name: 'A finer key' }).waitFor();
+  expect(await page.locator('details[open]').count()).toBe(1);
+  await page.getByRole('heading', { name: 'Shared state' }).click();
+  const link = page.getByRole('link', { name: 'An inbox table' });
+  await link.click();
   await waitForPlayground(page);
   await page.goBack();
-  await expect.poll(() => card.evaluate((link) => link === document.activeElement)).toBe(true);
-  expect(await page.getByRole('searchbox').inputValue()).toBe('leader');
-  const { y } = (await card.boundingBox())!;
+  await expect.poll(() => link.evaluate((element) => element === document.activeElement)).toBe(true);
+  const { y } = (await link.boundingBox())!;
   expect(y).toBeGreaterThan(0);
   expect(y).toBeLessThan(page.viewportSize()!.height);
+});
+
+test('Back from a result restores the search, and skips a redirect', async ({ open }) => {
+  const { page } = await open('#/', PHONE);
+  await killButton(page).waitFor();
+  await page.evaluate(() => location.assign('#/scenarios?q=lead'));
+  await page.waitForURL(/#\/failures\?q=lead$/);
+  await page.getByRole('searchbox').fill('leader');
+  const result = page.getByRole('region', { name: 'Scenarios' }).getByRole('link').nth(3);
+  await result.waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await result.click();
+  await waitForPlayground(page);
+  await page.goBack();
+  await expect.poll(() => result.evaluate((link) => link === document.activeElement)).toBe(true);
+  expect(await page.getByRole('searchbox').inputValue()).toBe('leader');
+  await page.goBack();
+  await killButton(page).waitFor();
 });
 
 test('the page for a broken link offers a few ways on, among them a search for its words', async ({ open }) => {
@@ -44,8 +126,5 @@ test('the page for a broken link offers a few ways on, among them a search for i
   await page.getByRole('heading', { name: 'This link can’t be opened' }).waitFor();
   expect(await page.getByRole('link').count()).toBeLessThanOrEqual(5);
   await page.getByRole('link', { name: 'Search the scenarios' }).click();
-  await page
-    .getByRole('link', { name: /two leaders/ })
-    .first()
-    .waitFor();
+  await page.getByRole('link', { name: 'Split brain' }).first().waitFor();
 });

@@ -37,7 +37,7 @@ test('dropping an exported image opens its run at the saved time', async ({ open
   expect([picture.readUInt32BE(16), picture.readUInt32BE(20)]).toEqual([1200, 630]);
 
   const { page: start } = await open();
-  await start.getByRole('button', { name: 'Drop a log here' }).waitFor();
+  await start.getByRole('button', { name: 'Kill the leader' }).waitFor();
   await dropFileOnPage(start, 'a.png', picture);
   await waitUntilPlayable(start);
   expect(await getShareLink(start)).toBe(link);

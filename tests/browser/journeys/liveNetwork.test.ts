@@ -83,10 +83,10 @@ test('a presenter whose first join failed still takes control, and hides its sec
 });
 
 test('a presenter keeps the room if the start page’s pictures fail to load, and gets them later', async ({ room }) => {
-  const network = await room.startProxy({ failingPaths: /assets\/front\.prepared-/ });
+  const network = await room.startProxy({ failingPaths: /assets\/worlds\.prepared-/ });
   const presenter = await room.open(`${network.url}/#lead=${SECRET}`, LAPTOP);
   const getFailedUrls = async () => (await presenter.consoleMessages()).map((one) => one.location().url).join();
-  await expect.poll(getFailedUrls).toContain('front.prepared');
+  await expect.poll(getFailedUrls).toContain('worlds.prepared');
   await room.openParticipant();
   await presenter.getByRole('dialog').getByText('1 here').waitFor();
   network.restore();

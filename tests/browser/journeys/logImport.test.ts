@@ -55,8 +55,8 @@ test('an imported queue log replays, and its names are never stored or shared', 
   expect(text).not.toMatch(/ACME|invoice/i);
 });
 
-test('importing a log on the front page leads straight to what would have saved the jobs', async ({ open }) => {
-  const { page } = await open('');
+test('importing a log leads straight to what would have saved the jobs', async ({ open }) => {
+  const { page } = await open('#/import');
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'night.csv', mimeType: 'text/csv', buffer: Buffer.from(createInvoiceLog()) });

@@ -88,8 +88,8 @@ test('the file opens the run from which it was saved, and can navigate to others
   await page.evaluate(() => {
     location.hash = '#/scenarios';
   });
-  await page.locator('svg[data-preset="worker-dies"]').waitFor();
-  await page.getByRole('link', { name: /^A worker crashes with a job/ }).click();
+  await page.locator('svg[data-preset]').first().waitFor();
+  await page.getByRole('link', { name: 'A worker crashes', exact: true }).click();
   await waitForPlayground(page);
   await page.close();
 });

@@ -7,7 +7,6 @@ import { getWorldModule } from '../../../state/worldModules.ts';
 import { ErrorMessage, formatCounted, Lazy, Panel, Select } from '../../../ui/index.ts';
 import { STACKS } from '../../../vendors/stacks.ts';
 import { to } from '../../route.ts';
-import { LinkList } from '../LinkList.tsx';
 import page from '../page.module.css';
 import styles from './CheckPage.module.css';
 import { FileField } from './FileField.tsx';
@@ -48,7 +47,7 @@ export default function CheckPage({ query }: { readonly query: URLSearchParams }
   const formFields = selected ? getFormFields(selected, edits[getSubjectKey(selected)]) : [];
   const hasError = formFields.some(({ error }) => error) || (hasJobs && Boolean(usual.error ?? longest.error));
   return (
-    <article className={styles.page} onDragOver={allowDrop} onDrop={takeDrop}>
+    <article className={page.page} onDragOver={allowDrop} onDrop={takeDrop}>
       <header>
         <h1 className={page.title}>Check your configuration</h1>
         <p className={page.lead}>Find out where your settings fail, watch it happen, and get the fix.</p>
@@ -82,7 +81,14 @@ export default function CheckPage({ query }: { readonly query: URLSearchParams }
           <section>
             <h2 className={page.heading}>Or choose your stack</h2>
             {query.has('stack') && <p className={page.paragraph}>This link names a stack that can’t be checked.</p>}
-            <LinkList links={STACK_CHECKS.map(({ id, title, about }) => ({ href: to.check(id), title, about }))} />
+            <ul className={page.links}>
+              {STACK_CHECKS.map(({ id, title, about }) => (
+                <li key={id}>
+                  <a href={to.check(id)}>{title}</a>
+                  <p className={page.muted}>{about}</p>
+                </li>
+              ))}
+            </ul>
           </section>
         ) : (
           <WithWorld stack={selected.stack}>

@@ -1,0 +1,48 @@
+import { useRef } from 'react';
+import { ExportQueries } from '../../features/log-import/ExportQueries.tsx';
+import { Button, LinkButton } from '../../ui/index.ts';
+import { IMPORTED_LOG_PRESET } from '../../worlds/worldIndex.ts';
+import { to } from '../route.ts';
+import { useDroppedFile } from '../useDroppedFile.tsx';
+import page from './page.module.css';
+
+/** Opens the log of a real queue, or a scenario file, and shows the commands that export such a log. */
+export function ImportPage() {
+  const { dialog, openFile } = useDroppedFile();
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <article className={page.page}>
+      <header>
+        <h1 className={page.title}>Import a log</h1>
+        <p className={page.lead}>
+          Replay your queue, and see what would have saved the lost jobs. The log never leaves your browser.
+        </p>
+      </header>
+      <div className={page.row}>
+        <Button kind="primary" size="large" onClick={() => input.current?.click()}>
+          Open a log or a scenario file …
+        </Button>
+        <LinkButton size="large" href={to.play(IMPORTED_LOG_PRESET)}>
+          See an example
+        </LinkButton>
+        <p className={page.muted}>Or drop the file on this page.</p>
+        <input
+          ref={input}
+          type="file"
+          hidden
+          onChange={({ target }) => {
+            openFile(target.files?.[0]);
+            target.value = '';
+          }}
+        />
+      </div>
+      <section className={page.prose} aria-labelledby="export">
+        <h2 id="export" className={page.heading}>
+          How do I get such a log?
+        </h2>
+        <ExportQueries />
+      </section>
+      {dialog}
+    </article>
+  );
+}

@@ -1,0 +1,27 @@
+import { readStored, useStored } from '../../state/storage.ts';
+import { lazyComponent } from '../../ui/index.ts';
+import page from './page.module.css';
+
+const SavedLessons = lazyComponent('your lessons', () => import('../../features/authoring/lessons/SavedLessons.tsx'), {
+  silent: true,
+});
+
+/** Whether this browser has saved lessons. It doesn't validate them, so most visitors never load that code. */
+const useHasSavedLessons = (): boolean =>
+  useStored(() => (readStored('lockstep.lessons', Array.isArray)?.length ?? 0) > 0);
+
+/** The custom lessons saved in this browser, if there are any. */
+export function YourLessons() {
+  if (!useHasSavedLessons()) return null;
+  return (
+    <section aria-labelledby="your-lessons">
+      <h2 id="your-lessons" className={page.heading}>
+        Your lessons
+      </h2>
+      <p className={page.paragraph}>This browser keeps the lessons that you have written or opened.</p>
+      <div className={page.links}>
+        <SavedLessons />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,101 @@
+import { inWorldOrder } from '../../worlds/order.ts';
+import { SANDBOXES } from '../../worlds/sandboxes.ts';
+import { workshops } from '../../worlds/workshops.prepared.ts';
+import { to } from '../route.ts';
+import { CHECK_LINK, type DescribedLink, IMPORT_LINK } from '../toolLinks.ts';
+import { getContentWords, normalize } from './query.ts';
+
+/* The site's own pages, for a query that names one. */
+
+type Page = DescribedLink & {
+  /** What people call it besides its title. */
+  readonly names: readonly string[];
+};
+
+const CONFIGURATION_NAMES = ['configuration', 'config', 'settings'].flatMap((word) => [
+  word,
+  ...['check', 'kafka', 'sqs', 'kubernetes'].map((other) => `${other} ${word}`),
+]);
+
+const PAGES: readonly Page[] = [
+  {
+    ...CHECK_LINK,
+    names: [
+      ...CONFIGURATION_NAMES,
+      'check',
+      'application.yml',
+      'application.properties',
+      'appsettings.json',
+      'appsettings',
+    ],
+  },
+  { ...IMPORT_LINK, names: ['import', 'upload log', 'replay log', 'drop log', 'log file', 'own queue'] },
+  ...inWorldOrder(SANDBOXES).map(({ preset, name }) => ({
+    href: to.play(preset),
+    title: `Playground: ${name}`,
+    about: 'A running system to break and fix.',
+    names: ['playground', 'sandbox', 'free play', `${name} sandbox`],
+  })),
+  {
+    href: `${to.playground}&view=states`,
+    title: 'Raft as a state machine',
+    about: 'The statechart of a running Raft server, built with XState.',
+    names: ['xstate', 'state machine', 'statechart', 'state chart'],
+  },
+  { href: to.scenarios, title: 'Scenarios', about: 'Every prepared run, by topic.', names: ['all scenarios'] },
+  {
+    href: to.workshops,
+    title: 'Workshops',
+    about: 'Six courses, alone or with a room.',
+    names: ['lessons', 'course', 'tutorial'],
+  },
+  ...workshops.map(({ lesson, number, title, about }) => ({
+    href: to.lesson(lesson),
+    title: `Workshop ${number}: ${title}`,
+    about,
+    names: [`workshop ${number}`, `${title} workshop`],
+  })),
+  {
+    href: to.trainers,
+    title: 'For trainers',
+    about: 'Run sheets, live mode, and your own lessons.',
+    names: ['run sheet', 'live mode', 'qr code', 'lesson editor'],
+  },
+  {
+    href: to.concepts,
+    title: 'Concepts and patterns',
+    about: 'What each term means, when it helps, and what it costs.',
+    names: ['glossary', 'reference'],
+  },
+  { href: to.cloud, title: 'In the cloud', about: 'Which services at AWS, Azure and Google do the same.', names: [] },
+  {
+    href: to.csharp,
+    title: 'For C# developers',
+    about: 'Every fix as .NET code, and exercises in C#.',
+    names: ['c#', 'csharp'],
+  },
+  {
+    href: to.limits,
+    title: 'What this does not model',
+    about: 'What is different in a real service.',
+    names: ['not modelled', 'limitations'],
+  },
+  {
+    href: to.reading,
+    title: 'Further reading',
+    about: 'Books, papers and websites for the next step.',
+    names: ['books', 'papers'],
+  },
+];
+
+const toWords = (text: string) => getContentWords(text).map(normalize);
+
+/** The pages whose name is most of the query, so that an error text which only contains "config" names none. */
+export function findNamedPages(query: string): readonly DescribedLink[] {
+  const typed = toWords(query);
+  const isNamed = (name: string) => {
+    const words = toWords(name);
+    return 2 * words.length > typed.length && words.every((word) => typed.includes(word));
+  };
+  return PAGES.filter(({ title, names }) => [title, ...names].some(isNamed));
+}

@@ -1,0 +1,5 @@
+import { workshops } from '../../worlds/workshops.prepared.ts';
+import { renderThumbnails } from './renderThumbnails.ts';
+
+/** One picture for each world, from its workshop. Evaluated at build time (`scripts/prepared.ts`). */
+export const thumbnails = renderThumbnails(workshops.map(({ picture }) => picture));

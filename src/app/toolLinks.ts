@@ -1,0 +1,15 @@
+import { to } from './route.ts';
+
+export type DescribedLink = { readonly href: string; readonly title: string; readonly about: string };
+
+export const CHECK_LINK: DescribedLink = {
+  href: to.check(),
+  title: 'Check your configuration',
+  about: 'Whether your Kafka, SQS or Kubernetes settings fail with your job times.',
+};
+
+export const IMPORT_LINK: DescribedLink = {
+  href: to.importLog,
+  title: 'Import a log',
+  about: 'Replay your queue, and see what would have saved the lost jobs.',
+};

@@ -309,6 +309,25 @@ describe('an issue', () => {
 });
 
 describe('the scenario’s name', () => {
+  const openMenu = () => userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
+
+  it('opens a menu with the scenario’s topic, and a way to all others', async () => {
+    open('s=worker-dies');
+    await openMenu();
+    await screen.findByRole('menuitemradio', { name: 'The queue crashes' });
+    expect(screen.getByRole('menuitemradio', { name: 'A worker crashes' })).toBeChecked();
+    expect(screen.queryByRole('menuitemradio', { name: 'A poison message' })).toBeNull();
+    await userEvent.click(screen.getByRole('menuitem', { name: 'All scenarios' }));
+    expect(location.hash).toBe('#/scenarios');
+  });
+
+  it('opens a menu that leads to the outages of other worlds', async () => {
+    open('s=github-2018');
+    await openMenu();
+    await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Cloudflare 2020/ }));
+    expect(location.hash).toContain('s=cloudflare-2020');
+  });
+
   it('opens a menu that switches to a counterpart scenario at the same time', async () => {
     open('s=retry-at-once');
     await userEvent.keyboard('{Shift>}{ArrowRight}{ArrowRight}{ArrowRight}{/Shift}');

@@ -1,4 +1,5 @@
 import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../analysis/run.ts';
+import { formatShare } from '../format/format.ts';
 import { describeCheckers } from '../simulation/invariants/checker.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { MetricValue } from '../simulation/metrics/metric.ts';
@@ -96,6 +97,7 @@ const isSameMetric =
 
 function formatMetric(metric: MetricValue | undefined): string {
   if (metric?.value === undefined) return '–';
+  if (metric.unit === 'share') return formatShare(metric.value);
   const value = Number(metric.value.toFixed(2));
   return metric.unit === 'ms' ? `${value} ms` : String(value);
 }

@@ -131,7 +131,7 @@ function formatHelp(commandPrefix: string, commands: readonly Pick<CliCommand, '
 
 ${lines.join('')}
 SCENARIO is the id of a library scenario, a JSON file, - for standard input, or a link.
-Values of --set and --vary: 0.5, true, exponential; a list as 3~5~8 (none for the empty one).
+Values of --set and --vary: 0.5, 50%, true, exponential; a list as 3~5~8 (none for the empty one).
 Durations and times are milliseconds, or have a unit: 45s, 5m, 1m30s, 2h.
 Both also take a vendor’s key, in the vendor’s unit or with a unit: max.poll.interval.ms=5m, VisibilityTimeout=30.
 Where clients differ on a key’s meaning, name yours: --stack librdkafka. The command settings lists keys and stacks.

@@ -76,7 +76,7 @@ function parseScope({ values }: ParsedArgs, world: World, option: string): Check
   const stack = stacks.find((id) => id === text);
   if (text === undefined || stack !== undefined) return accept({ world, stack, option });
   const expected = formatAlternatives(stacks) || 'no --stack';
-  return refuse('--stack', `--stack is ${describeValue(text)}: expected ${expected} for the world ${world.id}`);
+  return refuse('--stack', `--stack is ${describeValue(text)}: expected ${expected} for ${world.id}`);
 }
 
 function parseAssignment(scope: Scope, key: string, text: string): Checked<Assignment> {
@@ -92,14 +92,11 @@ function parseAssignment(scope: Scope, key: string, text: string): Checked<Assig
   const names = world.parameters.map(({ name }) => name);
   if (matches.length > 0) {
     const hint = didYouMean(key, names) || `: expected one that the command "settings ${world.id}" lists`;
-    return refuse(
-      option,
-      `${option}: ${key} is a key of the world ${formatAlternatives(worlds)}, not of ${world.id}${hint}`,
-    );
+    return refuse(option, `${option}: ${key} is a key of ${formatAlternatives(worlds)}, not of ${world.id}${hint}`);
   }
   const guess = didYouMean(key, [...names, ...names.flatMap((name) => getVendorKeys(world.id, name))]);
   if (guess === '') return refuse(option, `${option}: ${parameter.problem.sentence}`);
-  return refuse(option, `${option}: there is no parameter ${describeValue(key)} in the world ${world.id}${guess}`);
+  return refuse(option, `${option}: there is no parameter ${describeValue(key)} in ${world.id}${guess}`);
 }
 
 /** Without `--stack`, all stacks that take the value must agree on its meaning. */

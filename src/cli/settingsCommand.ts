@@ -1,4 +1,4 @@
-import { formatLongDurationMs } from '../format/format.ts';
+import { formatLongDurationMs, formatShare } from '../format/format.ts';
 import { findWorld } from '../simulation/scenarios/catalogue.ts';
 import type { ParameterDescription, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
@@ -58,8 +58,10 @@ function describeKeys(world: string, setting: string): readonly string[] {
   });
 }
 
-const formatAmount = (unit: string, value: number): string =>
-  unit === 'ms' ? formatLongDurationMs(value) : String(value);
+function formatAmount(unit: string, value: number): string {
+  if (unit === 'probability') return formatShare(value);
+  return unit === 'ms' ? formatLongDurationMs(value) : String(value);
+}
 
 function describeRange(parameter: ParameterDescription): string {
   switch (parameter.kind) {

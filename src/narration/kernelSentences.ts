@@ -9,6 +9,7 @@ import type {
   WorldTypes,
   WorldView,
 } from '../simulation/kernel/types.ts';
+import { formatMissedReason } from '../simulation/scenarios/formatMissedReason.ts';
 import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ParameterDescription, ProcessDescription, Sentence } from '../simulation/scenarios/types.ts';
@@ -147,7 +148,7 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
       case 'messageDropped':
         return describeDropped(entry.address, data);
       case 'commandMissed':
-        return createSentence('action', `nothing happens: ${name(data.reason)}`);
+        return createSentence('action', `nothing happens: ${name(formatMissedReason(data.reason))}`);
       default:
         return undefined;
     }
@@ -206,7 +207,7 @@ function describePartition(sides: readonly (readonly string[])[], name: (address
 
 const DROP_REASONS: Readonly<Record<DropReason, string>> = {
   lost: 'lost on the way',
-  recipientDown: 'its recipient is down',
+  recipientDown: 'its recipient isn’t running',
   noSuchRecipient: 'its recipient has left',
   partitioned: 'the network is split',
   cut: 'the link is cut',

@@ -42,6 +42,12 @@ export const formatGracePeriod = ({ data }: Signal): string | undefined =>
 const getDownVerb = ({ data }: KernelEntry<'crashed'>): string =>
   data.stop === 'killed' ? 'was killed' : data.stop === 'exited' ? 'stopped' : 'crashed';
 
+/** The question that Why? answers about a process that went down. */
+export function formatDownQuestion({ data }: KernelEntry<'crashed'>, name: string): string {
+  if (data.stop === 'killed') return `Why was ${name} killed?`;
+  return `Why did ${name} ${data.stop === 'exited' ? 'stop' : 'crash'}?`;
+}
+
 const SENDERS = { deploy: 'The deploy', scaleIn: 'The scale-in', unhealthy: undefined } as const;
 
 /** "The deploy sent SIGTERM to worker 1 at 5 s, with a grace period of 30 seconds." */

@@ -148,13 +148,13 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
         if (signal !== undefined) return formatStop(entry, signal, name);
         const root = this.rootCause(entry);
         const isClean = isKind(root, 'commandGiven') && root.data.command.do === 'stop';
-        const verb = isClean ? 'shut down' : 'crashed';
-        return isOwn ? `You ${verb} ${name} ${when}.` : `${capitalize(name)} ${verb} ${when}.`;
+        if (isOwn) return `You ${isClean ? 'shut down' : 'killed'} ${name} ${when}.`;
+        return `${capitalize(name)} ${isClean ? 'shut down' : 'crashed'} ${when}.`;
       }
       case 'paused': {
         const end = this.first(['resumed', 'crashed'], (next) => next.address === address && next.id > entry.id);
         const length = end?.kind === 'resumed' ? `, for ${formatSpan(getEntryMs(end) - getEntryMs(entry))}` : '';
-        return isOwn ? `You paused ${name} ${when}${length}.` : `${capitalize(name)} was paused ${when}${length}.`;
+        return isOwn ? `You froze ${name} ${when}${length}.` : `${capitalize(name)} was paused ${when}${length}.`;
       }
       case 'diskWiped':
         return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;

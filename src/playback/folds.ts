@@ -1,6 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { KernelEntryKind } from '../simulation/kernel/trace.ts';
 import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '../simulation/kernel/types.ts';
+import { formatMissedReason } from '../simulation/scenarios/formatMissedReason.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ScenarioEntry, SideName } from '../simulation/scenarios/types.ts';
@@ -89,5 +90,5 @@ export function describeMissedCommand(
   reason: string,
 ) {
   const where = scenario.compare === undefined ? '' : ` in “${scenario.compare[side].label}”`;
-  return `Nothing happened${where}: ${withDisplayNames(world, reason)}.`;
+  return `Nothing happened${where}: ${withDisplayNames(world, formatMissedReason(reason))}.`;
 }

@@ -23,6 +23,12 @@ describe('the scenario search', () => {
     ['pre-stop wait', 'errors-at-deploy'],
     ['to redo', 'crash-before-commit'],
     ['can’t decide', 'partition-3-2'],
+    ['An import and a quota', 'cloud-tasks-rate'],
+    ['One large pod', 'pending-pod'],
+    ['An Event Hubs processor crashes', 'defaults-event-hubs'],
+    ['Add one server, remove another', 'membership'],
+    ['Heartbeats, and a network partition', 'naive-heartbeat'],
+    ['Cut off, with a lease', 'cut-off-with-lease'],
   ])('the former term “%s” still finds %s', (query, preset) => {
     expect(searchScenarios(query).nearestBy).toBeUndefined();
     expect(searchPresets(query).slice(0, 8)).toContain(preset);

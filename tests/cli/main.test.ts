@@ -396,10 +396,7 @@ describe('bad input: one line on stderr, status 2, nothing on stdout', () => {
     [['run', 'evening', '--set'], '--set has no value: expected name=value after it'],
     [['run', 'evening', '--set', 'bells'], '--set is "bells": expected name=value'],
     [['run', 'evening', '--set', 'bells=1', 'bells=2'], '--set names bells twice: expected it once'],
-    [
-      ['run', 'evening', '--set', 'bels=1'],
-      '--set: there is no parameter "bels" in the world belfry. Did you mean bells?',
-    ],
+    [['run', 'evening', '--set', 'bels=1'], '--set: there is no parameter "bels" in belfry. Did you mean bells?'],
     [
       ['run', 'evening', '--set', 'crackProbability=NaN'],
       '--set: parameter crackProbability is "NaN": expected a number from 0 to 1',

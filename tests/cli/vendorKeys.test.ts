@@ -90,11 +90,11 @@ describe('--set with a vendor’s key', () => {
     },
     {
       line: 'replay --stack pub-sub',
-      error: 'expected kafka-java, kafka-spring, librdkafka, event-hubs or kcl for the world streams',
+      error: 'expected kafka-java, kafka-spring, librdkafka, event-hubs or kcl for streams',
     },
     {
       line: 'naive --set max.poll.records=5',
-      error: 'max.poll.records is a key of the world streams, not of work-queue',
+      error: 'max.poll.records is a key of streams, not of work-queue',
     },
     {
       line: 'naive --set VisibilityTimeout=50000',

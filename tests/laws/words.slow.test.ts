@@ -1,9 +1,12 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { glossary } from '../../src/curriculum/glossary.ts';
 import { RECIPES } from '../../src/recipes/index.ts';
 import { explanationsByWorld } from '../../src/worlds/explanations.ts';
+import { worlds } from '../../src/worlds/index.ts';
+import { getForWorld } from '../../src/worlds/order.ts';
+import { SANDBOXES } from '../../src/worlds/sandboxes.ts';
 import { TRANSIENT_REASON } from '../../src/worlds/shared/workItem.ts';
-import { collectProse, type SourceText } from '../support/prose.ts';
+import { collectLabels, collectProse, type SourceText } from '../support/prose.ts';
 
 /** Phrases that sound translated, each with advice on what to write instead. */
 const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] = [
@@ -53,4 +56,82 @@ test.each(glossary)('user-facing text uses no synonym of "$term"', ({ not }) => 
 
 test.each(AWKWARD_PHRASES)('user-facing text is in plain English: %s', (_, phrase) => {
   expect(findMatches(phrase, texts)).toEqual([]);
+});
+
+type NameRule = {
+  readonly say: string;
+  readonly not: RegExp;
+  /** Files in which the phrase may stand. An exception fails once it is obsolete. */
+  readonly except?: readonly string[];
+};
+
+const NAME_RULES: readonly NameRule[] = [
+  { say: 'Raft', not: /Replicated queue \(Raft\)/i },
+  { say: 'playground', not: /\bsandbox(?:es)?\b(?![=-])/i, except: ['src/features/share/EmbedOption.tsx'] },
+  // `preset` and `world` are fields of scenario files, and `worlds` is a command. Error messages name them.
+  { say: 'scenario', not: /\b(?:a|the|this|each|another) preset\b/i },
+  { say: 'the name of the simulation', not: /\b(?:in|for|of|the) (?:the|this) world\b(?! outside)|\bthe world “/i },
+  { say: 'workshop, or step', not: /\bBack to the lesson\b/i },
+  { say: 'Kill', not: /\b[Yy]ou crashed\b|(?:^|[.!?] |\*)Crash (?:a|an|the|it|one|any|\w+ \d)\b|\*Crash\*/ },
+  {
+    say: 'Freeze',
+    not: /\b[Yy]ou paused\b|(?:^|[.!?] |\*)Pause (?:a|an|the|one|any) (?:worker|server|leader|consumer|coordinator|app)\b/,
+  },
+  {
+    say: 'crashed, stopped or not running',
+    not: /\b(?:1|worker|server|leader|consumer|coordinator|app|process|queue|recipient)s? (?:\d+ )?(?:that )?(?:is|are|was|were|go|goes|went) (?:already |not )?(?:down|dead)\b|\bdead (?:worker|server|leader|consumer|member|process)/i,
+    // The reasons of missed commands are in released traces. `formatMissedReason` words them for users.
+    except: [
+      'src/simulation/kernel/commands.ts',
+      'src/simulation/kernel/deploy.ts',
+      'src/simulation/kernel/faults.ts',
+      'src/worlds/replicated-queue/perform.ts',
+      'src/worlds/streams/kernelWorld.ts',
+    ],
+  },
+  { say: 'Failure rate; Message loss', not: /\*Fails\*|\bMessages lost\b/ },
+  { say: 'Network partition', not: /\*Partition\*|^Cut (?:it )?off\b(?! from the majority)/ },
+  { say: 'Troubleshoot; failure', not: /\bChallenges\b/ },
+  { say: 'Import a log', not: /Drop a log here|Your own queue/, except: ['src/app/FrontPage.tsx'] },
+  { say: 'Home', not: /\bstart page\b/i, except: ['src/app/App.tsx', 'src/app/NotFoundPage.tsx', 'src/app/Shell.tsx'] },
+];
+
+describe('each thing has one name', () => {
+  // READMEs in `src` are for developers, and use the code's terms.
+  const pageTexts = texts.filter(({ where }) => !where.includes('README.md'));
+
+  test.each(NAME_RULES)('say: $say', ({ not, except = [] }) => {
+    const matches = findMatches(not, pageTexts);
+    const isIn = (file: string, match: string) => match.startsWith(`${file}:`);
+    expect(matches.filter((match) => !except.some((file) => isIn(file, match)))).toEqual([]);
+    expect(except.filter((file) => !matches.some((match) => isIn(file, match)))).toEqual([]);
+  });
+
+  test('no control has a former name', () => {
+    const labels = collectLabels('src');
+    const formerNames = /^(?:Crash|Fails|Messages lost|Cut off|Sandbox|Preset|World|Work queue)$/;
+    expect(findMatches(formerNames, labels)).toEqual([]);
+    const fullLabels = labels.filter(({ key }) => key !== 'shortLabel');
+    expect(findMatches(/^Partition$/, fullLabels)).toEqual([]);
+    // Only the transport pauses, and it is not a part of any world.
+    const faultLabels = labels.filter(({ where }) => /^src\/(?:worlds|simulation)\//.test(where));
+    expect(findMatches(/^Pause\b/, faultLabels)).toEqual([]);
+  });
+
+  test('a world has the same name everywhere', () => {
+    const names = ['Work queues', 'Load balancing', 'Leader election', 'Raft', 'Streams', 'Shared state'];
+    expect(worlds.map(({ title }) => title).toSorted()).toEqual(names.toSorted());
+    for (const { id, title } of worlds) expect(getForWorld(SANDBOXES, id).name).toBe(title);
+  });
+
+  test.each([
+    ['failureProbability', 'Failure rate'],
+    ['messageLossProbability', 'Message loss'],
+  ])('the setting %s and its sliders are called “%s”', (name, label) => {
+    const settings = worlds.flatMap(({ parameters }) => parameters.filter((parameter) => parameter.name === name));
+    const sliders = worlds.flatMap(({ actions }) =>
+      actions.filter((action) => action.kind === 'parameter' && action.parameter === name),
+    );
+    expect(new Set([...settings, ...sliders].map((control) => control.label))).toEqual(new Set([label]));
+  });
 });

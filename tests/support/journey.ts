@@ -144,7 +144,7 @@ export const action = (page: Page, name: string) =>
 export const menuItem = (page: Page, name: RegExp) => page.getByRole('menuitem', { name }).first();
 
 /** The panel with the lesson's text, the bet and the verdict. */
-export const panel = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
+export const panel = (page: Page) => page.getByRole('region', { name: 'Guide', exact: true });
 
 export const primaryButton = (page: Page) => page.locator('[data-primary]');
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';
-import { type Node, walk } from './syntax.ts';
+import { type Node, parse, walk } from './syntax.ts';
 
 /** A piece of text in the repository, with its `file:line`. */
 export type SourceText = { readonly where: string; readonly text: string; readonly isComment: boolean };
@@ -40,6 +40,25 @@ function extractFromCode(file: string): readonly SourceText[] {
     if (isProse(text)) texts.push({ where: locate(comment.start), text, isComment: true });
   }
   return texts;
+}
+
+const LABEL_KEYS: readonly unknown[] = ['label', 'shortLabel', 'title', 'verb'];
+
+/** The values of properties and attributes that name a control. Unlike prose, a label may be a single word. */
+export function collectLabels(root: string): readonly (SourceText & { readonly key: string })[] {
+  return listFiles(root)
+    .filter((file) => /\.tsx?$/.test(file))
+    .flatMap((file) => {
+      const { program, lineOf } = parse(file, readFileSync(file, 'utf8'));
+      return [...walk(program)].flatMap(({ node }) => {
+        if (node.type !== 'Property' && node.type !== 'JSXAttribute') return [];
+        const key = ((node.key ?? node.name) as Node).name;
+        const text = LABEL_KEYS.includes(key) && node.value !== null ? getNodeText(node.value as Node) : undefined;
+        return text === undefined
+          ? []
+          : [{ where: `${file}:${lineOf(node)}`, key: String(key), text, isComment: false }];
+      });
+    });
 }
 
 /** One text per Markdown paragraph, because sentences span lines. Inline code is left out. */

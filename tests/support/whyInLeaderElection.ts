@@ -118,7 +118,7 @@ const readings: Vocabulary['readings'] = [
     '{who} stored its result again, because no confirmation came',
     (context) => findMatchingEntries('effectApplied', context).length > 1,
   ),
-  templateVerifier('{who} goes down [(]{at}[)]', 'crashed'),
+  templateVerifier('{who} stops running [(]{at}[)]', 'crashed'),
   templateVerifier(
     '{who} crashed, and nothing else had {job}',
     (context, { who }) => findMatchingEntries('crashed', context, { who }).length > 0,
@@ -340,10 +340,10 @@ const readings: Vocabulary['readings'] = [
     'A renewal is sent every (?:second|{words}) and its answer takes up to {length}, but the deadline is {span}',
     (context, { span }) => matchesDeadline(span, context),
   ),
-  templateVerifier('{who} are (?:both|all) down or paused', (context, { who }) =>
-    parseAddresses(who!, context).every((one) => context.view.process(one)!.status !== 'up'),
+  templateVerifier('No coordinator is running', ({ view }) =>
+    view.addresses().every((one) => !one.startsWith('coordinator-') || view.process(one)!.status !== 'up'),
   ),
-  templateVerifier('{who} (?:was|were) (?:down|paused|down or paused) already', (context, { who }) =>
+  templateVerifier('{who} (?:was|were) (?:paused already|not running at that time)', (context, { who }) =>
     parseAddresses(who!, context).every((address) =>
       context.entries.some((one) => ['crashed', 'paused'].includes(one.kind) && one.address === address),
     ),

@@ -276,9 +276,9 @@ const readings: Vocabulary['readings'] = [
     '(?:No two servers|Only {m} of \\d+ servers) could reach each other, and {n} were needed for a majority',
     (_, { m = '1', n }) => Number(m) < Number(n),
   ),
-  templateVerifier('{who} (?:was|were) (?<state>down|paused)(?=[.,])', (context, { who, state }) =>
+  templateVerifier('{who} (?:was|were|had) (?<state>crashed|paused)(?=[.,])', (context, { who, state }) =>
     parseAddresses(who!, context).every((server) =>
-      findMatchingEntries(state === 'down' ? 'crashed' : 'paused', context).some(({ address }) => address === server),
+      findMatchingEntries(state!, context).some(({ address }) => address === server),
     ),
   ),
   templateVerifier(

@@ -203,8 +203,9 @@ const readings: Vocabulary['readings'] = [
     'The queue has no open request for a job from a free worker',
     (context) => getBroker(context).waiters.length === 0,
   ),
-  templateVerifier('{who} (?:is|are) down or paused', (context, { who }) =>
-    parseAddresses(who!, context).every((one) => context.view.process(one)!.status !== 'up'),
+  templateVerifier(
+    '{who} (?:have crashed|have stopped|are paused)(?: or (?:have crashed|have stopped|are paused))+',
+    (context, { who }) => parseAddresses(who!, context).every((one) => context.view.process(one)!.status !== 'up'),
   ),
   templateVerifier('{who} can’t get jobs', (context) => context.view.rules().length > 0),
   templateVerifier(', and there are no others', () => true),

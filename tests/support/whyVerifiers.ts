@@ -49,7 +49,7 @@ const COMMON_VERIFIERS: readonly SentenceVerifier[] = [
   regexVerifier(`went to ${WHO}, which had crashed ${AT}`, (run, who, at) =>
     everyMentioned(who!, run, happened(['crashed'], at!, run)),
   ),
-  regexVerifier(`[Yy]ou (?:crashed|shut down) ${WHO}(?:, [a-z][^,.]*,)? ${AT}`, (run, who, at) =>
+  regexVerifier(`[Yy]ou (?:killed|shut down) ${WHO}(?:, [a-z][^,.]*,)? ${AT}`, (run, who, at) =>
     everyMentioned(who!, run, happened(['crashed', 'leadershipEnded'], at!, run)),
   ),
   regexVerifier(`${WHO}(?:, [a-z][^,.]*,)? was paused ${AT}`, (run, who, at) =>
@@ -103,8 +103,8 @@ const COMMON_VERIFIERS: readonly SentenceVerifier[] = [
   regexVerifier(`[Ll]inks? (?:between .*? |from .*? )?(?:broke|failed) ${AT}`, ({ entries }, at) =>
     entries.some(({ kind, atMicros }) => kind === 'linkCut' && atMicros === Number(at)),
   ),
-  regexVerifier(`${WHO} (?:is|are) (down|paused)(?=[.,]| and (?!does not know))`, (run, who, state) =>
-    everyMentioned(who!, run, (one) => run.view.process(one)?.status === (state === 'down' ? 'crashed' : 'paused')),
+  regexVerifier(`${WHO} (?:is|are|have) (crashed|stopped|paused)(?=[.,]| and (?!does not know))`, (run, who, state) =>
+    everyMentioned(who!, run, (one) => run.view.process(one)?.status === (state === 'paused' ? state : 'crashed')),
   ),
   regexVerifier(String.raw`(\d+) of (\d+) workers are busy`, (run, busy, all) => {
     const workers = getWorkers(run);

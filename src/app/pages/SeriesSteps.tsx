@@ -28,7 +28,7 @@ export function SeriesSteps() {
       </Step>
       <Step title="Watch it" code={`npm run watch -- ../${FOLDER}/Workshop1 --keep-names`}>
         Start this in a copy of Lockstep beside the series. Your browser then plays each <code>dotnet test</code>.
-        Without Node, drop the log on the <a href="#/">start page</a>.
+        Without Node, drop the log on the <a href="#/">home page</a>.
       </Step>
       <Step title="Write a better distributor" code={USAGE_LINES.at(-1)!.replace('Naive', 'Improved')}>
         Let it retry failed jobs, and put it into the test. Each <code>dotnet test</code> shows how many jobs are still

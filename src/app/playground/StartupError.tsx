@@ -43,7 +43,7 @@ export function StartupError({
             >{`Back to “${previousScenario.title}”, as you left it`}</LinkButton>
           )}
           <LinkButton kind={backHref ? 'quiet' : 'primary'} href="#/">
-            Go to the start page
+            Go to Home
           </LinkButton>
           <LinkButton href="#/scenarios">All scenarios</LinkButton>
           {repository && <LinkButton href={repository.newIssue(location.href)}>Report this problem</LinkButton>}

@@ -1,4 +1,4 @@
-/** Terms that the page used up to release 1.2.0, each with the term that replaced it. */
+/** Terms that the page used in earlier releases, each with the term or title that replaced it. */
 const FORMER_TERMS: readonly (readonly [former: RegExp, current: string])[] = [
   [/\bsharing the work\b/gi, 'load balancing'],
   [/\bdispatchers?\b/gi, 'load balancer'],
@@ -11,6 +11,13 @@ const FORMER_TERMS: readonly (readonly [former: RegExp, current: string])[] = [
   [/\bpre-stop wait\b/gi, 'preStop hook'],
   [/\bto redo\b/gi, 'uncommitted offset'],
   [/\bcan[’']t decide\b/gi, 'no quorum'],
+  [/\breplicated queue \(raft\)/gi, 'Raft'],
+  [/\ban import and a quota\b/gi, 'a Cloud Tasks rate limit'],
+  [/\bone large pod\b/gi, 'one large Kubernetes pod'],
+  [/\ban event hubs processor crashes\b/gi, 'an Event Hubs crash'],
+  [/\badd one server,? remove another\b/gi, 'changing the members'],
+  [/\bheartbeats,? and a network partition\b/gi, 'heartbeats and a partition'],
+  [/\bcut off,? with a lease\b/gi, 'a partition, with a lease'],
 ];
 
 /** Rewrites a search query in today's terms. */

@@ -111,9 +111,9 @@ export const concepts: readonly ConceptEntry[] = [
     name: 'CAP',
     kind: 'challenge',
     what: 'During a network partition, the side without the majority must either refuse, or answer without knowing the latest value. The short form, “choose two of consistency, availability and partition tolerance”, is misleading.',
-    when: 'For each kind of request, as soon as there is more than one copy. Decide what it should do during a partition.',
+    when: 'For each kind of request, as soon as there is more than one copy. Decide what it should do during a network partition.',
     whenNot:
-      'As a label for a whole system, or as an excuse when there is no partition. Then the price of agreement is waiting, which is another question.',
+      'As a label for a whole system, or as an excuse when there is no network partition. Then the price of agreement is waiting, which is another question.',
     costs:
       'If you refuse, clients on the smaller side get no answers. If you answer, the value may be old, and writes from both sides have to be merged or dropped.',
     scenario: 'cap-consistent',

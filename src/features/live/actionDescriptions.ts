@@ -8,7 +8,7 @@ import type { World } from '../../simulation/scenarios/types.ts';
 const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
   addServer: 'added {target} to the cluster',
   assign: 'gave {target} the next job',
-  crash: 'crashed {target}',
+  crash: 'killed {target}',
   cut: 'cut the link from {from} to {to}',
   delay: 'delayed a message',
   deploy: 'started a deploy',
@@ -20,8 +20,8 @@ const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
   like: 'gave each app another like',
   mend: 'restored the link from {from} to {to}',
   outage: 'caused an outage',
-  partition: 'split the network',
-  pause: 'paused {target}',
+  partition: 'caused a network partition',
+  pause: 'froze {target}',
   read: 'read a value',
   recover: 'ended the outage',
   bulkImport: 'imported {count} jobs',
@@ -48,7 +48,7 @@ const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
 /** Returns undefined if the verb has no template. */
 export const getActionTemplate = (verb: string): string | undefined => ACTION_TEMPLATES[verb];
 
-/** Describes an action, to follow a participant's name: "crashed worker 2", "set failure rate to 50%". */
+/** Describes an action, to follow a participant's name: "killed worker 2", "set failure rate to 50%". */
 export function describeParticipantAction(command: Command, world: World): string {
   const parameter = world.parameters.find(({ name }) => name === command.parameter);
   const isSpeedRestored = command.do === 'slow' && command.factor === 1;

@@ -15,7 +15,7 @@ export type Drawer = {
 };
 
 const DRAWERS: readonly Omit<Drawer, 'panels'>[] = [
-  { id: 'lesson', label: 'Lesson', icon: 'book' },
+  { id: 'lesson', label: 'Guide', icon: 'book' },
   { id: 'what-if', label: 'What if', icon: 'sliders' },
   { id: 'promises', label: 'Guarantees', icon: 'lamp' },
   { id: 'story', label: 'Events', icon: 'list' },

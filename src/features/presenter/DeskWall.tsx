@@ -4,7 +4,7 @@ import { togglePlayback } from '../panels/togglePlayback.ts';
 import { useIsPlaying, useSessionStore } from '../panels/useSession.ts';
 import { FacilitatorMenu } from './FacilitatorMenu.tsx';
 
-const BACK_TO_LESSON = { label: 'Back to the lesson', onPress: () => history.back() };
+const BACK_TO_STEP = { label: 'Back to the step', onPress: () => history.back() };
 
 /**
  * Under the desk, a clicker and the notes' remote pause and resume the run. If a lesson has led here, they also lead back,
@@ -17,8 +17,8 @@ export function DeskWall() {
   usePanelControls({
     layout: 'text',
     primary: { label: isPlaying ? 'Pause' : 'Resume', isPlayback: true, onPress: () => togglePlayback(session) },
-    back: isDetour ? BACK_TO_LESSON : undefined,
+    back: isDetour ? BACK_TO_STEP : undefined,
   });
-  const { label, onPress } = BACK_TO_LESSON;
+  const { label, onPress } = BACK_TO_STEP;
   return isDetour && <FacilitatorMenu firstItems={[{ id: 'lesson', label, onSelect: onPress }]} />;
 }

@@ -178,7 +178,7 @@ function DisconnectedNotice({ isSecondWindow }: { readonly isSecondWindow: boole
   return (
     <p role="status" className={styles.disconnected}>
       {isSecondWindow
-        ? 'The projected page is closed, or shows no lesson. These notes follow it again as soon as it does.'
+        ? 'The projected page is closed, or shows no workshop or lesson. These notes follow it again as soon as it does.'
         : 'On this device the notes don’t follow the projected page, and have no remote for it. For that, open them on the computer that projects: press the minutes above the step, then “Facilitator notes”.'}
     </p>
   );

@@ -63,7 +63,7 @@ function ConnectedNotes({ connect, requested }: ConnectedNotesProps) {
       <NotesWithoutLesson run={wall?.run} liveStatus={wall?.room} buttons={wall?.buttons} sendCommand={sendCommand} />
     );
   return (
-    <Lazy key={lesson.id} name="the lesson" module={getLessonSteps(lesson)}>
+    <Lazy key={lesson.id} name="the workshop" module={getLessonSteps(lesson)}>
       {(content) => (
         <LessonNotes
           {...{ lesson, content, clock, setClock, sendCommand }}

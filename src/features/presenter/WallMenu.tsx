@@ -20,7 +20,7 @@ export function WallMenu({ lesson, interlude, goTo, className }: WallMenuProps) 
   const qr: MenuItem = {
     id: 'qr',
     label: 'QR code for the room',
-    sentence: 'Everyone opens this lesson.',
+    sentence: `Everyone opens this ${lesson.own ? 'lesson' : 'workshop'}.`,
     disabledReason: lesson.own && lesson.own.link === undefined ? 'This lesson is too long for a link.' : undefined,
     onSelect: () => setCodeShown(true),
   };

@@ -55,7 +55,7 @@ export default function BadLink({
                 <LinkButton href={backLink}>{`Back to “${previousScenario?.title}”, as you left it`}</LinkButton>
               )}
               <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
-                Go to the start page
+                Go to Home
               </LinkButton>
               <LinkButton href={searchHref}>{searchWords ? 'Search the scenarios' : 'All scenarios'}</LinkButton>
               <OpenFileButton unchangedNote="Your own run has not changed." />

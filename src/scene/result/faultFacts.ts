@@ -39,7 +39,14 @@ export function getFaultFacts(
         const tone = isPlanned ? 'waiting' : 'failed';
         const label = isPlanned ? 'stops' : 'crashes';
         moments.push({ kind: 'crash', process, label, tone, shape: 'cross', fromMicros: atMicros });
-        periods.begin(process, atMicros, () => ({ kind: 'down', process, label: 'down', tone, shape: 'dashed' }));
+        periods.begin(process, atMicros, () => ({
+          kind: 'down',
+          process,
+          label: isPlanned ? 'stopped' : 'crashed',
+          shortLabel: 'down',
+          tone,
+          shape: 'dashed',
+        }));
         break;
       }
       case 'paused':
@@ -72,7 +79,7 @@ export function getFaultFacts(
       case 'linkCut':
       case 'linkSlowed': {
         const { id, from, to } = entry.data;
-        const state = entry.kind === 'linkCut' ? 'down' : 'slow';
+        const state = entry.kind === 'linkCut' ? 'cut' : 'slow';
         // One command can break several links of a process.
         const key = `${atMicros} ${from} ${state}`;
         const first = firstLinks.get(key);

@@ -1,5 +1,5 @@
 import { type ChunkedVector, emptyVector } from '../kernel/chunkedVector.ts';
-import type { EntryOf, Micros, WorldWith } from '../kernel/types.ts';
+import type { Address, EntryOf, Micros, WorldWith } from '../kernel/types.ts';
 import type { Band, Metric } from './metric.ts';
 
 /** A fault that lasts for a while: a network partition, a cut link, a process that is down, paused or draining. */
@@ -10,6 +10,8 @@ export type FaultPeriods = {
   readonly over: ChunkedVector<FaultPeriod>;
   /** Active faults, by key. */
   readonly lasting: ReadonlyMap<string, FaultPeriod>;
+  /** The process that was just told to shut down cleanly. Its `crashed` entry looks like any other. */
+  readonly stopping?: Address;
 };
 
 /** Besides the kernel's faults, a world may report outages and hung disks. */
@@ -20,6 +22,7 @@ const KINDS = [
   'healed',
   'linkCut',
   'linkMended',
+  'commanded',
   'terminated',
   'crashed',
   'paused',
@@ -62,9 +65,11 @@ function step(state: FaultPeriods, { kind, address, atMicros, data }: EntryOf<Fa
   };
   switch (kind) {
     case 'partitioned':
-      return begin(`rule ${data.id}`, 'split', 'the network is split', 'split');
+      return begin(`rule ${data.id}`, 'split', 'the network is partitioned', 'network partition', 'split');
     case 'linkCut':
       return begin(`rule ${data.id}`, 'cut', `the link between ${data.from} and ${data.to} is cut`, 'cut');
+    case 'commanded':
+      return data.command.do === 'stop' ? { ...state, stopping: address } : state;
     case 'terminated':
       return begin(drain, 'draining', `${address} is draining`, 'draining');
     case 'left':
@@ -72,7 +77,8 @@ function step(state: FaultPeriods, { kind, address, atMicros, data }: EntryOf<Fa
     case 'crashed':
       if (data.stop === 'exited') return begin(address, 'stopped', `${address} is stopped`, 'stopped');
       if (data.stop === 'killed') return begin(address, 'down', `${address} was killed`, 'killed');
-      return begin(address, 'down', `${address} is down`, 'down');
+      if (state.stopping === address) return begin(address, 'down', `${address} is shut down`, 'stopped', 'down');
+      return begin(address, 'down', `${address} is crashed`, 'crashed', 'down');
     case 'paused':
       return begin(address, 'paused', `${address} is paused`, 'paused');
     case 'outageBegan':

@@ -90,8 +90,8 @@ export const kernelCommands: readonly CommandDescription[] = [
   },
   {
     do: 'crash',
-    label: 'Crash',
-    sentence: 'It stops at once. Its memory is gone; what was written to its disk stays.',
+    label: 'Kill',
+    sentence: 'It crashes at once. Its memory is gone; what was written to its disk stays.',
     fields: [target],
     on: onEveryKind,
     end: { recovery: { do: 'restart' }, entryKinds: ['restarted'] },
@@ -119,8 +119,8 @@ export const kernelCommands: readonly CommandDescription[] = [
   },
   {
     do: 'pause',
-    label: 'Pause',
-    sentence: 'It does nothing for a while, as in a long garbage collection. Messages and timers wait.',
+    label: 'Freeze',
+    sentence: 'It is paused for a while, as in a long garbage collection. Messages and timers wait.',
     fields: [target, forMs],
     on: onEveryKind,
     end: { recovery: { do: 'resume' }, entryKinds: ['resumed', 'crashed'] },
@@ -161,7 +161,7 @@ export const kernelCommands: readonly CommandDescription[] = [
   },
   {
     do: 'partition',
-    label: 'Partition',
+    label: 'Network partition',
     sentence: 'Splits the network. The sides cannot reach each other.',
     fields: [
       {
@@ -169,7 +169,7 @@ export const kernelCommands: readonly CommandDescription[] = [
         kind: 'sides',
         sentence: 'Two or more lists of addresses, roles, groups such as other-workers, and rest.',
       },
-      { name: 'id', kind: 'text', optional: true, sentence: 'A name for the partition, to change or heal it later.' },
+      { name: 'id', kind: 'text', optional: true, sentence: 'A name for it, to change or heal it later.' },
     ],
     end: { recovery: { do: 'heal' }, entryKinds: ['healed', 'partitioned'] },
   },
@@ -178,7 +178,12 @@ export const kernelCommands: readonly CommandDescription[] = [
     label: 'Heal',
     sentence: 'Ends a network partition, or all of them.',
     fields: [
-      { name: 'id', kind: 'text', optional: true, sentence: 'The name of the partition. All of them if absent.' },
+      {
+        name: 'id',
+        kind: 'text',
+        optional: true,
+        sentence: 'The name of the network partition. All of them if absent.',
+      },
     ],
   },
   {

@@ -4,7 +4,7 @@ import type { StageAction } from './types.ts';
 type CutOff = Extract<StageAction, { readonly kind: 'cutOff' }>;
 
 /**
- * The command issued when the "Partition" slider is released: a partition that replaces the current one, or a heal.
+ * The command issued when the "Network partition" slider is released: a partition that replaces the current one, or a heal.
  * Undefined if there is nothing to heal.
  */
 export function cutOffCommand({ sides }: CutOff, view: WorldView, count: number): Command | undefined {

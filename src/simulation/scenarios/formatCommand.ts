@@ -7,7 +7,7 @@ import { isList } from './json.ts';
 import { withDisplayNames } from './names.ts';
 import type { World } from './types.ts';
 
-/** A short label for a command, used on the timeline and in the script: "Crash worker 2", "Failure rate: 50%". */
+/** A short label for a command, used on the timeline and in the script: "Kill worker 2", "Failure rate: 50%". */
 export function formatCommand(command: Command, world: World): string {
   if (isKernelCommand(command) && command.do === 'set') {
     const parameter = world.parameters.find(({ name }) => name === command.parameter);
@@ -27,7 +27,7 @@ export function formatCommand(command: Command, world: World): string {
   if (typeof command.factor === 'number') parts.push(`× ${command.factor}`);
   if (typeof command.forMs === 'number') parts.push(`for ${formatDuration(command.forMs * 1000)}`);
   const waits = [
-    ...(typeof command.downMs === 'number' ? [`each down for ${formatDuration(command.downMs * 1000)}`] : []),
+    ...(typeof command.downMs === 'number' ? [`each stopped for ${formatDuration(command.downMs * 1000)}`] : []),
     ...(typeof command.gapMs === 'number' ? [`${formatDuration(command.gapMs * 1000)} apart`] : []),
   ];
   if (waits.length > 0) return `${label}: ${waits.join(', ')}`;

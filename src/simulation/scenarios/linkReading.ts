@@ -88,7 +88,7 @@ export function compareWithPreset(preset: Scenario, id: string, catalogue: Catal
   if (areComparable(preset, other.value)) return accept(sideBySide(preset, other.value));
   return refuse(
     'vs',
-    `the link's vs is ${describeValue(id)}: expected a scenario with the same world and start as ${preset.preset}`,
+    `the link's vs is ${describeValue(id)}: expected a scenario with the same system and start as ${preset.preset}`,
   );
 }
 

@@ -20,8 +20,8 @@ export const createSetParameterAction = <Name extends string, const Value extend
 export const messageLossSlider = {
   id: 'messages-lost',
   kind: 'parameter',
-  label: 'Messages lost',
-  shortLabel: 'Lost',
+  label: 'Message loss',
+  shortLabel: 'Loss',
   icon: 'lose',
   sentence: 'How likely a message is lost on its way.',
   parameter: 'messageLossProbability',

@@ -6,7 +6,7 @@ import type { Checked, ParameterDescription } from './types.ts';
 const NUMBER = /^-?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 
 /**
- * Parses a parameter value from the CLI or a link: `0.5`, `5m`, `true`, `exponential`, or a list as `3~5~8` (`none` if
+ * Parses a parameter value from the CLI or a link: `0.5`, `50%`, `5m`, `true`, `exponential`, or a list as `3~5~8` (`none` if
  * empty).
  */
 export function readParameterText(description: ParameterDescription, text: string, label?: string): Checked<Json> {
@@ -19,6 +19,7 @@ export function readParameterText(description: ParameterDescription, text: strin
 function parseValue(description: ParameterDescription, text: string): Json {
   switch (description.kind) {
     case 'number':
+      if (description.unit === 'probability') return shareOrText(text);
       return description.unit === 'ms' ? durationOrText(text) : numberOrText(text);
     case 'boolean':
       return text === 'true' ? true : text === 'false' ? false : text;
@@ -32,6 +33,13 @@ function parseValue(description: ParameterDescription, text: string): Json {
 /** Parses a number, or returns the text unchanged if it is not one. */
 export function numberOrText(text: string): number | string {
   return NUMBER.test(text) ? Number(text) : text;
+}
+
+/** Parses a share, as `0.29` or `29%`, or returns the text unchanged if it is neither. */
+function shareOrText(text: string): number | string {
+  const percent = /^([0-9]+(?:\.[0-9]+)?) ?%$/.exec(text)?.[1];
+  // An exponent avoids the rounding error of a division, so both spellings give the same run.
+  return percent === undefined ? numberOrText(text) : Number(`${percent}e-2`);
 }
 
 /** Parses milliseconds or a duration with a unit, or returns the text unchanged if it is neither. */

@@ -28,7 +28,7 @@ export function findParameter(world: World, name: unknown, where = 'parameters')
   if (description !== undefined) return accept(description);
   const names = world.parameters.map((candidate) => candidate.name);
   const suggestion = didYouMean(name, names) || `: expected ${formatAlternatives(names)}`;
-  return refuse(where, `there is no parameter ${describeValue(name)} in the world ${world.id}${suggestion}`);
+  return refuse(where, `there is no parameter ${describeValue(name)} in ${world.id}${suggestion}`);
 }
 
 /**

@@ -100,7 +100,7 @@ export function checkCommand(
   const verb = verbs.find((candidate) => candidate.do === raw.do);
   if (verb === undefined) {
     if (typeof raw.do === 'string' && isPoolCommand({ do: raw.do })) {
-      const reason = `the world ${world.id} has no pool of processes to stop and replace`;
+      const reason = `${world.id} has no pool of processes to stop and replace`;
       return refuse(`${where}.do`, `${label}: there is no command ${describeValue(raw.do)} here, because ${reason}`);
     }
     const names = verbs.map((candidate) => candidate.do);

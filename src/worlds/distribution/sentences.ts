@@ -172,7 +172,7 @@ export function describeDistributionEntry(entry: AnyEntry, view?: WorldView): Se
 /** Why a planned stop failed a job, to follow the worker's name. */
 export const CONNECTION_FAILURES: Readonly<Record<ConnectionFailed['reason'], string>> = {
   refusing: 'had stopped accepting jobs',
-  down: 'was already down',
+  down: 'had already stopped',
   killed: 'was killed at the end of its grace period',
 };
 

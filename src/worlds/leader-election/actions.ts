@@ -61,7 +61,8 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
   {
     id: 'cut-off',
     kind: 'cutOff',
-    label: 'Partition',
+    label: 'Network partition',
+    shortLabel: 'Partition',
     icon: 'cut',
     sentence:
       'These coordinators can’t reach anyone else, and nobody can reach them. The leader is cut off first, then its neighbours.',
@@ -74,7 +75,7 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
   {
     id: 'cut-from-standbys',
     kind: 'press',
-    label: 'Cut it off from the standbys',
+    label: 'Cut its links to the standbys',
     shortLabel: 'Cut its links',
     icon: 'cut',
     sentence: 'The leader’s links to the other coordinators fail. It can still reach storage.',

@@ -108,7 +108,7 @@ function describeLeadershipEntry(entry: Entry): Sentence | undefined {
   switch (kind) {
     case 'crashed':
       // This entry doesn't distinguish a coordinator's crash from a clean shutdown.
-      return entry.address.startsWith('coordinator') ? createSentence('trouble', `${who} goes down`) : undefined;
+      return entry.address.startsWith('coordinator') ? createSentence('trouble', `${who} stops running`) : undefined;
     case 'campaigned':
       return createSentence('detail', `${who} tries to become the leader`);
     case 'leadershipBegan':

@@ -53,7 +53,8 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
   {
     id: 'cut-off',
     kind: 'cutOff',
-    label: 'Partition',
+    label: 'Network partition',
+    shortLabel: 'Partition',
     icon: 'cut',
     sentence:
       'No message gets from these servers to the others, or back. The leader comes first, then its neighbours. Client 1 is on their side.',

@@ -23,7 +23,7 @@ import type { ReplicatedQueue } from './types.ts';
 /** Clients and workers → a Raft cluster whose state machine is the job queue (and a small key-value store). */
 export const world: World<ReplicatedQueue> = {
   id: 'replicated-queue',
-  title: 'Replicated queue (Raft)',
+  title: 'Raft',
   teaches: 'Leader election, log replication, quorums, exactly-once, linearizable reads, network partitions.',
   parameters: withMayBreak(replicatedQueueParameters, MAY_BREAK),
   commands: replicatedQueueCommands,

@@ -82,7 +82,7 @@ export const sharedStateActions: readonly Action[] = [
     kind: 'press',
     label: 'Restart',
     icon: 'add',
-    sentence: 'The first app that is down starts again.',
+    sentence: 'The first app that isn’t running starts again.',
     command(view) {
       const target = getApps(view).find(({ status }) => status === 'crashed')?.address;
       return target === undefined ? undefined : { do: 'restart', target };

@@ -1,4 +1,5 @@
 import { findProcessFault } from '../../narration/activeFaults.ts';
+import { formatDownQuestion } from '../../narration/plannedStops.ts';
 import { cite } from '../../narration/runHistory.ts';
 import { explainEntry, type Reasons } from '../../narration/why.ts';
 import { timeLink } from '../../narration/wording.ts';
@@ -172,7 +173,7 @@ export const reasons: Reasons<SharedState> = {
     itemCreated: explainItsJob,
     crashed: (down, run) => ({
       kind: 'trouble',
-      question: `Why did ${run.name(down.address)} go down?`,
+      question: formatDownQuestion(down, run.name(down.address)),
       sentences: explainDown(down, run),
     }),
     messageDropped: (drop, run) => ({

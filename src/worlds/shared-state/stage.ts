@@ -33,7 +33,9 @@ export const stage: SceneDescription<SharedState> = {
   read: formatSharedStateMessage,
 
   getFaults: (address, { view }) =>
-    getCutOffAddresses(getPartitionSides(view)).includes(address) ? [{ kind: 'broken', labels: ['cut off'] }] : [],
+    getCutOffAddresses(getPartitionSides(view)).includes(address)
+      ? [{ kind: 'broken', labels: ['network partition', 'no network'] }]
+      : [],
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 

@@ -51,7 +51,7 @@ export function partitionSlider<W extends WorldTypes>(actions: readonly StageAct
   const action = actions.find((candidate) => candidate.kind === 'cutOff')!;
   return {
     id: action.id,
-    label: 'Network partition',
+    label: action.label,
     read(view) {
       const { most, now } = action.range(view);
       return most === 0 ? undefined : { value: now, min: 0, max: most, step: 1 };

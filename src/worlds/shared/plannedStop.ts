@@ -40,7 +40,7 @@ export const createPlannedStopCommands = (
     sentence: `The ${kind} is told to stop, as in a deploy or a scale-in.`,
     fields: [
       { name: 'target', kind: 'target', sentence: `Whom: an address such as ${kind}-2, or a role.` },
-      optionalMs('forMs', 0.001, 'It is back this many milliseconds after the signal; without it, it stays down.'),
+      optionalMs('forMs', 0.001, 'It is back this many milliseconds after the signal; without it, it stays stopped.'),
     ],
     on: [kind],
     end: { recovery: { do: 'restart' }, entryKinds: ['restarted'] },
@@ -50,7 +50,7 @@ export const createPlannedStopCommands = (
     label: 'Deploy',
     sentence: `Stops each ${kind} in turn, and starts it again with a new version.`,
     fields: [
-      optionalMs('downMs', 0, `How long each ${kind} is down, in milliseconds; ${DEFAULT_DOWN_MS} if absent.`),
+      optionalMs('downMs', 0, `How long each ${kind} stays stopped, in milliseconds; ${DEFAULT_DOWN_MS} if absent.`),
       optionalMs(
         'gapMs',
         0,

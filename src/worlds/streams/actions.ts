@@ -52,7 +52,7 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     label: 'Restart a consumer',
     shortLabel: 'Restart',
     icon: 'add',
-    sentence: 'The first consumer that is down starts again.',
+    sentence: 'The first consumer that isn’t running starts again.',
     command(view) {
       const target = getDownConsumers(view)[0]?.address;
       return target === undefined ? undefined : { do: 'restart', target };
@@ -78,8 +78,8 @@ export const streamsActions: readonly StageAction<Streams>[] = [
   {
     id: 'pause-consumer',
     kind: 'press',
-    label: 'Pause a consumer',
-    shortLabel: 'Pause',
+    label: 'Freeze a consumer',
+    shortLabel: 'Freeze',
     icon: 'pause',
     sentence: `The consumer with the most uncommitted records is paused for ${PAUSE_MS / 1_000} seconds.`,
     command(view) {

@@ -50,7 +50,7 @@ const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandO
     fields: [forMs],
     end: { recovery: { do: 'startAll' }, entryKinds: ['restarted'] },
   },
-  { do: 'startAll', label: 'Start all', sentence: 'Each consumer that is down starts again.', fields: [] },
+  { do: 'startAll', label: 'Start all', sentence: 'Each consumer that isn’t running starts again.', fields: [] },
 ];
 
 /** Producer → partitioned log → consumer group → album. */

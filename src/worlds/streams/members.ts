@@ -9,7 +9,7 @@ import type { View } from './types.ts';
 export function getMemberState({ id, address }: Member, view: View) {
   const process = getProcess(view, 'consumer', address);
   if (process === undefined || process.stop === 'exited') return 'stopped';
-  if (process.status === 'crashed') return 'down';
+  if (process.status === 'crashed') return 'crashed';
   if (process.data?.memberId !== id) return 'replaced';
   return process.status;
 }

@@ -184,7 +184,10 @@ function describeLoss(photo: OpenPhoto, entry: AnyEntry, view: View): Pick<Loss,
   if (!isInLog(photo, view)) return { by: BROKER, because: 'the broker’s disk was wiped before it was done' };
   switch (entry.kind) {
     case 'crashed':
-      return { by: entry.address, because: `it was committed, but not done, when ${entry.address} went down` };
+      return {
+        by: entry.address,
+        because: `it was committed, but not done, when ${entry.address} ${entry.data.stop === undefined ? 'crashed' : 'stopped'}`,
+      };
     case 'offsetsCommitted':
       return {
         by: entry.data.consumer,

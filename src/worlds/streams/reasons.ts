@@ -1,4 +1,5 @@
 import { findProcessFault, getEntryIdAt } from '../../narration/activeFaults.ts';
+import { formatDownQuestion } from '../../narration/plannedStops.ts';
 import { cite, type RecordedViolation } from '../../narration/runHistory.ts';
 import { explainEntry, type Reasons } from '../../narration/why.ts';
 import { explainDown } from '../shared/faultExplanations.ts';
@@ -115,7 +116,7 @@ function explainMessage(sent: Entry<'messageSent'>, run: StreamsHistory): Stream
 
 const explainStop = (down: Entry<'crashed'>, run: StreamsHistory): StreamsReason => ({
   kind: 'trouble',
-  question: `Why did ${run.name(down.address)} go down?`,
+  question: formatDownQuestion(down, run.name(down.address)),
   sentences: explainDown(down, run),
   // The consequences are read from the present state.
   ...(findProcessFault(down.address, run) === down && explainInactive(down, run)),

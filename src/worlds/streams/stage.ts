@@ -34,7 +34,9 @@ export const stage: SceneDescription<Streams> = {
   ],
 
   getFaults: (address, { view }) =>
-    getCutOffAddresses(getPartitionSides(view)).includes(address) ? [{ kind: 'broken', labels: ['cut off'] }] : [],
+    getCutOffAddresses(getPartitionSides(view)).includes(address)
+      ? [{ kind: 'broken', labels: ['network partition', 'no network'] }]
+      : [],
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 

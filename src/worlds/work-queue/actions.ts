@@ -26,7 +26,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     label: 'Kill a worker',
     shortLabel: 'Kill',
     icon: 'kill',
-    sentence: 'Crashes a worker, a busy one if possible. It loses everything it had in memory.',
+    sentence: 'A worker crashes, a busy one if possible. It loses everything it had in memory.',
     key: 'K',
     isMain: true,
     command(view) {
@@ -48,7 +48,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   {
     id: 'fails',
     kind: 'parameter',
-    label: 'Fails',
+    label: 'Failure rate',
     icon: 'fail',
     sentence: 'How likely an attempt is to fail.',
     parameter: 'failureProbability',

@@ -102,7 +102,7 @@ function getHolderState(holder: Address, job: number, run: WorkQueueCaptionConte
 
 /** Why jobs wait, or nothing if a worker could take one. */
 function describeBottleneck(run: WorkQueueCaptionContext): string {
-  if (!run.isUp(BROKER)) return ' The queue is down.';
+  if (!run.isUp(BROKER)) return ' The queue isn’t running.';
   const all = getProcesses(run.view, 'worker');
   const up = all.filter(({ status }) => status === 'up');
   if (up.length === 0) return ' No worker is up.';

@@ -56,7 +56,7 @@ describe('an action on the stage', () => {
   it('appears only if the scenario lists it', () => {
     renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ActionRow place="stage" />);
     button('Photo store down');
-    slider('Fails');
+    slider('Failure rate');
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
   });
 
@@ -92,7 +92,7 @@ describe('a slider on the stage', () => {
     renderWithSession(session, <ActionRow place="stage" />);
     act(() => session.getState().seek(2 * SECOND));
     const before = session.getState().scenario.script.length;
-    const fails = slider('Fails');
+    const fails = slider('Failure rate');
     fireEvent.pointerDown(fails);
     for (const value of [0.4, 0.5, 0.6]) fireEvent.change(fails, { target: { value } });
     expect(session.getState().scenario.script).toHaveLength(before);
@@ -106,7 +106,7 @@ describe('a slider on the stage', () => {
   it('previews a partition, applies it, and heals it at zero', () => {
     const session = cluster();
     renderWithSession(session, <ActionRow place="stage" />);
-    const cut = slider('Partition');
+    const cut = slider('Network partition');
     expect(cut).toHaveAttribute('max', '4');
     const drag = (...values: readonly number[]) => {
       fireEvent.pointerDown(cut);
@@ -139,9 +139,9 @@ describe('a slider on the stage', () => {
     (id) => {
       const session = createTestSession(id);
       renderWithSession(session, <ActionRow place="stage" />);
-      expect(slider('Partition')).toHaveAttribute('aria-valuetext', '0 of 3');
+      expect(slider('Network partition')).toHaveAttribute('aria-valuetext', '0 of 3');
       act(() => session.getState().seek(5 * SECOND));
-      expect(slider('Partition')).toHaveAttribute('aria-valuetext', 'partial');
+      expect(slider('Network partition')).toHaveAttribute('aria-valuetext', 'partial');
     },
   );
 
@@ -149,6 +149,6 @@ describe('a slider on the stage', () => {
     renderWithSession(cluster(), <ActionRow place="bottom" />);
     expect(screen.queryByRole('slider')).toBeNull();
     await userEvent.click(button('Partition 0 of 5'));
-    await screen.findByRole('slider', { name: 'Partition' });
+    await screen.findByRole('slider', { name: 'Network partition' });
   });
 });

@@ -75,7 +75,7 @@ it('answers an action at once, and drops the old run’s caption before the work
   await narrate({ captions: [caption('All is well.', 0, 30_000)] });
   advance(400);
   act(() => session.getState().perform({ do: 'crash', target: 'worker-1' }));
-  expect(shownText()).toBe('You chose “Crash worker 1”.');
+  expect(shownText()).toBe('You chose “Kill worker 1”.');
   advance(2_000);
   expect(shownText()).toBeUndefined();
   await narrate({ captions: [caption('Worker 1 is down.', 400.001, 5_000)] });

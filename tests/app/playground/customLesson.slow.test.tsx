@@ -24,7 +24,7 @@ function open(position: object, query = 's=naive', key = 'link-1'): void {
   render(<Playground query={new URLSearchParams(query)} />);
 }
 
-const panel = () => within(screen.getByRole('region', { name: 'Lesson' }));
+const panel = () => within(screen.getByRole('region', { name: 'Guide' }));
 const press = async (name: string | RegExp) => userEvent.click(await panel().findByRole('button', { name }));
 
 beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/app/playground/lessonComponents.ts')]));
@@ -86,7 +86,7 @@ test('the author opens the editor from the lesson, and the player shows each edi
   open({ card: 1 }, 's=naive', 'mine');
   await userEvent.click(await screen.findByRole('button', { name: 'Lesson editor' }));
   await userEvent.type(await screen.findByLabelText('What you say'), ' Now.');
-  await press('Back to the lesson');
+  await press('Back to the step');
   await panel().findByText('Talk about it. Now.');
   expect(readLessons()[0]!.lesson.cards[1]).toEqual({ say: 'Talk about it. Now.' });
 });

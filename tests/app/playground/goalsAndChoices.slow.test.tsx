@@ -50,7 +50,7 @@ describe('a goal', () => {
     const controls = screen.getByRole('group', { name: 'What you can do' });
     expect(getPanel()).toContainElement(controls);
     within(controls).getByRole('button', { name: /^Kill the leader/ });
-    within(controls).getByRole('slider', { name: /^Partition/ });
+    within(controls).getByRole('slider', { name: /^Network partition/ });
     expect(getPanel().querySelector('[data-answers]')).toBeNull();
     expect(document.body).not.toHaveTextContent(/\(changed\)|Not written by|Three servers here/);
   });

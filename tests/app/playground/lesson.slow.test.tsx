@@ -167,9 +167,9 @@ describe('going back', () => {
 
 describe('an optional step', () => {
   it.each([
-    ['the primary button', () => pressPrimary('Back to the lesson')],
+    ['the primary button', () => pressPrimary('Back to the step')],
     ['the back button', () => press('Previous step')],
-    ['the step menu', () => chooseInMenu('Back to the lesson')],
+    ['the step menu', () => chooseInMenu('Back to the step')],
   ])('returns to its step’s verdict by %s', async (_, leave) => {
     openStep('naive');
     await playStep();
@@ -195,7 +195,7 @@ describe('an optional step', () => {
   it('returns to a phone’s verdict, and not to its timeline', async () => {
     emulatePhone();
     openStep('lost-job');
-    await pressPrimary('Back to the lesson');
+    await pressPrimary('Back to the step');
     await heading('At-most-once delivery');
   });
 
@@ -218,7 +218,7 @@ describe('another run', () => {
     expect(steps()).toHaveTextContent('2 of');
     await betAndRun();
     await playToEnd();
-    await pressPrimary('Back to the lesson');
+    await pressPrimary('Back to the step');
     await expectStep('naive');
   });
 });
@@ -324,7 +324,7 @@ describe('an exercise', () => {
     expect(noLoss('The poison message')).toHaveTextContent('–');
     await pressPrimary('Run 4 seeds');
     await panel().findByText('8 runs finished.');
-    await expectPrimary('Back to the lesson');
+    await expectPrimary('Back to the step');
     // Without a receive limit, the poison job is lost in every run, starting with seed 1.
     const lost = noLoss('The poison message');
     expect(lost).toHaveTextContent('0 of 4');
@@ -383,7 +383,7 @@ describe('the ladder', () => {
     await userEvent.click(rung!);
     expect(rung).not.toBeVisible();
     await playOn(() => true);
-    await pressPrimary('Back to the lesson');
+    await pressPrimary('Back to the step');
     expect(rung).toBeVisible();
     expect(getRun().playing).toBe(false);
   });

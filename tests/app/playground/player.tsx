@@ -111,7 +111,7 @@ export function stubStageSize(): void {
   vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(540);
 }
 
-export const getPanel = () => screen.getByRole('region', { name: 'Lesson' });
+export const getPanel = () => screen.getByRole('region', { name: 'Guide' });
 export const panel = () => within(getPanel());
 export const heading = (name: string | RegExp) => panel().findByRole('heading', { level: 2, name });
 

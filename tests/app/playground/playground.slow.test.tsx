@@ -85,7 +85,7 @@ describe('a link', () => {
     open(query);
     expect(await screen.findByRole('alert')).toHaveTextContent(sentence);
     expect(screen.queryByRole('button', { name: 'Play' })).toBeNull();
-    expect(screen.getByRole('link', { name: 'Go to the start page' })).toHaveAttribute('href', '#/');
+    expect(screen.getByRole('link', { name: 'Go to Home' })).toHaveAttribute('href', '#/');
   });
 
   it.each([
@@ -217,7 +217,7 @@ describe('a run that throws on startup', () => {
     open('s=naive&r=3&set=workers:9&e=5');
     expect(await screen.findByRole('alert')).toHaveTextContent(message);
     expect(screen.getByRole('alert')).toHaveTextContent('a bug');
-    screen.getByRole('link', { name: 'Go to the start page' });
+    screen.getByRole('link', { name: 'Go to Home' });
   });
 
   it('keeps the previous run and its undo history', async () => {

@@ -113,7 +113,7 @@ describe('a step that doesn’t play its run', () => {
     open(`${WORKSHOP}&step=backoff-in-the-worker&${toQuery(withRule(getLoadedPreset('exponential')!))}`);
     await panel().findByText(NOTICE);
     expect(getPanel()).not.toHaveTextContent('Polly');
-    await pressPrimary('Back to the lesson');
+    await pressPrimary('Back to the step');
     await heading('Waiting in the worker');
     expect(getRun().scenario.code).toBeUndefined();
   });

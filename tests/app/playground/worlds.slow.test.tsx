@@ -51,13 +51,13 @@ describe('a world', () => {
     belfry.answers.push(() => Promise.reject(new Error('no network')));
     vi.spyOn(console, 'warn').mockImplementation(() => {});
     render(playground('s=evening'));
-    expect(screen.getByRole('status')).toHaveTextContent('the world “Belfry”');
-    await screen.findByText('Could not show the world “Belfry”.');
+    expect(screen.getByRole('status')).toHaveTextContent('the simulation “Belfry”');
+    await screen.findByText('Could not show the simulation “Belfry”.');
 
     let resolveLoad: (catalogue: Catalogue) => void = () => {};
     belfry.answers.push(() => new Promise((resolve) => (resolveLoad = resolve)));
     await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
-    expect(screen.getByRole('status')).toHaveTextContent('the world “Belfry”');
+    expect(screen.getByRole('status')).toHaveTextContent('the simulation “Belfry”');
     await act(async () => resolveLoad(fakeCatalogue));
     await title('Evening bells');
   });

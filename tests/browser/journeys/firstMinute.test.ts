@@ -42,7 +42,7 @@ test('on a phone a user bets, kills the leader, rewinds, and shares the moment',
 test('the slider partitions two of five servers, and heals the partition', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
   await waitForPlayground(page);
-  const slider = page.getByRole('slider', { name: /^Partition/ });
+  const slider = page.getByRole('slider', { name: /^(Network partition|Partition)/ });
   await slider.fill('2');
   // The leader and its neighbour are on the smaller side.
   await expect.poll(() => page.url()).toMatch(/do=partition:.*server-1/);
@@ -76,7 +76,7 @@ test('in a lesson, each step opens its own run, without the changes made to the 
   const title = () => page.getByRole('heading', { level: 1 }).innerText();
   const first = await title();
   await node(page, 'server-1', 'leads').click();
-  await menuItem(page, /^Crash/).click();
+  await menuItem(page, /^Kill/).click();
   await expect.poll(title).toBe(`${first} (changed)`);
   await goToStep(page, /Discuss: /);
   await button(page, 'Steps: Discuss').waitFor();

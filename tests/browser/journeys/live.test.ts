@@ -166,8 +166,8 @@ test('participants may inject faults, and the presenter shows who did', async ({
   const actionFeed = presenter.getByRole('region', { name: 'What people do' });
   await expect.poll(() => getRunFingerprint(first)).toBeUndefined();
   await button(first, 'Kill the leader').click();
-  await actionFeed.getByText('Pair 3 crashed the leader.').waitFor();
-  await second.getByText('Pair 3 crashed the leader.').waitFor();
+  await actionFeed.getByText('Pair 3 killed the leader.').waitFor();
+  await second.getByText('Pair 3 killed the leader.').waitFor();
   // The run pauses at its verdict.
   await presenter.locator('[data-verdict]').waitFor();
   // Slowly, so that the run doesn't end before the second participant has acted.
@@ -176,7 +176,7 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await second.locator('[data-verdict]').waitFor({ state: 'detached' });
   await expect.poll(() => getRunFingerprint(second)).toBeUndefined();
   await second.locator('[data-address="server-2"]').click();
-  await second.getByRole('menuitem', { name: 'Pause' }).click();
+  await second.getByRole('menuitem', { name: 'Freeze' }).click();
   await actionFeed.getByText(/ paused server 2\.$/).waitFor();
   await pause(presenter);
   await expectSameRun(presenter, phones);
@@ -190,7 +190,7 @@ test('participants may inject faults, and the presenter shows who did', async ({
 
   // Participants can't act while the presenter is paused or rewound.
   await second.locator('[data-address="server-3"]').press('Enter');
-  await second.getByRole('menuitem', { name: 'Pause' }).click();
+  await second.getByRole('menuitem', { name: 'Freeze' }).click();
   await second.getByText('The wall stands still.').waitFor();
   await scrubTo(presenter, 100);
   await expect.poll(() => action(first, 'Kill the leader').count()).toBe(0);

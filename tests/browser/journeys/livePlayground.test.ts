@@ -55,7 +55,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
     await phone.getByText('You again in').waitFor({ state: 'detached' });
   };
   await phone.touchscreen.tap(server.x, server.y);
-  await expectAction(/crashed server 2\.$/);
+  await expectAction(/killed server 2\.$/);
 
   // The slider rests on its way, which must not use up the phone's turn.
   const track = (await slider(phone, 'Message loss').boundingBox())!;

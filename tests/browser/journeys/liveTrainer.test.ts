@@ -38,7 +38,7 @@ test('an election in the middle of a lesson hides nothing, and the lesson goes o
     await expect.poll(getGapBelowLogs).toBeGreaterThanOrEqual(0);
   }
 
-  await notes.getByRole('button', { name: 'Back to the lesson' }).click();
+  await notes.getByRole('button', { name: 'Back to the step' }).click();
   await presenter.getByText('0 of 1 have written').waitFor();
   await field.waitFor();
 

@@ -177,7 +177,7 @@ test('a phone that watches its own rule follows again at the next step, unlike o
   await button(notes, 'Put on the wall').click();
   await wall.getByRole('heading', { name: 'A rule from the room' }).waitFor();
   await click('Run it');
-  await click('Back to the lesson');
+  await click('Back to the step');
   await panel(wall).getByRole('heading', { name: 'Which offset?' }).waitFor();
   expect(await button(watching, 'With the wall').isVisible()).toBe(true);
 

@@ -294,7 +294,7 @@ test('Keep playing opens the desk on a verdict’s run, also after a reload, and
   await node(page, 'worker-1', CRASHED_LABEL).waitFor();
   await slider(page, 'Failure rate').waitFor();
   await page.goBack();
-  await page.getByRole('region', { name: 'Lesson' }).waitFor();
+  await page.getByRole('region', { name: 'Guide' }).waitFor();
 });
 
 test('an embed has the tools, takes taps, and leaves a swipe to the page around it', async ({ open }) => {

@@ -57,7 +57,7 @@ test('the notes follow and control the projected page, across reloads of either'
 
   // While a drawer covers the lesson, the remote first uncovers it.
   await button(page, 'Events').click();
-  await button(notes, 'Back to the lesson').click();
+  await button(notes, 'Back to the step').click();
   await waitForWallStep(page, 'Observe · 4');
   await nextStep(notes).click();
   await waitForNotesStep(notes, 'Observe · 5');

@@ -86,7 +86,7 @@ test('on a laptop a user breaks the dual write, then the outbox, and switches th
   await button(page, 'What if').click();
   await page.getByRole('combobox', { name: 'Sending the job' }).selectOption({ label: 'Outbox' });
   expect(await page.getByRole('combobox', { name: 'Adding a like' }).count()).toBe(0);
-  await button(page, 'Lesson').click();
+  await button(page, 'Guide').click();
   await expectVerdict([]);
 
   await scrubTo(page, 7_500);
@@ -99,6 +99,6 @@ test('on a laptop a user breaks the dual write, then the outbox, and switches th
 
   await button(page, 'What if').click();
   await page.getByRole('switch', { name: 'Inbox' }).click();
-  await button(page, 'Lesson').click();
+  await button(page, 'Guide').click();
   await expectVerdict([]);
 });

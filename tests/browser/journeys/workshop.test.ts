@@ -51,7 +51,7 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
   await button(first, 'Kill a worker').click();
   await presenter
     .getByRole('region', { name: 'What people do' })
-    .getByText(/ crashed worker/)
+    .getByText(/ killed worker/)
     .waitFor();
   await press(notes, 'Pause');
   await waitForSeek(presenter);
@@ -79,7 +79,7 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
   expect(shownRule).toContain(chosenRule.match(/return [^;\n]+/)![0]);
   expect(await presenter.getByRole('button', { name: 'Stress-test with' }).count()).toBe(0);
   await press(notes, 'Run it');
-  await press(notes, 'Back to the lesson');
+  await press(notes, 'Back to the step');
   await presenter.getByRole('button', { name: 'Stress-test with' }).waitFor();
 
   await skipTo(notes, /^Reflect · 22 /);

@@ -14,7 +14,7 @@ test('every command has a description, which uses only that command’s fields',
 
 test('uses display names for targets and parameters', () => {
   const world = worlds.find(({ id }) => id === 'work-queue')!;
-  expect(describeParticipantAction({ do: 'crash', target: 'worker-2' }, world)).toBe('crashed worker 2');
+  expect(describeParticipantAction({ do: 'crash', target: 'worker-2' }, world)).toBe('killed worker 2');
   expect(describeParticipantAction({ do: 'set', parameter: 'failureProbability', value: 0.5 }, world)).toBe(
     'set “Failure rate” to 50%',
   );

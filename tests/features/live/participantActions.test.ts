@@ -12,9 +12,9 @@ function createPlayingSession() {
 }
 
 test.each<[Command, string]>([
-  [crash, 'crashed worker 1'],
+  [crash, 'killed worker 1'],
   [{ do: 'cut', from: 'broker', to: 'worker-2' }, 'cut the link from the queue to worker 2'],
-  [{ do: 'partition', sides: [['worker-1'], ['rest']] }, 'split the network'],
+  [{ do: 'partition', sides: [['worker-1'], ['rest']] }, 'caused a network partition'],
 ])('applies a participant’s command that the stage offers: %j', (command, description) => {
   const session = createPlayingSession();
   expect(performParticipantAction(session, command)).toBe(description);

@@ -124,7 +124,7 @@ describe('a crash', () => {
     renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(720 * MS));
     expect(row('Server 1')).toHaveTextContent('down');
-    expect(getEntries(1)[0]).toHaveAccessibleName(/The server is down/);
+    expect(getEntries(1)[0]).toHaveAccessibleName(/The server has crashed/);
     screen.getByText('Nobody leads.');
   });
 

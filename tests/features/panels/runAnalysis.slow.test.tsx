@@ -148,10 +148,10 @@ it('shows where a single fault violates an invariant, and a click plays that run
   const { promises } = runScenario(scenario, getWorld('work-queue')!);
   expect(promises.find(({ id }) => id === 'eachJobTakesEffectOnce')!.kept).toBe(false);
 
-  await userEvent.click(within(sheet).getByRole('radio', { name: 'Pause' }));
+  await userEvent.click(within(sheet).getByRole('radio', { name: 'Freeze' }));
   const next = screen.getByRole('region', { name: 'Fault sweep' });
   await within(next).findByText(/^In a red moment/);
-  expect(within(next).getByRole('radio', { name: 'Pause' })).toBeChecked();
+  expect(within(next).getByRole('radio', { name: 'Freeze' })).toBeChecked();
   closeRunAnalysis();
 });
 

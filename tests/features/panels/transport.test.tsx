@@ -143,10 +143,10 @@ describe('Transport', () => {
     renderWithSession(session, <Transport />);
     act(() => session.getState().seek(3 * SECOND));
     act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
-    await userEvent.click(await findButton(/^Crash worker 2 at 0:03/));
+    await userEvent.click(await findButton(/^Kill worker 2 at 0:03/));
     await userEvent.click(within(screen.getByRole('menu')).getByRole('menuitem', { name: /^Remove/ }));
     expect(session.getState().scenario.script).toEqual(session.getState().opened.script);
-    expect(screen.queryByRole('button', { name: /^Crash worker 2/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^Kill worker 2/ })).toBeNull();
   });
 
   it('marks an invariant violation, and seeks to it', async () => {
@@ -164,7 +164,7 @@ describe('Transport', () => {
     const session = createTestSession('kill-the-leader-scripted');
     session.getState().seek(2 * SECOND);
     renderWithSession(session, <Transport />);
-    await findButton(/^Crash/);
+    await findButton(/^Kill/);
     // Lay out each band from its inline style, on a 1,000-pixel bar.
     vi.spyOn(HTMLElement.prototype, 'getBoundingClientRect').mockImplementation(function (this: HTMLElement) {
       const { insetInlineStart, width, top } = this.style;
@@ -184,7 +184,7 @@ describe('Transport', () => {
     act(closeWhy);
     await clickAt(750_000, 19);
     expect(session.getState().viewMicros).toBe(700_000);
-    expect(session.getState().stoppedBecause).toMatch(/^Server 1 is down for \d+ ms\.$/);
+    expect(session.getState().stoppedBecause).toMatch(/^Server 1 is crashed for \d+ ms\.$/);
   });
 
   it('shortens a band’s label at a larger font size', () => {

@@ -108,8 +108,8 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
     truth.has('workFailed', { address: parseProcess(who), itemId: Number(job) }),
   ),
   verifier(String.raw`job #\. That was the (\w+) failure`, isNth('workFailed')),
-  verifier(`${JOBS} failed: @ (had stopped accepting|was already down)`, (truth, jobs, who, reason) =>
-    haveFailed(jobs, who, reason.endsWith('down') ? 'down' : 'refusing', truth),
+  verifier(`${JOBS} failed: @ (had stopped accepting|had already stopped)`, (truth, jobs, who, reason) =>
+    haveFailed(jobs, who, reason.endsWith('stopped') ? 'down' : 'refusing', truth),
   ),
   verifier(`@ could not finish ${JOBS} in time`, (truth, who, jobs) => haveFailed(jobs, who, 'killed', truth)),
   verifier(String.raw`@ is killed\. Its jobs fail`, (truth, who) =>

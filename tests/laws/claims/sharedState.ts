@@ -281,7 +281,7 @@ const jobVerifiers = [
   verifier(String.raw`Job # is done\. Only @ worked`, (truth, job, who) =>
     ofJob(truth, 'workStarted', job).every(({ address }) => address === parseProcess(who)),
   ),
-  verifier('the web app is down', (truth) => truth.process('web-app').status === 'crashed'),
+  verifier('the web app isn’t running', (truth) => truth.process('web-app').status === 'crashed'),
   verifier('job # was repeated, but the result store ignored', hasJobEntry('duplicateRecognised')),
   verifier(`# jobs took ${DURATION}`, (truth, count, span) =>
     isAbout(span, truth.findEntries('effectApplied', { times: 1 })[Number(count) - 1]!.atMicros / 1_000),

@@ -268,7 +268,7 @@ const groupVerifiers: readonly CaptionVerifier[] = [
     (truth, who) => getGroup(truth).isRebalancing && getMembers(truth, who).some(({ hasJoined }) => !hasJoined),
   ),
   verifier(
-    '@, which is (down|stopped|paused)',
+    '@, which (?:is|has) (crashed|stopped|paused)',
     (truth, who, state) =>
       (truth.view.process(parseProcess(who))?.status ?? 'crashed') === (state === 'paused' ? state : 'crashed'),
   ),

@@ -145,7 +145,7 @@ export const workQueueVerifiers: readonly CaptionVerifier[] = [
     (truth, count) => messages(truth, 'ready').length >= Number(count) && truth.metric('ready') >= Number(count),
   ),
   verifier('Jobs piled up in the queue', (truth) => truth.findEntries('itemEnqueued').length >= 4),
-  verifier('The queue is down', (truth) => !truth.isUp('broker')),
+  verifier('The queue isn’t running', (truth) => !truth.isUp('broker')),
   verifier('No worker is up', (truth) => getRunningWorkers(truth).length === 0),
   verifier('(?:The only|(Both)|All #) workers?( that (?:is|are) left)? (?:is|are) busy', (truth, both, count, left) => {
     const running = getRunningWorkers(truth);

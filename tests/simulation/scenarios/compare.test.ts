@@ -75,7 +75,7 @@ describe('a comparison in a file', () => {
     ],
     [
       { label: 'x', parameters: { worker: 3 } },
-      'compare.second: there is no parameter "worker" in the world distribution. Did you mean workers?',
+      'compare.second: there is no parameter "worker" in distribution. Did you mean workers?',
     ],
     [{ label: 'x', seed: -1 }, 'compare.second.seed is -1: expected a whole number from 0 to 4294967295'],
     [

@@ -59,7 +59,7 @@ describe('fillParameters', () => {
   test('suggests the closest match for an unknown name', () => {
     const filled = fillParameters(belfry, { bels: 2 });
     expect(filled.ok ? '' : filled.problem.sentence).toBe(
-      'there is no parameter "bels" in the world belfry. Did you mean bells?',
+      'there is no parameter "bels" in belfry. Did you mean bells?',
     );
   });
 

@@ -244,7 +244,7 @@ describe('an invalid file gives a one-sentence error', () => {
     ],
     [
       entry({ do: 'set', parameter: 'bels', value: 1 }),
-      'script entry 1 (set), parameter: there is no parameter "bels" in the world belfry. Did you mean bells?',
+      'script entry 1 (set), parameter: there is no parameter "bels" in belfry. Did you mean bells?',
     ],
     [
       entry({ do: 'set', parameter: 'bells', value: 0 }),

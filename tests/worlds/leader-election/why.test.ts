@@ -143,5 +143,5 @@ test('the lock service has nobody to grant the lock to while all coordinators ar
   ] as Scenario['script'];
   const changed = { ...scenario, untilMs: 24_000, script: [...scenario.script, ...userActions] };
   const { text } = ask(changed, { kind: 'address', id: 'lock-service' }, 23_000);
-  expect(text).toContain('are all down or paused');
+  expect(text).toContain('No coordinator is running');
 });

@@ -35,7 +35,7 @@ test.each([
   { id: 'lock-convoy', atMs: 21_100, says: '6 jobs took 21.1 seconds' },
   { id: 'unique-key', atMs: 12_900, says: 'Only app 1 worked on it' },
   { id: 'dual-write', atMs: 11_750, says: 'Job 2 will never be done' },
-  { id: 'outbox', atMs: 15_400, says: 'although the web app is down' },
+  { id: 'outbox', atMs: 15_400, says: 'although the web app isn’t running' },
   { id: 'inbox', atMs: 14_500, says: 'found it in the inbox' },
 ])('the caption states the result of $id', ({ id, atMs, says }) => {
   const scenario = getPreset(id);

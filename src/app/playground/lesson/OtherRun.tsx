@@ -3,7 +3,7 @@ import type { Phase } from '../../../curriculum/step.ts';
 import { OtherRunNotice } from '../../../features/lessons/parts/OtherRunNotice.tsx';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { RunPanel } from '../panel/RunPanel.tsx';
-import { BACK_TO_LESSON } from './useStepMoves.tsx';
+import { BACK_TO_STEP } from './useStepMoves.tsx';
 
 export type OtherRunProps = {
   /** Replaces the run's title and bet. */
@@ -15,7 +15,7 @@ export type OtherRunProps = {
 /** A run that isn't the step's, such as one from the scenario menu or from *Why?*. It leads back to the step. */
 export function OtherRun({ intro, onLeave, onPhase }: OtherRunProps) {
   const title = useSession((state) => state.opened.title);
-  const leave = { label: BACK_TO_LESSON, onPress: onLeave };
+  const leave = { label: BACK_TO_STEP, onPress: onLeave };
   return (
     <>
       {intro === undefined && <OtherRunNotice />}

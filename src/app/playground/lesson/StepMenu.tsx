@@ -9,7 +9,7 @@ import { ChevronDownIcon, MenuButton, type MenuItem } from '../../../ui/index.ts
 import { clamp } from '../../../utils/math.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import styles from './StepMenu.module.css';
-import { BACK_TO_LESSON, type StepMoves } from './useStepMoves.tsx';
+import { BACK_TO_STEP, type StepMoves } from './useStepMoves.tsx';
 
 type StepMenuProps = {
   readonly lesson: Lesson;
@@ -38,7 +38,7 @@ export function StepMenu({ lesson, path, placed, moves, interlude }: StepMenuPro
   const items: (MenuItem | 'line')[] = [
     { id: 'skip', label: 'Skip this step', onSelect: moves.next.onPress },
     ...(placed.detour
-      ? [{ id: 'return', label: BACK_TO_LESSON, onSelect: () => moves.returnTo(main[placed.index]!.step.id) }]
+      ? [{ id: 'return', label: BACK_TO_STEP, onSelect: () => moves.returnTo(main[placed.index]!.step.id) }]
       : []),
     ...stages.flatMap(({ title, steps }) => [
       'line' as const,

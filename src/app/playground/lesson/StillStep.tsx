@@ -24,7 +24,7 @@ import { useIsProjected } from '../useIsProjected.ts';
 import { OtherRun } from './OtherRun.tsx';
 import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
-import { BACK_TO_LESSON } from './useStepMoves.tsx';
+import { BACK_TO_STEP } from './useStepMoves.tsx';
 
 const TakeawaysPage = lazyComponent('the fixes', () => import('../../../features/lessons/takeaways/TakeawaysPage.tsx'));
 
@@ -104,7 +104,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
         session.getState().pause();
         setWatching(false);
       };
-      return { label: BACK_TO_LESSON, onPress: stopWatching };
+      return { label: BACK_TO_STEP, onPress: stopWatching };
     }
     if (isTaskPrimary) return task;
     if (isFollowing) return undefined;

@@ -33,7 +33,7 @@ export type StepMoves = {
   readonly isChoiceNext: boolean;
 };
 
-export const BACK_TO_LESSON = 'Back to the lesson';
+export const BACK_TO_STEP = 'Back to the step';
 
 /** The ways out of a step. */
 export function useStepMoves(
@@ -83,7 +83,7 @@ export function useStepMoves(
   const isChoiceNext = nextStep !== undefined && isPlayed(nextStep) && nextStep.choice !== undefined;
 
   function getNext(): PanelAction {
-    if (next === undefined) return leaveDetour ? { label: BACK_TO_LESSON, onPress: leaveDetour } : finish;
+    if (next === undefined) return leaveDetour ? { label: BACK_TO_STEP, onPress: leaveDetour } : finish;
     const label = isChoiceNext ? 'Choose a fix' : next === fix ? FIX_LABEL : 'Next';
     return { label, leadsOn: true, onPress: () => goTo(next) };
   }

@@ -30,7 +30,7 @@ export function Panel(props: PanelProps) {
   const uncover = useEffectEvent(onUncover);
   useLayoutEffect(() => {
     if (!isCovered) return;
-    usePanelStore.setState({ uncover: { label: 'Back to the lesson', onPress: () => uncover() } });
+    usePanelStore.setState({ uncover: { label: 'Back to the step', onPress: () => uncover() } });
     return () => usePanelStore.setState({ uncover: undefined });
   }, [isCovered]);
   const state = usePanelStore();
@@ -50,13 +50,13 @@ export function Panel(props: PanelProps) {
   return (
     <section
       className={cx(styles.panel, isPhone && styles.phone)}
-      aria-label="Lesson"
+      aria-label="Guide"
       hidden={isHidden}
       data-layout={isCovered ? 'text' : state.layout}
     >
       <div ref={body} className={styles.body}>
         <div ref={content} className={styles.content} hidden={isCovered} tabIndex={-1} data-panel-content="">
-          <PanelBoundary name="the lesson">{children}</PanelBoundary>
+          <PanelBoundary name="the guide">{children}</PanelBoundary>
         </div>
         {more}
         <div ref={coverElement} className={styles.cover} hidden={!isCovered} tabIndex={-1} data-panel-content="">

@@ -30,7 +30,7 @@ export function LogLegend() {
         the leader sends this entry next; with “?” it is still looking for the point where the logs agree
       </LegendItem>
       <LegendItem mark={<span className={styles.hatch} />}>
-        the server is down: these entries are on its disk
+        the server has crashed: these entries are on its disk
       </LegendItem>
       <LegendItem mark="no-op">an empty entry, with which a new leader commits the earlier ones</LegendItem>
       <LegendItem mark="config">a change of the cluster’s members</LegendItem>

@@ -44,7 +44,7 @@ export function LogGrid() {
   const isEmpty = plan.lastIndex < plan.firstIndex && !plan.hasSnapshot;
   const emptyMessage =
     plan.servers.length === 0
-      ? 'There are no servers in this world.'
+      ? 'There are no servers in this scenario.'
       : isEmpty && 'All logs are empty. The first leader writes the first entry. Press Play.';
   const leader =
     plan.leader === undefined ? 'Nobody leads.' : `${withDisplayNamesCapitalised(world, plan.leader)} leads.`;

@@ -12,9 +12,9 @@ import type { WeakSpotQuery } from './runAnalysisStore.ts';
 import type { RunAnalysisProps } from './types.ts';
 
 const FAULTS: readonly { readonly value: SingleFault; readonly label: string }[] = [
-  { value: 'crash', label: 'Crash' },
-  { value: 'pause', label: 'Pause' },
-  { value: 'cut', label: 'Partition' },
+  { value: 'crash', label: 'Kill' },
+  { value: 'pause', label: 'Freeze' },
+  { value: 'cut', label: 'Network partition' },
 ];
 
 /** Playback starts this long before the fault. */

@@ -123,7 +123,7 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
         getState(getStateId(process)).label,
         ...(process.status === 'paused' || process.stop !== undefined ? [getStatusLabel(process)] : []),
         ...(process.termination !== undefined ? ['told to stop'] : []),
-        ...(isCutOff(process.address, view.rules()) ? ['cut off'] : []),
+        ...(isCutOff(process.address, view.rules()) ? ['behind a network partition'] : []),
       ].join(', '),
     select: (address: Address | undefined) =>
       session.getState().select(address === undefined ? undefined : { kind: 'address', id: address }),

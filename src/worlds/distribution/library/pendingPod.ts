@@ -1,7 +1,7 @@
 import { distributionScenario } from './define.ts';
 
 export const pendingPod = distributionScenario('pending-pod', {
-  title: 'One large pod',
+  title: 'One large Kubernetes pod',
   watch: 'Watch each node’s free CPUs when pod 8 arrives.',
   untilMs: 30_000,
   parameters: {

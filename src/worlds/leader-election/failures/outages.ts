@@ -60,7 +60,7 @@ export const allCoordinatorsDown: LeaderElectionFailure = {
     const fault = pickIncident(run, parts)?.fault;
     return (
       fault && {
-        cause: `After ${fault.text}, no coordinator was left to lead. All of them were down or paused for ${formatMs(getTotalMs(parts))}.`,
+        cause: `After ${fault.text}, no coordinator was left to lead. For ${formatMs(getTotalMs(parts))}, none of them was running.`,
         fault,
         advice:
           'No election helps without a candidate. Restart failed coordinators automatically, spread them over zones, and deploy them one at a time.',

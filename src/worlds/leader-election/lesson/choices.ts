@@ -17,7 +17,7 @@ export const keepOneLeader: Choice = {
       failsWhen: jobsAssignedTwice,
       result: 'Two leaders, later',
       because:
-        'The links stay down for longer than any timeout. The standby takes over later, and the old leader still doesn’t know.',
+        'The links stay cut for longer than any timeout. The standby takes over later, and the old leader still doesn’t know.',
       rightWhen: 'It is right when heartbeats are only late.',
       evidence: duplicates,
     },

@@ -7,7 +7,7 @@ export const assignJobsTwice: Goal = {
   when: [{ figure: 'jobsAssignedTwice', min: 3 }],
   missed: 'No two leaders assigned the same jobs for long.',
   hint: 'It takes two leaders. A standby must take over while the old one still works.',
-  solution: 'Press *Cut it off from the standbys*, and wait. Killing the leader only replaces it.',
+  solution: 'Press *Cut its links to the standbys*, and wait. Killing the leader only replaces it.',
 };
 
 export const landAStaleWrite: Goal = {

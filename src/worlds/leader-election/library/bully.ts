@@ -6,7 +6,7 @@ const coordinators = 5;
 
 export const bully = leaderElectionScenario('bully', {
   title: 'The bully algorithm',
-  watch: 'Watch both sides of the partition.',
+  watch: 'Watch both sides of the network partition.',
   parameters: {
     strategy: 'bully',
     coordinators,

@@ -7,7 +7,7 @@ const others = ['other-coordinators'];
 const coordinators = 3;
 
 export const naiveHeartbeat = leaderElectionScenario('naive-heartbeat', {
-  title: 'Heartbeats, and a network partition',
+  title: 'Heartbeats and a partition',
   watch: 'Watch the heartbeats of coordinator 1.',
   parameters: { strategy: 'heartbeat', coordinators, failureTimeoutMs, storageChecksTokens: false },
   script: [...cutOff(cutAtMs, others), ...cutOff(restoreAtMs, others, 'mend')],

@@ -35,7 +35,7 @@ export const twoLeaders = leaderElectionScenario('two-leaders', {
 });
 
 export const cutOffWithLease = leaderElectionScenario('cut-off-with-lease', {
-  title: 'Cut off, with a lease',
+  title: 'A partition, with a lease',
   watch: 'Watch the ring of coordinator 1.',
   parameters: { storageChecksTokens: false },
   script,

@@ -92,7 +92,7 @@ export function explainBlockedElection(run: ElectionHistory): PartialReason<Lead
   if (running.length === 0) {
     if (run.events.parameters.strategy === 'static') return undefined;
     if (coordinators.length === 1) return { sentences: [...outages, cite('There is no other coordinator.')] };
-    const text = `${capitalize(formatProcesses(coordinators, run.name))} are ${coordinators.length === 2 ? 'both' : 'all'} down or paused.`;
+    const text = 'No coordinator is running.';
     return {
       sentences: [cite(text, ...outages.flatMap(({ evidence }) => evidence)), describeImpediments(outages, run)],
     };

@@ -135,9 +135,9 @@ function explainStandbysDown(
     return fault === undefined || (ended === undefined && fault !== findProcessFault(address, run)) ? [] : [fault];
   });
   if (faults.length < standbys.length) return undefined;
-  const states = [...new Set(faults.map(({ kind }) => (kind === 'crashed' ? 'down' : 'paused')))].sort().join(' or ');
+  const state = faults.every(({ kind }) => kind === 'paused') ? 'paused already' : 'not running at that time';
   const names = capitalize(formatProcesses(standbys, run.name));
-  return cite(`${names} ${standbys.length === 1 ? 'was' : 'were'} ${states} already.`, ...faults);
+  return cite(`${names} ${standbys.length === 1 ? 'was' : 'were'} ${state}.`, ...faults);
 }
 
 /** A leader that has stepped down still renews its lease, but gets no answers. */

@@ -16,7 +16,7 @@ const STEP_DOWN_CAUSES = {
 
 const ROLES: { readonly [state: string]: Pick<Fact, 'result' | 'tone'> } = {
   candidate: { result: 'candidate', tone: 'suspect' },
-  down: { result: 'down', tone: 'failed' },
+  down: { result: 'crashed', tone: 'failed' },
 };
 
 export const getLeadershipFacts = (trace: readonly RaftTraceEntry[], untilMicros: Micros): Fact[] => [

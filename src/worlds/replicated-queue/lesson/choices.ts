@@ -58,7 +58,7 @@ export const preventStaleReads: Choice = {
       failsWhen: staleRead,
       result: 'Reads {metric.lastRead}, not {metric.lastWrite}',
       because:
-        'No heartbeat crosses the partition, however many the leader sends. The old leader still hears of no newer term, and answers from memory.',
+        'No heartbeat crosses the network partition, however many the leader sends. The old leader still hears of no newer term, and answers from memory.',
       rightWhen: 'It is right when a few lost heartbeats cause needless elections.',
       evidence: staleReads,
     },

@@ -23,7 +23,7 @@ export const electTwoLeaders: Goal = {
   when: [{ figure: 'leadersNow', min: 2 }],
   missed: 'There were never two leaders at once.',
   hint: 'The leader must stay up, while a majority can’t hear it.',
-  solution: 'Move *Partition* to 1 or 2 of 5, and wait for the election. Killing the leader only replaces it.',
+  solution: 'Move *Network partition* to 1 or 2 of 5, and wait for the election. Killing the leader only replaces it.',
 };
 
 export const duplicateAJob: Goal = {

@@ -254,7 +254,7 @@ const replication: Verdicts = {
     result: 'No committed entry lost',
     tone: 'good',
     concept: 'Safety versus liveness',
-    say: 'Crashes, pauses and partitions cost time, but never a committed entry. Raft’s safety doesn’t depend on timing. Its availability does.',
+    say: 'Crashes, pauses and network partitions cost time, but never a committed entry. Raft’s safety doesn’t depend on timing. Its availability does.',
     code: { vendor: 'etcd', say: 'Watch `etcd_server_leader_changes_seen_total`' },
   },
 };
@@ -344,7 +344,7 @@ const reads: Verdicts = {
     fix: readIndexFix,
   },
   'cap-consistent': {
-    result: 'Minority down for {metric.smallSideUnavailableMs}',
+    result: 'Minority silent for {metric.smallSideUnavailableMs}',
     tone: 'neutral',
     concept: 'CAP: choosing consistency',
     subject: { kind: 'run', harmId: 'operationsUnknown' },
@@ -355,7 +355,7 @@ const reads: Verdicts = {
     result: 'Stale reads, no writes',
     tone: 'neutral',
     concept: 'CAP: choosing availability',
-    say: 'You don’t choose partitions. The real [CAP](cap) choice is whether the minority side refuses, or answers with old data. You can choose for each read.',
+    say: 'You don’t choose network partitions. The real [CAP](cap) choice is whether the minority side refuses, or answers with old data. You can choose for each read.',
     code: { vendor: 'etcd', say: '`--consistency=s` (serializable). In Consul, `?stale`' },
     recipe: 'etcd',
   },

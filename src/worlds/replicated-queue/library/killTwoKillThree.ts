@@ -15,7 +15,7 @@ export const killTwoKillThree = replicatedQueueScenario('kill-two-kill-three', {
     { atMs: thirdAtMs, do: 'crash', target: 'server-4' },
     { atMs: backAtMs, do: 'restart', target: 'server-2' },
   ],
-  stops: [{ when: { atMs: thirdAtMs - 20 }, why: 'Two servers are down. A third one is about to crash.' }],
+  stops: [{ when: { atMs: thirdAtMs - 20 }, why: 'Two servers have crashed. A third one is about to crash.' }],
   panels: ['log-grid', 'operations'],
   shownWhen: { after: 'crash', figure: 'sinceCommitMs', min: 150 },
   question: 'Two of five servers crash, then a third one. Until when do writes commit?',

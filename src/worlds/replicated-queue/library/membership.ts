@@ -50,7 +50,7 @@ const shared: Pick<RaftPreset, 'script' | 'speed' | 'opensAtMs' | 'untilMs' | 's
 
 export const membership = bareScenario('membership', {
   ...shared,
-  title: 'Add one server, remove another',
+  title: 'Changing the members',
   watch: 'Watch which servers count as members.',
   parameters: { ...parameters, changesAfterOwnCommit: false },
   pair: ['membership-safe'],

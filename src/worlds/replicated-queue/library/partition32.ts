@@ -23,7 +23,7 @@ const healAtMs = 1_250;
 
 export const partition32 = replicatedQueueScenario('partition-3-2', {
   title: 'Three servers here, two there',
-  watch: 'Watch both sides of the partition.',
+  watch: 'Watch both sides of the network partition.',
   // A long client timeout avoids retries, so each request appears in the old leader's log only once.
   parameters: { clients: 2, operationsOpenMost: 3, operationIntervalMs: 100, clientTimeoutMs: 400, checkQuorum: false },
   script: [

@@ -87,7 +87,7 @@ function describeFaults(faults: readonly Fault[], run: RaftHistory, isOver: bool
     crash &&
       (crashes.length === 1
         ? `${formatNames(crashes)} crashed ${timeLink(crash)}`
-        : `${formatNames(crashes)} ${are} down`),
+        : `${formatNames(crashes)} ${isOver ? 'had' : 'have'} crashed`),
     pauses.length > 0 ? `${formatNames(pauses)} ${pauses.length === 1 ? is : are} paused` : undefined,
     partition && `the network split ${timeLink(partition)}`,
     cut && cuts.length > MAX_NAMED_LINKS ? `links failed, the last ${timeLink(cut)}` : undefined,

@@ -177,7 +177,7 @@ function describeDone({ data: { itemId, by } }: Entry<'effectApplied'>, run: Con
   const done = `Job ${itemId} is done`;
   const past = `${done}.`;
   if (isWebAppDown(run))
-    return { text: `${done}, although the web app is down.`, holds: () => isWebAppDown(run), past };
+    return { text: `${done}, although the web app isn’t running.`, holds: () => isWebAppDown(run), past };
   if (
     job.first('jobSkipped', ({ data }) => data.reason === 'claimed') &&
     getAddresses(job.all('workStarted')).length === 1

@@ -86,7 +86,8 @@ function describeAwaited(run: StreamsCaptionContext): string | undefined {
   for (const member of awaited) {
     const state = getMemberState(member, run.view);
     if (state === 'replaced') return `the old session of ${run.name(member.address)}`;
-    if (getSilentMembers(run.view).includes(member)) return `${run.name(member.address)}, which is ${state}`;
+    if (getSilentMembers(run.view).includes(member))
+      return `${run.name(member.address)}, which ${state === 'crashed' ? 'has' : 'is'} ${state}`;
   }
   const busy = awaited.find(({ address }) => isStaying(address, run) && getPhotoInHand(address, run) !== undefined);
   return busy && `${run.name(busy.address)} to finish its batch`;

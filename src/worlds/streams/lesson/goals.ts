@@ -36,6 +36,6 @@ export const wakeAZombie: Goal = {
     { figure: 'refusedCommits', min: 1 },
   ],
   missed: 'No replaced consumer repeated a record.',
-  hint: 'Pause one consumer while it has a record. The other must go on, and take over.',
-  solution: 'Press *Pause a consumer* once, while one has a record. Wait until it resumes.',
+  hint: 'Freeze one consumer while it has a record. The other must go on, and take over.',
+  solution: 'Press *Freeze a consumer* once, while one has a record. Wait until it resumes.',
 };

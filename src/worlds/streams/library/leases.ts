@@ -44,7 +44,7 @@ export const leaseStolen = streamsScenario('lease-stolen', {
 });
 
 export const defaultsEventHubs = streamsScenario('defaults-event-hubs', {
-  title: 'An Event Hubs processor crashes',
+  title: 'An Event Hubs crash',
   watch: 'Watch the leases of consumer 2.',
   untilMs: 200_000,
   speed: 8,

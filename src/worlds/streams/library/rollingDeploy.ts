@@ -31,7 +31,7 @@ export const rollingDeploy = streamsScenario('rolling-deploy', {
 
 export const staticMembers = streamsScenario('static-members', {
   title: 'A deploy with static members',
-  watch: 'Watch the partition of the consumer that is down.',
+  watch: 'Watch the partition of the consumer that is stopped.',
   parameters: { consumers: CONSUMERS, staticMembers: true },
   script: [DEPLOY],
   opensAtMs: 2_000,

@@ -137,7 +137,7 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
         return alarm(`${name} owns it; ${claim}`, `${short}, and zombie ${getShortName(zombie)}`, 'two readers');
       }
       if (by.status === 'paused') return warn(`${name} owns it, but is paused`, `${name} is paused`, 'paused');
-      if (!areConnected(view.rules(), by.address, BROKER)) return warn(`${name} can’t reach it`, 'cut off');
+      if (!areConnected(view.rules(), by.address, BROKER)) return warn(`${name} can’t reach it`, 'no link');
       const log = getLog(getTopics(view), partition);
       if (held.isPaused && held.position < log.firstIndex)
         return alarm(`${name} is stuck: its offset is gone`, 'stuck');

@@ -283,7 +283,7 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'Single point of failure',
     subject: { kind: 'run', harmId: 'submissionsFailed' },
-    say: 'While the queue is down, nothing is accepted, delivered or deleted. Workers finish their jobs but can’t delete them, so those are done again after the restart.',
+    say: 'Until the queue restarts, nothing is accepted, delivered or deleted. Workers finish their jobs but can’t delete them, so those are done again after the restart.',
     code: { vendor: 'RabbitMQ', say: 'A replicated queue: `x-queue-type` set to `quorum`' },
   },
   'square-2017': {

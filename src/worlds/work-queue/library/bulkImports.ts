@@ -4,7 +4,7 @@ const END_MS = 30_000;
 const SHARED = { arrivalRatePerSecond: 0.5, linkMs: 100, storeLinkMs: 50 } as const;
 
 export const cloudTasksRate = workQueueScenario('cloud-tasks-rate', {
-  title: 'An import and a quota',
+  title: 'A Cloud Tasks rate limit',
   watch: 'Watch the photo store, and the tokens above the queue.',
   untilMs: END_MS,
   parameters: {

@@ -364,7 +364,7 @@ function getCarriedIds(message: WorkQueueMessage): readonly number[] {
 }
 
 const DROP_REASONS: { readonly [Reason in DropReason]?: string } = {
-  recipientDown: 'the recipient was down',
+  recipientDown: 'the recipient wasn’t running',
   noSuchRecipient: 'the recipient had left',
   partitioned: 'the network was partitioned',
   cut: 'the link had failed',

@@ -91,6 +91,9 @@ function explainBusyWorkers(
 }
 
 function formatInactiveState(workers: readonly WorkerProcess[]): string {
-  if (workers.every(({ status }) => status === 'crashed')) return 'are down';
-  return workers.every(({ status }) => status === 'paused') ? 'are paused' : 'are down or paused';
+  const states = workers.map(({ status, stop }) => {
+    if (status === 'paused') return 'are paused';
+    return stop === undefined ? 'have crashed' : 'have stopped';
+  });
+  return [...new Set(states)].join(' or ');
 }

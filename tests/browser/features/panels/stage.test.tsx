@@ -72,7 +72,7 @@ test('choosing Crash in a node’s context menu draws the node as crashed', asyn
   await expect.element(menu).toBeVisible();
   const [above, below] = [menu.element().getBoundingClientRect(), server.element().getBoundingClientRect()];
   expect(above.left >= below.right || above.right <= below.left).toBe(true);
-  await menu.getByRole('menuitem', { name: /^Crash/ }).click();
+  await menu.getByRole('menuitem', { name: /^Kill/ }).click();
   await expect.element(page.getByRole('button', { name: /^Server 2, .*crashed/ })).toBeVisible();
   expect(fillOf()).not.toEqual(before);
 });

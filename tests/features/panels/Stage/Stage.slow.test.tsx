@@ -72,13 +72,13 @@ describe('the stage, once measured', () => {
     node(/^Worker 2/).focus();
     await user.keyboard('{Enter}');
     const menu = await screen.findByRole('menu', { name: 'Worker 2' });
-    await user.click(within(menu).getByRole('menuitem', { name: /^Crash/ }));
+    await user.click(within(menu).getByRole('menuitem', { name: /^Kill/ }));
     expect(screen.queryByRole('menu')).toBeNull();
     expect(node(/^Worker 2, .*crashed/)).toHaveFocus();
     expect(lastAction(session)).toMatchObject({ do: 'crash', target: 'worker-2' });
     await user.keyboard('{Enter}');
     expect(await screen.findByRole('menuitem', { name: /^Restart/ })).toBeVisible();
-    expect(screen.queryByRole('menuitem', { name: /^Crash/ })).toBeNull();
+    expect(screen.queryByRole('menuitem', { name: /^Kill/ })).toBeNull();
   });
 
   it('pauses while a menu is open, and resumes when it closes', async () => {

@@ -10,7 +10,7 @@ import { mockStageSize } from './support.ts';
 
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
 
-const FAULTS = ['Crash', 'Pause', 'Slow down'];
+const FAULTS = ['Kill', 'Freeze', 'Slow down'];
 const LEASE_CLOCKS = ['Clock too slow', 'Clock too fast', 'Clock an hour ahead'];
 
 /**
@@ -44,8 +44,8 @@ const WORLDS: {
     scenario: 'kill-the-coordinator',
     parameters: {},
     offers: {
-      coordinator: ['Shut down cleanly', 'Crash', 'Pause', ...LEASE_CLOCKS, 'Slow down'],
-      'lock-service': ['Crash', 'Pause', ...LEASE_CLOCKS, 'Slow down'],
+      coordinator: ['Shut down cleanly', 'Kill', 'Freeze', ...LEASE_CLOCKS, 'Slow down'],
+      'lock-service': ['Kill', 'Freeze', ...LEASE_CLOCKS, 'Slow down'],
     },
     unseen: ['producer'],
   },
@@ -53,7 +53,7 @@ const WORLDS: {
     scenario: 'kill-the-leader',
     parameters: { clients: 2, workers: 2, workload: 'jobs' },
     offers: {
-      server: ['Crash', 'Pause', 'Clock ahead', 'Clock too fast', 'Slow down'],
+      server: ['Kill', 'Freeze', 'Clock ahead', 'Clock too fast', 'Slow down'],
       client: ['Submit a job', ...FAULTS],
     },
   },
@@ -95,7 +95,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
         labels.some((label) => label!.startsWith('Cut the link to')),
         address,
       ).toBe(buttons.length > 1);
-      fireEvent.click(items[labels.indexOf('Crash')]!);
+      fireEvent.click(items[labels.indexOf('Kill')]!);
       expect(session.getState().frame.view.process(address)!.status, address).toBe('crashed');
     }
     expect([...clickedKinds, ...unseen].toSorted()).toEqual(world.processes.map(({ kind }) => kind).toSorted());

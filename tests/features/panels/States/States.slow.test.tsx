@@ -100,7 +100,7 @@ describe('the States view', () => {
 
   it('marks the processes on the smaller side of a partition', async () => {
     renderStates('kill-the-leader', 10, { script: [{ atMs: 1, do: 'partition', sides: [['rest'], ['server-2']] }] });
-    await findButton('Server 2: follower, cut off');
+    await findButton('Server 2: follower, behind a network partition');
     button('Server 3: follower');
   });
 

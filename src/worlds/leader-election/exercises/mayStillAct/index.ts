@@ -99,7 +99,7 @@ export const mayStillAct: Exercise<LeaderElection> = {
   ...parseRuleVersions(versions, text, MAY_STILL_ACT.name),
   multipleChoiceIds: ['other-clock', 'starter', 'solution', 'from-answer'],
   testCases: [
-    createTestCase({ id: 'link-down', label: 'The link is down', untilMs: 15_000, script: [linkDown] }),
+    createTestCase({ id: 'link-down', label: 'The link is cut', untilMs: 15_000, script: [linkDown] }),
     createTestCase({
       id: 'late-answers',
       label: 'Answers come late',
@@ -124,7 +124,7 @@ export const mayStillAct: Exercise<LeaderElection> = {
     }),
   ],
   checks: [
-    createSingleLeaderCheck('link-down', 'the link is down'),
+    createSingleLeaderCheck('link-down', 'the link is cut'),
     createSingleLeaderCheck('late-answers', 'answers come late'),
     createSingleLeaderCheck('wrong-clock', 'your clock is wrong'),
     {

@@ -92,7 +92,7 @@ Soon the leader crashes.`,
             title: 'The lock service is one machine',
             preset: 'kill-the-coordinator',
             minutes: 1,
-            say: `While it is down, nobody is elected, and the leader steps down. If its disk forgets a grant, there may be two leaders.
+            say: `During its outage, nobody is elected, and the leader steps down. If its disk forgets a grant, there may be two leaders.
 
 Several lock services would have to agree. That is [consensus](consensus), and Workshop 4.`,
           },

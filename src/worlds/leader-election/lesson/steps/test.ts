@@ -9,7 +9,7 @@ export const test: readonly Step[] = [
     minutes: 4.5,
     sections: ['attack'],
     exercise: 'may-still-act',
-    say: `The exercise ran each situation once. Now the rule below meets each a hundred times, with irregular delays, partitions and a slow clock.
+    say: `The exercise ran each situation once. Now the rule below meets each a hundred times, with irregular delays, network partitions and a slow clock.
 
 If a run fails, watch it, and look at the last renewal before the failure.`,
     notes:
@@ -40,7 +40,7 @@ If a run fails, watch it, and look at the last renewal before the failure.`,
     preset: 'fencing-on-chaos',
     minutes: 3,
     sections: ['fencing-off-chaos'],
-    say: 'Now everything at once, at random: crashes, pauses, slow clocks and partitions. The leaders follow the lease rules, and storage checks fencing tokens.\n\nWatch storage.',
+    say: 'Now everything at once, at random: crashes, pauses, slow clocks and network partitions. The leaders follow the lease rules, and storage checks fencing tokens.\n\nWatch storage.',
     more: [
       {
         label: 'The same day without fencing',
@@ -52,7 +52,7 @@ If a run fails, watch it, and look at the last renewal before the failure.`,
             preset: 'fencing-off-chaos',
             minutes: 2,
             sections: ['fencing-off-chaos'],
-            say: `Crashes, pauses, slow clocks and partitions come at random. The leaders follow the lease rules, but storage checks no fencing tokens.
+            say: `Crashes, pauses, slow clocks and network partitions come at random. The leaders follow the lease rules, but storage checks no fencing tokens.
 
 Watch storage.`,
             notes:

@@ -151,7 +151,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
   randomFaults: createRandomFaultsCheck((run) => findSecondLeader(run) ?? committedEntryLost(run)),
   hints: [
     { checkId: 'one-leader', text: 'Whom did server 2 vote for in term 1? And whom else?' },
-    { checkId: 'survives-a-return', text: 'Server 5 was down for a while. Which entries does it not have?' },
+    { checkId: 'survives-a-return', text: 'Server 5 was away for a while. Which entries does it not have?' },
     {
       checkId: 'survives-a-long-old-log',
       text: 'Server 5 has the longest log, but it ends in term 2. Which log knows what the last majority decided?',

@@ -54,7 +54,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
     },
     {
       id: 'one-down',
-      label: 'One server is down',
+      label: 'One server has crashed',
       preset: 'kill-the-leader-scripted',
       untilMs: 2_600,
       script: [
@@ -79,7 +79,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
     },
     {
       id: 'writes-go-on',
-      title: 'Writes go on with one server down',
+      title: 'Writes go on with one server crashed',
       testCases: ['one-down'],
       findFailure: findStalledWrite,
     },

@@ -10,7 +10,7 @@ export const faultSweep: Detour = {
       preset: 'kill-the-leader',
       atMs: 600,
       minutes: 2,
-      say: 'Under *Explore*, open *Guarantees*, press *Fault sweep* and choose a pause. The page pauses each server at each moment of this run, and marks in red where that violates a guarantee.',
+      say: 'Under *Explore*, open *Guarantees*, press *Fault sweep* and choose *Freeze*. The page freezes each server at each moment of this run, and marks in red where that violates a guarantee.',
       sections: ['weak'],
     },
     {

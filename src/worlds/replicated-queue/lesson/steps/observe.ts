@@ -49,7 +49,7 @@ export const observe: readonly Step[] = [
     title: 'Who leads?',
     preset: 'partition-3-2',
     minutes: 3.5,
-    say: 'All {servers} servers are up again. *Partition* cuts some of them off from the rest, beginning with the leader.\n\nWatch the crowns and their terms.',
+    say: 'All {servers} servers are up again. *Network partition* cuts some of them off from the rest, beginning with the leader.\n\nWatch the crowns and their terms.',
     goal: electTwoLeaders,
     notes:
       '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Read the two terms aloud. Ask why a partition of three servers doesn’t work: the leader keeps its majority. Leave open what the old leader can still do, because the next step asks that. With time to spare, open “Can any pause break Raft?”.',

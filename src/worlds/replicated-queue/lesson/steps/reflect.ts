@@ -16,7 +16,7 @@ export const reflect: readonly Step[] = [
 
 Round trips: Europe–America ${formatRoundTrip('america europe')}, America–Asia ${formatRoundTrip('america asia')}, Europe–Asia ${formatRoundTrip('asia europe')}. A commit needs three servers.`,
     notes:
-      'Let the room work it out before the bet: the client’s round trip to the leader, plus the leader’s to the second nearest server. Most of the time there is no partition, and the price of consistency is latency instead. You can’t fix distance. The first request after the move takes longer still, because it has to find the new leader.',
+      'Let the room work it out before the bet: the client’s round trip to the leader, plus the leader’s to the second nearest server. Most of the time there is no network partition, and the price of consistency is latency instead. You can’t fix distance. The first request after the move takes longer still, because it has to find the new leader.',
     slack: 'Leave it out.',
     sections: ['three-continents'],
   },
@@ -79,7 +79,7 @@ Round trips: Europe–America ${formatRoundTrip('america europe')}, America–As
     say: `- **Quorum:** do commits survive losing a zone?
 - **Terms, split votes:** do you monitor leader changes?
 - **Exactly-once:** do retries carry an idempotency key?
-- **Linearizability, CAP:** which reads need ReadIndex in a partition, and which may be stale?`,
+- **Linearizability, CAP:** which reads need ReadIndex in a network partition, and which may be stale?`,
     notes:
       'Everyone copies the link of a run that they want to keep: it replays exactly what they saw and did. Open one from a phone on the wall. Then press “Keep this workshop”.',
     more: [

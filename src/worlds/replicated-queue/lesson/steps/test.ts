@@ -11,7 +11,7 @@ export const test: readonly Step[] = [
     atMs: 600,
     minutes: 5,
     exercise: 'grant-vote',
-    say: 'Now your rule meets a hundred runs with random delays, crashes and partitions. Surviving *most* of them is the dangerous result: data is lost only on some days. If a run fails, watch which entry disappears.',
+    say: 'Now your rule meets a hundred runs with random delays, crashes and network partitions. Surviving *most* of them is the dangerous result: data is lost only on some days. If a run fails, watch which entry disappears.',
     notes:
       'Everyone first says how many runs their rule will survive. Watch one run that failed, and press the entry that disappeared.\n\n“A new leader is elected soon” is *liveness*: it depends on settings and on luck. “No acknowledged job is lost” is *safety*: with the rules of Raft it holds in **every** run, with any timeouts. Under *What if*, open *Rules of Raft* and let a pair switch one off: which guarantee is violated?',
     slack: 'Stress-test one rule, on the wall.',
@@ -74,7 +74,7 @@ export const test: readonly Step[] = [
             title: 'A lease on a slow clock',
             preset: 'stale-read-lease-drift',
             minutes: 2,
-            say: 'The leader uses a lease again, but from the partition on, its clock runs at a tenth of the real speed. Watch client 1.',
+            say: 'The leader uses a lease again, but from the network partition on, its clock runs at a tenth of the real speed. Watch client 1.',
             sections: ['stale-read-index'],
           },
         ],
@@ -127,7 +127,7 @@ export const test: readonly Step[] = [
             minutes: 3,
             question: 'ReadIndex, lease or stale: which would you use for a bank balance, a dashboard and a lock?',
             answer:
-              'A lock needs ReadIndex, and so does a balance that decides a payment. A lease saves the round trip if you can bound clock drift. A dashboard can be stale, and then it works during a partition too.',
+              'A lock needs ReadIndex, and so does a balance that decides a payment. A lease saves the round trip if you can bound clock drift. A dashboard can be stale, and then it works during a network partition too.',
             misconception: 'One consistency level fits the whole system.',
             sections: ['cap-consistent'],
           },

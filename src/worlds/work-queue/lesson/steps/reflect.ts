@@ -51,7 +51,7 @@ const stillBroken: Detour = {
       title: 'The queue crashes',
       preset: 'broker-dies',
       minutes: 3,
-      say: 'If a worker crashes, another takes over. But there is only one queue. It crashes at {script.crash.atMs}, and is down for {script.crash..restart}.\n\nWatch the workers and the uploads.',
+      say: 'If a worker crashes, another takes over. But there is only one queue. It crashes at {script.crash.atMs}, and restarts after {script.crash..restart}.\n\nWatch the workers and the uploads.',
       sections: ['broker-dies'],
     },
     {

@@ -86,7 +86,7 @@ test('the author opens the editor from the lesson, and the player shows each edi
   open({ card: 1 }, 's=naive', 'mine');
   await userEvent.click(await screen.findByRole('button', { name: 'Lesson editor' }));
   await userEvent.type(await screen.findByLabelText('What you say'), ' Now.');
-  await press('Back to the step');
+  await press('Back to the guide');
   await panel().findByText('Talk about it. Now.');
   expect(readLessons()[0]!.lesson.cards[1]).toEqual({ say: 'Talk about it. Now.' });
 });

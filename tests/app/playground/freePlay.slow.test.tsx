@@ -88,7 +88,7 @@ describe('the list of fixes', () => {
     expect(screen.queryByRole('region', { name: 'What would have saved it?' })).toBeNull();
     await userEvent.click(events);
     const fixes = await findFixes();
-    await pressPrimary('Back to the step');
+    await pressPrimary('Back to the guide');
     expect(fixes).not.toBeInTheDocument();
     panel().getByRole('button', { name: /^Why\?/ });
   });

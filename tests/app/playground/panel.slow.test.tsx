@@ -311,7 +311,7 @@ describe('the verdict', () => {
     expect(getRun().frontier.invariants.filter(({ verdict }) => verdict.kind === 'broken')).toEqual([]);
     await press(/^Why\?/);
     await panel().findByRole('region', { name: /^Why/ });
-    await pressPrimary('Back to the step');
+    await pressPrimary('Back to the guide');
     await press(/^What would have saved it\?/);
     await screen.findByRole('region', { name: 'What would have saved it?' });
   });
@@ -424,7 +424,7 @@ describe('what covers the panel', () => {
     await toggleDrawer('Events');
     panel().getByRole('complementary', { name: 'Events' });
     expect(queryAnswer()).toBeNull();
-    await pressPrimary('Back to the step');
+    await pressPrimary('Back to the guide');
     expect(screen.queryByRole('complementary')).toBeNull();
     expect(getRun().playing).toBe(false);
     panel().getByRole('button', { name: getAnswer(false), pressed: true });
@@ -446,7 +446,7 @@ describe('what covers the panel', () => {
     const why = await findWhy();
     expect(why).toHaveFocus();
     expect(panel().queryByRole('heading', { name: 'At-most-once delivery' })).toBeNull();
-    await pressPrimary('Back to the step');
+    await pressPrimary('Back to the guide');
     expect(why).not.toBeInTheDocument();
     await heading('At-most-once delivery');
     await expectPrimary('Try the fix');
@@ -564,7 +564,7 @@ describe('an on-call round', () => {
       screen.getByText('You can act twice');
       await playOn();
       await panel().findByRole('region', { name: 'Nobody stopped it' });
-      await expectPrimary('Back to the step');
+      await expectPrimary('Back to the guide');
       fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
     }
   });

@@ -45,7 +45,7 @@ for (const [fence, drawer, outcome] of [
     const { page } = await open(`#/play?s=${scenario}&t=3600`, LAPTOP);
     await waitForPlayground(page);
     await node(page, 'coordinator-1').click();
-    await menuItem(page, /^Pause/).click();
+    await menuItem(page, /^Freeze/).click();
     await node(page, 'coordinator-1', 'paused').waitFor();
     await scrubTo(page, 13_000);
     expect(await readDrawer(page, drawer)).not.toMatch(outcome);

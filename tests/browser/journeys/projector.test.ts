@@ -55,9 +55,9 @@ test('the notes follow and control the projected page, across reloads of either'
   await waitForWallStep(page, 'Observe · 4');
   await waitForWallStep(other, 'Context · 1');
 
-  // While a drawer covers the lesson, the remote first uncovers it.
+  // While a drawer covers the guide, the remote first uncovers it.
   await button(page, 'Events').click();
-  await button(notes, 'Back to the step').click();
+  await button(notes, 'Back to the guide').click();
   await waitForWallStep(page, 'Observe · 4');
   await nextStep(notes).click();
   await waitForNotesStep(notes, 'Observe · 5');

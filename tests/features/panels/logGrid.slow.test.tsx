@@ -119,11 +119,11 @@ describe('a long log', () => {
 });
 
 describe('a crash', () => {
-  it('keeps the persisted entries, and marks the server as down', () => {
+  it('keeps the persisted entries, and marks the server as crashed', () => {
     const session = createTestSession('kill-the-leader-scripted');
     renderWithSession(session, <LogGrid />);
     act(() => session.getState().seek(720 * MS));
-    expect(row('Server 1')).toHaveTextContent('down');
+    expect(row('Server 1')).toHaveTextContent('crashed');
     expect(getEntries(1)[0]).toHaveAccessibleName(/The server has crashed/);
     screen.getByText('Nobody leads.');
   });

@@ -30,7 +30,7 @@ export function Panel(props: PanelProps) {
   const uncover = useEffectEvent(onUncover);
   useLayoutEffect(() => {
     if (!isCovered) return;
-    usePanelStore.setState({ uncover: { label: 'Back to the step', onPress: () => uncover() } });
+    usePanelStore.setState({ uncover: { label: 'Back to the guide', onPress: () => uncover() } });
     return () => usePanelStore.setState({ uncover: undefined });
   }, [isCovered]);
   const state = usePanelStore();

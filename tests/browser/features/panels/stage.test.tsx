@@ -307,7 +307,7 @@ test('Space does not reopen a menu after a mouse click', async () => {
   await renderStage(session, replicatedQueueStage);
   const menu = page.getByRole('menu', { name: 'Server 2' });
   await page.getByRole('button', { name: /^Server 2/ }).click({ button: 'right' });
-  await menu.getByRole('menuitem', { name: /^Pause/ }).click();
+  await menu.getByRole('menuitem', { name: /^Freeze/ }).click();
   await expect.element(page.getByRole('button', { name: /^Server 2, .*paused/ })).toHaveFocus();
   await userEvent.keyboard(' ');
   expect(menu.query()).toBeNull();

@@ -92,7 +92,7 @@ describe('the stage, once measured', () => {
     await user.keyboard('{Escape}');
     expect(session.getState().playing).toBe(true);
     await user.keyboard('{Enter}');
-    await user.click(await screen.findByRole('menuitem', { name: /^Pause/ }));
+    await user.click(await screen.findByRole('menuitem', { name: /^Freeze/ }));
     expect(session.getState().playing).toBe(true);
     expect(lastAction(session)).toMatchObject({ do: 'pause', target: 'worker-1' });
   });

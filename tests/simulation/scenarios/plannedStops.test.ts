@@ -46,8 +46,8 @@ test.each([
   ['naive', { do: 'terminate', target: 'worker-1', forMs: 0 }, 'forMs is 0: expected a number from 0.001 to 86400000'],
   ['naive', { do: 'deploy', downMs: -1 }, 'downMs is -1: expected a number from 0 to 86400000'],
   ['naive', { do: 'deploy', target: 'worker-1' }, '(deploy) has the unknown key "target"'],
-  ['kill-the-leader', { do: 'deploy' }, 'the world replicated-queue has no pool'],
-  ['kill-the-leader', { do: 'terminate', target: 'server-1' }, 'the world replicated-queue has no pool'],
+  ['kill-the-leader', { do: 'deploy' }, 'replicated-queue has no pool'],
+  ['kill-the-leader', { do: 'terminate', target: 'server-1' }, 'replicated-queue has no pool'],
 ])('in %s, %o is refused', (preset, command, sentence) => {
   expect(() => unwrap(readFile(preset, [{ atMs: 100, ...command }]))).toThrow(sentence);
 });
@@ -56,7 +56,7 @@ test('planned stops have short labels', () => {
   expect(SCRIPT.map(({ atMs: _, ...command }) => formatCommand(command, getWorld('work-queue')!))).toEqual([
     'Stop (SIGTERM): worker 1 for 2.5 s',
     'Deploy',
-    'Deploy: each down for 0 s, 500 ms apart',
+    'Deploy: each stopped for 0 s, 500 ms apart',
     'Stop (SIGTERM): any worker',
   ]);
 });

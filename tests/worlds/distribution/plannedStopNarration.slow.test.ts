@@ -100,7 +100,7 @@ describe('“Why?”', () => {
     const askAt = (atMs: number) => ask(scenario, { kind: 'address', id: 'worker-1' }, atMs).text;
     expect(askAt(1_500)).toMatch(/preStop hook of 1 second\. Its grace period ends in 29.5 seconds\. .* doesn’t know/);
     expect(askAt(4_000)).toMatch(/still working on job 9001\. .* learned of the stop at 3 s\.$/);
-    expect(askAt(8_000)).toMatch(/^Why is worker 1 down\? .*at 6 s/);
+    expect(askAt(8_000)).toMatch(/^Why is worker 1 not running\? .*at 6 s/);
     expect(askAt(8_000)).not.toMatch(/crash|kill/);
   });
 });

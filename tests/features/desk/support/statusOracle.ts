@@ -51,7 +51,7 @@ const outage = (kind: string, name: string): Line => ({
   text: new RegExp(`^(?:No (?:${name}) is|The (?:${name}) is not) running\\.$`),
   amount: ({ view }) => Number(getStatuses(view, kind).length > 0 && !getStatuses(view, kind).includes('up')),
   alarmsAt: 1,
-  why: /^Why is .* (down|paused)\?$/,
+  why: /^Why is .* (not running|paused)\?$/,
 });
 
 const lost = (metricId: string) => total(/^(\d+) \w+ (?:was|were) just lost\.$/, metricId, /lost/);

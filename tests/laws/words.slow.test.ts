@@ -92,8 +92,8 @@ const NAME_RULES: readonly NameRule[] = [
   { say: 'Failure rate; Message loss', not: /\*Fails\*|\bMessages lost\b/ },
   { say: 'Network partition', not: /\*Partition\*|^Cut (?:it )?off\b(?! from the majority)/ },
   { say: 'Troubleshoot; failure', not: /\bChallenges\b/ },
-  { say: 'Import a log', not: /Drop a log here|Your own queue/, except: ['src/app/FrontPage.tsx'] },
-  { say: 'Home', not: /\bstart page\b/i, except: ['src/app/App.tsx', 'src/app/NotFoundPage.tsx', 'src/app/Shell.tsx'] },
+  { say: 'Import a log', not: /Drop a log here|Your own queue/ },
+  { say: 'Home', not: /\bstart page\b/i },
 ];
 
 describe('each thing has one name', () => {

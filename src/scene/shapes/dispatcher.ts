@@ -4,12 +4,8 @@ import type { Shape } from '../sceneDescription.ts';
 export type DispatcherProps = {
   /** The status label: alternatives from longest to shortest. */
   readonly label: readonly string[];
-  /** Alternatives from longest to shortest, if it is not a load balancer. */
-  readonly name?: readonly string[];
   /** An error that it answers with, drawn inside it: "503". */
   readonly error?: string;
-  /** What the waiting jobs are called, if that must be said even where there is no room for the label. */
-  readonly waitingName?: string;
   /** The number of jobs not yet assigned to a worker. */
   readonly waiting: number;
 };
@@ -25,7 +21,7 @@ export const dispatcher: Shape<DispatcherProps> = {
     const side = box.height - 44 * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
-  draw({ name = ['load balancer', 'balancer'], label, error, waiting, waitingName }, { box, body, size }, painter) {
+  draw({ label, error, waiting }, { box, body, size }, painter) {
     const { unit } = painter;
     const { x, y, width, height } = body;
     const quarter = width / 4;
@@ -54,15 +50,9 @@ export const dispatcher: Shape<DispatcherProps> = {
           strokeLinejoin: 'round',
         },
       );
-    if (size !== 'named' && waitingName !== undefined && waiting > 0)
-      painter.text({ x: centre.x, y: y + height + 0.6 * painter.fontSize() }, waitingName, {
-        anchor: 'middle',
-        tone: 'suspect',
-        isStrong: true,
-      });
     if (size !== 'named') return;
     const at = { x: box.x + box.width / 2, y: y + height + 12 * unit };
-    painter.text(at, name, {
+    painter.text(at, ['load balancer', 'balancer'], {
       px: 15 * unit,
       isStrong: true,
       anchor: 'middle',

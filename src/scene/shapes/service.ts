@@ -47,33 +47,6 @@ export const serviceShape: Shape<ServiceProps> = {
   },
 };
 
-/** A node, with one slot for each CPU. Many of them, or those of a comparison, need one line each. */
-export const nodeShape: Shape<ServiceProps> = {
-  sizes: [
-    { name: 'tall', width: [196, 312], height: [76, 76] },
-    { name: 'flat', width: [150, 380], height: [28, 46] },
-    { name: 'small', width: [92, 150], height: [26, 46] },
-  ],
-  draw(props, placement, painter) {
-    if (placement.size === 'tall') return serviceShape.draw(props, placement, painter);
-    const { box } = placement;
-    const { unit } = painter;
-    drawFrame(props, box, painter);
-    // The fault badge covers the corner.
-    const [x, y] = [box.x + 14 * unit, box.y + box.height / 2];
-    const title = placement.size === 'flat' ? props.title : props.title.replace(/(\w)\w* /, '$1');
-    painter.text({ x, y }, title, { isStrong: true });
-    const left = x + painter.measureText(title, 0, true) + 8 * unit;
-    const height = Math.min(20 * unit, box.height - 12 * unit);
-    drawSlots(
-      props,
-      { x: left, y: y - height / 2, width: box.x + box.width - 4 * unit - left, height },
-      34 * unit,
-      painter,
-    );
-  },
-};
-
 const getTone = ({ isUnavailable, busy, maxConcurrency }: ServiceProps) =>
   isUnavailable ? 'failed' : busy >= maxConcurrency ? 'suspect' : undefined;
 

@@ -1,5 +1,6 @@
 import type { Address, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
 import { sumBy } from '../utils/math.ts';
+import { MIN_FONT_PX } from './painter.ts';
 import { getCutOffAddresses, getPartitionSides } from './partitionGroups.ts';
 import type { Box } from './parts/box.ts';
 import type { FaultAppearance } from './scene.ts';
@@ -29,14 +30,16 @@ export const placeOne = <Props, W extends WorldTypes>(
 export const getCutOffFaults = (address: Address, view: WorldView): readonly FaultAppearance[] =>
   getCutOffAddresses(getPartitionSides(view)).includes(address) ? [{ kind: 'broken', labels: ['cut off'] }] : [];
 
-/** A process or a shelf that is drawn as a tally. `minWidth` is in layout units. */
+/** A process or a shelf that is drawn as a tally. `minWidth` is in layout units, for a laptop's text. */
 export type TallyItem<W extends WorldTypes> = {
   readonly address: Address;
   readonly minWidth: number;
   getTally(context: SceneContext<W>): TallyProps;
 };
 
-const TALLY = { height: 22, gap: 8 } as const;
+const TALLY = { height: 22, gap: 6 } as const;
+/** An area below this width, in layout units, has a phone's smaller text. */
+const NARROW_AREA_WIDTH = 450;
 
 /** Places tallies along the bottom of an area, in as many lines as they need. `rest` is the area above them. */
 export function placeTallies<W extends WorldTypes>(
@@ -45,7 +48,8 @@ export function placeTallies<W extends WorldTypes>(
   unit: number,
 ): { readonly groups: readonly PlacedGroup<W>[]; readonly rest: Box } {
   const [height, gap] = [TALLY.height * unit, TALLY.gap * unit];
-  const getWidth = (line: readonly TallyItem<W>[]) => sumBy(line, ({ minWidth }) => minWidth * unit + gap) - gap;
+  const textUnit = area.width < NARROW_AREA_WIDTH * unit ? (unit * MIN_FONT_PX.y) / MIN_FONT_PX.x : unit;
+  const getWidth = (line: readonly TallyItem<W>[]) => sumBy(line, ({ minWidth }) => minWidth * textUnit + gap) - gap;
   const lines: TallyItem<W>[][] = [];
   for (const item of items) {
     const line = lines.at(-1);

@@ -99,6 +99,8 @@ export type JobAppearance = {
   readonly isResultUnwanted?: boolean;
   /** The job has no known subject: draw a coloured card instead of a photo. */
   readonly isPlain?: boolean;
+  /** Its number is drawn only while it is followed or mentioned. */
+  readonly isUnnumbered?: boolean;
   /** It is finished with, and only kept for the record. */
   readonly isFaded?: boolean;
   /** A coloured frame: it is being worked on, or something is about to happen to it. */

@@ -52,8 +52,12 @@ function findMissing(scene: Scene, view: View, words: string): string[] {
     if (!among.some((label) => new RegExp(pattern).test(label))) missing.push(pattern);
   };
   const customers = new Set<string>();
+  // With leases, a line marks the checkpoint, and there are no offsets and no lag.
+  const hasLeases = view.parameters.ownership === 'leases';
+  if (hasLeases) for (const pattern of ['^checkpoint$', '^leases']) need(pattern);
   for (const partition of getShownPartitions(view)) {
     need(partition === 'retry' ? '^retry' : `^(P|partition )${partition}$`);
+    if (hasLeases) continue;
     need(`^lag:? ${getLag(view, partition)}\\b`);
     const log = getLog(getTopics(view), partition);
     const committed = getCommittedOffset(getGroup(view), partition);

@@ -1,6 +1,6 @@
-import { round1 } from '../../utils/math.ts';
 import { type GaugeSpan, getStrokeColour } from '../painter.ts';
 import type { Shape } from '../sceneDescription.ts';
+import { drawKey } from './key.ts';
 
 export type LockProps = {
   readonly title: string;
@@ -38,15 +38,8 @@ export const lock: Shape<LockProps> = {
       const colour = hue === undefined ? 'var(--state-active)' : getStrokeColour(hue);
       painter.gauge(box, 8 * unit, lease, { widthPx: 4 * unit, colour, shows: 'left' });
     }
-    if (hasKey) {
-      const stroke = hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue);
-      const style = { fill: 'none', stroke, strokeWidth: 3 * unit, strokeLinecap: 'round' };
-      painter.circle({ x: box.x + 19 * unit, y }, 6.5 * unit, style);
-      painter.path(
-        `M${round1(box.x + 25 * unit)} ${round1(y)}h${21 * unit}v${6 * unit}m${-7 * unit} ${-6 * unit}v${5 * unit}`,
-        style,
-      );
-    }
+    if (hasKey)
+      drawKey({ x: box.x + 19 * unit, y }, hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue), painter);
     painter.text({ x, y: y - 10 * unit }, title, { px: 16 * unit, isStrong: true, widthPx, abbreviation: shortTitle });
     const tone = painter.fault === 'crashed' ? 'failed' : 'soft';
     painter.text({ x, y: y + 11 * unit }, label, { px: 14 * unit, isStrong: true, hue, tone, widthPx });

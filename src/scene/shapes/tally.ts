@@ -11,7 +11,7 @@ export const tally: Shape<TallyProps> = {
   draw({ labels, tone }, { box }, painter) {
     const stroke = tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`;
     painter.box(box, painter.outline({ fill: 'var(--background)', stroke, strokeWidth: 1.5 * painter.unit }), 6);
-    const label = painter.findFitting(labels, box.width) ?? labels.at(-1)!;
+    const label = painter.findFitting(labels, box.width - 3 * painter.unit) ?? labels.at(-1)!;
     painter.text(getCentre(box), label, { anchor: 'middle', isStrong: true, tone });
   },
 };

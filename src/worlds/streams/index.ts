@@ -11,6 +11,7 @@ import { streamsKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
 import { groupPeriodsMetric } from './metrics/bands.ts';
 import { streamsMetric } from './metrics/index.ts';
+import { leaseTakesMetric } from './metrics/leaseTakes.ts';
 import { removalsMetric } from './metrics/removals.ts';
 import { notModelled } from './notModelled.ts';
 import { isParameterUsed, streamsParameters } from './parameters.ts';
@@ -72,7 +73,7 @@ export const world: World<Streams> = {
   ],
   processes,
   kernel: streamsKernelWorld,
-  metrics: [streamsMetric, removalsMetric, groupPeriodsMetric, faultPeriodsMetric],
+  metrics: [streamsMetric, removalsMetric, leaseTakesMetric, groupPeriodsMetric, faultPeriodsMetric],
   panels: [],
   headline: formatStreamsHeadline,
   checkers: streamsCheckers,

@@ -1,4 +1,4 @@
-import { getCutOffAddresses, getPartitionSides } from '../../scene/partitionGroups.ts';
+import { getCutOffFaults } from '../../scene/arranging.ts';
 import type { MessageAppearance } from '../../scene/scene.ts';
 import type { SceneDescription } from '../../scene/sceneDescription.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
@@ -6,11 +6,14 @@ import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
 import { hasPlainJobs } from '../shared/plainJobs.ts';
 import { getAddressesOfKind, getStoredReplyFace } from '../shared/sceneHelpers.ts';
 import { formatStreamsMessage } from './messageSummaries.ts';
+import { usesLeases } from './parameters.ts';
 import { COORDINATOR } from './protocol/constants.ts';
 import type { StreamsMessage } from './protocol/messages.ts';
 import { getCustomer, getPartition } from './protocol/partitioner.ts';
 import { arrange, PRODUCER } from './scene/arrangement.ts';
 import { describeNode } from './scene/descriptions.ts';
+import { arrangeLeases, hasLeaseCards } from './scene/leaseArrangement.ts';
+import { getExpiryTickMicros } from './scene/ownership.ts';
 import type { Streams, View } from './types.ts';
 
 /** Uploads → partitions → consumer group → album. */
@@ -19,7 +22,7 @@ export const stage: SceneDescription<Streams> = {
   thumbnailSubject: BROKER,
   aliases: { [COORDINATOR]: ['group', 'consumer group', 'lease store'] },
   lostMessageVisibleMicros: 400_000,
-  arrange,
+  arrange: (context, area, unit) => (hasLeaseCards(context.view) ? arrangeLeases : arrange)(context, area, unit),
   describeNode,
   hasPlainJobs,
 
@@ -33,10 +36,9 @@ export const stage: SceneDescription<Streams> = {
     ),
   ],
 
-  getFaults: (address, { view }) =>
-    getCutOffAddresses(getPartitionSides(view)).includes(address)
-      ? [{ kind: 'broken', labels: ['network partition', 'no network'] }]
-      : [],
+  getFaults: (address, { view }) => getCutOffFaults(address, view),
+
+  getExpiryMicros: ({ view }) => (usesLeases(view.parameters) ? getExpiryTickMicros(view) : undefined),
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 

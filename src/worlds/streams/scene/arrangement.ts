@@ -1,3 +1,4 @@
+import { place, placeOne } from '../../../scene/arranging.ts';
 import { sCurve } from '../../../scene/edges.ts';
 import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import {
@@ -7,7 +8,6 @@ import {
   type MessageRoute,
   type PlacedGroup,
   type Placement,
-  type Shape,
 } from '../../../scene/sceneDescription.ts';
 import { chevron } from '../../../scene/shapes/chevron.ts';
 import { consumer, consumerGroup } from '../../../scene/shapes/consumerGroup.ts';
@@ -47,30 +47,13 @@ const ALBUM_ROW_HEIGHT = 48;
 const SIDE_SHELF_HEIGHT = 80;
 const MIN_ROW_HEIGHT = 22;
 /** More partitions than this are drawn as a grid of tiles. */
-const MAX_PARTITION_ROWS = 8;
+export const MAX_PARTITION_ROWS = 8;
 const GRID_HEIGHT_IN_ROWS = 9;
 const MIN_TOPIC_WIDTH = 190;
 /** The album's photos give way to partitions and consumers that would get less height than this. */
 const ALBUM_NEEDS_HEIGHT = { partition: 64, other: 34 };
 const TALLY_HEIGHT = 20;
 const TALLY_STEP = 23;
-
-const place = (address: Address, box: Box, size: string, body = box): Placement => ({
-  address,
-  box,
-  body,
-  size,
-  isRound: false,
-});
-
-const placeOne = <Props>(
-  shape: Shape<Props>,
-  placement: Placement,
-  getProps: (context: Context) => Props,
-): PlacedGroup<Streams> => ({
-  group: group(shape, [placement.address], (_, context: Context) => getProps(context)),
-  placements: [placement],
-});
 
 /** Uploads → partitions → the group with its consumers → album. */
 export function arrange(context: Context, area: Box, unit: number): Arrangement<Streams> {
@@ -125,11 +108,11 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   return {
     groups: [
       ...(inletPx === undefined ? [] : [placeProducer(area, widths.producer, unit)]),
-      placeOne<TopicProps>(isGrid ? partitionGrid : topic, place(BROKER, topicBox, 'wide'), (now) => ({
+      placeOne<TopicProps, Streams>(isGrid ? partitionGrid : topic, place(BROKER, topicBox, 'wide'), (now) => ({
         partitions: getPartitionsProps(now, partitions, ports),
         inletPx,
       })),
-      placeOne(consumerGroup, heading, (now) => ({
+      placeOne(consumerGroup, heading, (now: Context) => ({
         ...getGroupProps(now.view),
         framePx: hasFrame ? frame.height - heading.box.height : undefined,
       })),
@@ -162,13 +145,13 @@ function placeProducer(area: Box, width: number, unit: number): PlacedGroup<Stre
   const [size, height] = width === COLUMNS[0].producer ? ['named', 66] : ['plain', 40];
   const body = { x: area.x, y: getCentre(area).y - (height * unit) / 2, width: width * unit, height: height * unit };
   const box = size === 'named' ? { ...body, height: body.height + 26 * unit } : body;
-  return placeOne(chevron, place(PRODUCER, box, size, body), (context) => ({
+  return placeOne(chevron, place(PRODUCER, box, size, body), (context: Context) => ({
     name: getSourceName(context.view),
     notes: ['the key picks', 'the partition'],
   }));
 }
 
-/** The group's heading, and below it a slot for each consumer, with space for a note where there is enough. */
+/** The group's heading, and the consumers below it. */
 function placeMembers(addresses: readonly Address[], frame: Box, hasFrame: boolean, unit: number) {
   const count = Math.max(1, addresses.length);
   const available = frame.height / unit;
@@ -179,23 +162,31 @@ function placeMembers(addresses: readonly Address[], frame: Box, hasFrame: boole
       : available - two >= 44 * count
         ? ['two lines', two]
         : ['one line', one];
-  const slot = (available - headingHeight - (hasFrame ? 4 : 0)) / count;
-  const [minHeight, maxHeight] = hasFrame ? [50, 80] : [72, 84];
-  const noteHeight = [38, 20, 0].find((height) => (hasFrame || height < 38) && slot - height - 4 >= minHeight) ?? 0;
+  const [padding, top] = [(hasFrame ? 12 : 0) * unit, headingHeight * unit];
+  const column = {
+    x: frame.x + padding,
+    y: frame.y + top,
+    width: frame.width - 2 * padding,
+    height: frame.height - top - (hasFrame ? 4 : 0) * unit,
+  };
+  return {
+    heading: place(COORDINATOR, { ...frame, height: top }, lines),
+    members: placeConsumers(addresses, column, hasFrame, unit),
+  };
+}
+
+/** A slot for each consumer, with space for a note where there is enough. */
+export function placeConsumers(addresses: readonly Address[], column: Box, isWide: boolean, unit: number): Placement[] {
+  const slot = column.height / unit / Math.max(1, addresses.length);
+  const [minHeight, maxHeight] = isWide ? [50, 80] : [72, 84];
+  const noteHeight = [38, 20, 0].find((height) => (isWide || height < 38) && slot - height - 4 >= minHeight) ?? 0;
   const height = clamp(slot - noteHeight - (slot > 30 ? 5 : 2), 0, maxHeight);
-  const size = height < 36 ? 'line' : hasFrame ? (height < 44 ? 'line' : 'wide') : height < 70 ? 'low' : 'tall';
-  const padding = (hasFrame ? 12 : 0) * unit;
-  const members = addresses.map((address, i) => {
-    const top = headingHeight + i * slot + (slot - height - noteHeight) / 2;
-    const body = {
-      x: frame.x + padding,
-      y: frame.y + top * unit,
-      width: frame.width - 2 * padding,
-      height: height * unit,
-    };
+  const size = height < 36 ? 'line' : isWide ? (height < 44 ? 'line' : 'wide') : height < 70 ? 'low' : 'tall';
+  return addresses.map((address, i) => {
+    const top = i * slot + (slot - height - noteHeight) / 2;
+    const body = { ...column, y: column.y + top * unit, height: height * unit };
     return place(address, { ...body, height: (height + noteHeight) * unit }, size, body);
   });
-  return { heading: place(COORDINATOR, { ...frame, height: headingHeight * unit }, lines), members };
 }
 
 function getPort(body: Box, topicBox: Box, unit: number): Port {
@@ -223,7 +214,7 @@ function getRowRoutes(
 }
 
 /** From a consumer's right side, up or down past the others. */
-function alongRail(body: Box, to: Point): Curve[] {
+export function alongRail(body: Box, to: Point): Curve[] {
   const from = { x: body.x + body.width, y: getCentre(body).y };
   const corner = { x: to.x, y: from.y };
   return [[from, corner, corner, to]];
@@ -263,7 +254,7 @@ const FLOOR: Shelf = {
 };
 
 /** The album, and then the dead letters and the floor if a photo can get there. */
-function getShelves(context: Context): Shelf[] {
+export function getShelves(context: Context): Shelf[] {
   const { view } = context;
   const { commit, retentionMs, poisonItems, poisonFailures, onFailure } = view.parameters;
   const fate = poisonItems.length === 0 ? undefined : onFailure;

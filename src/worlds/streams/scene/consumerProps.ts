@@ -98,7 +98,7 @@ function getActivity(consumer: Consumer, view: View): Activity {
     case 'forwarding':
       return { labels: ['forwards', 'fails'], tone: 'failed' };
     case 'committing':
-      return { labels: ['commits'], tone: 'active' };
+      return { labels: ['commits', 'saves'], tone: 'active' };
     case 'joining':
       return { labels: [data.generation === undefined ? 'joins' : 'rejoins'], tone: 'suspect' };
     case 'polling':
@@ -135,7 +135,7 @@ function getLeaseNote(consumer: Consumer, view: View): ConsumerNote {
       'has lost its lease on',
       `${lost.length > 1 ? 'partitions' : 'partition'} ${lost.join(', ')}`,
       'lease lost',
-      'failed',
+      'suspect',
     );
   const holdsLeases = group.members.some(
     ({ address, partitions }) => address === consumer.address && partitions.length > 0,

@@ -1,6 +1,6 @@
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { Address, Micros, RunningTimer } from '../../../simulation/kernel/types.ts';
 import { getSilentMembers } from '../members.ts';
 import { COORDINATOR } from '../protocol/constants.ts';
 import type { OwnedPartition } from '../protocol/consumer.ts';
@@ -62,10 +62,30 @@ export function findSoleHeir(view: View): Address | undefined {
   return getLiveConsumers(view).find((consumer) => isMember(consumer, group))?.address;
 }
 
-/** "85 s". Undefined unless the member holds leases that it can't renew. */
-export function formatTimeToExpiry(member: Member, view: View): string | undefined {
-  const expiry = view.process(COORDINATOR)!.timers.find(({ name }) => name === `session:${member.id}`);
+/** The lease store's timer that each renewal restarts. */
+export const findExpiryTimer = (member: Member, view: View): RunningTimer | undefined =>
+  view.process(COORDINATOR)!.timers.find(({ name }) => name === `session:${member.id}`);
+
+/** Undefined unless the member holds leases that it can't renew. */
+function findCountdown(member: Member, view: View) {
+  const expiry = findExpiryTimer(member, view);
   const isSilent = getSilentMembers(view).includes(member) || !areConnected(view.rules(), member.address, COORDINATOR);
   if (!isSilent || expiry === undefined || member.partitions.length === 0) return undefined;
-  return `${Math.max(0, Math.ceil((expiry.dueMicros - view.nowMicros) / MICROS_PER_SECOND))} s`;
+  const { dueMicros } = expiry;
+  return { dueMicros, seconds: Math.max(0, Math.ceil((dueMicros - view.nowMicros) / MICROS_PER_SECOND)) };
+}
+
+/** "85 s". Undefined unless the member holds leases that it can't renew. */
+export function formatTimeToExpiry(member: Member, view: View): string | undefined {
+  const countdown = findCountdown(member, view);
+  return countdown && `${countdown.seconds} s`;
+}
+
+/** When the first countdown reaches its next whole second. Infinity if none runs. */
+export function getExpiryTickMicros(view: View): Micros {
+  const ticks = getGroup(view)
+    .members.flatMap((member) => findCountdown(member, view) ?? [])
+    .filter(({ seconds }) => seconds > 0)
+    .map(({ dueMicros, seconds }) => dueMicros - (seconds - 1) * MICROS_PER_SECOND);
+  return Math.min(...ticks);
 }

@@ -69,7 +69,7 @@ function getTies(ownership: Ownership, view: View): Tie[] {
   return heir === undefined ? zombies : [{ kind: 'next', address: heir }, ...zombies];
 }
 
-function getNames(
+export function getNames(
   partition: Partition,
   { view: { parameters }, terms }: Context,
 ): Pick<PartitionProps, 'name' | 'shortName' | 'contents'> {
@@ -102,7 +102,7 @@ function describeLease(partition: Partition, { kind, zombies }: Ownership, view:
       `${short}, and still ${getShortName(zombie)}`,
       'two readers',
     ];
-    return { labels, tone: 'failed' };
+    return { labels, tone: 'suspect' };
   }
   return kind === 'assigned'
     ? { labels: [`lease: ${name}`, `lease: ${short}`, short], hue: getConsumerHue(owner.address) }

@@ -39,7 +39,7 @@ export function computeArrangedLayout(
     ...arrangement,
     size,
     axis: getMainAxis(viewport),
-    minFontPx: MIN_FONT_PX[isNarrow ? 'y' : 'x'] * unit,
+    minFontPx: MIN_FONT_PX[isNarrow && !arrangement.hasFullText ? 'y' : 'x'] * unit,
     placements: new Map(placements.map((placement) => [placement.address, placement])),
     partitionGroups,
     isCrowded: false,

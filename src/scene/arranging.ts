@@ -30,6 +30,11 @@ export const placeOne = <Props, W extends WorldTypes>(
 export const getCutOffFaults = (address: Address, view: WorldView): readonly FaultAppearance[] =>
   getCutOffAddresses(getPartitionSides(view)).includes(address) ? [{ kind: 'broken', labels: ['cut off'] }] : [];
 
+/** In layout units: less than one side of a comparison on a laptop, and more than a phone. */
+const FULL_TEXT_WIDTH = 450;
+
+export const fitsFullText = ({ width }: Box, unit: number): boolean => width >= FULL_TEXT_WIDTH * unit;
+
 /** A process or a shelf that is drawn as a tally. `minWidth` is in layout units, for a laptop's text. */
 export type TallyItem<W extends WorldTypes> = {
   readonly address: Address;
@@ -38,8 +43,6 @@ export type TallyItem<W extends WorldTypes> = {
 };
 
 const TALLY = { height: 22, gap: 6 } as const;
-/** An area below this width, in layout units, has a phone's smaller text. */
-const NARROW_AREA_WIDTH = 450;
 
 /** Places tallies along the bottom of an area, in as many lines as they need. `rest` is the area above them. */
 export function placeTallies<W extends WorldTypes>(
@@ -48,7 +51,7 @@ export function placeTallies<W extends WorldTypes>(
   unit: number,
 ): { readonly groups: readonly PlacedGroup<W>[]; readonly rest: Box } {
   const [height, gap] = [TALLY.height * unit, TALLY.gap * unit];
-  const textUnit = area.width < NARROW_AREA_WIDTH * unit ? (unit * MIN_FONT_PX.y) / MIN_FONT_PX.x : unit;
+  const textUnit = fitsFullText(area, unit) ? unit : (unit * MIN_FONT_PX.y) / MIN_FONT_PX.x;
   const getWidth = (line: readonly TallyItem<W>[]) => sumBy(line, ({ minWidth }) => minWidth * textUnit + gap) - gap;
   const lines: TallyItem<W>[][] = [];
   for (const item of items) {

@@ -12,7 +12,7 @@ import { createViewport, getPreset, getTexts, runTo } from './support.ts';
 
 const SCREENS = {
   laptop: { ...createViewport(938, 406), leastPx: 14, discPx: 0 },
-  'half a laptop': { ...createViewport(469, 302), leastPx: 12, discPx: 0 },
+  'half a laptop': { ...createViewport(469, 302), leastPx: 14, discPx: 0 },
   projector: { ...createViewport(813, 460), unit: 1.22, leastPx: 17, discPx: 0 },
   phone: { ...createViewport(390, 340), isPhone: true, isUpright: true, leastPx: 12, discPx: 0 },
 } as const satisfies { readonly [name: string]: Screen };

@@ -12,11 +12,11 @@ export type ShardProps = Pick<PartitionProps, 'name' | 'shortName' | 'committed'
 
 /** The line above the rows, in layout units. */
 const HEADING_HEIGHT = 20;
-const MAX_ROW_HEIGHT = 96;
+const MAX_ROW_HEIGHT = 130;
 /** From this width on, in layout units, the names stand left of the rows. */
 const WIDE = 330;
 const NAME_WIDTH = { whole: 92, short: 26 } as const;
-const CARD_SCALE = { min: 0.5, max: 1.3 } as const;
+const CARD_SCALE = { min: 0.5, max: 1.6 } as const;
 /** Cards shrink so that at least this many fit in a row. */
 const MIN_COLUMNS = { wide: 6, narrow: 4 } as const;
 /** The distance from one card to the next, as a multiple of their width. The checkpoint's line runs between two. */

@@ -1,5 +1,5 @@
 import { formatCounted } from '../../../format/format.ts';
-import { place, placeOne, placeTallies, type TallyItem } from '../../../scene/arranging.ts';
+import { fitsFullText, place, placeOne, placeTallies, type TallyItem } from '../../../scene/arranging.ts';
 import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import { type Arrangement, type Curve, group, type MessageRoute } from '../../../scene/sceneDescription.ts';
 import { clusterNode, PENDING_NOTE_HEIGHT, pendingPods } from '../../../scene/shapes/cluster.ts';
@@ -11,7 +11,7 @@ import type { Distribution } from '../types.ts';
 import { type Context, countCreatedPods, countDonePods, getNodeProps, getPendingProps } from './clusterProps.ts';
 
 /** In layout units. Below `twoLines`, a node has no room to say how many CPUs are free. */
-const ROW_STEP = { min: 24, twoLines: 44, max: 100 } as const;
+const ROW_STEP = { min: 24, twoLines: 44, max: 130 } as const;
 const MIN_NODE_WIDTH = 110;
 /** A node that is narrower than this can't name its pods. */
 const COMFORTABLE_NODE_WIDTH = 280;
@@ -86,6 +86,7 @@ export function arrangeCluster({ view }: Context, whole: Box, unit: number): Arr
       { from: DISPATCHER, to: CLIENTS, curves: [bow(pending, getBottom(whole) - rail, pending.x, -rail)] },
     ].filter(({ to }) => hasTallies || to === DISPATCHER),
     isTight: true,
+    hasFullText: fitsFullText(whole, unit),
     overflows: step < ROW_STEP.min * unit || width < MIN_NODE_WIDTH * unit,
   };
 }

@@ -1,4 +1,4 @@
-import { place, placeOne, placeTallies } from '../../../scene/arranging.ts';
+import { fitsFullText, place, placeOne, placeTallies } from '../../../scene/arranging.ts';
 import { sCurve } from '../../../scene/edges.ts';
 import { type Box, getCentre, type Point, type Size, union } from '../../../scene/parts/box.ts';
 import {
@@ -39,8 +39,8 @@ const CLEARANCE = { tallies: 16, badge: 5 } as const;
 const LABEL_GAP = 8;
 const LOCK = { width: 250, height: 52 } as const;
 /** The heights of the gaps that hold the arrows between coordinators, and the links to the lock service. */
-const ARCS = { min: 22, max: 130 } as const;
-const LINKS = { min: 8, max: 90 } as const;
+const ARCS = { min: 22, max: 240 } as const;
+const LINKS = { min: 8, max: 160 } as const;
 
 export const isLargeGroup = ({ parameters }: View): boolean => parameters.coordinators >= MIN_LARGE_GROUP_SIZE;
 
@@ -125,6 +125,7 @@ export function arrangeLargeGroup({ view }: Context, whole: Box, unit: number): 
       }),
     ],
     isTight: true,
+    hasFullText: fitsFullText(whole, unit),
     overflows: !form.fits,
   };
 }

@@ -1,4 +1,4 @@
-import { place, placeOne, placeTallies, type TallyItem } from '../../../scene/arranging.ts';
+import { fitsFullText, place, placeOne, placeTallies, type TallyItem } from '../../../scene/arranging.ts';
 import { sCurve } from '../../../scene/edges.ts';
 import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import { type Arrangement, group, type MessageRoute, type Placement } from '../../../scene/sceneDescription.ts';
@@ -29,7 +29,7 @@ import { getAlbumProps, getTotals } from './photoProps.ts';
 const COLUMNS = [
   { minWidth: 840, inlet: 20, lease: 200, outlet: 52, consumer: 172, rail: 8 },
   { minWidth: 620, inlet: 12, lease: 130, outlet: 32, consumer: 156, rail: 8 },
-  { minWidth: 420, inlet: 8, lease: 122, outlet: 22, consumer: 88, rail: 4 },
+  { minWidth: 420, inlet: 8, lease: 122, outlet: 18, consumer: 100, rail: 4 },
   { minWidth: 340, inlet: 5, lease: 104, outlet: 16, consumer: 84, rail: 4 },
   { minWidth: 0, inlet: 4, lease: 88, outlet: 12, consumer: 84, rail: 2 },
 ] as const;
@@ -107,6 +107,7 @@ export function arrangeLeases(context: Context, whole: Box, unit: number): Arran
       ];
     }),
     isTight: true,
+    hasFullText: fitsFullText(whole, unit),
     overflows: area.height < rowCount * ROW_HEIGHT.min * unit || shardsBox.width < MIN_SHARDS_WIDTH * unit,
   };
 }

@@ -1,5 +1,6 @@
 import { formatCounted } from '../../../format/format.ts';
 import type { TallyItem } from '../../../scene/arranging.ts';
+import { getStatusLabel, getStatusTone } from '../../../scene/faults.ts';
 import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
@@ -23,6 +24,10 @@ const STORAGE_TALLY: Tally = {
   address: STORAGE,
   minWidth: 96,
   getTally({ view }) {
+    // Below the lock service, there is no room for a tag that says so.
+    const storage = view.process(STORAGE)!;
+    const status = getStatusLabel(storage);
+    if (storage.status !== 'up') return { labels: [`storage: ${status}`, status], tone: getStatusTone(storage) };
     const { accepted = 0, refused = 0 } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
     // Storage doesn't know that a write is stale, so only its latest writes can tell.
     const hasStaleWrite = getWriteTableProps(view).rows.some(({ isStale }) => isStale);

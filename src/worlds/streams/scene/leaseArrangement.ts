@@ -1,4 +1,11 @@
-import { fitsFullText, place, placeOne, placeTallies, type TallyItem } from '../../../scene/arranging.ts';
+import {
+  fitsFullText,
+  getCutOffFaults,
+  place,
+  placeOne,
+  placeTallies,
+  type TallyItem,
+} from '../../../scene/arranging.ts';
 import { sCurve } from '../../../scene/edges.ts';
 import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import { type Arrangement, group, type MessageRoute, type Placement } from '../../../scene/sceneDescription.ts';
@@ -87,7 +94,7 @@ export function arrangeLeases(context: Context, whole: Box, unit: number): Arran
         leases: partitions.map((partition) => getLeaseCardProps(partition, now, ports)),
         inletPx: widths.inlet * unit,
       })),
-      { group: group(consumer, addresses, getUnnumberedConsumerProps, 'cells'), placements: members },
+      { group: group(consumer, addresses, getLeaseHolderProps, 'cells'), placements: members },
       ...(hasTallies ? tallies.groups : []),
     ],
     links: [],
@@ -121,9 +128,11 @@ function getConsumerColumn(count: number, cards: readonly Box[], area: Box, unit
   return count * MAX_CONSUMER_HEIGHT * unit <= height ? { y, height } : area;
 }
 
-function getUnnumberedConsumerProps(address: Address, context: Context): ConsumerProps {
+function getLeaseHolderProps(address: Address, context: Context): ConsumerProps {
   const props = getConsumerProps(address, context);
-  return { ...props, job: props.job && { ...props.job, isUnnumbered: true } };
+  // A tag would cover its note.
+  const [cutOff] = context.view.process(address)!.status === 'up' ? getCutOffFaults(address, context.view) : [];
+  return { ...props, labels: cutOff?.labels ?? props.labels, job: props.job && { ...props.job, isUnnumbered: true } };
 }
 
 const UPLOADS: TallyItem<Streams> = {

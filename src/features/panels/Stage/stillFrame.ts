@@ -18,9 +18,10 @@ export function renderStillFrame(
   stage: SceneDescription,
   frame: Frame,
   size: Size,
+  run: Pick<SceneOptions, 'terms' | 'hasDesk' | 'introduction'>,
 ): { readonly plan: SceneLayout; readonly marks: readonly Mark[] } {
   const { atMicros } = frame;
-  const options: SceneOptions = { drops: getRecentDrops(frame), fold: (id) => frame.fold(id) };
+  const options: SceneOptions = { ...run, drops: getRecentDrops(frame), fold: (id) => frame.fold(id) };
   const plan = layoutScene(stage, frame.view, options, { size, unit: 1, insets: { top: 0, bottom: 0 } });
   const scene = buildScene(stage, plan, frame.view, atMicros, options);
   const objects = [...scene.staticObjects, ...scene.nodes];

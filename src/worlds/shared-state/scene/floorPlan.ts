@@ -27,6 +27,7 @@ const MAX_APP_WIDTH = 800;
 const MAX_COUNTER_WIDTH = 760;
 /** A box of this height has room only for its heading. */
 const HEADING_HEIGHT = 22;
+const APP_HEADING_HEIGHT = 28;
 const GAP = 6;
 /** At its lowest, the database still lists four accesses. */
 const PHONE = { heading: 22.5, line: 16.3, minStores: 93, maxStores: 130, sideWidth: 88 };
@@ -69,7 +70,6 @@ function planRows(whole: Box, { programs, sideStores }: Needs): FloorPlan {
 
 /** The apps at the left, the stores at the right. */
 function planColumns(area: Box, { programs, sideStores }: Needs): FloorPlan {
-  const [apps, lines] = [programs.length, Math.max(...programs)];
   const width = Math.max(0.55 * area.width, Math.min(370, area.width - 214));
   const right = trimBox(area, width + 0.04 * area.width);
   const isHigh = area.height >= 300;
@@ -80,8 +80,19 @@ function planColumns(area: Box, { programs, sideStores }: Needs): FloorPlan {
     const rest = stores.shift()!;
     stores.unshift({ ...rest, height: rest.height - height - gap }, trimTop(rest, rest.height - height));
   }
-  const slots = splitBox({ ...area, width }, apps, 'y', gap);
-  return { kind: 'columns', apps: slots.map((slot) => limit(slot, width, getFullAppHeight(lines))), stores };
+  return { kind: 'columns', apps: stackApps({ ...area, width }, programs, gap), stores };
+}
+
+/** Each app gets a heading, and a share of the remaining height that follows the length of its program. */
+function stackApps(column: Box, programs: readonly number[], gap: number): Box[] {
+  const available = column.height - (programs.length - 1) * gap;
+  const heading = Math.min(APP_HEADING_HEIGHT, available / programs.length);
+  const lineHeight = (available - programs.length * heading) / sum(programs);
+  const heights = programs.map((lines) => heading + lines * lineHeight);
+  return heights.map((height, i) => {
+    const slot = { ...column, y: column.y + sum(heights.slice(0, i)) + i * gap, height };
+    return limit(slot, column.width, getFullAppHeight(programs[i]!));
+  });
 }
 
 /** Each app gets one line, then the subject its whole program, and then the others the rest in turn. */

@@ -72,3 +72,6 @@ export function formatNumber(value: number): string {
   if (Math.abs(value) >= 1_000) return formatCount(value);
   return significant(value, 3).replace('-', '−');
 }
+
+/** A time that counts up or down on screen, always with tenths so that its width is steady: "0.4 s", "3.0 s". */
+export const formatRunningSeconds = (micros: number): string => `${(micros / 1_000_000).toFixed(1)} s`;

@@ -1,8 +1,18 @@
 import type { Address } from '../simulation/kernel/types.ts';
 import { clamp, round1 } from '../utils/math.ts';
 import type { Edge, SceneLayout } from './layout.ts';
-import { type Box, centredBox, distance, getCentre, overlap, type Point, union } from './parts/box.ts';
-import type { Curve, Placement } from './sceneDescription.ts';
+import {
+  type Box,
+  centredBox,
+  contains,
+  distance,
+  getCentre,
+  inflate,
+  overlap,
+  type Point,
+  union,
+} from './parts/box.ts';
+import type { Curve, PlacedGroup, Placement } from './sceneDescription.ts';
 
 const EDGE_SEGMENTS = 48;
 
@@ -20,15 +30,39 @@ export function getEdge(layout: SceneLayout, from: Address, to: Address, via?: s
 export const getEdgeKey = (from: Address, to: Address, via?: string): string =>
   via === undefined ? `${from}>${to}` : `${from}>${to} via ${via}`;
 
+/** As `via`: the edge that ends at the node itself, even if its pool shares one. */
+export const OWN_EDGE = 'own edge';
+
+/** Between a pool's cells and its frame, in layout units. */
+const POOL_PADDING = 7;
+
+/** The frame around a pool. One that a partition splits has none, and its members have their own edges. */
+export function getPoolFrame({ group, placements }: PlacedGroup, unit: number): Box | undefined {
+  if (!group.isPool || group.cutOffIndex !== undefined || placements.length === 0) return undefined;
+  return inflate(placements.map(({ box }) => box).reduce(union), POOL_PADDING * unit);
+}
+
+/** Where the edge between a pool's member and a node outside the pool ends. */
+function findPoolEnd({ groups, unit }: SceneLayout, address: Address, peer: Address): Placement | undefined {
+  const pool = groups.find(
+    ({ group: { isPool, members } }) => isPool && members.includes(address) && !members.includes(peer),
+  );
+  const frame = pool && getPoolFrame(pool, unit);
+  return frame && { ...pool.placements[0]!, box: frame, body: frame };
+}
+
 function createEdge(layout: SceneLayout, from: Address, to: Address, via?: string): Edge | undefined {
+  const routeVia = via === OWN_EDGE ? undefined : via;
   const route = layout.routes?.find(
-    (one) => one.via === via && ((one.from === from && one.to === to) || (one.from === to && one.to === from)),
+    (one) => one.via === routeVia && ((one.from === from && one.to === to) || (one.from === to && one.to === from)),
   );
   if (route !== undefined) {
     const edge = edgeFromCurves(route.curves);
     return route.from === from ? edge : { ...edge, points: edge.points.toReversed() };
   }
-  const [a, b] = [layout.placements.get(from), layout.placements.get(to)];
+  const getEnd = (address: Address, peer: Address) =>
+    (via === OWN_EDGE ? undefined : findPoolEnd(layout, address, peer)) ?? layout.placements.get(address);
+  const [a, b] = [getEnd(from, to), getEnd(to, from)];
   if (a === undefined || b === undefined || a === b) return undefined;
   const isRing = layout.groups.some(({ group: { as, members, guests } }) => {
     const all = [...members, ...(guests?.members ?? [])];
@@ -45,7 +79,7 @@ function createEdge(layout: SceneLayout, from: Address, to: Address, via?: strin
  */
 function routeEdge(a: Placement, b: Placement, layout: SceneLayout): Edge {
   const others = [...layout.placements.values()]
-    .filter((placement) => placement !== a && placement !== b)
+    .filter(({ body }) => !contains(a.body, body) && !contains(b.body, body))
     .map(({ body }) => body);
   const isSameLine = areSideBySide(a, b, layout);
   const direct = edgeFromCurves(directRoute(a, b, layout));

@@ -79,6 +79,7 @@ const GAP: { readonly [axis in 'x' | 'y']: LengthRange } = { x: [52, 170], y: [3
 const UNLINKED_GAP: LengthRange = [40, 48];
 /** The gap between two members of a band. */
 const CELL_GAP: LengthRange = [12, 28];
+const POOL_GAP: LengthRange = [6, 10];
 /** The gap between members of a band that a partition separates. */
 const DIVIDER_GAP: LengthRange = [40, 64];
 /** A ring's size in each direction, in disc diameters. */
@@ -267,6 +268,7 @@ function fit(
   const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ shape }) => shape.sizes.length)));
   // Prefer dropping a band to tiny shapes: the smallest sizes are used only when no band is optional.
   const hasOptionalBand = lines.flat().some(({ dropOrder }) => dropOrder !== undefined);
+  const favoured = axis === 'x' ? lines.findIndex(([band]) => band!.growsFirst) : -1;
   for (let level = 0; level < (hasOptionalBand ? Math.min(max, REGULAR_SIZE_COUNT) : max); level++) {
     const sized = lines.map((line) =>
       sizesAcross(
@@ -278,7 +280,7 @@ function fit(
     );
     const needed = sized.reduce((sum, line) => sum + spanAlong(line, axis)[0], sumOfMinimums(gaps));
     const isWide = sized.every((line) => spanAcross(line, axis)[0] <= across / unit);
-    if (needed * unit <= along && isWide) return positionLines(sized, gaps, axis, area, unit);
+    if (needed * unit <= along && isWide) return positionLines(sized, gaps, axis, area, unit, favoured);
   }
   const dropped = lines.flat().reduce((last, band) => ((band.dropOrder ?? 0) > (last.dropOrder ?? 0) ? band : last));
   const rest = lines.map((line) => line.filter((band) => band !== dropped)).filter((line) => line.length > 0);
@@ -323,15 +325,20 @@ function isLinked(a: readonly LayoutBand[], b: readonly LayoutBand[], links: Lin
   return links.some(([from, to]) => membersA!.includes(from) && membersB!.includes(to));
 }
 
+const MAX_POOL_COLUMN = 3;
+
 /** Starting at size index `from`, shrinks a line's shapes until the line fits on the cross axis. */
 function sizesAcross(groups: readonly LayoutGroup[], from: number, axis: 'x' | 'y', across: number): Line {
   for (let level = from; ; level++) {
     const sizes = groups.map(({ shape }) => shape.sizes[Math.min(level, shape.sizes.length - 1)]!);
     const isLong = axis === 'y' && groups.length === 1 && groups[0]!.shape.isLong === true;
     const line = { groups, sizes, lineCount: isLong ? groups[0]!.members.length : 1 };
-    if (spanAcross(line, axis)[0] <= across) return line;
-    if (groups.some(({ shape }) => level < shape.sizes.length - 1)) continue;
+    // A pool wraps instead of shrinking, and a single column of many cells would not look like one.
+    const isPool = groups.some((group) => group.isPool);
     const max = Math.max(...groups.map(({ members }) => members.length));
+    const isTallPool = isPool && axis === 'x' && max > MAX_POOL_COLUMN;
+    if (!isTallPool && spanAcross(line, axis)[0] <= across) return line;
+    if (!isPool && groups.some(({ shape }) => level < shape.sizes.length - 1)) continue;
     let lineCount = 2;
     while (lineCount < max && spanAcross({ ...line, lineCount }, axis)[0] > across) lineCount++;
     return { ...line, lineCount };
@@ -351,7 +358,7 @@ function getGroupSpan(
     return [group.shape.sizes.at(-1)!.width[0] * RING_SIZE[0], group.shape.sizes[0]!.width[1] * RING_SIZE[1]];
   if (group.as === 'one') return span;
   const count = direction === axis ? lineCount : Math.ceil(group.members.length / lineCount);
-  const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, lineCount);
+  const gaps = direction === axis ? repeatGap(count, getCellGap(group)) : cellGaps(group, count, lineCount);
   return [count * span[0] + sumOfMinimums(gaps), count * span[1] + sum(gaps.map(([, max]) => max))];
 }
 
@@ -391,6 +398,20 @@ function distribute(
   });
 }
 
+/** The share of the spare length that a span takes if it grows first. The rest keeps the gaps wide enough for cards. */
+const FAVOURED_SHARE = 0.85;
+
+/** Raises the minimum of the span at index `favoured`, if there is one, before the others get their share. */
+function growFirst(
+  area: number,
+  spans: readonly LengthRange[],
+  gaps: readonly LengthRange[],
+  favoured: number,
+): LengthRange[] {
+  const spare = Math.max(0, area - sumOfMinimums(spans) - sumOfMinimums(gaps));
+  return spans.map(([min, max], i) => [i === favoured ? Math.min(max, min + FAVOURED_SHARE * spare) : min, max]);
+}
+
 /** Distributes `extra` among spans, in proportion to how much each can grow. */
 function grow(spans: readonly LengthRange[], extra: number): number[] {
   const totalSlack = sum(spans.map(([min, max]) => max - min));
@@ -425,13 +446,11 @@ function positionLines(
   axis: 'x' | 'y',
   area: Box,
   unit: number,
+  favoured = -1,
 ): SizedGroup[] {
   const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
-  const segments = distribute(
-    along / unit,
-    lines.map((line) => spanAlong(line, axis)),
-    gaps,
-  );
+  const lengths = lines.map((line) => spanAlong(line, axis));
+  const segments = distribute(along / unit, growFirst(along / unit, lengths, gaps, favoured), gaps);
   return lines.flatMap((line, l) => {
     const { at, length } = segments[l]!;
     const spans = line.groups.map((group, i) =>
@@ -452,9 +471,15 @@ function positionLines(
   });
 }
 
+/** A pool that a partition splits needs the usual room for its sides. */
+const getCellGap = ({ isPool, cutOffIndex }: LayoutGroup): LengthRange =>
+  isPool && cutOffIndex === undefined ? POOL_GAP : CELL_GAP;
+
 /** The gaps within one line of cells; wider at a partition divider. */
-const cellGaps = ({ cutOffIndex }: LayoutGroup, count: number, lineCount: number): LengthRange[] =>
-  repeatGap(count, CELL_GAP).map((gap, i) => (lineCount === 1 && i + 1 === cutOffIndex ? DIVIDER_GAP : gap));
+const cellGaps = (group: LayoutGroup, count: number, lineCount: number): LengthRange[] =>
+  repeatGap(count, getCellGap(group)).map((gap, i) =>
+    lineCount === 1 && i + 1 === group.cutOffIndex ? DIVIDER_GAP : gap,
+  );
 
 function placeCells(
   group: LayoutGroup,
@@ -474,7 +499,7 @@ function placeCells(
       Array.from({ length: count }, () => span),
       gaps,
     );
-  const [alongGaps, acrossGaps] = [repeatGap(lineCount, CELL_GAP), cellGaps(group, cellsPerLine, lineCount)];
+  const [alongGaps, acrossGaps] = [repeatGap(lineCount, getCellGap(group)), cellGaps(group, cellsPerLine, lineCount)];
   const xs = split(columns, box.width, size.width, axis === 'x' ? alongGaps : acrossGaps);
   const ys = split(rows, box.height, size.height, axis === 'x' ? acrossGaps : alongGaps);
   return members.map((address, i) => {

@@ -101,6 +101,8 @@ export type JobAppearance = {
   readonly isPlain?: boolean;
   /** Its number is drawn only while it is followed or mentioned. */
   readonly isUnnumbered?: boolean;
+  /** One of a bulk import's many jobs: a grey card without a number. */
+  readonly isBulk?: boolean;
   /** It is finished with, and only kept for the record. */
   readonly isFaded?: boolean;
   /** A coloured frame: it is being worked on, or something is about to happen to it. */

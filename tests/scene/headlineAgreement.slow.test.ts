@@ -23,9 +23,9 @@ const HEADLINE_IDS: { readonly [world: string]: readonly string[] } = {
   'shared-state': ['duplicates'],
 };
 
-function getScene({ world, frame, viewMicros }: SessionState): Scene {
+function getScene({ world, frame, viewMicros, scenario }: SessionState): Scene {
   const stage = stages[world.id]!;
-  const options = { drops: getRecentDrops(frame), fold: frame.fold.bind(frame) };
+  const options = { drops: getRecentDrops(frame), fold: frame.fold.bind(frame), script: scenario.script };
   return buildScene(stage, layoutScene(stage, frame.view, options, VIEWPORT), frame.view, viewMicros, options);
 }
 

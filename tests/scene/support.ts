@@ -29,6 +29,7 @@ export function runTo(scenario: Scenario, atMs: number) {
       drops: [],
       fold: <State>(id: string): State => run.foldState(id) as State,
       isCompared,
+      script: scenario.script,
       introduction: scenario,
       ...more,
     };

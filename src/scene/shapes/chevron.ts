@@ -47,6 +47,9 @@ export const chevron: Shape<ChevronProps> = {
   },
 };
 
+/** A producer that leaves the width to the queue. */
+export const smallChevron: Shape<ChevronProps> = { ...chevron, sizes: chevron.sizes.slice(1) };
+
 /** A cluster's client: a smaller chevron. */
 export const client: Shape<ChevronProps> = {
   ...chevron,

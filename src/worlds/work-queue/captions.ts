@@ -10,13 +10,14 @@ import {
 } from '../../narration/captionRule.ts';
 import { createFaultRules } from '../../narration/faultCaptions.ts';
 import { getEntryMs } from '../../narration/runEvents.ts';
-import { formatJobs, formatOrdinal, formatSpan } from '../../narration/wording.ts';
+import { formatOrdinal, formatSpan } from '../../narration/wording.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
 import type { Address, EntryOf } from '../../simulation/kernel/types.ts';
 import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
 import { BROKER } from '../shared/addresses.ts';
 import { TRANSIENT_REASON } from '../shared/workItem.ts';
+import { nameJob, nameJobs } from './jobNames.ts';
 import { limitRules } from './limitCaptions.ts';
 import { formatReason } from './protocol/formatReason.ts';
 import { BATCH_FAILED_REASON } from './protocol/handBack.ts';
@@ -32,7 +33,7 @@ const rule = createRuleBuilder<WorkQueue>();
 const MAX_KEY_LOSSES = 6;
 
 const getJobIds = (entries: readonly JobEntry[]): number[] => [...new Set(entries.map(getItemId))];
-const formatSubject = (ids: readonly number[]): string => capitalize(formatJobs(ids));
+const formatSubject = (ids: readonly number[], run: WorkQueueCaptionContext): string => capitalize(nameJobs(ids, run));
 const getQueue = ({ view }: WorkQueueCaptionContext) => getDataOrDisk(getProcess(view, BROKER));
 const getWorker = (address: Address, { view }: WorkQueueCaptionContext) => getProcess(view, 'worker', address)?.data;
 const countWaiting = (run: WorkQueueCaptionContext): number => getQueue(run)?.readyQueue.size ?? 0;
@@ -68,7 +69,7 @@ function describeCrash(address: Address, run: WorkQueueCaptionContext): Sentence
     )
     .map(({ item }) => item.id);
   return {
-    text: `It was working on job ${job}${fetched.length === 0 ? '' : `, and had fetched ${formatJobs(fetched)}`}.`,
+    text: `It was working on ${nameJob(job, run)}${fetched.length === 0 ? '' : `, and had fetched ${nameJobs(fetched, run)}`}.`,
   };
 }
 
@@ -76,19 +77,20 @@ function describeCrash(address: Address, run: WorkQueueCaptionContext): Sentence
 function describeLoss(lost: EntryOf<WorkQueue, 'jobLost'>, run: WorkQueueCaptionContext): string {
   const id = getItemId(lost);
   const expired = run.ofJob(id).last(['itemExpired', 'letterExpired']);
-  if (expired) return `${run.subject(expired.address)} throws job ${id} away, because it is too old.`;
+  if (expired) return `${run.subject(expired.address)} throws ${nameJob(id, run)} away, because it is too old.`;
   // A job from an imported log may have no file name.
-  const file = run.ofJob(id).last('itemCreated')?.data.imageName;
-  const job = file ? `job ${id} (${file})` : `job ${id}`;
+  const { imageName, isBulk } = run.ofJob(id).last('itemCreated')?.data ?? {};
+  const file = isBulk ? undefined : imageName;
+  const job = file ? `${nameJob(id, run)} (${file})` : nameJob(id, run);
   if (run.ofJob(id).last('resultIgnored')) return `The album ignores the result of ${job}, so the job is lost.`;
   const failures = run.ofJob(id).all('workFailed');
   const last = failures.at(-1);
   if (last === undefined)
     return getProcess(run.view, 'worker', lost.address)?.status === 'crashed'
-      ? `Job ${id} is lost: the queue had already deleted it.`
+      ? `${capitalize(nameJob(id, run))} is lost: the queue had already deleted it.`
       : `${capitalize(job)} is lost.`;
   if (failures.length === 1) return `${run.subject(last.address)} fails ${job}. Nobody tries again: it is lost.`;
-  return `Job ${id} fails ${formatTimes(failures.length)} in ${formatSpan(getEntryMs(last) - getEntryMs(failures[0]!))} and is lost.`;
+  return `${capitalize(nameJob(id, run))} fails ${formatTimes(failures.length)} in ${formatSpan(getEntryMs(last) - getEntryMs(failures[0]!))} and is lost.`;
 }
 
 /** What the worker whose visibility timeout ran out is doing with the job. */
@@ -145,9 +147,9 @@ export const captionRules: readonly CaptionRule[] = [
     priority: (entry, run) => (run.ordinal(entry) <= MAX_KEY_LOSSES ? Priority.Key : Priority.Normal),
     format(entry, run, batch) {
       const ids = getJobIds(batch);
-      if (run.ordinal(entry) > 1) return { text: `${formatSubject(ids)} ${agree(ids, 'is', 'are')} lost too.` };
+      if (run.ordinal(entry) > 1) return { text: `${formatSubject(ids, run)} ${agree(ids, 'is', 'are')} lost too.` };
       const others = ids.slice(1);
-      const more = others.length === 0 ? '' : ` ${formatSubject(others)} ${agree(others, 'is', 'are')} lost too.`;
+      const more = others.length === 0 ? '' : ` ${formatSubject(others, run)} ${agree(others, 'is', 'are')} lost too.`;
       return { text: describeLoss(entry, run) + more };
     },
   }),
@@ -160,7 +162,7 @@ export const captionRules: readonly CaptionRule[] = [
       return run.first('effectApplied', ({ data }) => data.times > 1) === entry ? Priority.Key : Priority.Normal;
     },
     format: ({ data }, run) => ({
-      text: `Job ${data.itemId} is done a ${formatOrdinal(data.times)} time, now by ${run.name(data.by)}.`,
+      text: `${capitalize(nameJob(data.itemId, run))} is done a ${formatOrdinal(data.times)} time, now by ${run.name(data.by)}.`,
     }),
   }),
   rule({
@@ -181,25 +183,25 @@ export const captionRules: readonly CaptionRule[] = [
         return to === undefined
           ? undefined
           : {
-              text: `The queue doesn’t hide job ${job}: it delivers it again, to ${run.name(to)}.`,
+              text: `The queue doesn’t hide ${nameJob(job, run)}: it delivers it again, to ${run.name(to)}.`,
               holds: isSameStep,
-              past: `The queue didn’t hide job ${job}, and delivered it again.`,
+              past: `The queue didn’t hide ${nameJob(job, run)}, and delivered it again.`,
             };
       const timeout = formatSpan(timeoutMs);
       const again = to === undefined ? 'The queue takes it back.' : `The queue delivers it again, to ${run.name(to)}.`;
       const alsoTo = to === undefined || to === holder ? again : `${run.subject(to)} gets it too.`;
       const texts = {
-        silent: `Nothing was heard of job ${job} for ${timeout}. ${again}`,
-        finished: `The queue never heard that job ${job} is done. ${again}`,
-        batched: `Job ${job} is done, but its timeout of ${timeout} ends before its batch does. ${alsoTo}`,
-        working: `${run.subject(holder)} still works on job ${job}, but its timeout of ${timeout} is over. ${alsoTo}`,
-        waiting: `${run.subject(holder)} hasn’t begun job ${job}, but its timeout of ${timeout} is over. ${alsoTo}`,
+        silent: `Nothing was heard of ${nameJob(job, run)} for ${timeout}. ${again}`,
+        finished: `The queue never heard that ${nameJob(job, run)} is done. ${again}`,
+        batched: `${capitalize(nameJob(job, run))} is done, but its timeout of ${timeout} ends before its batch does. ${alsoTo}`,
+        working: `${run.subject(holder)} still works on ${nameJob(job, run)}, but its timeout of ${timeout} is over. ${alsoTo}`,
+        waiting: `${run.subject(holder)} hasn’t begun ${nameJob(job, run)}, but its timeout of ${timeout} is over. ${alsoTo}`,
       };
       const isSameState = unchanged(() => [getHolderState(holder, job, run), to !== undefined && run.isUp(to)]);
       return {
         text: texts[getHolderState(holder, job, run)],
         holds: () => isSameStep() && isSameState(),
-        past: `The visibility timeout of job ${job} ran out after ${timeout}.`,
+        past: `The visibility timeout of ${nameJob(job, run)} ran out after ${timeout}.`,
       };
     },
   }),
@@ -219,14 +221,14 @@ export const captionRules: readonly CaptionRule[] = [
       const next = decision === 'again' ? 'It tries again at once.' : back;
       const then = keepsTimeout ? 'left it to its timeout' : 'released it';
       return {
-        text: `${run.subject(entry.address)} fails job ${job}${because}. ${next}`,
+        text: `${run.subject(entry.address)} fails ${nameJob(job, run)}${because}. ${next}`,
         holds: unchanged(() => [
           run.isUp(entry.address),
           isOutage(run),
           run.ofJob(job).last(['effectApplied', 'jobLost', 'itemDeadLettered'])?.id,
           decision === 'release' && run.ofJob(job).last('workStarted')?.id,
         ]),
-        past: `${run.subject(entry.address)} failed job ${job}, and ${decision === 'again' ? 'tried again' : then}.`,
+        past: `${run.subject(entry.address)} failed ${nameJob(job, run)}, and ${decision === 'again' ? 'tried again' : then}.`,
       };
     },
   }),
@@ -245,7 +247,7 @@ export const captionRules: readonly CaptionRule[] = [
       const isSameState = unchanged(isBlocking);
       if (!isInQueue()) return undefined;
       return {
-        text: `Job ${job} has failed at least ${count} times.${isBlocking() ? ' All other jobs wait behind it.' : ''}`,
+        text: `${capitalize(nameJob(job, run))} has failed at least ${count} times.${isBlocking() ? ' All other jobs wait behind it.' : ''}`,
         holds: () => isInQueue() && isSameState(),
       };
     },
@@ -271,7 +273,7 @@ export const captionRules: readonly CaptionRule[] = [
     priority: keyIfFirst,
     format(entry, run, batch) {
       const ids = getJobIds(batch);
-      const subject = formatSubject(ids);
+      const subject = formatSubject(ids, run);
       const good = getJobIds(batch.filter(({ data }) => data.reason === BATCH_FAILED_REASON));
       const isExplained = ids.length === 1 && run.ordinal(entry) === 1;
       const moved = isExplained
@@ -302,8 +304,8 @@ export const captionRules: readonly CaptionRule[] = [
     on: ['itemEnqueued'],
     maxCount: 2,
     priority: ({ data }) => (data.redriven ? Priority.Normal : undefined),
-    format(_, __, batch) {
-      return { text: `${formatSubject(getJobIds(batch))} went back to the queue in a redrive.` };
+    format(_, run, batch) {
+      return { text: `${formatSubject(getJobIds(batch), run)} went back to the queue in a redrive.` };
     },
   }),
   rule({
@@ -311,7 +313,9 @@ export const captionRules: readonly CaptionRule[] = [
     on: ['duplicateRecognised'],
     maxCount: 2,
     priority: keyIfFirst,
-    format: (entry) => ({ text: `The album already has job ${getItemId(entry)}. It ignores the duplicate.` }),
+    format: (entry, run) => ({
+      text: `The album already has ${nameJob(getItemId(entry), run)}. It ignores the duplicate.`,
+    }),
   }),
   rule({
     id: 'outageBegan',
@@ -342,7 +346,9 @@ export const captionRules: readonly CaptionRule[] = [
     on: ['itemRefused'],
     maxCount: 3,
     priority: keyIfFirst,
-    format: (entry) => ({ text: `Job ${getItemId(entry)} found the queue full, and was turned away.` }),
+    format: (entry, run) => ({
+      text: `${capitalize(nameJob(getItemId(entry), run))} found the queue full, and was turned away.`,
+    }),
   }),
   rule({
     id: 'prefetched',
@@ -354,7 +360,7 @@ export const captionRules: readonly CaptionRule[] = [
       const ids = getJobIds(batch.filter(({ data }) => data.to === to));
       if (ids.length < 2) return undefined;
       return {
-        text: `${run.subject(to)} took ${formatJobs(ids)} at once. Their visibility timeouts all started together.`,
+        text: `${run.subject(to)} took ${nameJobs(ids, run)} at once. Their visibility timeouts all started together.`,
       };
     },
   }),
@@ -373,7 +379,7 @@ export const captionRules: readonly CaptionRule[] = [
       const created = run.ofJob(job).last('itemCreated');
       return (
         created && {
-          text: `Job ${job} is done, ${formatSpan(getEntryMs(entry) - getEntryMs(created))} after it arrived.`,
+          text: `${capitalize(nameJob(job, run))} is done, ${formatSpan(getEntryMs(entry) - getEntryMs(created))} after it arrived.`,
         }
       );
     },

@@ -18,6 +18,10 @@ export function formatWorkQueueHeadline(
       return `${count('ready')} waiting · ${count('completions')} done`;
     case 'calls':
       return `${done} · ${count('lost')} lost${isShort ? '' : ` · ${oneDecimal(value('callsPerSecond'))} calls/s`}`;
+    case 'callsRefused':
+      return isShort
+        ? `${count('callsRefused')} refused`
+        : `${formatCounted(value('callsRefused'), 'call')} refused · ${count('lost')} lost`;
     case 'duplicates':
       return `${isShort ? '' : `${count('completions')} done · `}${formatCounted(value('duplicates'), 'duplicate')}`;
     case 'effects': {

@@ -2,6 +2,7 @@ import { formatCounted } from '../../format/format.ts';
 import { type CaptionRule, createRuleBuilder, Priority } from '../../narration/captionRule.ts';
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import { BROKER } from '../shared/addresses.ts';
+import { nameJob } from './jobNames.ts';
 import { isFair } from './parameters.ts';
 import { formatCallRate } from './protocol/formatReason.ts';
 import type { WorkQueue } from './types.ts';
@@ -16,7 +17,7 @@ export const limitRules: readonly CaptionRule[] = [
     on: ['itemCreated'],
     priority: ({ data }) => (data.isBulk ? Priority.High : undefined),
     format: (_, __, { length }) => ({
-      text: `One tenant started an import of ${formatCounted(length, 'job')}. They are the plain cards.`,
+      text: `One tenant started an import of ${formatCounted(length, 'job')}. They are the grey cards.`,
     }),
   }),
   rule({
@@ -25,9 +26,9 @@ export const limitRules: readonly CaptionRule[] = [
     maxCount: 1,
     priority: ({ data }) => (data.isOverRate ? Priority.Key : undefined),
     format: ({ data }, run) => ({
-      text: `The call for job ${data.itemId} got a 429: the photo store allows ${formatCallRate(run.parameters.dependencyRatePerSecond)}.`,
+      text: `The call for ${nameJob(data.itemId, run)} got a 429: the photo store allows ${formatCallRate(run.parameters.dependencyRatePerSecond)}.`,
       holds: run.untilNext('parameterChanged'),
-      past: `The call for job ${data.itemId} got a 429.`,
+      past: `The call for ${nameJob(data.itemId, run)} got a 429.`,
     }),
   }),
   rule({

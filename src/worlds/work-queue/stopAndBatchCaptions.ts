@@ -1,10 +1,11 @@
 import { agree, type CaptionContext, getAddresses } from '../../narration/captionContext.ts';
 import { type CaptionRule, createRuleBuilder, Priority } from '../../narration/captionRule.ts';
 import { getEntryMs } from '../../narration/runEvents.ts';
-import { formatJobs, formatSpan } from '../../narration/wording.ts';
+import { formatSpan } from '../../narration/wording.ts';
 import { getProcess } from '../../simulation/kernel/processLookup.ts';
 import type { Address, EntryOf } from '../../simulation/kernel/types.ts';
 import { capitalize } from '../../utils/text.ts';
+import { nameJob, nameJobs } from './jobNames.ts';
 import { findIgnoredSignal, findRunningAttempt, getItemId } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 
@@ -55,9 +56,9 @@ export const stopAndBatchRules: readonly CaptionRule[] = [
     maxCount: 2,
     priority: ({ address }, run) => (isIgnoringSignal(address, run) ? Priority.High : undefined),
     format: (entry, run) => ({
-      text: `${run.subject(entry.address)} should stop, but begins job ${getItemId(entry)}.`,
+      text: `${run.subject(entry.address)} should stop, but begins ${nameJob(getItemId(entry), run)}.`,
       holds: () => isRunning(entry, run),
-      past: `${run.subject(entry.address)} began job ${getItemId(entry)} after SIGTERM.`,
+      past: `${run.subject(entry.address)} began ${nameJob(getItemId(entry), run)} after SIGTERM.`,
     }),
   }),
   rule({
@@ -66,7 +67,7 @@ export const stopAndBatchRules: readonly CaptionRule[] = [
     maxCount: 3,
     priority: (entry, run) => (run.ordinal(entry) === 1 ? Priority.Key : Priority.Normal),
     format: ({ address, data }, run) => ({
-      text: `${run.subject(address)} had to stop, so it released ${formatJobs(data.itemIds)}.`,
+      text: `${run.subject(address)} had to stop, so it released ${nameJobs(data.itemIds, run)}.`,
     }),
   }),
   rule({
@@ -78,9 +79,9 @@ export const stopAndBatchRules: readonly CaptionRule[] = [
       const [subject, job] = [run.subject(entry.address), getItemId(entry)];
       const lost = `Work lost: ${formatSpan(getLostWorkMs(entry, run) ?? 0)}.`;
       return {
-        text: `${subject} starts job ${job} from the beginning. ${lost}`,
+        text: `${subject} starts ${nameJob(job, run)} from the beginning. ${lost}`,
         holds: () => isRunning(entry, run),
-        past: `${subject} started job ${job} from the beginning. ${lost}`,
+        past: `${subject} started ${nameJob(job, run)} from the beginning. ${lost}`,
       };
     },
   }),
@@ -90,7 +91,7 @@ export const stopAndBatchRules: readonly CaptionRule[] = [
     maxCount: 1,
     priority: ({ data }) => (data.awaitsBatch ? Priority.Normal : undefined),
     format: ({ address, data: { itemId } }, run) => ({
-      text: `Job ${itemId} is done. It is deleted only if its whole batch succeeds.`,
+      text: `${capitalize(nameJob(itemId, run))} is done. It is deleted only if its whole batch succeeds.`,
       holds: () =>
         getProcess(run.view, 'worker', address)?.data?.unacked.some(({ item }) => item.id === itemId) === true,
     }),
@@ -104,11 +105,11 @@ export const stopAndBatchRules: readonly CaptionRule[] = [
       const done =
         doneIds.length === 0
           ? ''
-          : ` ${capitalize(formatJobs(doneIds))} ${agree(doneIds, 'was', 'were')} already done.`;
+          : ` ${capitalize(nameJobs(doneIds, run))} ${agree(doneIds, 'was', 'were')} already done.`;
       return {
-        text: `Job ${itemId} failed, so the rest of its batch waits for the visibility timeout.${done}`,
+        text: `${capitalize(nameJob(itemId, run))} failed, so the rest of its batch waits for the visibility timeout.${done}`,
         holds: run.untilNext('visibilityExpired', 'itemDeadLettered'),
-        past: `Job ${itemId} failed, so the rest of its batch had to wait for the visibility timeout.${done}`,
+        past: `${capitalize(nameJob(itemId, run))} failed, so the rest of its batch had to wait for the visibility timeout.${done}`,
       };
     },
   }),

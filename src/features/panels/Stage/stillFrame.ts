@@ -18,7 +18,7 @@ export function renderStillFrame(
   stage: SceneDescription,
   frame: Frame,
   size: Size,
-  run: Pick<SceneOptions, 'terms' | 'hasDesk' | 'introduction'>,
+  run: Pick<SceneOptions, 'terms' | 'hasDesk' | 'introduction' | 'script'>,
 ): { readonly plan: SceneLayout; readonly marks: readonly Mark[] } {
   const { atMicros } = frame;
   const options: SceneOptions = { ...run, drops: getRecentDrops(frame), fold: (id) => frame.fold(id) };

@@ -5,7 +5,7 @@ const SHARED = { arrivalRatePerSecond: 0.5, linkMs: 100, storeLinkMs: 50 } as co
 
 export const cloudTasksRate = workQueueScenario('cloud-tasks-rate', {
   title: 'A Cloud Tasks rate limit',
-  watch: 'Watch the photo store, and the tokens above the queue.',
+  watch: 'Watch the calls to the photo store, and its quota.',
   untilMs: END_MS,
   parameters: {
     ...SHARED,
@@ -23,6 +23,7 @@ export const cloudTasksRate = workQueueScenario('cloud-tasks-rate', {
     first: { label: 'No limit', parameters: { dispatchRatePerSecond: 0 } },
     second: { label: 'Dispatch rate 2/s', parameters: { dispatchRatePerSecond: 2 } },
   },
+  headline: 'callsRefused',
   panels: ['charts'],
   actions: ['bulk-import', 'burst', 'kill-worker'],
   shownWhen: { figure: 'completions', min: 16 },
@@ -46,7 +47,7 @@ export const cloudTasksRate = workQueueScenario('cloud-tasks-rate', {
 
 export const noisyTenant = workQueueScenario('noisy-tenant', {
   title: 'One tenant’s bulk import',
-  watch: 'Watch the photos between the plain cards of the import.',
+  watch: 'Watch the photos between the grey cards of the import.',
   untilMs: END_MS,
   parameters: { ...SHARED, workers: 3, processingMs: 1_000 },
   script: [{ atMs: 3_000, do: 'bulkImport', count: 30 }],

@@ -35,6 +35,18 @@ export const getTokenWaitMicros = (bucket: TokenBucket | undefined, limit: RateL
 export const countTokens = (bucket: TokenBucket | undefined, limit: RateLimit, nowMicros: Micros): number =>
   limit.size - Math.ceil(getRefillMicros(bucket, limit, nowMicros) / getIntervalMicros(limit));
 
+/** The period in which the next token is refilled. Undefined if the bucket is full. */
+export function getNextToken(
+  bucket: TokenBucket | undefined,
+  limit: RateLimit,
+  nowMicros: Micros,
+): { readonly startMicros: Micros; readonly endMicros: Micros } | undefined {
+  const [refillMicros, intervalMicros] = [getRefillMicros(bucket, limit, nowMicros), getIntervalMicros(limit)];
+  if (refillMicros === 0) return undefined;
+  const endMicros = nowMicros + (refillMicros % intervalMicros || intervalMicros);
+  return { startMicros: endMicros - intervalMicros, endMicros };
+}
+
 /** From now on, the bucket refills at this limit's rate. */
 export function applyLimit(bucket: TokenBucket | undefined, limit: RateLimit, nowMicros: Micros): TokenBucket {
   return {

@@ -19,7 +19,7 @@ const cloudDefaults: Detour = {
       title: 'One tenant’s bulk import',
       preset: 'noisy-tenant',
       minutes: 3,
-      say: 'Many customers, or **tenants**, share one queue. One of them imports 30 jobs at once, drawn as plain cards. One side is a fair queue, which SQS offers if each message names its tenant.',
+      say: 'Many customers, or **tenants**, share one queue. One of them imports 30 jobs at once, drawn as narrow grey cards. One side is a fair queue, which SQS offers if each message names its tenant.',
     },
     {
       kind: 'run',

@@ -1,0 +1,62 @@
+import { sumBy } from '../../utils/math.ts';
+import { getCentre } from '../parts/box.ts';
+import type { Tone } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
+
+/** `lost` is absent where no job can be lost. */
+export type OutcomeTallyProps = { readonly title: string; readonly done: number; readonly lost: number | undefined };
+
+type Part = { readonly text: string; readonly tone?: Tone; readonly isStrong: boolean };
+
+/** An album and a floor without their cards: how many jobs are done, and how many are lost. */
+export const outcomeTally: Shape<OutcomeTallyProps> = {
+  isRecord: true,
+  sizes: [{ name: 'box', width: [72, 92], height: [66, 66] }],
+  draw({ title, done, lost }, { box }, painter) {
+    const { unit } = painter;
+    painter.box(
+      box,
+      painter.outline({ fill: 'var(--background)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * unit }),
+    );
+    const counts: Part[] = [{ text: `${done} done`, isStrong: true }];
+    if (lost !== undefined)
+      counts.push({ text: `${lost} lost`, tone: lost > 0 ? 'failed' : 'soft', isStrong: lost > 0 });
+    const named: Part[] = [{ text: title, tone: 'soft', isStrong: false }, ...counts];
+    const centre = getCentre(box);
+    if (box.width > ROW_RATIO * box.height) {
+      const padding = 8 * unit;
+      const fits = (parts: readonly Part[]) =>
+        sumBy(parts, ({ text }) => painter.measureTightly(text) + padding) + padding <= box.width;
+      const parts = fits(named) ? named : counts;
+      const gap = (box.width - sumBy(parts, ({ text }) => painter.measureTightly(text))) / (parts.length + 1);
+      let x = box.x + gap;
+      for (const { text, ...style } of parts) {
+        painter.text({ x: x + painter.measureTightly(text) / 2, y: centre.y }, text, { ...style, anchor: 'middle' });
+        x += painter.measureTightly(text) + gap;
+      }
+      return;
+    }
+    const lineHeight = 1.3 * painter.fontSize();
+    const parts = named.length * lineHeight <= box.height ? named : counts;
+    parts.forEach(({ text, ...style }, i) => {
+      const label = painter.findFitting([text], box.width - 4 * unit) ?? text.split(' ')[0]!;
+      painter.text({ x: centre.x, y: centre.y + (i - (parts.length - 1) / 2) * lineHeight }, label, {
+        ...style,
+        anchor: 'middle',
+      });
+    });
+  },
+};
+
+/** A box that is this much wider than high has its parts in a row. */
+const ROW_RATIO = 3;
+
+/** The same in one line, for the place below a wide shape. */
+export const outcomeRow: Shape<OutcomeTallyProps> = {
+  ...outcomeTally,
+  sizes: [
+    { name: 'row', width: [200, 320], height: [36, 36] },
+    { name: 'short row', width: [150, 320], height: [30, 36] },
+    { name: 'slim row', width: [140, 200], height: [26, 26] },
+  ],
+};

@@ -1,4 +1,5 @@
-import type { Address } from '../simulation/kernel/types.ts';
+import { areConnected } from '../simulation/kernel/network.ts';
+import type { Address, Rule } from '../simulation/kernel/types.ts';
 import { clamp, round1 } from '../utils/math.ts';
 import type { Edge, SceneLayout } from './layout.ts';
 import {
@@ -30,9 +31,6 @@ export function getEdge(layout: SceneLayout, from: Address, to: Address, via?: s
 export const getEdgeKey = (from: Address, to: Address, via?: string): string =>
   via === undefined ? `${from}>${to}` : `${from}>${to} via ${via}`;
 
-/** As `via`: the edge that ends at the node itself, even if its pool shares one. */
-export const OWN_EDGE = 'own edge';
-
 /** Between a pool's cells and its frame, in layout units. */
 const POOL_PADDING = 7;
 
@@ -42,8 +40,17 @@ export function getPoolFrame({ group, placements }: PlacedGroup, unit: number): 
   return inflate(placements.map(({ box }) => box).reduce(union), POOL_PADDING * unit);
 }
 
-/** Where the edge between a pool's member and a node outside the pool ends. */
-function findPoolEnd({ groups, unit }: SceneLayout, address: Address, peer: Address): Placement | undefined {
+const isFaulty = (rules: readonly Rule[], a: Address, b: Address): boolean =>
+  !areConnected(rules, a, b) ||
+  rules.some((rule) => rule.kind === 'slowLink' && [a, b].includes(rule.from) && [a, b].includes(rule.to));
+
+/** Where the edge between a pool's member and a node outside the pool ends. A cut or slow link is not shared. */
+function findPoolEnd(
+  { groups, unit, rules = [] }: SceneLayout,
+  address: Address,
+  peer: Address,
+): Placement | undefined {
+  if (isFaulty(rules, address, peer)) return undefined;
   const pool = groups.find(
     ({ group: { isPool, members } }) => isPool && members.includes(address) && !members.includes(peer),
   );
@@ -52,16 +59,15 @@ function findPoolEnd({ groups, unit }: SceneLayout, address: Address, peer: Addr
 }
 
 function createEdge(layout: SceneLayout, from: Address, to: Address, via?: string): Edge | undefined {
-  const routeVia = via === OWN_EDGE ? undefined : via;
   const route = layout.routes?.find(
-    (one) => one.via === routeVia && ((one.from === from && one.to === to) || (one.from === to && one.to === from)),
+    (one) => one.via === via && ((one.from === from && one.to === to) || (one.from === to && one.to === from)),
   );
   if (route !== undefined) {
     const edge = edgeFromCurves(route.curves);
     return route.from === from ? edge : { ...edge, points: edge.points.toReversed() };
   }
   const getEnd = (address: Address, peer: Address) =>
-    (via === OWN_EDGE ? undefined : findPoolEnd(layout, address, peer)) ?? layout.placements.get(address);
+    findPoolEnd(layout, address, peer) ?? layout.placements.get(address);
   const [a, b] = [getEnd(from, to), getEnd(to, from)];
   if (a === undefined || b === undefined || a === b) return undefined;
   const isRing = layout.groups.some(({ group: { as, members, guests } }) => {

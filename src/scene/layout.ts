@@ -52,6 +52,8 @@ export type SceneLayout = {
   /** Something extends beyond `bounds`, or into the footer. */
   readonly overflows: boolean;
   readonly links: Links;
+  /** The network's faults, which decide whether a pool's member has an edge of its own. */
+  readonly rules?: readonly Rule[];
   /** As in `Arrangement`. */
   readonly routes?: readonly MessageRoute[];
   readonly isTight?: boolean;

@@ -45,7 +45,11 @@ describe('a bulk import', () => {
   });
 
   it('puts another tenant in front in a fair queue', () => {
-    expect(getQueuedIds(drawSide(getSide('noisy-tenant', 'second'), 4_150)).slice(0, 2).map(isImported)).toEqual([false, true]);
+    expect(
+      getQueuedIds(drawSide(getSide('noisy-tenant', 'second'), 4_150))
+        .slice(0, 2)
+        .map(isImported),
+    ).toEqual([false, true]);
   });
 
   it('shows 40 jobs of a larger import, and counts the rest', () => {
@@ -72,7 +76,9 @@ describe('rate limits', () => {
 
   it('draws a token bucket only with a dispatch rate', () => {
     expect(getLabels(drawSide(unlimited, 5_000), 'broker')).not.toContain('token bucket');
-    expect(getLabels(drawSide(limited, 0), 'broker')).toEqual(expect.arrayContaining(['token bucket', '2 tokens/s, holds 1', 'full']));
+    expect(getLabels(drawSide(limited, 0), 'broker')).toEqual(
+      expect.arrayContaining(['token bucket', '2 tokens/s, holds 1', 'full']),
+    );
   });
 
   it('counts down to the next token', () => {

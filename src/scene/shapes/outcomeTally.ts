@@ -10,7 +10,6 @@ type Part = { readonly text: string; readonly tone?: Tone; readonly isStrong: bo
 
 /** An album and a floor without their cards: how many jobs are done, and how many are lost. */
 export const outcomeTally: Shape<OutcomeTallyProps> = {
-  isRecord: true,
   sizes: [{ name: 'box', width: [72, 92], height: [66, 66] }],
   draw({ title, done, lost }, { box }, painter) {
     const { unit } = painter;

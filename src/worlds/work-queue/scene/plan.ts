@@ -35,8 +35,10 @@ export function planPicture(context: Context): PicturePlan {
   const hasBucket = getDispatchLimit(parameters) !== undefined;
   const hasQuota = parameters.dependencyConcurrency > 0 && parameters.dependencyRatePerSecond > 0;
   const isRateLimited = hasBucket || hasQuota;
+  // Workers that prefetch have lanes of their own, which need the width as much.
+  const needsWidth = parameters.fetchCount === 1 && canBackUp(context);
   return {
-    lane: hasImport ? 'tenants' : canBackUp(context) ? 'long' : 'short',
+    lane: hasImport ? 'tenants' : needsWidth ? 'long' : 'short',
     workers: chooseWorkers(context, { hasImport, isRateLimited }),
     hasBucket,
     hasQuota,
@@ -56,7 +58,7 @@ function chooseWorkers(
   return hasImport ? 'narrow' : 'full';
 }
 
-/** Whether more jobs may come to wait than a short lane holds, under today's settings or those that the script makes. */
+/** Whether more jobs may come to wait than a short lane holds, under the current settings or those that the script makes. */
 function canBackUp({ view: { parameters }, script = [], hasDesk }: Context): boolean {
   if (hasDesk) return true;
   if (parameters.itemCount !== 0 && parameters.itemCount <= SHORT_LANE_JOBS) return false;

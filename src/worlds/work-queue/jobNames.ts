@@ -12,11 +12,11 @@ const isBulk = (id: number, run: Run): boolean => run.ofJob(id).last('itemCreate
 /** "job 3", "an import job". */
 export const nameJob = (id: number, run: Run): string => nameJobs([id], run);
 
-/** "jobs 3 and 4", "2 import jobs", "an import job and job 3". */
+/** "jobs 3 and 4", "2 import jobs", or "3 jobs" if only some belong to an import. */
 export function nameJobs(ids: readonly number[], run: Run): string {
-  const numbered = ids.filter((id) => !isBulk(id, run));
-  const bulkCount = new Set(ids).size - new Set(numbered).size;
-  if (bulkCount === 0) return formatJobs(ids);
-  const bulk = bulkCount === 1 ? 'an import job' : formatCounted(bulkCount, 'import job');
-  return numbered.length === 0 ? bulk : `${bulk} and ${formatJobs(numbered)}`;
+  const all = [...new Set(ids)];
+  const bulkCount = all.filter((id) => isBulk(id, run)).length;
+  if (bulkCount === 0) return formatJobs(all);
+  if (all.length === 1) return 'an import job';
+  return formatCounted(all.length, bulkCount === all.length ? 'import job' : 'job');
 }

@@ -4,6 +4,7 @@ import { narrate } from '../../../src/analysis/narrate.ts';
 import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
 import { findSilentInstants } from '../../../src/narration/silentChanges.ts';
 import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
 import { explanationsByWorld } from '../../../src/worlds/explanations.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
@@ -62,6 +63,15 @@ test.each(['several-at-once', 'whole-batch', 'poison-with-limit', 'herd', 'at-mo
     expect(findFalseCaptions(scenario, captions)).toEqual([]);
   },
 );
+
+test('a caption about “an import job” has to be true of some job of the import', () => {
+  const scenario = getSideScenario(catalogue.presets.find(({ preset }) => preset === 'cloud-tasks-rate')!, 'first');
+  const { captions } = narrate(scenario, getWorld(scenario.world)!);
+  expect(findFalseCaptions(scenario, captions)).toEqual([]);
+  const refusal = captions.find(({ text }) => text.includes('an import job got a 429'))!;
+  const tooEarly = { ...refusal, text: 'An import job is lost.' };
+  expect(findFalseCaptions(scenario, [tooEarly])).toEqual([expect.stringContaining('is false')]);
+});
 
 test.each([
   ['The queue ran empty: 14 done, 6 lost.', true],

@@ -3,6 +3,7 @@ import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import type { CaptionVerifier } from './captionVerifier.ts';
 import { distributionVerifiers } from './distribution.ts';
 import { faultVerifiers } from './faults.ts';
+import type { GroundTruth } from './groundTruth.ts';
 import { GroundTruthRun } from './groundTruthRun.ts';
 import { leaderElectionVerifiers } from './leaderElection.ts';
 import { hasWrongPlural } from './plurals.ts';
@@ -23,6 +24,15 @@ const VERIFIERS: { readonly [world: string]: readonly CaptionVerifier[] } = {
 /** Their text comes from the event log or the scenario, not from a caption rule. */
 const QUOTING_RULES = ['action', 'parameterChanged', 'watch'];
 
+/** The jobs of an import have no numbers. A caption about one has to be true of some job of the import, all the time. */
+function getReadings(text: string, truth: GroundTruth): readonly string[] {
+  const counted = text.replaceAll(/(\d+) import jobs/g, '$1 jobs');
+  const [first = '', ...rest] = counted.split(/an import job/i);
+  if (rest.length === 0) return [counted];
+  const ids = [...truth.jobs('itemCreated', { isBulk: true })];
+  return ids.map((id) => [first, ...rest].join(`job ${id}`));
+}
+
 /** Checks each caption's text when it appears, and after every instant while it is on screen. */
 export function findFalseCaptions(scenario: Scenario, captions: readonly Caption[]): string[] {
   const run = new GroundTruthRun(scenario);
@@ -33,10 +43,12 @@ export function findFalseCaptions(scenario: Scenario, captions: readonly Caption
     const wording = ['streams', 'shared-state'].includes(scenario.world)
       ? text.replaceAll(/(?<=the )album/gi, 'result store')
       : text;
-    const claims = verifiers.flatMap(([pattern, check]) =>
-      [...wording.matchAll(pattern)].map(([clause, ...groups]) => ({ clause, groups, check })),
+    let readings = getReadings(wording, run.runUntil(atMs)).map((reading) =>
+      verifiers.flatMap(([pattern, check]) =>
+        [...reading.matchAll(pattern)].map(([clause, ...groups]) => ({ clause, groups, check })),
+      ),
     );
-    if (claims.length === 0) return `No verifier for “${text}”`;
+    if (!readings[0]?.length) return `No verifier for “${text}”`;
     if (hasWrongPlural(text)) return `Wrong plural in “${text}”`;
     for (
       let ms = atMs;
@@ -44,8 +56,9 @@ export function findFalseCaptions(scenario: Scenario, captions: readonly Caption
       ms = (run.simulation.nextAtMicros() ?? Infinity) / 1_000
     ) {
       const truth = run.runUntil(ms);
-      const falseClaim = claims.find(({ check, groups }) => !check(truth, ...groups));
-      if (falseClaim !== undefined) return `At ${ms} ms, “${falseClaim.clause}” is false in “${text}”`;
+      const falseClaims = readings.map((claims) => claims.find(({ check, groups }) => !check(truth, ...groups)));
+      readings = readings.filter((_, i) => falseClaims[i] === undefined);
+      if (readings.length === 0) return `At ${ms} ms, “${falseClaims[0]!.clause}” is false in “${text}”`;
     }
     return [];
   });

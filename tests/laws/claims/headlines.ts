@@ -72,6 +72,7 @@ const workQueue = {
   quietWaitMs: (truth: GroundTruth) => [done(truth), submitted(truth), undefined],
   letters: (truth: GroundTruth) => [done(truth), submitted(truth), countDeadLetters(truth)],
   calls: (truth: GroundTruth) => [done(truth), submitted(truth), lost(truth), rateOfCalls(truth)],
+  callsRefused: (truth: GroundTruth) => [count(truth, 'callRefused'), lost(truth)],
   done: (truth: GroundTruth) => [done(truth), submitted(truth), lost(truth)],
 };
 

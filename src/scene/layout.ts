@@ -401,7 +401,7 @@ function distribute(
 }
 
 /** The share of the spare length that a span takes if it grows first. The rest keeps the gaps wide enough for cards. */
-const FAVOURED_SHARE = 0.85;
+const FAVOURED_SHARE = 0.6;
 
 /** Raises the minimum of the span at index `favoured`, if there is one, before the others get their share. */
 function growFirst(

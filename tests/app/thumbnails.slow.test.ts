@@ -21,7 +21,12 @@ describe('thumbnails', () => {
   test('no label counts the finished or lost jobs', () => {
     const labels = [...ofWorlds.table, ...ofFailures.table].flatMap(({ text }) => text ?? []);
     expect(labels).toContain('album');
-    expect(labels.filter((text) => /\d of \d|\d lost/.test(text))).toEqual([]);
+    expect(labels.filter((text) => /\d of \d|\d (done|lost)/.test(text))).toEqual([]);
+  });
+
+  test('a queue that fills the picture is part of its detail', () => {
+    const labels = ofFailures.byPreset['noisy-tenant']!.marks.map((index) => ofFailures.table[index]!.text);
+    expect(labels).toContain('queue');
   });
 
   test('the error for an unknown preset names it', () => {

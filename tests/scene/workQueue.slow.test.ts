@@ -139,7 +139,7 @@ const SIZES = {
   phone: { ...SCREENS.phone.single, leastPx: 12, discPx: 0 },
 };
 
-const CHANGES: readonly (readonly [name: string, Scenario['parameters'], Scenario['script']?])[] = [
+const CHANGES: [name: string, parameters: Scenario['parameters'], script?: Scenario['script']][] = [
   ['no change', {}],
   ['one worker', { workers: 1 }],
   ['16 workers', { workers: 16 }],

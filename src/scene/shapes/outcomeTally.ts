@@ -4,7 +4,7 @@ import type { Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 /** `lost` is absent where no job can be lost. */
-export type OutcomeTallyProps = { readonly title: string; readonly done: number; readonly lost: number | undefined };
+type OutcomeTallyProps = { readonly title: string; readonly done: number; readonly lost: number | undefined };
 
 type Part = { readonly text: string; readonly tone?: Tone; readonly isStrong: boolean };
 

@@ -34,7 +34,7 @@ const served = inWords(herdParameters.dependencyConcurrency);
 
 export const herd = workQueueScenario('herd', {
   title: 'Everyone at the same moment',
-  watch: 'Watch the retries below the queue, and the photo store.',
+  watch: 'Watch the waiting retries, and the photo store.',
   parameters: { ...herdParameters, jitter: 'none' },
   script: herdScript,
   headline: 'calls',

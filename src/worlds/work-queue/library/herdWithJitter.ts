@@ -5,7 +5,7 @@ import { herdParameters, herdScript } from './herd.ts';
 
 export const herdWithJitter = workQueueScenario('herd-with-jitter', {
   title: 'Backoff with jitter',
-  watch: 'Watch the retries below the queue, and the photo store.',
+  watch: 'Watch the waiting retries, and the photo store.',
   parameters: { ...herdParameters, jitter: 'full' },
   script: herdScript,
   headline: 'calls',

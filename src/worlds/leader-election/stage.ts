@@ -52,6 +52,8 @@ export const stage: SceneDescription<LeaderElection> = {
       {
         // Under the desk, the album goes before the job list, which a user may want to kill.
         dropOrder: hasDesk ? 1 : 2,
+        // The backlog shows what a gap in leadership costs.
+        growsFirst: true,
         groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))],
       },
       {

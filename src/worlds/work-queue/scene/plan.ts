@@ -15,12 +15,16 @@ export type PicturePlan = {
   readonly hasBucket: boolean;
   /** The photo store has a rate limit. */
   readonly hasQuota: boolean;
+  /** The run has so few jobs that an ordinary album would stay almost empty. */
+  readonly hasFewJobs: boolean;
   /** A tally replaces the album and the floor. */
   readonly hasTally: boolean;
 };
 
 /** With this many workers, their links would hide everything else. */
 const MIN_POOL_SIZE = 7;
+/** Links to a photo store cross those to the album, so fewer workers suffice. */
+const MIN_POOL_SIZE_WITH_STORE = 6;
 /** The jobs that a short lane holds. */
 const SHORT_LANE_JOBS = 4;
 /** Above this utilization, a failure or a burst is enough for a backlog. */
@@ -42,6 +46,7 @@ export function planPicture(context: Context): PicturePlan {
     workers: chooseWorkers(context, { hasImport, isRateLimited }),
     hasBucket,
     hasQuota,
+    hasFewJobs: hasFewJobs(context),
     hasTally: hasImport || hasQuota,
   };
 }
@@ -54,14 +59,19 @@ function chooseWorkers(
   if (isRateLimited) return 'pool';
   // The desk's tools pick single workers and their links.
   if (hasDesk) return 'named';
-  if (parameters.workers >= MIN_POOL_SIZE) return 'pool';
+  const minPoolSize = parameters.dependencyConcurrency > 0 ? MIN_POOL_SIZE_WITH_STORE : MIN_POOL_SIZE;
+  if (parameters.workers >= minPoolSize) return 'pool';
   return hasImport ? 'narrow' : 'full';
 }
 
+const hasFewJobs = ({ view: { parameters }, hasDesk }: Context): boolean =>
+  !hasDesk && parameters.itemCount !== 0 && parameters.itemCount <= SHORT_LANE_JOBS;
+
 /** Whether more jobs may come to wait than a short lane holds, under the current settings or those that the script makes. */
-function canBackUp({ view: { parameters }, script = [], hasDesk }: Context): boolean {
+function canBackUp(context: Context): boolean {
+  const { view: { parameters }, script = [], hasDesk } = context;
   if (hasDesk) return true;
-  if (parameters.itemCount !== 0 && parameters.itemCount <= SHORT_LANE_JOBS) return false;
+  if (hasFewJobs(context)) return false;
   const stalls = script.some((entry) => entry.do === 'outage' || (entry.do === 'crash' && entry.target === BROKER));
   const scripted = script.flatMap((entry) =>
     entry.do === 'set' ? { ...parameters, [String(entry.parameter)]: entry.value } : [],

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { SIDES } from '../simulation/scenarios/compare.ts';
 import { STAGE_VIEWS } from '../simulation/scenarios/stageView.ts';
 import { LIVE_LIMITS } from './limits.ts';
 
@@ -68,9 +69,11 @@ const lessonLocation = v.strictObject({
   own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link })),
 });
 
-/** The presenter's stage view, and the address of the selected process. */
+/** The presenter's stage view and choices in a comparison, and the address of the selected process. */
 const view = v.strictObject({
   stageView: v.picklist(STAGE_VIEWS),
+  selectedSide: v.optional(v.picklist(SIDES)),
+  showsBoth: v.optional(v.boolean()),
   selected: v.optional(v.pipe(v.string(), v.maxLength(100))),
 });
 

@@ -21,11 +21,20 @@ const NON_DELEGATED_ACTIONS: readonly string[] = [
 ] satisfies readonly (keyof SessionActions)[];
 
 /** The state that the second session copies from the first. */
-const getSharedState = ({ speed, isAutoSpeed, slowMotion, selection }: SessionState) => ({
+const getSharedState = ({
   speed,
   isAutoSpeed,
   slowMotion,
   selection,
+  selectedSide,
+  highlightedAddresses,
+}: SessionState) => ({
+  speed,
+  isAutoSpeed,
+  slowMotion,
+  selection,
+  selectedSide,
+  highlightedAddresses,
 });
 
 const comparisons = new WeakMap<Session, ComparisonStore>();

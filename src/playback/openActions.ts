@@ -89,6 +89,8 @@ export function createOpenActions(core: SessionCore): OpenActions {
           previousRun: undefined,
           selection: undefined,
           stageView: at?.stageView ?? 'picture',
+          selectedSide: at?.selectedSide ?? 'first',
+          showsBoth: at?.showsBoth,
           notice: undefined,
         },
       );

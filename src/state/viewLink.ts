@@ -6,16 +6,30 @@ import { getShownView } from './offeredViews.ts';
 import { DESK_PANEL_ID } from './panelIds.ts';
 
 /**
- * The link keys that reproduce the stage's view and the desk. They include the selected process where it determines
+ * The link keys that reproduce the stage's view, a comparison's sides and the desk. They include the selected process where it determines
  * what is shown: a statechart, a lane, or the desk's pane.
  */
-export function getViewKeys(state: SessionState): Pick<LinkView, 'stageView' | 'selection' | 'panel'> {
+export function getViewKeys(state: SessionState): LinkView {
   const { selection, world, hasDesk, scenario } = state;
   const stageView = getShownView(state);
   const showsSelection = stageView === 'picture' ? hasDesk : stageView !== 'result';
   return {
     ...(stageView !== 'picture' && { stageView }),
+    ...getSideKeys(state),
     ...(showsSelection && selection?.kind === 'address' && isAddress(world, selection.id) && { selection }),
     ...(hasDesk && !isSandbox(scenario) && { panel: DESK_PANEL_ID }),
+  };
+}
+
+/** The user's choices in a comparison, where they differ from the defaults. */
+export function getSideKeys({
+  scenario,
+  selectedSide,
+  showsBoth,
+}: SessionState): Pick<LinkView, 'selectedSide' | 'showsBoth'> {
+  if (scenario.compare === undefined) return {};
+  return {
+    ...(selectedSide !== 'first' && { selectedSide }),
+    ...(showsBoth !== undefined && { showsBoth }),
   };
 }

@@ -12,7 +12,8 @@ import { useSession } from '../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../features/panels/whyStore.ts';
 import { getComparison } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
-import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
+import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { createLink } from '../../state/links.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { hasBegun } from '../../state/runProgress.ts';
@@ -57,10 +58,9 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   const paneAddress = usePaneAddress();
   const comparison = getComparison(session);
   const second = useSecondSession(session);
-  const [selectedSide, setSelectedSide] = useState<SideName>('first');
   // An embed has no switch: its author chose the view.
   const stageView = useSession(getShownView);
-  const showsTwoPictures = second !== undefined && stageView === 'picture';
+  const showsComparison = second !== undefined && stageView === 'picture';
   const StageComponent = STAGE_COMPONENTS[stageView];
   // Load the caption chunk only when there is something to show.
   const needsCaption =
@@ -77,10 +77,10 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(
-    (scenario: Scenario, viewMicros?: number) => {
-      const href = createLink(scenario, { theme, ui, stageView });
+    (scenario: Scenario, viewMicros?: number, choice?: StageChoice) => {
+      const href = createLink(scenario, { theme, ui, stageView, ...choice });
       if (href === undefined) return;
-      session.getState().open(scenario, { viewMicros, stageView });
+      session.getState().open(scenario, { viewMicros, stageView, ...choice });
       session.getState().play();
       // Replace the entry, because the Back button belongs to the host page.
       history.replaceState(history.state, '', href);
@@ -92,17 +92,12 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
   return (
     <CanRevealAnswersContext value={neverRevealAnswers}>
       <div className={styles.layout} style={{ '--unit': unit } as CSSProperties}>
-        <div className={cx(styles.stage, showsTwoPictures && styles.sides)}>
+        <div className={cx(styles.stage, showsComparison && styles.sides)}>
           <PanelBoundary name="the stage">
-            {!showsTwoPictures ? (
+            {!showsComparison ? (
               <StageComponent insets={insets} onController={setSceneController} />
             ) : (
-              <ComparisonView
-                second={second}
-                isPhone={isSmall}
-                selectedSide={selectedSide}
-                onSelectSide={setSelectedSide}
-              />
+              <ComparisonView second={second} isPhone={isSmall} />
             )}
           </PanelBoundary>
           {paneAddress !== undefined && <Pane address={paneAddress} className={styles.pane} />}

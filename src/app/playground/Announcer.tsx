@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { scrubbing } from '../../features/panels/scrubbing.ts';
 import { isMoving, subscribeThrottled } from '../../features/panels/sessionThrottle.ts';
+import { useSelectedSession } from '../../features/panels/useSecondSession.ts';
 import { useSessionStore } from '../../features/panels/useSession.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { formatDuration, VisuallyHidden } from '../../ui/index.ts';
@@ -12,9 +13,10 @@ const DEBOUNCE_MS = 300;
 
 /**
  * Live region for screen readers: at most one sentence every two seconds, and none while the user scrubs the timeline.
+ * In a comparison, it follows the selected side.
  */
 export function Announcer() {
-  const session = useSessionStore();
+  const session = useSelectedSession(useSessionStore());
   const [text, setText] = useState('');
   useEffect(() => {
     let announcedAtMs = Number.NEGATIVE_INFINITY;
@@ -36,9 +38,8 @@ export function Announcer() {
       violated = getViolatedTitles(state);
       const broken = state.playing ? violated.find((title) => !violatedBefore.includes(title)) : undefined;
       if (broken !== undefined) {
-        scheduleAnnouncement(
-          Math.max(0, announcedAtMs + MIN_INTERVAL_MS - performance.now()),
-          () => `Violated: ${broken}.`,
+        scheduleAnnouncement(Math.max(0, announcedAtMs + MIN_INTERVAL_MS - performance.now()), () =>
+          withSideLabel(state, `Violated: ${broken}.`),
         );
       } else if (!isMoving(state) && (isMoving(before) || state.viewMicros !== before.viewMicros)) {
         scheduleAnnouncement(DEBOUNCE_MS, () => summarize(session.getState()));
@@ -46,6 +47,7 @@ export function Announcer() {
     });
     return () => {
       clearTimeout(timer);
+      setText('');
       unsubscribe();
     };
   }, [session]);
@@ -67,5 +69,11 @@ function summarize(state: SessionState): string | undefined {
   const broken = getViolatedTitles(state);
   const ends = state.viewMicros >= state.untilMicros && !state.hasDesk ? ' The run ends here.' : '';
   const violationText = broken.length === 0 ? '' : ` Violated: ${broken.join(', ')}.`;
-  return `At ${formatDuration(state.viewMicros)}: ${headline.replaceAll(' · ', ', ')}.${violationText}${ends}`;
+  return withSideLabel(
+    state,
+    `At ${formatDuration(state.viewMicros)}: ${headline.replaceAll(' · ', ', ')}.${violationText}${ends}`,
+  );
 }
+
+const withSideLabel = ({ scenario: { compare }, side }: SessionState, text: string): string =>
+  compare === undefined ? text : `${compare[side].label}: ${text}`;

@@ -14,10 +14,9 @@ import { canHaveDesk } from '../../playback/freePlay.ts';
 import { afterSeek, createSession, type Session } from '../../playback/session.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import type { LinkView, OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
-import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
@@ -125,8 +124,12 @@ function PlaygroundContent({
 
   const { isFollowing } = useFollowing();
   // For a participant who follows the presenter, the link names only the run. The presenter sends the view separately.
-  const showView = useEffectEvent((target: Session, stageView: StageView | undefined) => {
-    if (stageView !== undefined || !isFollowing) target.getState().setStageView(stageView ?? 'picture');
+  const showView = useEffectEvent((target: Session, { stageView, selectedSide, showsBoth }: LinkView) => {
+    const { setStageView, selectSide, setShowsBoth } = target.getState();
+    if (stageView !== undefined || !isFollowing) setStageView(stageView ?? 'picture');
+    if (isFollowing) return;
+    selectSide(selectedSide ?? 'first');
+    setShowsBoth(showsBoth);
   });
 
   // The presenter also decides what is open and whether it plays, so the link only mirrors that.
@@ -170,7 +173,7 @@ function PlaygroundContent({
       state.seek(viewMicros);
     const { theme, ui } = view;
     urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui } };
-    showView(activeSession, view.stageView);
+    showView(activeSession, view);
     const isAsked = autoplayRequest.take() && !isUnanswered(scenario, live);
     if (isAsked || (hasDesk && isLinkInControl() && playsOnOpening(view))) activeSession.getState().play();
     const { selection } = view;

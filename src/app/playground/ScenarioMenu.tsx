@@ -112,7 +112,7 @@ export function ScenarioMenu({ menu, onOpen, onEditQuestion, firstItems = [] }: 
       .filter((counterpart) => counterpart !== opened && areComparable(opened, counterpart))
       .map((counterpart) => ({
         id: `beside-${counterpart.preset}`,
-        label: `Beside “${counterpart.title}”`,
+        label: `Compare with “${counterpart.title}”`,
         sentence: 'Both runs on one clock.',
         onSelect: () => onOpen(sideBySide(libraryPreset ?? opened, counterpart)),
       })),

@@ -6,7 +6,6 @@ import { isShallowEqual, useSession, useSessionStore } from '../../features/pane
 import { CanSwitchViewContext } from '../../features/panels/viewSwitching.ts';
 import type { Session } from '../../playback/session.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
-import type { SideName } from '../../simulation/scenarios/types.ts';
 import { getOfferedViews, getShownView } from '../../state/offeredViews.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import { ComparisonView, STAGE_COMPONENTS } from './stageViews.ts';
@@ -57,12 +56,10 @@ type StageContentProps = {
   readonly view: StageViewState;
   /** The other run of a comparison. */
   readonly secondSession: Session | undefined;
-  readonly selectedSide: SideName;
-  readonly onSelectSide: (side: SideName) => void;
 };
 
-/** The run in its current view, or both runs of a comparison. */
-export function StageContent({ mode, hasCaption, view, secondSession, selectedSide, onSelectSide }: StageContentProps) {
+/** The run in its current view, or the pictures of a comparison. */
+export function StageContent({ mode, hasCaption, view, secondSession }: StageContentProps) {
   const isPhone = useIsPhone();
   const fontScale = useFontScale();
   const isGame = mode === 'game';
@@ -80,15 +77,7 @@ export function StageContent({ mode, hasCaption, view, secondSession, selectedSi
     [isGame, hasActionRow, fontScale, bottomPx],
   );
   if (secondSession !== undefined && view.current === 'picture')
-    return (
-      <ComparisonView
-        second={secondSession}
-        isPhone={isPhone}
-        hasCaption={hasCaption}
-        selectedSide={selectedSide}
-        onSelectSide={onSelectSide}
-      />
-    );
+    return <ComparisonView second={secondSession} isPhone={isPhone} hasCaption={hasCaption} />;
   const View = STAGE_COMPONENTS[view.current];
   return (
     <PanelBoundary name="the stage">

@@ -2,6 +2,7 @@ import { askAboutStatus } from '../../features/desk/askAboutStatus.ts';
 import { tapNthNode } from '../../features/panels/actions.ts';
 import { isEditingRemark } from '../../features/panels/remarkStore.ts';
 import { matchShortcut } from '../../features/panels/shortcuts.ts';
+import { getSelectedSession } from '../../features/panels/sides.ts';
 import { runTransportShortcut } from '../../features/panels/transportKeys.ts';
 import { askWhy } from '../../features/panels/whyStore.ts';
 import { getDefaultWhySubject } from '../../features/panels/whySubject.ts';
@@ -50,9 +51,10 @@ export function handleShortcut(
     // Under the desk, an old violation is no reason to ask.
     const { hasDesk, selection } = session.getState();
     if (hasDesk && askAboutStatus(session)) return;
-    const about = hasDesk && selection === undefined ? undefined : getDefaultWhySubject(session);
+    const side = getSelectedSession(session);
+    const about = hasDesk && selection === undefined ? undefined : getDefaultWhySubject(side);
     if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });
-    else askWhy(session, about);
+    else askWhy(side, about);
     return;
   }
   if (runTransportShortcut(session, id)) return;

@@ -3,7 +3,7 @@ import type { StageId } from '../../curriculum/lesson.ts';
 import { toFreePlay } from '../../playback/freePlay.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import type { OpenedLink, StageChoice } from '../../simulation/scenarios/linkFormat.ts';
 import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
@@ -56,11 +56,11 @@ export function useNavigation(
     const isInLesson = () => lesson !== undefined || getLessonState().step !== undefined;
 
     /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. The step stays. */
-    function openScenario(scenario: Scenario, viewMicros?: Micros, stageView?: StageView): void {
-      const fragment = createLink(scenario, { theme, stageView });
+    function openScenario(scenario: Scenario, viewMicros?: Micros, choice?: StageChoice): void {
+      const fragment = createLink(scenario, { theme, ...choice });
       if (fragment === undefined) return;
       const { lesson: custom, step } = getLessonState();
-      session.getState().open(scenario, { viewMicros, stageView, hasDesk: isSandbox(scenario) && !isInLesson() });
+      session.getState().open(scenario, { viewMicros, ...choice, hasDesk: isSandbox(scenario) && !isInLesson() });
       if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
       pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, step?.id ?? lesson?.step), {
         lesson: custom,

@@ -1,7 +1,7 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import type { Challenge } from '../../curriculum/challenge.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import type { StageView } from '../../simulation/scenarios/stageView.ts';
+import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 
 export type TextFieldProps = { readonly id: string; readonly children?: ReactNode };
@@ -15,7 +15,7 @@ export type ExerciseProps = {
 /** What lesson components need from the page that hosts them. */
 export type LessonHost = {
   /** Opens a scenario. With `viewMicros`, plays it from that time. */
-  readonly onOpen: (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) => void;
+  readonly onOpen: (scenario: Scenario, viewMicros?: Micros, choice?: StageChoice) => void;
 };
 
 export const LessonHostContext = createContext<LessonHost>({ onOpen: () => {} });

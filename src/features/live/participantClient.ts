@@ -197,9 +197,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   function applyView(session: Session): void {
     if (!isFollowing() || view === undefined) return;
     appliedView = view;
-    const { setStageView, select } = session.getState();
+    const { setStageView, select, selectSide, setShowsBoth } = session.getState();
     select(view.selected === undefined ? undefined : { kind: 'address', id: view.selected });
     setStageView(view.stageView);
+    selectSide(view.selectedSide ?? 'first');
+    setShowsBoth(view.showsBoth);
   }
 
   /** Brings this page to the presenter's run, view and moment. */

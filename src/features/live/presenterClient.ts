@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
+import { shallow } from 'zustand/vanilla/shallow';
 import type {
   PresenterClock,
   PresenterLocation,
@@ -21,6 +22,7 @@ import { createLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
+import { getSideKeys } from '../../state/viewLink.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../presenter/notesChannel.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
@@ -229,10 +231,12 @@ export function createPresenterClient(
     queueMicrotask(showSubmissions);
   }
 
-  function sendView({ stageView, selection }: SessionState): void {
+  function sendView(state: SessionState): void {
+    const { stageView, selection } = state;
     const selected = selection?.kind === 'address' ? selection.id : undefined;
-    if (sentView?.stageView === stageView && sentView.selected === selected) return;
-    sentView = { stageView, selected };
+    const view = { stageView, selected, ...getSideKeys(state) };
+    if (shallow(sentView, view)) return;
+    sentView = view;
     pending = { ...pending, view: sentView };
     send();
   }

@@ -1,10 +1,18 @@
 import { getComparison } from '../../playback/comparison.ts';
 import type { Session } from '../../playback/session.ts';
+import type { SessionState } from '../../playback/types.ts';
 import type { SideName } from '../../simulation/scenarios/types.ts';
 
 /** The session that plays one side of the page's comparison. */
 export const getSideSession = (first: Session, side: SideName): Session =>
   (side === 'second' && getComparison(first).getState().second) || first;
+
+/** The only side of a comparison that the stage shows. Undefined if it shows both, or a single run. */
+export const getSoleSide = ({ scenario, isOneSideShown, selectedSide }: SessionState): SideName | undefined =>
+  isOneSideShown && scenario.compare !== undefined ? selectedSide : undefined;
+
+/** The session of a comparison's selected side, or of the single run. */
+export const getSelectedSession = (first: Session): Session => getSideSession(first, first.getState().selectedSide);
 
 /** Whether this side has violated the invariant so far. */
 export const isViolated = (session: Session, invariantId: string | undefined): boolean =>

@@ -6,3 +6,10 @@ import type { Session } from '../../playback/session.ts';
 export function useSecondSession(first: Session): Session | undefined {
   return useStore(getComparison(first), (state) => state.second);
 }
+
+/** The session of a comparison's selected side, or of the single run. */
+export function useSelectedSession(first: Session): Session {
+  const second = useSecondSession(first);
+  const isSecondSelected = useStore(first, (state) => state.selectedSide === 'second');
+  return (isSecondSelected && second) || first;
+}

@@ -4,6 +4,7 @@ import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { Button, lazyModule, NewVersionError } from '../../ui/index.ts';
 import { createClipRenderer } from '../panels/Stage/clipRenderer.ts';
+import { getSoleSide } from '../panels/sides.ts';
 import { canEncodeMp4, GIF, MP4 } from './clip/formats.ts';
 import { CLIP_SECONDS, getClipStartMicros } from './clip/frames.ts';
 import { ShareOption } from './ShareOption.tsx';
@@ -54,6 +55,7 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
         viewMicros: getClipStartMicros(snapshot),
         hasDesk: snapshot.hasDesk,
         showsResult: getShownView(snapshot) === 'result',
+        soleSide: getSoleSide(snapshot),
       };
       const renderer = await createClipRenderer(clipSource, size, true);
       try {

@@ -4,6 +4,7 @@ import { createLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
+import { getSideKeys } from '../../state/viewLink.ts';
 import { canCopyPictures, copyPicture, copyText } from '../../ui/clipboard.ts';
 import { Button } from '../../ui/index.ts';
 import { embedLinkInPng } from './pictureLink.ts';
@@ -17,7 +18,11 @@ export function PictureOption({ snapshot, runUrl, picture, setStatus }: ShareOpt
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = snapshot;
   const viewMs = Math.round(viewMicros) / 1000;
-  const link = createLink(scenario, { viewMs, ...(getShownView(snapshot) === 'result' && { stageView: 'result' }) });
+  const link = createLink(scenario, {
+    viewMs,
+    ...getSideKeys(snapshot),
+    ...(getShownView(snapshot) === 'result' && { stageView: 'result' }),
+  });
   // An imported log may exceed the maximum link length.
   const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;
   const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;

@@ -4,6 +4,7 @@ import { getLoadedPreset } from '../../state/catalogues.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { StatusLine } from '../../ui/index.ts';
 import { createClipRenderer } from '../panels/Stage/clipRenderer.ts';
+import { getSoleSide } from '../panels/sides.ts';
 import { ClipOption } from './ClipOption.tsx';
 import { EmbedOption } from './EmbedOption.tsx';
 import { PictureOption } from './PictureOption.tsx';
@@ -51,7 +52,7 @@ async function renderPicture(snapshot: SessionState): Promise<Blob> {
   const { world, scenario, viewMicros, hasDesk, stoppedBecause: why, highlightedAddresses: at } = snapshot;
   const showsResult = getShownView(snapshot) === 'result';
   const renderer = await createClipRenderer(
-    { world, scenario, getPreset: getLoadedPreset, viewMicros, hasDesk, showsResult },
+    { world, scenario, getPreset: getLoadedPreset, viewMicros, hasDesk, showsResult, soleSide: getSoleSide(snapshot) },
     PICTURE_SIZE,
   );
   try {

@@ -1,30 +1,36 @@
 import { formatDuration } from '../../format/format.ts';
 import { isAddress } from './addresses.ts';
 import { type Catalogue, findPreset, findWorld, getPresetIds } from './catalogue.ts';
-import { withSeed } from './compare.ts';
+import { SIDES, withSeed } from './compare.ts';
 import { ENGINE_VERSION, isCorrected } from './engine.ts';
 import { isTracker, normaliseLink } from './normaliseLink.ts';
 import { MAX_SEED } from './scriptValidation.ts';
 import { STAGE_VIEWS, type StageView } from './stageView.ts';
-import type { Checked, Scenario, World } from './types.ts';
-import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
+import type { Checked, Scenario, SideName, World } from './types.ts';
+import { accept, describeValue, didYouMean, findClosestMatch, formatAlternatives, refuse } from './validation.ts';
 
 /** Longer links are rejected unread. */
 export const MAX_LINK_LENGTH = 20_000;
 
 const THEMES = ['light', 'dark', 'projector'] as const;
 
-/** A link's view state: playhead, selection, stage view, open panel and theme. */
+/** A link's view state: playhead, selection, stage view, sides of a comparison, open panel and theme. */
 export type LinkView = {
   readonly viewMs?: number;
   readonly selection?:
     | { readonly kind: 'address'; readonly id: string }
     | { readonly kind: 'item'; readonly id: number };
   readonly stageView?: StageView;
+  readonly selectedSide?: SideName;
+  /** Whether a comparison shows both sides. Absent unless the user chose. */
+  readonly showsBoth?: boolean;
   readonly panel?: string;
   readonly theme?: (typeof THEMES)[number];
   readonly ui?: string;
 };
+
+/** What the stage shows of a run. */
+export type StageChoice = { readonly [key in 'stageView' | 'selectedSide' | 'showsBoth']?: LinkView[key] | undefined };
 
 /** A parsed link. `notice` explains why the run may differ from what the sender saw. */
 export type OpenedLink = {
@@ -49,7 +55,8 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const VIEW_KEYS = ['t', 'sel', 'view', 'p', 'theme', 'ui'] as const;
+const COMPARISON_KEYS = ['side', 'both'] as const;
+const VIEW_KEYS = ['t', 'sel', 'view', ...COMPARISON_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
 /** The keys that the home page's URL (`#/?…`) also accepts. */
@@ -128,7 +135,7 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
     if (!known.includes(key)) {
       const suggestion = key.length > 1 ? didYouMean(key, known) : '';
       // Our links end with `e` or `d`, so later keys were added by others. A shorter key may be a damaged `d`.
-      if (keys.has('e') && equals >= MIN_FOREIGN_KEY_LENGTH && suggestion === '') {
+      if (keys.has('e') && equals >= MIN_FOREIGN_KEY_LENGTH && !isMisspelt(key, known)) {
         ignored.push(part);
         continue;
       }
@@ -153,6 +160,12 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
 }
 
 const MIN_FOREIGN_KEY_LENGTH = 3;
+
+/** Sites append keys such as `sid` and `site`, so a resemblance to a comparison's keys doesn't count. */
+function isMisspelt(key: string, known: readonly string[]): boolean {
+  const candidates = known.filter((candidate) => !COMPARISON_KEYS.some((other) => other === candidate));
+  return findClosestMatch(key, candidates) !== undefined;
+}
 
 function readEngine(keys: ReadonlyMap<string, string>): Checked<number> {
   const text = keys.get('e');
@@ -236,6 +249,16 @@ export function readView(
         view.stageView = stageView;
         break;
       }
+      case 'side': {
+        const side = SIDES.find((candidate) => candidate === text);
+        if (side === undefined) return refused(formatAlternatives(SIDES));
+        view.selectedSide = side;
+        break;
+      }
+      case 'both':
+        if (text !== 'on' && text !== 'off') return refused('on or off');
+        view.showsBoth = text === 'on';
+        break;
       case 'p':
         if (!ID_PATTERN.test(text)) return refused('the name of a panel');
         view.panel = text;

@@ -118,6 +118,8 @@ function viewParts(view: LinkView): readonly Part[] {
     ['t', view.viewMs === undefined ? undefined : String(view.viewMs)],
     ['sel', view.selection === undefined ? undefined : String(view.selection.id)],
     ['view', view.stageView === 'picture' ? undefined : view.stageView],
+    ['side', view.selectedSide === 'first' ? undefined : view.selectedSide],
+    ['both', view.showsBoth === undefined ? undefined : view.showsBoth ? 'on' : 'off'],
     ['p', view.panel],
     ['theme', view.theme],
     ['ui', view.ui],

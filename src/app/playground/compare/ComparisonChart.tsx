@@ -13,9 +13,10 @@ import styles from './ComparisonChart.module.css';
 const HEIGHT = 6;
 const MARGIN = { left: 3.25, right: 1.5, top: 0.5, bottom: 1.25 };
 
-/** Plots the headline metric of both sides over time in one chart. It is one line of a world's chart, so the title names that line. */
+/** Plots the number on both sides' tabs over time. It is one line of a world's chart, so the title names that line. */
 export function ComparisonChart({ second }: { readonly second: Session }) {
   const first = useHeadlineSeries();
+  if (first === undefined) return null;
   return (
     <SessionContext value={second}>
       <Chart first={first} />
@@ -23,17 +24,17 @@ export function ComparisonChart({ second }: { readonly second: Session }) {
   );
 }
 
-/** The series of the headline metric, or the world's first series if that metric has none. */
+/** The series of the number on the side's tab, if it has one. */
 function useHeadlineSeries(): ChartSeries | undefined {
   const series = useSession((state) => state.frontier.series());
   const world = useSession((state) => state.world);
   const headline = useSession((state) => state.scenario.headline) ?? '';
-  const ids = useMemo(() => getHeadlineMetricIds(world, headline), [world, headline]);
-  return ids.flatMap((id) => series.find((candidate) => candidate.id === id) ?? [])[0] ?? series[0];
+  const metricId = useMemo(() => findTabMetricId(world, headline), [world, headline]);
+  return series.find(({ id }) => id === metricId);
 }
 
-/** Returns the IDs of the metrics that a headline reads, in order, by spying on `Map.get`. */
-function getHeadlineMetricIds(world: World, headline: string): readonly string[] {
+/** Returns the first metric that a tab's headline reads, by spying on `Map.get`. */
+function findTabMetricId(world: World, headline: string): string | undefined {
   const accessedIds: string[] = [];
   const metrics = new Map<string, MetricValue>();
   metrics.get = (id) => {
@@ -41,8 +42,7 @@ function getHeadlineMetricIds(world: World, headline: string): readonly string[]
     return undefined;
   };
   world.headline(headline, metrics, true);
-  world.headline(headline, metrics);
-  return [headline, ...accessedIds];
+  return accessedIds[0];
 }
 
 /** The time axis doubles whenever the playhead reaches its end, so that the lines fill it, and it rarely moves. */
@@ -50,7 +50,7 @@ function getAxisEnd({ viewMicros, untilMicros }: SessionState): number {
   return [untilMicros / 4, untilMicros / 2].find((endMicros) => endMicros >= viewMicros) ?? untilMicros;
 }
 
-function Chart({ first }: { readonly first: ChartSeries | undefined }) {
+function Chart({ first }: { readonly first: ChartSeries }) {
   const second = useHeadlineSeries();
   const sides = useSession((state) => state.scenario.compare);
   const untilMicros = useSession(getAxisEnd);
@@ -60,7 +60,6 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
   const innerHeight = (HEIGHT - MARGIN.top - MARGIN.bottom) * text;
   const chart = useMemo(
     () =>
-      first &&
       second &&
       layoutChart([first, { ...second, id: 'second' }], [], { width: innerWidth, height: innerHeight, untilMicros }),
     [first, second, innerWidth, innerHeight, untilMicros],
@@ -68,11 +67,9 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
   return (
     <figure ref={box} className={styles.chart}>
       <figcaption className={styles.title}>
-        {first && (
-          <span>
-            {first.chart} <strong>{first.label}</strong>
-          </span>
-        )}
+        <span>
+          {first.chart} <strong>{first.label}</strong>
+        </span>
         {(['first', 'second'] as const).map((side, index) => (
           <span key={side} className={styles.side}>
             <svg className={styles.key} viewBox="0 0 28 4" aria-hidden="true">

@@ -1,46 +1,51 @@
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
+import type { Session } from '../../../playback/session.ts';
+import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
+import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import type { ParameterDescription, Scenario, SideName, World } from '../../../simulation/scenarios/types.ts';
-import { MenuButton } from '../../../ui/index.ts';
+import { getLoadedPreset, getPairedScenarios } from '../../../state/catalogues.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { MenuButton, type MenuItem } from '../../../ui/index.ts';
 
-export type SideMenuProps = {
-  readonly side: SideName;
-  /** Whether the drawers show this side. */
-  readonly isSelected: boolean;
-  readonly onSelect: () => void;
-  readonly className?: string | undefined;
-};
+type SideMenuProps = { readonly side: SideName; readonly className?: string | undefined };
 
-/** A side's name, with a menu to change what it compares or to show it in the drawers. */
-export function SideMenu({ side, isSelected, onSelect, className }: SideMenuProps) {
+/** The menu on a side's tab: it changes what that side compares, or ends the comparison. */
+export function SideMenu({ side, className }: SideMenuProps) {
   const session = useSessionStore();
   const scenario = useSession((state) => state.scenario);
   const world = useSession((state) => state.world);
+  const { isFollowing } = useFollowing();
   const sideConfig = scenario.compare?.[side];
-  if (sideConfig === undefined) return null;
+  // The presenter decides what is compared.
+  if (sideConfig === undefined || isFollowing) return null;
   const choice = getDifferingChoice(world, scenario);
+  const choiceItems = (choice?.choices ?? []).map(
+    ({ value, label, sentence }): MenuItem => ({
+      id: value,
+      label,
+      sentence,
+      checked: sideConfig.parameters?.[choice!.name] === value,
+      onSelect() {
+        const { changeSide, selectSide } = session.getState();
+        changeSide(side, { ...sideConfig, label, parameters: { [choice!.name]: value } });
+        selectSide(side);
+      },
+    }),
+  );
+  const continueItem = {
+    id: 'alone',
+    label: 'Continue with this side only',
+    onSelect: () => continueAlone(session, side),
+  };
   return (
     <MenuButton
       kind="plain"
+      size="small"
       className={className}
-      label={sideConfig.label}
-      items={[
-        {
-          id: 'drawers',
-          label: 'Show this side in the drawers',
-          sentence: 'Its guarantees, charts and events.',
-          checked: isSelected,
-          onSelect,
-        },
-        ...(choice === undefined ? [] : ['line' as const]),
-        ...(choice?.choices ?? []).map(({ value, label, sentence }) => ({
-          id: value,
-          label,
-          sentence,
-          checked: sideConfig.parameters?.[choice!.name] === value,
-          onSelect: () =>
-            session.getState().changeSide(side, { ...sideConfig, label, parameters: { [choice!.name]: value } }),
-        })),
-      ]}
+      label={`Options for “${sideConfig.label}”`}
+      hideLabel
+      icon={<span aria-hidden="true">▾</span>}
+      items={choiceItems.length === 0 ? [continueItem] : [...choiceItems, 'line', continueItem]}
     />
   );
 }
@@ -55,4 +60,22 @@ function getDifferingChoice(
   );
   const parameter = more.length === 0 ? parameters.find((item) => item.name === name) : undefined;
   return parameter?.kind === 'choice' ? parameter : undefined;
+}
+
+const getSetupKey = ({ seed, parameters, start = null }: Scenario): string => sortedJson({ seed, parameters, start });
+
+/** Extracts one side as a standalone scenario, using the matching library preset if there is one. */
+function toStandaloneScenario(scenario: Scenario, side: SideName): Scenario {
+  const run = getSideScenario(scenario, side);
+  const preset = [getLoadedPreset(scenario.preset) ?? scenario, ...getPairedScenarios(scenario)].find(
+    (candidate) => candidate.compare === undefined && getSetupKey(candidate) === getSetupKey(run),
+  );
+  return preset === undefined ? run : { ...preset, untilMs: run.untilMs, script: run.script };
+}
+
+/** Ends a comparison. One side continues from the same time. */
+function continueAlone(session: Session, side: SideName): void {
+  const { scenario, viewMicros, playing, open, play } = session.getState();
+  open(toStandaloneScenario(scenario, side), { viewMicros });
+  if (playing) play();
 }

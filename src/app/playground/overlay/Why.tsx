@@ -7,7 +7,7 @@ import { highlightStore } from '../../../features/panels/highlightStore.ts';
 import { SideSwitch } from '../../../features/panels/parts/SideSwitch.tsx';
 import { TimedText } from '../../../features/panels/parts/TimedText.tsx';
 import { positionOverlay } from '../../../features/panels/positionOverlay.ts';
-import { compareWithFix } from '../../../features/panels/RunAnalysis/compareWithFix.ts';
+import { compareWithFix, FIXED_SIDE } from '../../../features/panels/RunAnalysis/compareWithFix.ts';
 import { describeError } from '../../../features/panels/RunAnalysis/describeError.ts';
 import { CauseAndFixes, OtherFailures } from '../../../features/panels/RunAnalysis/diagnosisParts.tsx';
 import { FailureName } from '../../../features/panels/RunAnalysis/FailureName.tsx';
@@ -24,6 +24,7 @@ import { plainText } from '../../../narration/wording.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
+import type { StageChoice } from '../../../simulation/scenarios/linkFormat.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import type { Scenario, SideName } from '../../../simulation/scenarios/types.ts';
 import { isRound } from '../../../state/gameRound.ts';
@@ -38,7 +39,7 @@ export type WhyProps = {
   /** An embed has no panel. There the answer is a card on the stage, or a sheet if the embed is small. */
   readonly place: 'panel' | 'card' | 'sheet';
   /** Opens another run in a new history entry, optionally at a given time. */
-  readonly onOpen: (scenario: Scenario, viewMicros?: Micros) => void;
+  readonly onOpen: (scenario: Scenario, viewMicros?: Micros, choice?: StageChoice) => void;
 };
 
 /** Candidate card widths, widest first. */
@@ -69,7 +70,7 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
   function tryFix(fix: Fix) {
     if (isSwitch(fix)) return perform(fix);
     const comparison = compareWithFix(getSideScenario(scenario, side), fix, answer?.period);
-    onOpen(comparison, answer?.period?.knownMicros ?? session.getState().frontierMicros);
+    onOpen(comparison, answer?.period?.knownMicros ?? session.getState().frontierMicros, FIXED_SIDE);
     closeWhy();
   }
   const renderFix = (fix: Fix) => <FixCard fix={fix} onPress={() => tryFix(fix)} />;

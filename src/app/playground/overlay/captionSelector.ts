@@ -118,7 +118,7 @@ function describeViolation(state: SessionState): CaptionLine | undefined {
   const violation = getViolations(state.frame).findLast(({ atMicros }) => isRecent(state, atMicros, VIOLATION_MS));
   if (violation === undefined) return undefined;
   const { id, title, atMicros } = violation;
-  const side = getFirstSideLabel(state);
+  const side = getSideLabel(state);
   const text = `A guarantee is violated${side === undefined ? '' : ` in “${side}”`}: “${title}”.`;
   return { id: `violation ${id}`, text, atMicros, about: { kind: 'promise', id } };
 }
@@ -136,7 +136,7 @@ function describeJob(state: State, itemId: number): CaptionLine | undefined {
   const last = state.queryEventLog({ itemId, untilMicros: viewMicros }).findLast(isNoteworthy);
   if (last === undefined) return undefined;
   const { entry, sentence } = last;
-  const side = getFirstSideLabel(state);
+  const side = getSideLabel(state);
   return {
     id: `job ${entry.id}`,
     text: side === undefined ? sentence.text : `${side}: ${sentence.text}`,
@@ -159,7 +159,7 @@ function compareOutcomes(state: SessionState, atMicros: Micros, otherOutcome: st
 }
 
 /** In a comparison, the label of this session's side. */
-const getFirstSideLabel = ({ scenario }: SessionState): string | undefined => scenario.compare?.first.label;
+const getSideLabel = ({ scenario, side }: SessionState): string | undefined => scenario.compare?.[side].label;
 
 /** Dropped messages are skipped because the stage already shows them. */
 const isNoteworthy = ({ entry, sentence }: EventLogRow): boolean =>

@@ -3,7 +3,8 @@ import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
+import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
+import type { Scenario, SideName, World } from '../../../simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { requestCaptions } from './requestCaptions.ts';
 
@@ -39,7 +40,11 @@ export class CaptionTrack {
   private cancel: (() => void) | undefined;
   private prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly session: Session) {}
+  constructor(
+    private readonly session: Session,
+    /** Narrates this side of a comparison as a run of its own, so that no caption or slowdown is about the other. */
+    private readonly soleSide?: SideName,
+  ) {}
 
   /** Returns the caption at the playhead. After an edit there is none until the new run has been narrated. */
   at(state: SessionState): Caption | undefined {
@@ -67,19 +72,25 @@ export class CaptionTrack {
     if (this.cancel !== undefined || isSameRequest(this.loaded?.request, request)) return;
     if (typeof Worker !== 'undefined') this.requestFromWorker();
     else if (narrateOnMainThread !== undefined)
-      this.accept(request, narrateOnMainThread(scenario, world, { speed, isAuto: isAutoSpeed }));
+      this.accept(request, narrateOnMainThread(this.getNarratedRun(scenario), world, { speed, isAuto: isAutoSpeed }));
+  }
+
+  private getNarratedRun(scenario: Scenario): Scenario {
+    return this.soleSide === undefined ? scenario : getSideScenario(scenario, this.soleSide);
   }
 
   private requestFromWorker(): void {
+    let request: NarrationRequest;
     this.cancel = requestCaptions(
       () => {
         const { scenario, speed, isAutoSpeed } = this.session.getState();
-        return { kind: 'narrate', scenario, speed, isAuto: isAutoSpeed };
+        request = { scenario, speed, isAutoSpeed };
+        return { kind: 'narrate', scenario: this.getNarratedRun(scenario), speed, isAuto: isAutoSpeed };
       },
       'narrated',
-      ({ scenario, speed, isAuto }, narration) => {
+      (_, narration) => {
         this.cancel = undefined;
-        this.accept({ scenario, speed, isAutoSpeed: isAuto }, narration);
+        this.accept(request, narration);
       },
     );
   }

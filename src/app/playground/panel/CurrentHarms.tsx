@@ -19,7 +19,7 @@ export function CurrentHarms({ fallback }: { readonly fallback: ReactNode }) {
 
 /** The worst current harm, above a phone's timeline. Otherwise, `fallback`. */
 export function CurrentHarmRow({ fallback }: { readonly fallback: ReactNode }) {
-  // Each picture of a comparison has its own headline.
+  // Each tab of a comparison has its own headline.
   const side = useCurrentHarms().find(({ label }) => label === undefined);
   return side ? <HarmCard {...side} harms={side.harms.slice(0, 1)} isRow /> : fallback;
 }

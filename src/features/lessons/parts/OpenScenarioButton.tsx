@@ -29,7 +29,7 @@ export function OpenScenarioButton({
       size={size}
       icon={isOpen ? <CheckIcon /> : <PlayIcon />}
       pressed={isOpen}
-      onClick={() => onOpen(scenario, undefined, view)}
+      onClick={() => onOpen(scenario, undefined, { stageView: view })}
     >
       {children}
     </Button>

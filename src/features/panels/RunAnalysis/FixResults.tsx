@@ -7,7 +7,7 @@ import { isSwitch } from '../deskAnswers.ts';
 import { SideSwitch } from '../parts/SideSwitch.tsx';
 import { getSideSession, isViolated } from '../sides.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
-import { compareWithFix } from './compareWithFix.ts';
+import { compareWithFix, FIXED_SIDE } from './compareWithFix.ts';
 import { DeadlineBand } from './DeadlineBand.tsx';
 import { describeError } from './describeError.ts';
 import { CauseAndFixes, Disclosure, FixList, OtherFailures } from './diagnosisParts.tsx';
@@ -42,7 +42,7 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
   const period = report?.period ?? { knownMicros: untilMicros, untilMicros };
   function tryFix(fix: Fix) {
     const viewMicros = report?.period?.knownMicros ?? session.getState().viewMicros;
-    if (!isSwitch(fix)) return onOpen(compareWithFix(run, fix, report?.period), viewMicros);
+    if (!isSwitch(fix)) return onOpen(compareWithFix(run, fix, report?.period), viewMicros, FIXED_SIDE);
     performAt(session, askedMicros, fix.commands);
     closeRunAnalysis();
   }

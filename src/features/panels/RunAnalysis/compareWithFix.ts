@@ -1,10 +1,14 @@
 import type { AnswerPeriod, Fix } from '../../../narration/fix.ts';
 import { microsToMs } from '../../../simulation/kernel/time.ts';
+import type { StageChoice } from '../../../simulation/scenarios/linkFormat.ts';
 import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 
 /** In characters. A longer list of settings takes the room of its picture. */
 const MAX_LABEL_LENGTH = 45;
+
+/** The user asked to see the fix, so its side is selected. */
+export const FIXED_SIDE: StageChoice = { selectedSide: 'second' };
 
 /** A comparison of a run with its fixed variant, which is labelled with the fix's settings, or else its title. */
 export function compareWithFix(run: Scenario, { label, title, scenario }: Fix, period?: AnswerPeriod): Scenario {

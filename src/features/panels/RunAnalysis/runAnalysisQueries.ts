@@ -61,6 +61,7 @@ function startQuery(session: Session, query: RunAnalysisQuery, request: Analysis
   cancelQuery();
   closeWhy();
   session.getState().pause();
+  session.getState().selectSide(query.side);
   setRunAnalysisQuery(query);
   // An edit ends the search. Opening another run doesn't, because Back returns from a fix to the list.
   const { opened } = session.getState();

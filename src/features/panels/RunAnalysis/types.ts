@@ -1,7 +1,8 @@
 import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { StageChoice } from '../../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 
 export type RunAnalysisProps = {
   /** Opens another run at a given time. Back returns to this one. */
-  readonly onOpen: (scenario: Scenario, viewMicros?: Micros) => void;
+  readonly onOpen: (scenario: Scenario, viewMicros?: Micros, choice?: StageChoice) => void;
 };

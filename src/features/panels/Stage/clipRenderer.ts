@@ -1,19 +1,22 @@
 import { type ComparisonStore, createComparison } from '../../../playback/comparison.ts';
 import { createSession, type Session, type SessionOptions } from '../../../playback/session.ts';
 import type { Size } from '../../../scene/parts/box.ts';
-import type { Stop } from '../../../simulation/scenarios/types.ts';
+import type { SideName, Stop } from '../../../simulation/scenarios/types.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { sleep } from '../../../ui/sleep.ts';
 import { getResultContentModule } from '../Result/resultContent.ts';
 import { createResultPane } from '../Result/resultPane.ts';
 import { type CaptionLines, CLIP_FOOTER_PX, drawClipFooter, getCaptionHeight, wrapCaption } from './clipFooter.ts';
 import { type ClipPane, createClipPane } from './clipPane.ts';
+import { CLIP_TABS_PX, drawClipTabs } from './clipTabs.ts';
 import { createStyleResolver } from './styleResolver.ts';
 
 /** The run to record, and the time at which to start. */
 export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros' | 'hasDesk'> & {
   /** Draws the Result view instead of the picture. */
   readonly showsResult?: boolean;
+  /** Draws only this side of a comparison. */
+  readonly soleSide?: SideName | undefined;
 };
 
 /**
@@ -69,6 +72,12 @@ export async function createClipRenderer(
   const ratio = widthPx / width;
   const height = heightPx / ratio;
 
+  const sides = getSessions(session, comparison);
+  const isSoleSide = (side: Session) => side.getState().side === source.soleSide;
+  const shownSides = source.soleSide === undefined ? sides : sides.filter(isSoleSide);
+  const hasTabs = sides.length > 1 && result === undefined;
+  const top = hasTabs ? CLIP_TABS_PX : 0;
+
   let wallMs = 0;
   let panes: readonly ClipPane[] = [];
   let reservedHeight: number | undefined;
@@ -86,9 +95,7 @@ export async function createClipRenderer(
   async function finishSeek(): Promise<void> {
     isSeeking = true;
     for (;;) {
-      const seeking = getSessions(session, comparison).filter(
-        (side) => side.getState().pendingSeekMicros !== undefined,
-      );
+      const seeking = sides.filter((side) => side.getState().pendingSeekMicros !== undefined);
       if (seeking.length === 0) break;
       await sleep(0);
       for (const side of seeking) side.getState().advance(0, TIME_SLICE_MS);
@@ -117,11 +124,10 @@ export async function createClipRenderer(
       const footerHeight = CLIP_FOOTER_PX + getReservedCaptionHeight(caption);
       if (footerHeight !== reservedHeight) {
         reservedHeight = footerHeight;
-        const sides = getSessions(session, comparison);
-        const paneSize = { width: width / sides.length, height: height - footerHeight };
+        const paneSize = { width: width / shownSides.length, height: height - top - footerHeight };
         panes = result
           ? [createResultPane(sides, result, { ...paneSize, width }, resolve)]
-          : sides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
+          : shownSides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
       }
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
       ctx.globalAlpha = 1;
@@ -129,9 +135,13 @@ export async function createClipRenderer(
       ctx.fillRect(0, 0, width, height);
       for (const [index, pane] of panes.entries()) {
         ctx.save();
-        ctx.translate((index * width) / panes.length, 0);
+        ctx.translate((index * width) / panes.length, top);
         pane.draw(ctx, dimmedOpacity);
         ctx.restore();
+      }
+      if (hasTabs) {
+        const tabs = sides.map((side) => ({ state: side.getState(), isSelected: isSoleSide(side) }));
+        drawClipTabs(ctx, tabs, width, resolve);
       }
       drawClipFooter(ctx, { width, height }, session.getState(), caption, resolve);
     },

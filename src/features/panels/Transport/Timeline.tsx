@@ -2,7 +2,8 @@ import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
 import { formatDuration, formatTime } from '../../../ui/index.ts';
 import { scrubbing } from '../scrubbing.ts';
 import { SMALL_STEP_MICROS } from '../togglePlayback.ts';
-import { useSession, useSessionStore } from '../useSession.ts';
+import { useSelectedSession } from '../useSecondSession.ts';
+import { SessionContext, useSession, useSessionStore } from '../useSession.ts';
 import { useHasVisibleRange } from '../visibleRangeStore.ts';
 import { Bands } from './Bands.tsx';
 import { TimelineMarkers } from './TimelineMarkers.tsx';
@@ -15,6 +16,7 @@ import { WindowFrame } from './WindowFrame.tsx';
  */
 export function Timeline() {
   const session = useSessionStore();
+  const selectedSession = useSelectedSession(session);
   const viewMicros = useSession((state) => state.viewMicros);
   const frontierMicros = useSession((state) => state.frontierMicros);
   const untilMicros = useSession((state) => state.untilMicros);
@@ -70,7 +72,9 @@ export function Timeline() {
   return (
     <div className={styles.timeline} data-timeline="">
       <div className={styles.executed} aria-hidden="true" style={{ width: toPercent(frontierMicros) }} />
-      <Bands />
+      <SessionContext value={selectedSession}>
+        <Bands />
+      </SessionContext>
       {seekTarget !== undefined && (
         <div className={styles.goal} aria-hidden="true" style={{ insetInlineStart: toPercent(seekTarget) }} />
       )}

@@ -2,7 +2,7 @@ import { distributionScenario, SETTLED_MS } from './define.ts';
 
 export const breaker = distributionScenario('breaker', {
   title: 'A circuit breaker per worker',
-  watch: 'Watch the gate in front of worker 2.',
+  watch: 'Watch how many jobs reach worker 2.',
   parameters: { dispatchPolicy: 'leastBusy', arrivalRatePerSecond: 3, processingMs: 1_300 },
   script: [
     { atMs: 4_000, do: 'set', parameter: 'brokenWorkers', value: [2] },

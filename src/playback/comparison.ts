@@ -27,6 +27,7 @@ const getSharedState = ({
   slowMotion,
   selection,
   selectedSide,
+  isOneSideShown,
   highlightedAddresses,
 }: SessionState) => ({
   speed,
@@ -34,6 +35,7 @@ const getSharedState = ({
   slowMotion,
   selection,
   selectedSide,
+  isOneSideShown,
   highlightedAddresses,
 });
 

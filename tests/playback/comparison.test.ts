@@ -61,3 +61,23 @@ test('during playback, the second side stays in sync on every frame', () => {
   expect(first.getState().viewMicros).toBe(800_000);
   expect(second.getState().playing).toBe(true);
 });
+
+test('a remark stays when the side changes, but a reason to look at the other side goes', () => {
+  const stops = [{ when: { atMs: 4_000 }, why: 'Look at worker 3.', at: ['worker-3'] }];
+  const { first, second } = open({ ...withDefaults(oneSlowWorker), stops });
+  first.getState().lookAt(4_000_000, 'Look at worker 3.', ['worker-3']);
+  first.getState().selectSide('second');
+  expect(first.getState().stoppedBecause).toBe('Look at worker 3.');
+  expect(second.getState().highlightedAddresses).toEqual(['worker-3']);
+  second.getState().lookAt(6_000_000, 'Worker 4 is idle.');
+  second.getState().selectSide('first');
+  expect(first.getState().stoppedBecause).toBeUndefined();
+});
+
+test('each run opens on its first side, without a choice of both', () => {
+  const { first } = open();
+  first.getState().selectSide('second');
+  first.getState().setShowsBoth(false);
+  first.getState().open(withDefaults(oneSlowWorker));
+  expect(first.getState()).toMatchObject({ selectedSide: 'first', showsBoth: undefined });
+});

@@ -282,3 +282,7 @@ export async function dropFileOnPage(page: Page, name: string, bytes: Buffer): P
     );
   await expect.poll(tryDrop).toBe(true);
 }
+
+/** The number on the tab of a comparison's side. */
+export const getSideNumber = (page: Page, name: string | RegExp) =>
+  page.getByRole('tab', { name }).locator('xpath=following-sibling::span');

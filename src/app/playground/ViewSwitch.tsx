@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import { MenuButton, MessagesIcon, PictureIcon, ResultIcon, Segmented, StatesIcon } from '../../ui/index.ts';
+import { releasePointerFocus } from './releasePointerFocus.ts';
 import type { StageViewState } from './StageContent.tsx';
 import styles from './TopBar.module.css';
 
@@ -51,10 +52,4 @@ export function ViewMenu({ current, offered, select }: ViewSwitchProps) {
       {label}
     </MenuButton>
   );
-}
-
-/** A focused switch would take Space and the arrow keys from the run. Keyboard users keep their focus. */
-function releasePointerFocus(): void {
-  const focused = document.activeElement;
-  if (focused instanceof HTMLElement && !focused.matches(':focus-visible')) focused.blur();
 }

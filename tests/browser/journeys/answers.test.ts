@@ -38,8 +38,9 @@ test.for([
   expect(await getStageBox(page)).toEqual(box);
   expect(await findAccessibilityViolations(page)).toEqual([]);
 
-  // The same holds while a fix runs beside the original.
+  // The same holds while a fix is compared with the original.
   await getTryButton(page).click();
+  await page.getByRole('tab', { name: 'As it was', selected: false }).click();
   const original = page.getByRole('region', { name: 'As it was', exact: true });
   await original.locator('[data-address]').first().waitFor();
   await pause(page);

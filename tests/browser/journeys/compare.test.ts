@@ -3,7 +3,11 @@ import {
   action,
   button,
   expect,
+  findAccessibilityViolations,
   getHorizontalOverflow,
+  getShareLink,
+  getSideNumber,
+  getStageRegion,
   LAPTOP,
   node,
   PHONE,
@@ -21,18 +25,20 @@ test('on a phone a user bets, and compares two policies on the same jobs', async
     page.getByRole('region', { name, exact: true }),
   );
   await first!.locator('[data-address="worker-4"]').waitFor();
-  await second!.locator('[data-address="worker-4"]').waitFor();
+  expect(await second!.count()).toBe(0);
   await page.getByRole('button', { name: 'Only least outstanding requests.' }).click();
   await button(page, 'Run it').click();
   await speedUpPlayback(page);
   await page.getByText(/^The answer: /).waitFor({ state: 'attached' });
   await expect.poll(() => page.evaluate(() => history.state?.viewMs)).toBeGreaterThan(10_000);
-  await page.getByText(/^The same \d+ jobs/).waitFor();
   await panel(page).locator('[data-verdict]').waitFor();
   await page.getByRole('region', { name: 'Result' }).getByText('longest wait: 400 ms').first().waitFor();
   await page.keyboard.press('v');
-  await second!.getByText('wait 0.4 s').waitFor();
-  for (const picture of [first!, second!]) expect(await areDisjoint(panel(page), picture)).toBe(true);
+  await getSideNumber(page, 'Least outstanding requests').getByText('wait 0.4 s').waitFor();
+  await page.getByRole('tab', { name: 'Least outstanding requests' }).tap();
+  await second!.locator('[data-address="worker-4"]').waitFor();
+  expect(await areDisjoint(panel(page), second!)).toBe(true);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
   expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
 });
 
@@ -45,7 +51,7 @@ async function areDisjoint(a: Locator, b: Locator): Promise<boolean> {
 }
 
 test('an action and its undo apply to both sides, and the link restores both', async ({ open }) => {
-  const { page } = await open('#/play?s=herd&vs=herd-with-jitter', LAPTOP);
+  const { page } = await open('#/play?s=herd&vs=herd-with-jitter&both=on', LAPTOP);
   await waitForPlayground(page);
   await action(page, '. Worker').click();
   await expect.poll(() => node(page, 'worker-13').count()).toBe(2);
@@ -68,6 +74,38 @@ test('the drawers say which side they show, and switch to the other', async ({ o
   await drawer.getByText('Violated', { exact: true }).waitFor();
   await drawer.getByText('Least outstanding requests', { exact: true }).click();
   await drawer.getByText('Violated', { exact: true }).waitFor({ state: 'detached' });
+  await page.getByRole('tab', { name: 'Least outstanding requests', selected: true }).waitFor();
   // The rail still reports the other side's violation.
   await page.getByRole('button', { name: 'Guarantees: one is violated' }).waitFor();
+});
+
+test('a link and an embed keep the side that is shown, and the choice of both', async ({ open }) => {
+  const { page } = await open('#/play?s=claim-too-short&t=17000', LAPTOP);
+  await waitForPlayground(page);
+  expect((await getStageRegion(page).boundingBox())!.width).toBeGreaterThan(900);
+  await page.getByRole('button', { name: /^Violated: / }).waitFor();
+  await page.getByRole('tab', { name: 'Timeout 10 s' }).click();
+  await page.getByRole('button', { name: /^Violated: / }).waitFor({ state: 'detached' });
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await expect.poll(() => page.url()).toContain('side=second');
+  expect(page.url()).not.toContain('both=');
+  await button(page, 'Both').click();
+  const link = await getShareLink(page);
+  for (const fragment of ['#/play?', '#/play?ui=stage&']) {
+    const { page: other } = await open(link.replace(/^.*#\/play\?/, fragment), LAPTOP);
+    await other.getByRole('tab', { name: 'Timeout 10 s', selected: true }).waitFor();
+    await expect.poll(() => getStageRegion(other).count()).toBe(2);
+  }
+});
+
+test('a window shows both sides from 1,760 px, until the user chooses', async ({ open }) => {
+  const { page } = await open('#/play?s=claim-too-short', { viewport: { width: 1760, height: 900 } });
+  await expect.poll(() => getStageRegion(page).count()).toBe(2);
+  await page.setViewportSize({ width: 1759, height: 900 });
+  await expect.poll(() => getStageRegion(page).count()).toBe(1);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.getByRole('button', { name: 'Both', pressed: true }).click();
+  await expect.poll(() => page.url()).toContain('both=off');
+  await page.reload();
+  await page.getByRole('button', { name: 'Both', pressed: false }).waitFor();
 });

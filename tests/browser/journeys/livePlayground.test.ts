@@ -100,3 +100,17 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   await expectFollowing(wall, [phone, latecomer]);
   expect(await phone.locator('[data-notice]').count()).toBe(0);
 });
+
+test('a phone turns to the side of a comparison that the wall selects, and may look at the other', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  const phone = await room.openParticipant();
+  await wall.getByRole('dialog').getByText('1 here').waitFor();
+  await wall.keyboard.press('Escape');
+  await wall.evaluate(() => location.assign('#/play?s=claim-too-short&t=17000&theme=projector'));
+  await phone.getByRole('tab', { name: 'Timeout 4 s', selected: true }).waitFor();
+  await wall.getByRole('tab', { name: 'Timeout 10 s' }).click();
+  await phone.getByRole('region', { name: 'Timeout 10 s' }).waitFor();
+  await phone.getByRole('tab', { name: 'Timeout 4 s' }).tap();
+  await phone.getByRole('status').getByText('Job 1 is done a second time').waitFor();
+  await wall.getByRole('tab', { name: 'Timeout 10 s', selected: true }).waitFor();
+});

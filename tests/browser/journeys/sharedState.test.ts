@@ -6,6 +6,7 @@ import {
   expect,
   getPositionMicros,
   getShareLink,
+  getSideNumber,
   LAPTOP,
   node,
   PHONE,
@@ -66,10 +67,10 @@ test('on a phone a user loses a like by hand, asks why and steps the fix to its 
     .filter({ hasText: 'to “Version check' })
     .getByRole('button', { name: 'Try it' })
     .tap();
-  const fixed = page.getByRole('region', { name: /^Adding a like: Version check/ });
-  await fixed.waitFor();
+  const fixed = /^Adding a like: Version check/;
+  await page.getByRole('region', { name: fixed }).waitFor();
   for (let line = 0; line < 2; line++) await primaryButton(page).getByText('Step app 1').tap();
-  await fixed.getByText('2 added · 0 lost').waitFor();
+  await getSideNumber(page, fixed).getByText('2 added · 0 lost').waitFor();
 });
 
 test('on a laptop a user breaks the dual write, then the outbox, and switches the inbox on', async ({ open }) => {

@@ -2,6 +2,7 @@ import {
   action,
   button,
   expect,
+  getSideNumber,
   LAPTOP,
   node,
   PHONE,
@@ -30,15 +31,15 @@ test('on a phone a user kills a consumer, sees the repeats coming, asks why and 
   // Committing after the work is what causes duplicates, whatever it does in one run.
   expect(await why.innerText()).not.toContain('to “Commit after');
   await why.getByRole('button', { name: 'Try it' }).first().click();
-  const fixed = page.getByRole('region', { name: /^(When to commit: In one transaction|Idempotent album: on)$/ });
-  await fixed.waitFor();
+  const fixed = /^(When to commit: In one transaction|Idempotent album: on)$/;
+  await page.getByRole('region', { name: fixed }).waitFor();
   await scrubTo(page, 20_000);
-  await page.getByText(/^The same \d+ records/).waitFor();
-  await page
-    .getByRole('region', { name: 'As it was', exact: true })
+  await getSideNumber(page, 'As it was')
     .getByText(/\b4 duplicates/)
     .waitFor();
-  await fixed.getByText(/\b0 duplicates/).waitFor();
+  await getSideNumber(page, fixed)
+    .getByText(/\b0 duplicates/)
+    .waitFor();
 });
 
 test('on a laptop the rebalance loop is explained by a sum, and has two fixes', async ({ open }) => {

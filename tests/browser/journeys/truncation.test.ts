@@ -116,7 +116,7 @@ test('a small phone shows the library’s longest texts in full, and covers no b
   expect.soft(await findFaults(page)).toEqual([]);
   for (const shown of [title, headline, sideLabel, actions]) {
     await show(page, shown);
-    if (shown !== actions) await page.locator('header').getByText(shown.text).first().waitFor();
+    if (shown !== actions) await page.locator('header, [role="tab"]').getByText(shown.text).first().waitFor();
     await page.evaluate(() => document.fonts.ready.then(() => {}));
     expect.soft(await findFaults(page), shown.text).toEqual([]);
   }

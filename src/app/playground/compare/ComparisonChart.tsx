@@ -10,8 +10,8 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 import styles from './ComparisonChart.module.css';
 
 /** In multiples of the font size. */
-const HEIGHT = 6;
-const MARGIN = { left: 3.25, right: 1.5, top: 0.5, bottom: 1.25 };
+const HEIGHT = 6.25;
+const MARGIN = { left: 3.75, right: 1.75, top: 0.6, bottom: 1.4 };
 
 /** Plots the number on both sides' tabs over time. It is one line of a world's chart, so the title names that line. */
 export function ComparisonChart({ second }: { readonly second: Session }) {

@@ -5,6 +5,7 @@ import { SIDES } from '../../../simulation/scenarios/compare.ts';
 import type { SideName } from '../../../simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { cx } from '../../../ui/index.ts';
+import { releasePointerFocus } from '../releasePointerFocus.ts';
 import { SideMenu } from './SideMenu.tsx';
 import styles from './SideTabs.module.css';
 
@@ -47,6 +48,7 @@ function SideTab({ side, panelId }: { readonly side: SideName; readonly panelId:
   const { selectSide } = useSessionStore().getState();
   const label = useSession(({ scenario }) => scenario.compare?.[side].label);
   const isSelected = useSession(({ selectedSide }) => selectedSide === side);
+  const isHidden = useSession(({ isOneSideShown }) => isOneSideShown) && !isSelected;
   const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   const headline = useHeadline(true);
   const id = getTabId(panelId, side);
@@ -63,7 +65,7 @@ function SideTab({ side, panelId }: { readonly side: SideName; readonly panelId:
   }
 
   return (
-    <div className={cx(styles.tab, isSelected && styles.selected)}>
+    <div className={cx(styles.tab, isSelected && styles.selected, isHidden && styles.hidden)}>
       <button
         id={id}
         type="button"
@@ -73,7 +75,10 @@ function SideTab({ side, panelId }: { readonly side: SideName; readonly panelId:
         aria-describedby={`${id}-number`}
         tabIndex={isSelected ? 0 : -1}
         className={styles.name}
-        onClick={() => selectSide(side)}
+        onClick={() => {
+          selectSide(side);
+          releasePointerFocus();
+        }}
         onKeyDown={onKeyDown}
       >
         {label}

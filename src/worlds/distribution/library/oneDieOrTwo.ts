@@ -3,7 +3,7 @@ import { comparePolicies, distributionScenario, SETTLED_MS } from './define.ts';
 export const oneDieOrTwo = distributionScenario('one-die-or-two', {
   title: 'One random pick or two',
   seed: 9,
-  watch: 'Watch the longest queue on each side.',
+  watch: 'Watch the longest queue.',
   parameters: { workers: 5, processingMs: 1_800 },
   compare: comparePolicies('random', 'twoChoices'),
   actions: ['jobs', 'add-worker', 'slow-worker'],

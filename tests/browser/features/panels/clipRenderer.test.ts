@@ -64,3 +64,17 @@ test('playback pauses at a remark, and resumes on play', async () => {
   film.advance(50);
   expect(film.session.getState()).toMatchObject({ viewMicros: AT_MICROS + 5_000, stoppedBecause: undefined });
 });
+
+test('a comparison is drawn with the side that the stage shows, or with both', async () => {
+  const scenario = catalogue.presets.find(({ preset }) => preset === 'claim-too-short')!;
+  const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
+  const pictures = new Set<string>();
+  for (const soleSide of ['first', 'second', undefined] as const) {
+    const film = await createClipRenderer({ world, scenario, viewMicros: 17_000_000, soleSide }, SIZE);
+    onTestFinished(film.end);
+    film.draw();
+    // Below the tabs, which differ anyway.
+    pictures.add(film.canvas.getContext('2d')!.getImageData(0, 60, SIZE.width, 200).data.join());
+  }
+  expect(pictures.size).toBe(3);
+});

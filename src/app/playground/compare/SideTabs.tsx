@@ -13,8 +13,6 @@ type SideTabsProps = {
   readonly sessions: { readonly [side in SideName]: Session };
   /** The id of the element that holds the pictures. */
   readonly panelId: string;
-  /** Puts each number below its name. */
-  readonly isCompact: boolean;
   /** Controls at the end of the row. */
   readonly children: ReactNode;
 };
@@ -22,9 +20,9 @@ type SideTabsProps = {
 export const getTabId = (panelId: string, side: SideName): string => `${panelId}-${side}`;
 
 /** A tab for each side of a comparison, with its name, its menu and its number. It follows the ARIA tabs pattern. */
-export function SideTabs({ sessions, panelId, isCompact, children }: SideTabsProps) {
+export function SideTabs({ sessions, panelId, children }: SideTabsProps) {
   return (
-    <div className={cx(styles.tabs, isCompact && styles.compact)}>
+    <div className={styles.tabs}>
       {/* A tab list may contain only tabs, and a menu stands between these. So it owns them by id. */}
       <div
         role="tablist"

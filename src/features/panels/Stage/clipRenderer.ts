@@ -43,6 +43,8 @@ export type ClipRenderer = {
 /** A long seek yields to the event loop after this much work. */
 const TIME_SLICE_MS = 30;
 const DIMMED_OPACITY = 0.3;
+/** In a narrower pane, a comparison's picture would turn upright. */
+const MIN_PANE_ASPECT_RATIO = 5 / 4;
 
 /**
  * Creates a clip renderer with the given size in pixels. For a video it reserves space for the longest caption, so that
@@ -124,9 +126,11 @@ export async function createClipRenderer(
       const footerHeight = CLIP_FOOTER_PX + getReservedCaptionHeight(caption);
       if (footerHeight !== reservedHeight) {
         reservedHeight = footerHeight;
-        const paneSize = { width: width / shownSides.length, height: height - top - footerHeight };
+        const paneWidth = width / shownSides.length;
+        const freeHeight = height - top - footerHeight;
+        const paneSize = { width: paneWidth, height: Math.min(freeHeight, paneWidth / MIN_PANE_ASPECT_RATIO) };
         panes = result
-          ? [createResultPane(sides, result, { ...paneSize, width }, resolve)]
+          ? [createResultPane(sides, result, { width, height: freeHeight }, resolve)]
           : shownSides.map((side) => createClipPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
       }
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);

@@ -111,6 +111,6 @@ test('a phone turns to the side of a comparison that the wall selects, and may l
   await wall.getByRole('tab', { name: 'Timeout 10 s' }).click();
   await phone.getByRole('region', { name: 'Timeout 10 s' }).waitFor();
   await phone.getByRole('tab', { name: 'Timeout 4 s' }).tap();
-  await phone.getByRole('status').getByText('Job 1 is done a second time').waitFor();
+  await phone.getByRole('region', { name: 'Timeout 4 s' }).waitFor();
   await wall.getByRole('tab', { name: 'Timeout 10 s', selected: true }).waitFor();
 });

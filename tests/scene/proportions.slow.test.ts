@@ -31,6 +31,6 @@ it('the album of a run with one job is less than half as high as the stage', () 
 
 it('six workers share their links to a photo store and the album', () => {
   const links = getDrawnLinks(draw('square-2017', 5_000).layout, []);
-  const toStores = links.filter(({ to }) => ['dependency', 'result-store'].includes(to));
+  const toStores = links.filter(({ to }) => ['photo-store', 'result-store'].includes(to));
   expect(new Set(toStores.map(({ edge }) => edge.d)).size).toBe(2);
 });

@@ -1,9 +1,10 @@
 import { tickStep } from 'd3-array';
 import type { ScaleLinear } from 'd3-scale';
 import { formatDuration } from '../../format/format.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Box } from '../parts/box.ts';
-import type { Fact } from './fact.ts';
+import type { Fact, WorldFacts } from './fact.ts';
 import { getEnd, type Selection } from './selection.ts';
 import { getLineColour, LINE, type Sheet } from './sheet.ts';
 
@@ -30,6 +31,12 @@ export function getPlayingPeriod([from, to]: Period, typicalSpan: Micros): Perio
   let span = typicalSpan;
   while (start + span < to) span *= 2;
   return [start, start + span];
+}
+
+/** The axis of free play ends a little after the playhead, so that it moves in steps. */
+export function getFreePlayAxis([from, to]: Period, { spanMs }: WorldFacts): Period {
+  const [, end] = getRoundedPeriod([from, Math.max(to, from + msToMicros(spanMs) / 4)]);
+  return [from, end];
 }
 
 function getUnit([from, to]: Period): readonly [micros: Micros, name: string] {

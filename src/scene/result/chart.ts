@@ -77,9 +77,7 @@ export function drawChart(input: FormInput, evidence: ChartEvidence): string[] {
       max(lines, ({ facts }) => max(facts, ({ value }) => value)) ?? 0,
     ),
   )!;
-  const top = scaleLinear([0, Math.max(4, highest)], [0, 1])
-    .nice(isDecided ? 8 : 2)
-    .domain()[1]!;
+  const top = getTopValue(highest, isDecided ? 8 : 2);
   const left = box.x + measure(String(top)) + 6;
   const layout = { x: scaleLinear(period, [left, box.x + box.width - 4]).clamp(true), period, stepMicros, top };
   const isCounting = panels.some(({ bars }) => bars.length > 0);
@@ -95,6 +93,39 @@ export function drawChart(input: FormInput, evidence: ChartEvidence): string[] {
   drawAxis(sheet, layout.x, period, plotBox.y + plotBox.height + 1);
   const lines = panels.flatMap((panel) => drawPanel(input, panel, layout));
   return lines.length === 0 ? [] : [quantity, ...lines];
+}
+
+/** A round end for the vertical axis. */
+export const getTopValue = (highest: number, tickCount: number): number =>
+  scaleLinear([0, Math.max(4, highest)], [0, 1])
+    .nice(tickCount)
+    .domain()[1]!;
+
+export function drawValueAxis(sheet: Sheet, x: Scale, y: Scale, period: Period, tickCount: number): void {
+  const drawRule = (value: number, colour: string) =>
+    sheet.line(
+      period.map((at) => ({ x: x(at), y: y(value) })),
+      colour,
+    );
+  drawRule(0, 'var(--line-strong)');
+  for (const value of y.ticks(tickCount).filter((tick) => Number.isInteger(tick) && tick > 0)) {
+    drawRule(value, 'var(--line)');
+    sheet.write(String(value), { x: x(period[0]) - 4, y: y(value) }, { tone: 'soft', anchor: 'end' });
+  }
+}
+
+/** The corners of a line that holds each level until the next one, and the last one until `right`. */
+export function getStepPoints(levels: readonly Pick<Fact, 'fromMicros' | 'value'>[], x: Scale, y: Scale, right: number): Point[] {
+  // A long run has many values for each pixel.
+  const columns = [...group(levels, ({ fromMicros }) => Math.round(x(fromMicros)))];
+  return columns.flatMap(([left, own], index) => {
+    const [last, end] = [own.at(-1)!.value!, columns[index + 1]?.[0] ?? right];
+    return [
+      { x: left, y: y(max(own, ({ value }) => value)!) },
+      { x: left, y: y(last) },
+      { x: end, y: y(last) },
+    ];
+  });
 }
 
 function writeLegend(sheet: Sheet, quantity: string, bars: readonly Series[], start: Point): void {
@@ -115,16 +146,7 @@ function drawPanel(input: FormInput, { run, box, bars, lines }: Panel, layout: L
   const y = scaleLinear([0, top], [box.y + box.height, box.y + STRIP_HEIGHT + (runs.length === 1 ? 4 : 0)]);
   const bands = run.facts.filter(isBackground);
   drawBands(sheet, bands, run, box, x);
-  const drawRule = (value: number, colour: string) =>
-    sheet.line(
-      period.map((at) => ({ x: x(at), y: y(value) })),
-      colour,
-    );
-  drawRule(0, 'var(--line-strong)');
-  for (const value of y.ticks(runs.length === 1 ? 4 : 2).filter((tick) => Number.isInteger(tick) && tick > 0)) {
-    drawRule(value, 'var(--line)');
-    sheet.write(String(value), { x: x(0) - 4, y: y(value) }, { tone: 'soft', anchor: 'end' });
-  }
+  drawValueAxis(sheet, x, y, period, runs.length === 1 ? 4 : 2);
   for (const [step, counts] of getStacks(bars, stepMicros)) {
     const left = x(step * stepMicros);
     const width = Math.max(2, x((step + 1) * stepMicros) - left - 1);
@@ -158,18 +180,8 @@ function drawLines(sheet: Sheet, lines: readonly Series[], run: Selection, x: Sc
   const ordered = lines.toSorted((a, b) => getLast(b) - getLast(a));
   const right = x(run.untilMicros);
   for (const { facts } of ordered.toReversed()) {
-    // A long run has many values for each pixel.
-    const columns = [...group(facts, ({ fromMicros }) => Math.round(x(fromMicros)))];
-    const points = columns.flatMap(([left, own], index) => {
-      const [last, end] = [own.at(-1)!.value!, columns[index + 1]?.[0] ?? right];
-      return [
-        { x: left, y: y(max(own, ({ value }) => value)!) },
-        { x: left, y: y(last) },
-        { x: end, y: y(last) },
-      ];
-    });
     const { tone } = facts.at(-1)!;
-    sheet.line(points, getLineColour(tone), { width: tone === 'waiting' ? 1.3 : 2.4 });
+    sheet.line(getStepPoints(facts, x, y, right), getLineColour(tone), { width: tone === 'waiting' ? 1.3 : 2.4 });
   }
   const isOrdinary = ({ facts }: Series) => facts.at(-1)!.tone === 'waiting';
   const prominent = ordered.filter((series) => !isOrdinary(series));

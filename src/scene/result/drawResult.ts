@@ -6,6 +6,8 @@ import { drawChart } from './chart.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fact, WorldFacts } from './fact.ts';
 import type { FormInput } from './form.ts';
+import { drawCountChart } from './freePlay/countChart.ts';
+import { type FreePlay, getFreePlayHeadline } from './freePlay/freePlay.ts';
 import { drawLanes } from './lanes.ts';
 import { drawLedger } from './ledger.ts';
 import { findWorst, getDefaultEvidence, getNeutralTitle, type ResultRun, type Selection, select } from './selection.ts';
@@ -16,6 +18,8 @@ export type { ResultRun };
 export type ResultInput = {
   readonly world: WorldFacts;
   readonly evidence: Evidence | undefined;
+  /** Replaces the default lanes and headline of a run without evidence, as far as it has actions or harm. */
+  readonly freePlay?: FreePlay | undefined;
   /** One run, or two from top to bottom. The headline is about the last. */
   readonly runs: readonly ResultRun[];
   readonly size: Size;
@@ -42,6 +46,7 @@ const HEADLINE_HEIGHT = 24;
 export function drawResult({
   world,
   evidence: authored,
+  freePlay,
   runs,
   size,
   minFontPx,
@@ -52,19 +57,23 @@ export function drawResult({
   const evidence = authored ?? getDefaultEvidence(world, findWorst(runs.at(-1)!.facts) ?? findWorst(runs[0]!.facts));
   const selections = runs.map((run) => select(run, evidence, isDecided));
   const title = isDecided ? evidence.title : getNeutralTitle(evidence);
-  const headline =
-    (authored ? getAuthoredHeadline(selections, authored) : getDefaultHeadline(selections, world)) ?? title;
+  const stated = authored
+    ? getAuthoredHeadline(selections, authored)
+    : ((freePlay && getFreePlayHeadline(freePlay, runs)) ?? getDefaultHeadline(selections, world));
+  const headline = stated ?? title;
   const top = writeHeadline(sheet, headline);
   const box = { x: MARGIN, y: top, width: sheet.size.width - 2 * MARGIN, height: sheet.size.height - top - MARGIN / 2 };
   const input = { sheet, box, runs: selections, world, isDecided };
-  const lines = drawForm(input, evidence);
+  const lines = drawForm(input, evidence, freePlay);
   if (lines.length === 0)
     sheet.write('Nothing has happened yet.', getCentre(box), { size: 14, tone: 'soft', anchor: 'middle' });
   return { headline, marks: sheet.marks, lines };
 }
 
-function drawForm(input: FormInput, evidence: Evidence): string[] {
-  if (evidence.form === 'lanes') return drawLanes(input, evidence);
+function drawForm(input: FormInput, evidence: Evidence, freePlay: FreePlay | undefined): string[] {
+  if (freePlay?.count?.chart) return drawCountChart(input, freePlay, { ...freePlay.count, chart: freePlay.count.chart });
+  // Without an action to keep in view, lanes follow the playhead.
+  if (evidence.form === 'lanes') return drawLanes(input, evidence, freePlay?.latestAction && freePlay);
   return evidence.form === 'chart' ? drawChart(input, evidence) : drawLedger(input);
 }
 
@@ -87,15 +96,28 @@ function getDefaultHeadline(runs: readonly Selection[], world: WorldFacts): stri
   return fact.sentence ?? capitalize(`${actor}${fact.label}`);
 }
 
-/** Writes one line if it can, or else two of similar length. Returns where the drawing may begin. */
+/** Writes one line if it can, or else as few as it needs. Returns where the drawing may begin. */
 function writeHeadline(sheet: Sheet, headline: string): number {
   const width = sheet.size.width - 2 * MARGIN;
   const single = HEADLINE_SIZES.find((size) => measure(headline, { size, isStrong: true }) <= width);
   const size = single ?? HEADLINE_SIZES[2];
-  const breakAt = headline.indexOf(' ', headline.length / 2 - 2);
-  const lines =
-    single !== undefined || breakAt < 0 ? [headline] : [headline.slice(0, breakAt), headline.slice(breakAt + 1)];
+  const lines = breakLines(headline, (line) => measure(line, { size, isStrong: true }) <= width);
   for (const [index, line] of lines.entries())
     sheet.write(fitText([line], width, size, true) ?? '', { x: MARGIN, y: 12 + index * 16 }, { size, isStrong: true });
   return HEADLINE_HEIGHT + (lines.length - 1) * 16;
+}
+
+/** Prefers a line for each of two sentences, then two lines of similar length. */
+function breakLines(text: string, fits: (line: string) => boolean): string[] {
+  const breakAt = (space: number) => (space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [text]);
+  const candidates = [[text], breakAt(text.indexOf('. ') + 1), breakAt(text.indexOf(' ', text.length / 2 - 2))];
+  const fitting = candidates.find((lines) => lines.every(fits));
+  if (fitting !== undefined) return fitting;
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && fits(longer)) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
 }

@@ -15,6 +15,10 @@ const ENTRY_KINDS: ReadonlySet<string> = new Set([
 
 export const isFaultEntry = ({ kind }: TraceEntry): boolean => ENTRY_KINDS.has(kind);
 
+/** Whether a fact is a period in which this process is down or paused. */
+export const isFaultOf = (process: Address | undefined, fact: Fact): boolean =>
+  fact.process === process && (fact.kind === 'down' || fact.kind === 'pause');
+
 export function getFaultFacts(
   trace: readonly TraceEntry[],
   untilMicros: Micros,
@@ -27,7 +31,7 @@ export function getFaultFacts(
   for (const entry of trace) {
     const { address: process, atMicros } = entry;
     if (entry.kind === 'outageBegan')
-      periods.begin(`outage ${process}`, atMicros, () => ({ kind: 'outage', label: 'outage', tone: 'suspect' }));
+      periods.begin(`outage ${process}`, atMicros, () => ({ kind: 'outage', label: 'outage', tone: 'failed' }));
     if (entry.kind === 'outageEnded') periods.end(`outage ${process}`, atMicros);
     if (!isKernelEntry(entry)) continue;
     switch (entry.kind) {
@@ -69,7 +73,7 @@ export function getFaultFacts(
           kind: 'partition',
           label: 'network partition',
           shortLabel: 'partition',
-          tone: 'suspect',
+          tone: 'failed',
         }));
         break;
       case 'healed':
@@ -93,7 +97,7 @@ export function getFaultFacts(
           kind: 'linkFault',
           label: link.isAlone ? `link ${getName(from)}–${getName(to)} ${state}` : `links of ${getName(from)} ${state}`,
           shortLabel: `${link.isAlone ? 'link' : 'links'} ${state}`,
-          tone: 'suspect',
+          tone: entry.kind === 'linkCut' ? 'failed' : 'delayed',
         }));
         break;
       }

@@ -6,6 +6,8 @@ import { uncapitalize } from '../../utils/text.ts';
 import { getPlayingPeriod, getRoundedPeriod, type Period } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fact, WorldFacts } from './fact.ts';
+import { isFaultOf } from './faultFacts.ts';
+import type { ActionLane } from './freePlay/actionLanes.ts';
 import { getEnd, isBackground, isTotal, keepCheapest, type Selection } from './selection.ts';
 
 export type LanesEvidence = Extract<Evidence, { form: 'lanes' }>;
@@ -60,6 +62,17 @@ export function getRows({ facts }: Selection, evidence: LanesEvidence, world: Wo
           facts,
         }));
     });
+}
+
+/** A row for each action lane, with what its process did, and the rows that remain. */
+export function pinRows(rows: readonly Row[], lanes: readonly ActionLane[], run: Selection): { pinned: Row[]; others: Row[] } {
+  const isRowOf = ({ process, name }: ActionLane, row: Row) => process !== undefined && row.name === name;
+  const pinned = lanes.map((lane) => {
+    const own = rows.find((row) => isRowOf(lane, row));
+    const facts = own?.facts ?? run.facts.filter((fact) => isFaultOf(lane.process, fact));
+    return { name: lane.name, note: own?.note, zeroMicros: 0, facts: [...facts, ...lane.facts] };
+  });
+  return { pinned, others: rows.filter((row) => !lanes.some((lane) => isRowOf(lane, row))) };
 }
 
 /** The rows nearest to the focus. Jobs stay neighbours, so that they share a short period. */

@@ -4,7 +4,7 @@ import { formatCounted } from '../../format/format.ts';
 import { clamp } from '../../utils/math.ts';
 import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
-import { AXIS_HEIGHT, describeTime, drawAxis, drawBands, type Period, type Scale } from './axis.ts';
+import { AXIS_HEIGHT, describeTime, drawAxis, drawBands, getFreePlayAxis, type Period, type Scale } from './axis.ts';
 import type { Fact } from './fact.ts';
 import {
   describeFact,
@@ -15,8 +15,9 @@ import {
   writeRest,
   writeRunTotal,
 } from './form.ts';
+import type { FreePlay } from './freePlay/freePlay.ts';
 import { drawShapes, highlightFacts, type Lane, spreadCards, writeLabels } from './lane.ts';
-import { getAxisPeriod, getRows, isInPeriod, keepNearestRows, type LanesEvidence, type Row } from './laneRows.ts';
+import { getAxisPeriod, getRows, isInPeriod, keepNearestRows, type LanesEvidence, pinRows, type Row } from './laneRows.ts';
 import { getEnd, isBackground, isTotal, type Selection } from './selection.ts';
 import { LINE, measure, type Sheet } from './sheet.ts';
 
@@ -46,26 +47,28 @@ type Layout = { readonly x: Scale; readonly period: Period; readonly rowHeight: 
 
 const getTotal = ({ facts }: Row) => facts.findLast(isTotal);
 
-/** Time runs to the right, and each process, job or episode has a row. Returns the text form. */
-export function drawLanes(input: FormInput, evidence: LanesEvidence): string[] {
+/** Time runs to the right, and each process, job or episode has a row. What the user acted on comes first. Returns the text form. */
+export function drawLanes(input: FormInput, evidence: LanesEvidence, freePlay?: FreePlay): string[] {
   const { sheet, box, runs, world, isDecided } = input;
   const boxes = getPanelBoxes(sheet, { ...box, height: box.height - AXIS_HEIGHT }, runs);
   const getRowsHeight = (panelBox: Box, hidden: number) =>
     panelBox.height - STRIP_HEIGHT - getFooterHeight(runs, hidden);
   const limit = runs.length > 1 ? MAX_ROWS.twoRuns : MAX_ROWS.oneRun;
   const panels = runs.map((run, index): Panel => {
-    const all = getRows(run, evidence, world);
+    const { pinned, others } = pinRows(getRows(run, evidence, world), freePlay?.lanes[index] ?? [], run);
+    const count = pinned.length + others.length;
     // A single run would rather show fewer rows than lose their labels.
     const minHeight = runs.length > 1 ? MIN_ROW_HEIGHT : LABELLED_ROW_HEIGHT;
     const getCapacity = (hidden: number) =>
       clamp(Math.floor(getRowsHeight(boxes[index]!, hidden) / minHeight), 1, limit);
-    const rows = keepNearestRows(all, getCapacity(all.length - getCapacity(0)), run, evidence);
+    const room = getCapacity(count - getCapacity(0));
+    const rows = [...pinned.slice(-room), ...keepNearestRows(others, Math.max(0, room - pinned.length), run, evidence)];
     return {
       run,
       rows,
-      hidden: all.length - rows.length,
+      hidden: count - rows.length,
       box: boxes[index]!,
-      capacity: getCapacity(all.length - rows.length),
+      capacity: getCapacity(count - rows.length),
     };
   });
   // Jobs appear one by one. Their rows keep their places while the run plays.
@@ -84,7 +87,7 @@ export function drawLanes(input: FormInput, evidence: LanesEvidence): string[] {
       : Math.min(box.width * MAX_COLUMN_SHARE, max(allRows, (row) => measure(getText(row) ?? '', NAME_STYLE)) ?? 0);
   const widestTotal = getColumnWidth((row) => getTotal(row)?.result);
   const totalsWidth = widestTotal === 0 ? 0 : Math.max(MIN_TOTALS_WIDTH, widestTotal);
-  const period = getAxisPeriod(panels, evidence, world, isDecided);
+  const period = freePlay ? getFreePlayAxis(freePlay.period, world) : getAxisPeriod(panels, evidence, world, isDecided);
   const range = [box.x + getColumnWidth(({ name }) => name) + GAP, box.x + box.width - totalsWidth - GAP];
   const layout = { x: scaleLinear(period, range).clamp(true), period, rowHeight, isTall };
   drawAxis(sheet, layout.x, period, box.y + box.height - AXIS_HEIGHT + 2);

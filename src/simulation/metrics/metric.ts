@@ -19,8 +19,8 @@ export type MetricValue<Id extends string = string> = {
 export type MetricIdOf<GetValues extends (...args: never) => readonly MetricValue[]> =
   ReturnType<GetValues>[number]['id'];
 
-/** The state that a line shows. It decides the colour. */
-export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting';
+/** The state that a line shows. It decides the colour. `neutral` is the text colour, for lag, backlog and latency. */
+export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'neutral';
 
 /** One line of a chart: samples at equal steps of simulated time; undefined if there was nothing to measure. */
 export type Series = {

@@ -39,6 +39,7 @@ export const facts: WorldFacts = {
   },
   getProcessName: getName,
   spanMs: 16_000,
+  keepsLanes: true,
   defaultKinds: {
     process: [
       'leader',

@@ -63,6 +63,7 @@ export const facts: WorldFacts = {
   },
   getProcessName: getName,
   spanMs: 1_200,
+  keepsLanes: true,
   defaultKinds: {
     process: [
       'follower',

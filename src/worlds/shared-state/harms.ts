@@ -14,16 +14,18 @@ export const harmRules: HarmRules<SharedState, SharedStateMetricId> = {
   harms: [
     countedHarm('lostUpdates', 4, 'lost like', {
       unit: 'jobs',
+      outcome: 'lost',
       invariantIds: ['noLikeLost'],
       summarize: (count) => `${countedWere(count, 'like')} lost`,
     }),
     countedHarm('forgotten', 4, ['job never done', 'jobs never done'], {
       unit: 'jobs',
+      outcome: 'lost',
       invariantIds: ['noJobLost'],
       summarize: (count) => `${countedWere(count, 'job')} never done`,
     }),
     duplicates('duplicates'),
-    countedHarm('missingRows', 3, ['job without a row', 'jobs without a row'], { invariantIds: ['jobFindsRow'] }),
+    countedHarm('missingRows', 3, ['job without a row', 'jobs without a row'], { outcome: 'failed', invariantIds: ['jobFindsRow'] }),
     countedHarm('overdue', 3, 'overdue job', {
       unit: 'jobs',
       summarize: (count) =>

@@ -9,17 +9,18 @@ import { sumBy } from '../../utils/math.ts';
 export const lostJobs = <Id extends string>(id: Id, noun = 'job'): Harm<Id> =>
   countedHarm(id, 4, `lost ${noun}`, {
     unit: 'jobs',
+    outcome: 'lost',
     invariantIds: ['noJobLost'],
     summarize: (count) => `${countedWere(count, noun)} lost`,
   });
 
 export const duplicates = <Id extends string>(id: Id): Harm<Id> =>
-  countedHarm(id, 4, 'duplicate', { unit: 'jobs', invariantIds: ['eachJobTakesEffectOnce'] });
+  countedHarm(id, 4, 'duplicate', { unit: 'jobs', outcome: 'duplicate', invariantIds: ['eachJobTakesEffectOnce'] });
 
 export const ignoredDuplicates = <Id extends string>(id: Id): Harm<Id> =>
   countedHarm(id, 1, 'ignored duplicate', { isResidual: true });
 
-export const deadLetters = <Id extends string>(id: Id): Harm<Id> => countedHarm(id, 3, 'dead letter', { unit: 'jobs' });
+export const deadLetters = <Id extends string>(id: Id): Harm<Id> => countedHarm(id, 3, 'dead letter', { unit: 'jobs', outcome: 'failed' });
 
 export const backlog = <Id extends string>(id: Id): Harm<Id> =>
   countedHarm(id, 3, 'unfinished job', {

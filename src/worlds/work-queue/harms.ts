@@ -30,6 +30,7 @@ export const harmRules: HarmRules<WorkQueue, WorkQueueMetricId> = {
     duplicates('duplicates'),
     countedHarm('submissionsFailed', 4, 'failed submission', {
       unit: 'jobs',
+      outcome: 'lost',
       invariantIds: ['noJobLost'],
       summarize: (count) => `${countedWere(count, 'job')} given up by a producer`,
     }),

@@ -9,6 +9,7 @@ import type { Evidence } from '../../../src/scene/result/evidence.ts';
 import { sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { facts } from '../../../src/worlds/replicated-queue/facts.ts';
+import { harmRules } from '../../../src/worlds/replicated-queue/harms.ts';
 import { verdicts } from '../../../src/worlds/replicated-queue/lesson/verdicts.ts';
 import { createTestSession, preset } from './testSession.tsx';
 
@@ -19,7 +20,7 @@ function createSource(session: Session, evidence = EVIDENCE) {
   const id = session.getState().opened.preset!;
   const withEvidence: Verdicts = { [id]: { ...verdicts[id]!, evidence } };
   const { second } = getComparison(session).getState();
-  const source = createResultSource(second ? [session, second] : [session], { facts, verdicts: withEvidence });
+  const source = createResultSource(second ? [session, second] : [session], { facts, verdicts: withEvidence, harmRules });
   return (viewMicros: number) => {
     session.getState().seek(viewMicros);
     while (second?.getState().pendingSeekMicros !== undefined) second.getState().advance(0);
@@ -51,7 +52,7 @@ describe('the facts', () => {
   it('are withheld until the whole trace has been replayed', () => {
     const session = createTestSession('at-least-once');
     session.getState().seek(1_000_000);
-    const source = createResultSource([session], { facts, verdicts });
+    const source = createResultSource([session], { facts, verdicts, harmRules });
     expect(source(0)).toBeUndefined();
     expect(source(Infinity)?.runs[0]?.untilMicros).toBe(1_000_000);
   });

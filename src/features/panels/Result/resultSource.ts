@@ -11,6 +11,7 @@ import { isAnswerRevealed } from '../../../state/runProgress.ts';
 import { useEvidenceStore } from '../evidenceStore.ts';
 import { playToVerdict } from '../playToVerdict.ts';
 import { createFactReader } from './factReader.ts';
+import { createFreePlayReader } from './freePlayReader.ts';
 import type { ResultContent } from './resultContent.ts';
 
 /** What to draw, at any size. */
@@ -20,17 +21,23 @@ export type ResultModel = Omit<ResultInput, 'size' | 'minFontPx'>;
 export type ResultSource = (withinMs: number) => ResultModel | undefined;
 
 /** `sides` are the session of a run, or both sessions of a comparison. */
-export function createResultSource(sides: readonly Session[], { facts, verdicts }: ResultContent): ResultSource {
+export function createResultSource(sides: readonly Session[], content: ResultContent): ResultSource {
+  const { facts, verdicts } = content;
+  const readFreePlay = createFreePlayReader(sides, content);
   const readers = sides.map((side) => createFactReader(side, facts));
   return (withinMs) => {
-    const runs = readers.flatMap((read) => read(withinMs / readers.length) ?? []);
-    if (runs.length < readers.length) return undefined;
+    const readings = readers.flatMap((read) => read(withinMs / readers.length) ?? []);
+    if (readings.length < readers.length) return undefined;
+    const runs = readings.map(({ run }) => run);
     const state = sides[0]!.getState();
     const { evidence, isDecided } = findEvidence(state, verdicts);
+    const freePlay = evidence === undefined ? readFreePlay(readings, withinMs) : undefined;
+    if (evidence === undefined && freePlay === undefined) return undefined;
     const before = runs.length === 1 ? getLoadedPreset(evidence?.before) : undefined;
     return {
       world: withFactTerms(facts, state.world),
       evidence,
+      freePlay,
       isDecided,
       runs: before === undefined ? runs : [readBefore(state.world, before, facts), { ...runs[0]!, label: 'Now' }],
     };
@@ -67,7 +74,7 @@ function readBefore(world: World, preset: Scenario, facts: WorldFacts): ResultRu
   const { scenario, atMicros } = playToVerdict(world, preset);
   // A clock that stands still gives the seek all the time that it needs.
   const session = createSession({ world, scenario, viewMicros: atMicros, now: () => 0 });
-  const run = { ...createFactReader(session, facts)(Infinity)!, label: 'Before' };
+  const run = { ...createFactReader(session, facts)(Infinity)!.run, label: 'Before' };
   beforeRuns.set(preset, run);
   return run;
 }

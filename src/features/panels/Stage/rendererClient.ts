@@ -11,7 +11,7 @@ import type { RendererHandle } from './startRenderer.ts';
 /** How many unused stamps stay cached. */
 const MAX_UNUSED_STAMPS = 500;
 
-const TONES = ['active', 'working', 'suspect', 'failed', 'delayed', 'duplicate', 'waiting'];
+const TONES = ['active', 'working', 'suspect', 'failed', 'delayed', 'duplicate', 'waiting', 'neutral'];
 
 /** CSS variables resolved up front. Resolving one later would force a layout in the middle of a frame. */
 const PALETTE = [

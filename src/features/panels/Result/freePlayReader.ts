@@ -1,0 +1,94 @@
+import { greatest, range } from 'd3-array';
+import { MetricSampler } from '../../../playback/metricSamples.ts';
+import type { Session } from '../../../playback/session.ts';
+import type { SessionState } from '../../../playback/types.ts';
+import type { Period } from '../../../scene/result/axis.ts';
+import { getActionLanes } from '../../../scene/result/freePlay/actionLanes.ts';
+import { type Action, describeAction, getActionTarget, readActions } from '../../../scene/result/freePlay/actions.ts';
+import {
+  type CountSample,
+  type FreePlay,
+  findWorstCount,
+  getFreePlayPeriod,
+  isSerious,
+} from '../../../scene/result/freePlay/freePlay.ts';
+import { withFactTerms } from '../../../scene/result/readFacts.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { Harm } from '../../../simulation/scenarios/harm.ts';
+import { getFaultEnd } from '../../../simulation/scenarios/recoveries.ts';
+import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { capitalize } from '../../../utils/text.ts';
+import type { MetricId } from '../../../worlds/metricIds.ts';
+import type { RunReading } from './factReader.ts';
+import type { ResultContent } from './resultContent.ts';
+import { getUserActionTest } from './userActions.ts';
+
+/** Returns undefined if the chart's counts aren't sampled within the time budget; the next call continues. */
+export type FreePlayReader = (readings: readonly RunReading[], withinMs: number) => FreePlay | undefined;
+
+/** A chart has between half as many steps and this many. */
+const MAX_SAMPLES = 200;
+
+const readMetric = ({ frame }: SessionState, id: string): number => frame.metrics.get(id as MetricId)?.value ?? 0;
+
+/** The counts are the world's metrics, so they agree with the headline, the panel and the CLI. */
+export function createFreePlayReader(sides: readonly Session[], { facts, harmRules }: ResultContent): FreePlayReader {
+  const samplers = sides.map(() => new MetricSampler(harmRules.harms.map(({ id }) => id)));
+
+  function sample(side: number, { id }: Harm, period: Period, withinMs: number): CountSample[] | undefined {
+    const session = sides[side]!;
+    const state = session.getState();
+    // The second side may lag behind the first.
+    const times = getSampleTimes(period).filter((micros) => micros < state.viewMicros);
+    const samples = samplers[side]!.readWithin(state.world, session.history(), times, withinMs);
+    const earlier = samples?.map(({ atMicros, values }) => ({ atMicros, count: values.get(id) ?? 0 }));
+    return earlier && [...earlier, { atMicros: state.viewMicros, count: readMetric(state, id) }];
+  }
+
+  return (readings, withinMs) => {
+    const states = sides.map((side) => side.getState());
+    const { world, scenario, viewMicros } = states[0]!;
+    const { getProcessName } = withFactTerms(facts, world);
+    const isUserAction = getUserActionTest(states[0]!);
+    const actions = readings.map(({ actionEntries }) => readActions(actionEntries));
+    const own = actions.map((side) => side.filter(isUserAction));
+    const latestAction = describeLatest(own, states[0]!);
+    const period = getFreePlayPeriod(msToMicros(scenario.opensAtMs ?? 0), viewMicros, latestAction?.atMicros);
+
+    const getTotals = ({ id }: Harm) => states.map((state) => readMetric(state, id));
+    const harm = findWorstCount(harmRules.harms, getTotals, scenario.parameters);
+    const hasChart = harm !== undefined && isSerious(harm) && !facts.keepsLanes;
+    const lines = hasChart ? sides.map((_, side) => sample(side, harm, period, withinMs / sides.length)) : [];
+    if (!lines.every((line) => line !== undefined)) return undefined;
+
+    const isFault = ({ command }: Action) => getFaultEnd(command.do) ?? getFaultEnd(command.do, world.commands);
+    const lanes = readings.map(({ actionEntries: entries, run: { untilMicros } }, side) => {
+      // A chart replaces the lanes that would show the script's faults.
+      const chosen = hasChart && latestAction === undefined ? actions[side]!.filter(isFault) : own[side]!;
+      return getActionLanes(actions[side]!, chosen, { world, getProcessName, entries, untilMicros });
+    });
+    const count = harm && {
+      harm: { ...harm, summarize: (amount: number) => applyTerms(world, harm.summarize(amount)) },
+      totals: getTotals(harm),
+      ...(hasChart && { chart: { title: capitalize(applyTerms(world, harm.plural ?? harm.id)), lines } }),
+    };
+    return { period, latestAction, lanes, count };
+  };
+}
+
+/** A role can mean another process on each side. Then the words keep the role. */
+function describeLatest(sides: readonly (readonly Action[])[], { world }: SessionState): FreePlay['latestAction'] {
+  const lastActions = sides.flatMap((actions) => actions.slice(-1));
+  const latest = greatest(lastActions, ({ atMicros }) => atMicros);
+  if (latest === undefined) return undefined;
+  const { command, atMicros } = latest;
+  const targets = new Set(lastActions.filter((action) => action.atMicros === atMicros).map(getActionTarget));
+  return { words: describeAction(command, targets.size === 1 ? getActionTarget(latest) : undefined, world), atMicros };
+}
+
+/** The period's start, and then multiples of a power of two, so that most samples are reused as the period grows. */
+function getSampleTimes([from, to]: Period): Micros[] {
+  const step = 2 ** Math.ceil(Math.log2(Math.max(1, (to - from) / MAX_SAMPLES)));
+  return [from, ...range((Math.floor(from / step) + 1) * step, to, step)];
+}

@@ -1,0 +1,37 @@
+import type { SessionState } from '../../../playback/types.ts';
+import type { Action } from '../../../scene/result/freePlay/actions.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Command, Micros } from '../../../simulation/kernel/types.ts';
+import { liftsJobLimit } from '../../../simulation/scenarios/jobLimit.ts';
+import { sortedJson } from '../../../simulation/scenarios/json.ts';
+import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import { getQuestionPreset } from '../../../state/bets.ts';
+import { IMPORTED_LOG_PRESET } from '../../../worlds/worldIndex.ts';
+
+type Run = Pick<SessionState, 'world' | 'opened' | 'scenario'>;
+
+const toKey = (atMicros: Micros, { do: verb, parameter, target }: Command | ScenarioEntry): string =>
+  [atMicros, verb, parameter, target].join(' ');
+
+/** The scenario as its author wrote it. A link doesn't say whose its entries are, so those that its preset lacks are the user's. */
+function getAuthored(opened: Scenario): Scenario {
+  const bringsOwnScript = opened.preset === IMPORTED_LOG_PRESET || isOnCall(opened);
+  return (bringsOwnScript ? undefined : getQuestionPreset(opened)) ?? opened;
+}
+
+function findUserActionKeys({ world, opened, scenario }: Run): ReadonlySet<string> {
+  const authored = new Set(getAuthored(opened).script.map(sortedJson));
+  const endsLogReplay = ({ parameter }: ScenarioEntry) =>
+    world.parameters.some(({ name, ofRecord }) => ofRecord && name === parameter);
+  // A playground that has started again repeats at time 0 the faults that were in force.
+  const isAutomatic = (entry: ScenarioEntry) => entry.atMs === 0 || liftsJobLimit(entry) || endsLogReplay(entry);
+  const own = scenario.script.filter((entry) => !authored.has(sortedJson(entry)) && !isAutomatic(entry));
+  return new Set(own.map((entry) => toKey(msToMicros(entry.atMs), entry)));
+}
+
+/** Tells the user's actions from those of the script. */
+export function getUserActionTest(run: Run): (action: Action) => boolean {
+  const keys = findUserActionKeys(run);
+  return ({ atMicros, command }) => keys.has(toKey(atMicros, command));
+}

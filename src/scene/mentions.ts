@@ -1,21 +1,29 @@
+import { least, min } from 'd3-array';
 import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
 import { applyTerms } from '../simulation/scenarios/terms.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import { escapeRegExp } from '../utils/text.ts';
 
-/** What a text refers to by name. The scene asks about each thing that it draws, and highlights it if so. */
+/** What a text refers to by name. The scene asks about each thing that it draws. */
 export type Mentions = {
   /** Identifies the answers, as a cache key. */
   readonly text: string;
   /** Takes the name that the picture uses: "partition 2", "retry topic". */
   has(name: string): boolean;
-  /** Tries the name that the world gives the process, and then `otherNames`. */
-  hasProcess(address: string, otherNames: readonly string[]): boolean;
+  /** Where the text first names a process, by the name that the world gives it or by one of `otherNames`. */
+  findProcess(address: string, otherNames: readonly string[]): number | undefined;
   hasJob(id: number): boolean;
+  readonly firstJob: number | undefined;
+  readonly jobCount: number;
+  /** How many partitions it names. */
+  readonly partCount: number;
 };
 
 /** Besides the world's own word. Every job is drawn as a photo. */
 const JOB_NOUNS = ['job', 'photo', 'pod'];
+
+/** The only part of a shape that has a number of its own, and a highlight. */
+const NUMBERED_PART = 'partition';
 
 /** A whole number that is no quantity: not the 3 in "3.5", "3 seconds" or "3 times". */
 const ID = String.raw`\d+(?![\w%]|\.\d| (?:ms|s|min|seconds?|minutes?|hours?|times(?! out))\b)`;
@@ -29,25 +37,37 @@ const PHRASE_START = String.raw`(?:^|[.:,] |\b(?:watch|what|in|at|from|to|and|bu
 const NUMBERED_NAME = /^(.+) (\d+)$/;
 const FILE_NAME = /\b[a-z]+-(\d+)\.jpg\b/g;
 
-/** The first and last number of a range. They are equal for a single number. */
-type Range = readonly [number, number];
+/** The numbers from `from` to `to`, which are equal for a single number. `position` orders the names in a text. */
+type Range = { readonly from: number; readonly to: number; readonly position: number };
 
 /** The numbers that follow a noun: "server 2", "servers 2 and 4", "jobs 3 to 5". */
 function findRanges(text: string, noun: string): readonly Range[] {
   const singular = escapeRegExp(noun);
   const plural = `${singular.replace(/(?<![aeiou])y$/, 'ie')}s`;
   const pattern = new RegExp(`${NO_DETERMINER}(?:${plural} ${RANGE}|${plural} (${LIST})|${singular} (${ID}))`, 'g');
-  return [...text.matchAll(pattern)].flatMap(([, from, to, list, single]): Range[] =>
-    from === undefined
-      ? (list ?? single)!.match(/\d+/g)!.map((id) => [Number(id), Number(id)])
-      : [[Number(from), Number(to)]],
-  );
+  return [...text.matchAll(pattern)].flatMap((match): Range[] => {
+    const [, from, to, list, single] = match;
+    if (from !== undefined) return [{ from: Number(from), to: Number(to), position: match.index }];
+    const ids = (list ?? single)!.match(/\d+/g)!.map(Number);
+    return ids.map((id, index) => ({ from: id, to: id, position: match.index + index }));
+  });
 }
 
-/** Whether the text names the only thing of its kind. "The queue of worker 2" is another queue. */
-function hasUniqueName(text: string, name: string): boolean {
+/** Where the text names the only thing of its kind. "The queue of worker 2" is another queue. */
+function findUniqueName(text: string, name: string): number | undefined {
   const noun = String.raw`${escapeRegExp(name)}(?![\w-]| of [a-z]+ \d)`;
-  return new RegExp(String.raw`\bthe ${noun}|${PHRASE_START}${noun}(?! (?:the|an?|it|them|\d+)\b)`).test(text);
+  return new RegExp(String.raw`\bthe ${noun}|${PHRASE_START}${noun}(?! (?:the|an?|it|them|\d+)\b)`).exec(text)?.index;
+}
+
+/** How many different numbers the ranges cover. */
+function countIds(ranges: readonly Range[]): number {
+  let count = 0;
+  let highest = -1;
+  for (const { from, to } of ranges.toSorted((a, b) => a.from - b.from)) {
+    count += Math.max(0, to - Math.max(from - 1, highest));
+    highest = Math.max(highest, to);
+  }
+  return count;
 }
 
 function memoize<T>(compute: (key: string) => T): (key: string) => T {
@@ -62,21 +82,25 @@ function memoize<T>(compute: (key: string) => T): (key: string) => T {
 export function findMentions(text: string, world: Pick<World, 'processes' | 'jobNoun' | 'terms'>): Mentions {
   const lowerCase = text.toLowerCase();
   const getRanges = memoize((noun) => findRanges(lowerCase, noun));
-  const includes = (ranges: readonly Range[], id: number) => ranges.some(([from, to]) => from <= id && id <= to);
-  const has = memoize((name) => {
+  const findId = (ranges: readonly Range[], id: number) =>
+    ranges.find(({ from, to }) => from <= id && id <= to)?.position;
+  const find = memoize((name) => {
     const plain = applyTerms(world, name).toLowerCase().replace(/^the /, '');
     const [, noun, id] = NUMBERED_NAME.exec(plain) ?? [];
-    return noun === undefined ? hasUniqueName(lowerCase, plain) : includes(getRanges(noun), Number(id));
+    return noun === undefined ? findUniqueName(lowerCase, plain) : findId(getRanges(noun), Number(id));
   });
-  const hasAddress = memoize((address) => has(withDisplayNames(world, address)));
-  const jobs = [
-    ...[getJobNoun(world), ...JOB_NOUNS].flatMap(getRanges),
-    ...[...lowerCase.matchAll(FILE_NAME)].map(([, id]): Range => [Number(id), Number(id)]),
-  ];
+  const findAddress = memoize((address) => find(withDisplayNames(world, address)));
+  const files = [...lowerCase.matchAll(FILE_NAME)].map(
+    ({ 1: id, index }): Range => ({ from: Number(id), to: Number(id), position: index }),
+  );
+  const jobs = [...[getJobNoun(world), ...JOB_NOUNS].flatMap(getRanges), ...files];
   return {
     text,
-    has,
-    hasProcess: (address, otherNames) => hasAddress(address) || otherNames.some(has),
-    hasJob: (id) => includes(jobs, id),
+    has: (name) => find(name) !== undefined,
+    findProcess: (address, otherNames) => min([findAddress(address), ...otherNames.map(find)], (position) => position),
+    hasJob: (id) => findId(jobs, id) !== undefined,
+    firstJob: least(jobs, ({ position }) => position)?.from,
+    jobCount: countIds(jobs),
+    partCount: countIds(getRanges(applyTerms(world, NUMBERED_PART))),
   };
 }

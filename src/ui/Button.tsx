@@ -3,7 +3,7 @@ import styles from './Button.module.css';
 import { cx } from './cx.ts';
 
 export type ButtonStyleProps = {
-  /** `primary`: the main action. `quiet`: the default. `plain`: no border. `danger`: destructive. */
+  /** `primary`: the main action. `quiet`: the default. `plain`: no border. `danger`: kills a process, and nothing else. */
   readonly kind?: 'primary' | 'quiet' | 'plain' | 'danger';
   readonly size?: 'small' | 'normal' | 'large';
   readonly icon?: ReactNode;

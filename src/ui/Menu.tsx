@@ -13,6 +13,7 @@ export type MenuItem = {
   readonly icon?: ReactNode;
   /** One short sentence below the label. */
   readonly sentence?: string;
+  /** It kills a process. */
   readonly danger?: boolean;
   /** Why the item is disabled. It stays in the list, so that users can discover it. */
   readonly disabledReason?: string;

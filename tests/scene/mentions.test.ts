@@ -36,9 +36,9 @@ describe('a sentence mentions', () => {
   });
 
   it('a process by its label in the world, where the picture has another name', () => {
-    const { hasProcess } = findMentions('The producer crashes.', streams);
-    expect(hasProcess('producer', ['Uploads'])).toBe(true);
-    expect(hasProcess('broker', ['Broker'])).toBe(false);
+    const { findProcess } = findMentions('The producer crashes.', streams);
+    expect(findProcess('producer', ['Uploads'])).toBe(0);
+    expect(findProcess('broker', ['Broker'])).toBeUndefined();
   });
 });
 

@@ -24,7 +24,7 @@ export function BreakButtons({ isShort = false }: { readonly isShort?: boolean }
 
 function BreakButton({ action, isShort }: { readonly action: DeskButton; readonly isShort: boolean }) {
   const session = useSessionStore();
-  const isPossible = useSession(({ frame }) => action.command(frame.view) !== undefined);
+  const verb = useSession(({ frame }) => action.command(frame.view)?.do);
   const label = useSession(({ world, frame }) =>
     applyTerms(world, action.getCurrentLabel?.(frame.view) ?? action.label),
   );
@@ -36,11 +36,11 @@ function BreakButton({ action, isShort }: { readonly action: DeskButton; readonl
   return (
     <button
       type="button"
-      className={styles.button}
+      className={cx(styles.button, verb === 'crash' && styles.kill)}
       title={action.key === undefined ? action.sentence : `${action.sentence} (${action.key})`}
       aria-label={isShort ? label : undefined}
       aria-keyshortcuts={action.key}
-      aria-disabled={!isPossible}
+      aria-disabled={verb === undefined}
       onClick={press}
     >
       {ACTION_ICONS[action.icon]}

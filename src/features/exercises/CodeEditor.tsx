@@ -25,7 +25,7 @@ const highlighting = syntaxHighlighting(
   HighlightStyle.define([
     { tag: [tags.keyword, tags.modifier, tags.operatorKeyword], color: 'var(--state-duplicate-text)' },
     { tag: [tags.typeName, tags.className], color: 'var(--state-active-text)' },
-    { tag: [tags.number, tags.bool, tags.null, tags.string], color: 'var(--state-suspect-text)' },
+    { tag: [tags.number, tags.bool, tags.null, tags.string], color: 'var(--state-delayed-text)' },
     { tag: tags.comment, color: 'var(--text-muted)' },
   ]),
 );

@@ -15,6 +15,8 @@ export type CurrentHarm = {
   readonly text: string;
   /** What keeps an outage going, if an invariant waits for its end: "No quorum is up and connected, …" */
   readonly detail?: string | undefined;
+  /** It counts lost jobs, or violates a guarantee. */
+  readonly isCritical: boolean;
   /** What *Why?* asks about. */
   readonly about: Subject;
   /** What *What would have saved it?* asks about. Undefined for the run's worst harm. */
@@ -86,15 +88,17 @@ export function findCurrentHarms(session: Session, rules: HarmRules): readonly C
   function toCurrentHarm({ harm, amount }: (typeof measured)[number]): CurrentHarm {
     const violatedId = findViolatedId(harm);
     const about: Subject = violatedId === undefined ? { kind: 'run' } : { kind: 'promise', id: violatedId };
+    const isCritical = violatedId !== undefined || harm.outcome === 'lost';
     const ongoing = ONGOING[harm.id];
     if (ongoing?.describe === undefined)
-      return { text: `${applyTerms(world, harm.summarize(amount))}.`, about, invariantId: violatedId };
+      return { text: `${applyTerms(world, harm.summarize(amount))}.`, isCritical, about, invariantId: violatedId };
     const invariantId = violatedId ?? harm.invariantIds?.[0];
     const verdict = frame.invariants.find(({ id }) => id === invariantId)?.verdict;
     const detail = verdict?.kind === 'pending' ? verdict.because : undefined;
     return {
       text: ongoing.describe(formatAmount(harm, amount), read),
       detail,
+      isCritical,
       about: ongoing.about ?? about,
       invariantId,
     };

@@ -40,7 +40,7 @@ export const desk: Shape<DeskProps> = {
         px: 16 * unit,
         isStrong: true,
         anchor: 'middle',
-        tone: job === undefined ? 'soft' : upcoming.length > 0 ? 'failed' : undefined,
+        tone: job === undefined ? 'soft' : upcoming.length > 0 ? 'suspect' : undefined,
         widthPx: box.width - 16 * unit,
       });
     const inside = {

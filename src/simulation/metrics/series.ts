@@ -31,7 +31,7 @@ export function createSeriesSelector<Bucket>(
     const buckets = closed.toArray();
     const series = getCharts(buckets).flatMap(({ title, unit, lines }) =>
       lines.map((line): ChartSeries => {
-        const { id, label, tone = 'active' } = line;
+        const { id, label, tone = 'neutral' } = line;
         const values = buckets.map((bucket, k) => {
           if ('at' in line) return line.at(bucket);
           const before = buckets[k - rateBuckets];

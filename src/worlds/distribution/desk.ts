@@ -93,6 +93,7 @@ const getAttemptNoun = ({ view }: Moment): string => (view.parameters.maxAttempt
 
 const rejectionAlarm: DeskAlarm<Distribution, DistributionMetricId> = {
   metricId: 'refused',
+  tone: 'failed',
   when: RISING,
   describe: (count, moment) => `${countedWere(count, getAttemptNoun(moment))} just rejected.`,
   findSubject: (recent) => aboutLatest(recent, ['jobRefused']),
@@ -140,12 +141,14 @@ export const desk: Desk<Distribution, DistributionMetricId> = {
     lossAlarm('lost', (moment) => getTracker(moment).losses.last!.itemId),
     {
       metricId: 'gaveUp',
+      tone: 'failed',
       when: RISING,
       describe: (count) => `${formatCounted(count, 'client')} just timed out.`,
       findSubject: (recent) => aboutLatest(recent, ['clientGaveUp']),
     },
     {
       metricId: 'failures',
+      tone: 'failed',
       when: RISING,
       describe: (count, moment) => `${formatCounted(count, getAttemptNoun(moment))} just failed.`,
       findSubject: (recent) => aboutLatest(recent, ['workFailed', 'connectionFailed']),

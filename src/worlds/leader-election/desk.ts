@@ -74,6 +74,7 @@ export const desk: Desk<LeaderElection, LeaderElectionMetricId> = {
     noLeaderAlarm(),
     {
       metricId: 'staleWritesAccepted',
+      tone: 'failed',
       when: RISING,
       describe: (count) => `Storage just accepted ${formatCounted(count, 'stale write')}.`,
       findSubject: (_, moment) => ({ kind: 'entry', id: getStats(moment).writes.lastStaleAcceptedId! }),

@@ -338,7 +338,6 @@ function getServerProps(address: Address, context: Moment): DiscProps {
     name: getShortName(address),
     isLeader,
     isDead,
-    wasLeader: isDead && state === 'leader',
     isProvisionalMember: configuration.voters.length > 0 && getMembershipLabel(address, configuration) !== undefined,
     hue: isLeader ? getTermHue(term) : undefined,
     tone: isCampaigning || status === 'paused' ? 'suspect' : undefined,

@@ -26,6 +26,7 @@ const getJobs = (moment: Moment) => moment.fold<SharedStateTotals>(sharedStateTo
 /** A claim timeout can still free such a job, so the line doesn't say that it will never be done. */
 const orphanAlarm: Alarm = {
   metricId: 'forgotten',
+  tone: 'failed',
   when: { kind: 'atLeast', threshold: 1 },
   describe: (count) => `${countedAre(count, 'job')} orphaned: nobody works on ${count === 1 ? 'it' : 'them'}.`,
   findSubject(_, moment) {
@@ -89,6 +90,7 @@ export const desk: Desk<SharedState, SharedStateMetricId> = {
     { ...orphanAlarm, when: RISING, describe: (count) => `${countedWere(count, 'job')} just orphaned.` },
     {
       metricId: 'lostUpdates',
+      tone: 'failed',
       when: RISING,
       describe: (count) => `${countedWere(count, 'like')} just lost.`,
       findSubject: (recent) => {
@@ -99,6 +101,7 @@ export const desk: Desk<SharedState, SharedStateMetricId> = {
     },
     {
       metricId: 'missingRows',
+      tone: 'failed',
       when: RISING,
       describe: (count) => `${countedWere(count, 'job')} just skipped without a row.`,
       findSubject: (recent) => aboutLatest(recent, ['jobSkipped'], ({ data }) => data.reason === 'rowMissing'),

@@ -103,11 +103,13 @@ export type DeskMoment<W extends WorldTypes = WorldTypes> = {
 
 /** A sentence of the status line. It needs a metric with its condition, or `applies`, or both. */
 export type DeskAlarm<W extends WorldTypes = WorldTypes, MetricId extends string = string> = {
-  /** While the alarm is raised, this metric's meter has the colour of harm. */
+  /** While the alarm is raised, this metric's meter stands out. */
   readonly metricId?: MetricId;
+  /** The colour of that meter and of the status line's icon, if not the text colour. */
+  readonly tone?: 'failed' | 'duplicate';
   readonly when?: AlarmCondition<W>;
   applies?(moment: DeskMoment<W>): boolean;
-  /** It is a fix's intended effect, such as a dead letter, and is shown in the text colour. */
+  /** It is a fix's intended effect, such as a dead letter, and is shown as information. */
   readonly isIntended?: true;
   /** `amount` is the recent rise of a total, or else the level. */
   describe(amount: number, moment: DeskMoment<W>): string;

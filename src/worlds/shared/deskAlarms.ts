@@ -62,6 +62,7 @@ export const lossAlarm = <W extends WorldTypes, Id extends string>(
 ): DeskAlarm<W, Id> => ({
   metricId,
   when: RISING,
+  tone: 'failed',
   describe: (count) => `${countedWere(count, noun)} just lost.`,
   findSubject: (_, moment) => aboutJob(getLatestLostId(moment)),
 });
@@ -70,6 +71,7 @@ export const lossAlarm = <W extends WorldTypes, Id extends string>(
 export const duplicateAlarm = <W extends WorldTypes, Id extends string>(metricId: Id): DeskAlarm<W, Id> => ({
   metricId,
   when: RISING,
+  tone: 'duplicate',
   describe: (count) => `${countedWere(count, 'duplicate')} just stored.`,
   findSubject: (recent: readonly TraceEntry[]) =>
     aboutLatest(recent, ['effectApplied'], ({ data }) => Number(data.times) > 1),
@@ -86,6 +88,7 @@ export const noLeaderAlarm = <W extends WorldTypes>(): DeskAlarm<W, 'leadersNow'
 export function outageAlarm<W extends WorldTypes>(kind: ProcessKind<W>, name: string): DeskAlarm<W, never> {
   const list = ({ view }: DeskMoment<W>) => getProcesses(view, kind);
   return {
+    tone: 'failed',
     applies: (moment) => list(moment).length > 0 && list(moment).every(({ status }) => status !== 'up'),
     describe: () => (name.startsWith('the ') ? `${capitalize(name)} is not running.` : `No ${name} is running.`),
     findSubject: (_, moment) => aboutProcess(list(moment)[0]!.address),
@@ -105,6 +108,7 @@ export function cutOffUploadsAlarm<W extends WorldTypes>(
       .flatMap(({ data }) => (data as ProducerData | undefined)?.pending ?? [])
       .at(-1)?.item.id;
   return {
+    tone: 'failed',
     applies: (moment) => isRecipient(moment.view.parameters) && findNewestId(moment) !== undefined,
     describe: () => `Uploads can’t reach ${name}.`,
     findSubject: (_, moment) => aboutJob(findNewestId(moment)!),

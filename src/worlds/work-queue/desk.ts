@@ -105,6 +105,7 @@ export const desk: Desk<WorkQueue, WorkQueueMetricId> = {
     outageAlarm('worker', 'worker'),
     {
       metricId: 'submissionsFailed',
+      tone: 'failed',
       when: RISING,
       describe: (count) => `${formatCounted(count, 'job')} just failed to reach the queue.`,
       findSubject: (recent) => aboutLatest(recent, ['submissionFailed']),

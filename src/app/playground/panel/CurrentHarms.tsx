@@ -3,6 +3,7 @@ import { queryFixes } from '../../../features/panels/RunAnalysis/runAnalysisQuer
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { askWhy } from '../../../features/panels/whyStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
+import { WarningIcon } from '../../../ui/index.ts';
 import styles from './CurrentHarms.module.css';
 import { PanelLink } from './PanelLink.tsx';
 import textStyles from './text.module.css';
@@ -34,8 +35,9 @@ function HarmCard({ session, label, harms, isRow = false }: SideHarms & { readon
   return (
     <section className={isRow ? styles.row : styles.card} aria-label={`What is wrong${label ? ` in “${label}”` : ''}`}>
       {label && <p className={textStyles.eyebrow}>{label}</p>}
-      {harms.slice(0, MAX_HARMS).map(({ text, detail }, index) => (
+      {harms.slice(0, MAX_HARMS).map(({ text, detail, isCritical }, index) => (
         <p key={index} className={styles.harm}>
+          {isCritical && <WarningIcon size={16} />}
           <strong>{text}</strong> {!isRow && detail}
         </p>
       ))}

@@ -32,7 +32,7 @@ export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVe
       ) : (
         <>
           <p className={styles.outcome}>
-            <Badge tone={titles.length === 0 ? 'good' : 'bad'}>
+            <Badge tone={titles.length === 0 ? 'good' : 'bad'} isViolation>
               {titles.length === 0 ? 'No guarantee violated' : `${titles.length} violated`}
             </Badge>
           </p>

@@ -60,7 +60,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
     <>
       {!showsEvidence && (
         <p className={styles.outcome}>
-          <Badge tone={tone}>
+          <Badge tone={tone} isViolation={violated.length > 0}>
             <InlineMarkup {...values}>{result}</InlineMarkup>
           </Badge>
         </p>

@@ -12,9 +12,16 @@ import { PanelLink } from './PanelLink.tsx';
 import styles from './text.module.css';
 
 /** A run's result, in a few words. */
-export function Badge({ tone, children }: { readonly tone: RunVerdict['tone']; readonly children: ReactNode }) {
+type BadgeProps = {
+  readonly tone: RunVerdict['tone'];
+  /** A bad result is orange only if it violates a guarantee. */
+  readonly isViolation?: boolean;
+  readonly children: ReactNode;
+};
+
+export function Badge({ tone, isViolation = false, children }: BadgeProps) {
   return (
-    <strong className={cx(styles.result, tone !== 'neutral' && styles[tone])}>
+    <strong className={cx(styles.result, tone === 'good' && styles.good, tone === 'bad' && isViolation && styles.broken)}>
       {tone === 'bad' && <WarningIcon size={16} />}
       {tone === 'good' && <CheckIcon size={16} />}
       <span>{children}</span>

@@ -63,7 +63,7 @@ export function AuthorTools({ editor }: { readonly editor: CustomLessonEditor })
         >
           Save as a file
         </Button>
-        <Button size="small" kind="danger" onClick={editor.deleteLesson}>
+        <Button size="small" onClick={editor.deleteLesson}>
           Delete this lesson
         </Button>
       </div>

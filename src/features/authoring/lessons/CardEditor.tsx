@@ -59,7 +59,7 @@ export function CardEditor({ editor: { current, change, changeCards }, at, secti
             Take the run as it is now
           </Button>
         )}
-        <Button size="small" kind="danger" onClick={() => changeCards(cards.toSpliced(at, 1), undefined, 'Removed.')}>
+        <Button size="small" onClick={() => changeCards(cards.toSpliced(at, 1), undefined, 'Removed.')}>
           Remove
         </Button>
       </div>

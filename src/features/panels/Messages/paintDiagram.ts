@@ -200,11 +200,11 @@ function paintLanes(painter: LanePainter, { lanes }: DiagramContent): void {
   painter.ctx.stroke();
 }
 
-const LEADERLESS_OPACITY = 0.45;
+const LEADERLESS_OPACITY = 0.25;
 
 function paintLeaderless(painter: LanePainter, { lanes, window, leaderless }: DiagramContent): void {
   const { at } = createTimeScale(lanes, window);
-  painter.fill('var(--state-failed-soft)');
+  painter.fill('var(--state-waiting-fill)');
   painter.ctx.globalAlpha = LEADERLESS_OPACITY;
   for (const { fromMicros, toMicros } of leaderless) painter.area(at(fromMicros), at(toMicros));
   painter.ctx.globalAlpha = 1;
@@ -225,7 +225,7 @@ function paintWhyPrompts(painter: LanePainter, { lanes, window, leaderless }: Di
       estimateTextWidth(words, PILL_FONT_SIZE * unit, true) + 2 * PILL_PADDING * unit;
     const words = WHY_PROMPTS.find((one) => (lanes.axis === 'x' ? getPillWidth(one) : PILL_HEIGHT * unit) <= available);
     if (words !== undefined)
-      paintPill(painter, toDiagramPoint(lanes, (from + to) / 2, across), getPillWidth(words), words, 'failed');
+      paintPill(painter, toDiagramPoint(lanes, (from + to) / 2, across), getPillWidth(words), words, 'neutral');
   }
 }
 
@@ -429,7 +429,7 @@ function paintPill(
   { x, y }: Point,
   width: number,
   words: string,
-  tone: 'failed' | 'suspect',
+  tone: 'neutral' | 'suspect',
 ): void {
   const { ctx, unit } = painter;
   ctx.beginPath();

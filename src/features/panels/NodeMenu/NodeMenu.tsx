@@ -63,8 +63,6 @@ const ICONS: { readonly [verb: string]: React.ReactNode } = {
   removeServer: <MinusIcon />,
 };
 
-const DANGEROUS = ['crash', 'wipeDisk', 'outage'];
-
 /** A node's context menu. It opens beside the node and never covers it. */
 export function NodeMenu({
   world,
@@ -86,7 +84,7 @@ export function NodeMenu({
     label: action.label,
     sentence: action.sentence,
     icon: ICONS[action.do] ?? <ChevronRightIcon />,
-    danger: DANGEROUS.includes(action.do),
+    danger: action.do === 'crash',
     onSelect: () => onAction(action.command),
   }));
   if (onOpenLinks !== undefined) {

@@ -144,7 +144,6 @@ function MessageMenu({ target, controller, onClose }: MenuPropsFor<'message'>) {
       label: 'Drop this message',
       sentence: 'It never arrives.',
       icon: <CrossIcon />,
-      danger: true,
       onSelect: () => perform({ do: 'drop', message }),
     },
     ...DELAY_OPTIONS.map(({ seconds, sentence }): MenuItem => {

@@ -28,6 +28,7 @@ const PALETTE = [
     'accent',
     'highlight',
     'highlight-line',
+    'highlight-wide-line',
   ],
   ...TONES.flatMap((tone) => [`state-${tone}`, `state-${tone}-soft`, `state-${tone}-text`]),
 ].map((name) => `var(--${name})`);

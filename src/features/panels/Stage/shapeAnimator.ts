@@ -1,4 +1,4 @@
-import { easeBackOut, easeBounceOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
+import { easeBackOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
 import { interpolateTransform } from '../../../scene/parts/transform.ts';
 import type { Mark } from '../../../scene/scene.ts';
 import { getInverseTransform, NODE_MOVE_MS } from './nodeAnimation.ts';
@@ -24,7 +24,7 @@ type AnimatedShape = {
 
 const ANIMATED_CLASSES: readonly unknown[] = ['card', 'torn', 'crown'];
 const CARD_MS = 160;
-const CROWN = { fallsMs: 620, comesMs: 420, fromAbovePx: 26 };
+const CROWN = { comesMs: 420, fromAbovePx: 26 };
 
 const withAttributes = (mark: Mark, more: Mark['attributes']): Mark => ({
   ...mark,
@@ -71,7 +71,7 @@ const applyTransitions = (mark: Mark, transitions: readonly Transition[], nowMs:
 
 /**
  * Animates shapes from one scene to the next during playback. A card fades in, slides to its next position, and fades
- * out. A crown falls with a small bounce, and descends onto a new leader. Each shape is a keyed group; a node's group
+ * out. A crown descends onto a new leader. Each shape is a keyed group; a node's group
  * has the node's body as its attributes.
  */
 export function createShapeAnimator() {
@@ -119,10 +119,7 @@ function updateShape(
     else {
       // An interrupted slide continues from the card's current position.
       const from = getTransform(isCrown ? old : applyTransitions(old, running, nowMs));
-      const glide = isCrown
-        ? slideFrom(from, nowMs, CROWN.fallsMs, easeBounceOut)
-        : slideFrom(from, nowMs, CARD_MS, easeQuadOut);
-      base.transitions.set(mark.key, [glide]);
+      base.transitions.set(mark.key, [slideFrom(from, nowMs, CARD_MS, easeQuadOut)]);
     }
   }
   const removed = [...previous.values()].filter(({ attributes }) => attributes.className === 'card');

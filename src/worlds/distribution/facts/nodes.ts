@@ -39,7 +39,7 @@ export function getNodeFacts(trace: readonly AnyEntry[], untilMicros: Micros, no
         process: LANES.pending,
         label: `pod ${data.itemId} needs ${formatCounted(data.cpus, 'CPU')}`,
         shortLabel: `needs ${data.cpus}`,
-        tone: 'failed',
+        tone: 'suspect',
         shape: 'dashed',
       }));
     }

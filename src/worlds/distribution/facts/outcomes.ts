@@ -62,7 +62,7 @@ function getSlowSpells(trace: readonly AnyEntry[], untilMicros: Micros, usualMs:
         kind: 'slowSpell',
         label: 'workers slow',
         shortLabel: 'slow',
-        tone: 'suspect',
+        tone: 'delayed',
       }));
   }
   return periods.getFacts(untilMicros);

@@ -41,7 +41,7 @@ function getQueueLengths(trace: readonly AnyEntry[]): Fact[] {
     ...level,
     kind: 'queue',
     label: getName(worker),
-    tone: worker === crowded ? 'failed' : 'waiting',
+    tone: worker === crowded ? 'neutral' : 'waiting',
   }));
 }
 
@@ -68,11 +68,11 @@ function getLongestWait(trace: readonly AnyEntry[], untilMicros: Micros): Fact[]
       process: LANES.longestWait,
       label: `job ${job} waits`,
       shortLabel: 'waits',
-      tone: 'failed',
+      tone: 'neutral',
       shape: 'dashed',
       fromMicros,
       toMicros,
     },
-    { kind: 'longestWait', result, label: '', tone: 'failed', shape: 'total', fromMicros: untilMicros },
+    { kind: 'longestWait', result, label: '', tone: 'neutral', shape: 'total', fromMicros: untilMicros },
   ];
 }

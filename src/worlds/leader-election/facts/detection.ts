@@ -23,7 +23,7 @@ function getHeartbeatFacts(trace: readonly Entry[]): Fact[] {
       const link = `${process} ${entry.data.from}`;
       lastHeard.set(link, atMicros);
       if (suspected.delete(link))
-        return { kind: 'lateHeartbeat', process, label: 'late heartbeat', tone: 'failed', fromMicros: atMicros };
+        return { kind: 'lateHeartbeat', process, label: 'late heartbeat', tone: 'delayed', fromMicros: atMicros };
       return { kind: 'heartbeat', process, label: 'heartbeats', tone: 'waiting', fromMicros: atMicros };
     }
     const fromMicros = entry.kind === 'leaderSuspected' ? lastHeard.get(`${process} ${entry.data.who}`) : undefined;

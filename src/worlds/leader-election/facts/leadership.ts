@@ -100,8 +100,8 @@ function toEpisode({ fromMicros, toMicros = fromMicros }: Fact, causes: Readonly
   const episode = { name: causes.get(fromMicros)!, startMicros: fromMicros };
   const result = formatTenths(toMicros - fromMicros);
   return [
-    { kind: 'gap', episode, label: 'no leader', tone: 'suspect', fromMicros, toMicros },
-    { kind: 'gapLength', episode, label: 'jobs wait', result, tone: 'suspect', shape: 'total', fromMicros: toMicros },
+    { kind: 'gap', episode, label: 'no leader', tone: 'waiting', fromMicros, toMicros },
+    { kind: 'gapLength', episode, label: 'jobs wait', result, tone: 'neutral', shape: 'total', fromMicros: toMicros },
   ];
 }
 
@@ -109,7 +109,7 @@ function getMoment(entry: Entry): Fact[] {
   const at = { process: entry.address, fromMicros: entry.atMicros };
   if (entry.kind === 'leadershipEnded') {
     const label = entry.data.because === 'released' ? 'releases' : 'steps down';
-    return [{ ...at, kind: 'stepDown', label, tone: 'suspect' }];
+    return [{ ...at, kind: 'stepDown', label, tone: 'neutral' }];
   }
   if (entry.kind !== 'skewed') return [];
   const { ratePpm = PPM, offsetMs = 0 } = entry.data;
@@ -117,5 +117,5 @@ function getMoment(entry: Entry): Fact[] {
     ratePpm === PPM
       ? `clock ${formatDuration(Math.abs(offsetMs) * 1_000)} off`
       : `clock at ${formatShare(ratePpm / PPM)} speed`;
-  return [{ ...at, kind: 'wrongClock', label, tone: 'suspect' }];
+  return [{ ...at, kind: 'wrongClock', label, tone: 'duplicate' }];
 }

@@ -76,7 +76,7 @@ function describeAssignment({ entry, isStale, firstWriter }: Write, repeatSenten
   if (entry.kind === 'writeRefused') {
     const sentence = `Storage refused ${getName(from)}’s write of job ${jobId}.`;
     return [
-      { ...card, kind: 'refusedWrite', shape: 'cross', label: 'refused', tone: 'suspect', sentence, severity: 1 },
+      { ...card, kind: 'refusedWrite', shape: 'cross', label: 'refused', tone: 'failed', sentence, severity: 1 },
     ];
   }
   const assignment: Fact =

@@ -43,7 +43,7 @@ const CHARTS: readonly Chart<Bucket>[] = [
     title: 'What went wrong with the jobs?',
     unit: 'count',
     lines: [
-      { id: 'jobsLate', label: 'Assigned late so far', tone: 'suspect', at: ({ counts }) => counts.jobsLate },
+      { id: 'jobsLate', label: 'Assigned late so far', at: ({ counts }) => counts.jobsLate },
       {
         id: 'jobsAssignedTwice',
         label: 'Assigned twice so far',
@@ -59,12 +59,13 @@ const CHARTS: readonly Chart<Bucket>[] = [
       {
         id: 'timeToAssignP50Ms',
         label: 'Median',
+        tone: 'waiting',
         at: ({ assignP50Micros }) => optionalMicrosToMs(assignP50Micros),
       },
       {
         id: 'timeToAssignP95Ms',
         label: 'p95',
-        tone: 'suspect',
+        tone: 'neutral',
         at: ({ assignP95Micros }) => optionalMicrosToMs(assignP95Micros),
       },
     ],

@@ -85,7 +85,6 @@ export function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordina
     name: getShortName(address),
     isLeader,
     isDead: status === 'crashed',
-    wasLeader: isCrashed,
     hue: isLeader && token !== undefined ? getTermHue(token) : undefined,
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: ring && { ...ring, tone: isLeader ? 'active' : 'suspect' },

@@ -93,7 +93,7 @@ function getRoleFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros): Fa
           ...moment,
           kind: 'stepDown',
           label: 'steps down',
-          tone: 'failed',
+          tone: 'neutral',
           sentence: `${getName(process)} ${STEP_DOWN_CAUSES[entry.data.because]}, and stepped down.`,
           severity: 2,
         });
@@ -154,7 +154,7 @@ function getLeaderCountFacts(trace: readonly RaftTraceEntry[], untilMicros: Micr
     facts.push({
       kind: 'leaderless',
       label: 'no leader',
-      tone: 'failed',
+      tone: 'waiting',
       fromMicros: lost.atMicros,
       toMicros,
       sentence:
@@ -204,7 +204,7 @@ function getLostTermFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros)
   const [lastTerm, lastStart] = lost.at(-1)!;
   const toMicros = Math.max(lastStart, starts.get(lastTerm + 1) ?? untilMicros);
   const label = `no leader in ${lost.length} of ${formatCounted(new Set([...starts.keys(), ...won]).size, 'term')}`;
-  return [{ kind: 'lostTerms', label, tone: 'failed', fromMicros: lost[0]![1], toMicros }];
+  return [{ kind: 'lostTerms', label, tone: 'waiting', fromMicros: lost[0]![1], toMicros }];
 }
 
 const getTimeoutChanges = (trace: readonly RaftTraceEntry[]): Fact[] =>
@@ -227,7 +227,7 @@ function getRemovals(trace: readonly RaftTraceEntry[]): Fact[] {
       ? (data.outgoing ?? [])
           .filter((server) => !data.voters.includes(server))
           .map(
-            (process): Fact => ({ kind: 'removal', process, label: 'removed', tone: 'failed', fromMicros: atMicros }),
+            (process): Fact => ({ kind: 'removal', process, label: 'removed', tone: 'neutral', fromMicros: atMicros }),
           )
       : [],
   );

@@ -67,10 +67,10 @@ function describe(statement: RowStatement, row: Row | undefined, job: number | u
   const { kind, table } = statement;
   const rowCount =
     row === undefined
-      ? ({ result: '0 rows', tone: 'suspect' } as const)
+      ? ({ result: '0 rows', tone: 'neutral' } as const)
       : ({ result: '1 row', tone: 'waiting' } as const);
   if (table === 'counters') {
-    if (row === undefined) return { kind: 'counter', label: 'conflict', tone: 'suspect', shape: 'cross' };
+    if (row === undefined) return { kind: 'counter', label: 'conflict', tone: 'neutral', shape: 'cross' };
     const [label, tone] = kind === 'select' ? (['reads', 'waiting'] as const) : (['writes', 'active'] as const);
     return { kind: 'counter', label, shortLabel: String(row.likes), tone, shape: 'card' };
   }
@@ -92,7 +92,7 @@ function describe(statement: RowStatement, row: Row | undefined, job: number | u
     };
   if (table !== 'photos') return undefined;
   if (row === undefined)
-    return { kind: 'missingRow', label: 'reads the photo', shortLabel: 'reads', result: 'no row', tone: 'suspect' };
+    return { kind: 'missingRow', label: 'reads the photo', shortLabel: 'reads', result: 'no row', tone: 'neutral' };
   return 'status' in statement.where
     ? { kind: 'check', label: `reads job ${job}`, result: '“new”', tone: 'waiting' }
     : undefined;

@@ -114,7 +114,7 @@ function describeReply(line: Line, reply: AppReply, { parameters }: View): Label
   const statement = line.getStatement({}, parameters);
   if (!('table' in statement)) return undefined;
   const { row } = reply;
-  if (statement.kind !== 'select') return row ? { texts: ['1 row'] } : { texts: ['0 rows'], tone: 'suspect' };
+  if (statement.kind !== 'select') return row ? { texts: ['1 row'] } : { texts: ['0 rows'], tone: 'neutral' };
   if (row === undefined)
     return { texts: ['no row'], tone: line.ifNoRow?.skips === 'rowMissing' ? 'failed' : undefined };
   if (line.into !== 'counter') return { texts: [line.into === 'itemId' ? `job ${row.id}` : 'found'] };

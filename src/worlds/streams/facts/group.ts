@@ -17,7 +17,7 @@ export function getGroupFacts(trace: readonly AnyEntry[], untilMicros: Micros): 
   const result = formatCounted(rebalances.length, 'rebalance');
   return [
     ...rebalances,
-    { kind: 'rebalanceCount', label: '', result, tone: 'suspect', shape: 'total', fromMicros: untilMicros },
+    { kind: 'rebalanceCount', label: '', result, tone: 'neutral', shape: 'total', fromMicros: untilMicros },
     ...getLagFacts(trace, untilMicros),
   ];
 }
@@ -53,14 +53,14 @@ function getLagFacts(trace: readonly AnyEntry[], untilMicros: Micros): Fact[] {
         ...level,
         kind: 'lag',
         label: `partition ${partition}`,
-        tone: partition === hot ? 'failed' : 'waiting',
+        tone: partition === hot ? 'neutral' : 'waiting',
       }),
     ),
     {
       kind: 'totalLag',
       label: '',
       result: `lag of ${total}`,
-      tone: 'suspect',
+      tone: 'neutral',
       shape: 'total',
       fromMicros: untilMicros,
     },

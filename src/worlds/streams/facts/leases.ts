@@ -18,7 +18,7 @@ export function getLeaseFacts(trace: readonly AnyEntry[], untilMicros: Micros): 
       kind: 'unread',
       process,
       label: `unread for ${time}`,
-      tone: 'failed',
+      tone: 'neutral',
       shape: 'dashed',
       fromMicros,
       toMicros,
@@ -34,7 +34,7 @@ export function getLeaseFacts(trace: readonly AnyEntry[], untilMicros: Micros): 
     if (kind === 'leaseTaken') {
       const label = data.from === undefined ? 'takes leases' : 'steals leases';
       if (owners.has(data.partition))
-        add({ kind: 'leaseTaken', process: data.consumer, label, tone: 'suspect', fromMicros });
+        add({ kind: 'leaseTaken', process: data.consumer, label, tone: 'active', fromMicros });
       owners.set(data.partition, data.consumer);
     }
     if (kind === 'partitionsAssigned')

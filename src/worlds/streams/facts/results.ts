@@ -84,7 +84,7 @@ function getFirstOvertaking(trace: readonly AnyEntry[]): Fact[] {
           job,
           column: retry,
           label: `of ${customer} is done`,
-          tone: 'suspect',
+          tone: 'failed',
           fromMicros: entry.atMicros,
           sentence,
         },

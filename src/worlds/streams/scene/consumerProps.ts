@@ -104,7 +104,7 @@ function getActivity(consumer: Consumer, view: View): Activity {
     case 'polling':
       if (data.partitions.length === 0) return { labels: ['idle'], tone: undefined };
       return data.partitions.every(({ isPaused }) => isPaused)
-        ? { labels: ['blocked'], tone: 'failed' }
+        ? { labels: ['blocked'], tone: 'suspect' }
         : { labels: ['polls'], tone: undefined };
     default:
       return { labels: ['stops'], tone: undefined };

@@ -137,13 +137,13 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
         return alarm(`${name} owns it; ${claim}`, `${short}, and zombie ${getShortName(zombie)}`, 'two readers');
       }
       if (by.status === 'paused') return warn(`${name} owns it, but is paused`, `${name} is paused`, 'paused');
-      if (!areConnected(view.rules(), by.address, BROKER)) return warn(`${name} can’t reach it`, 'no link');
+      if (!areConnected(view.rules(), by.address, BROKER)) return alarm(`${name} can’t reach it`, 'no link');
       const log = getLog(getTopics(view), partition);
       if (held.isPaused && held.position < log.firstIndex)
-        return alarm(`${name} is stuck: its offset is gone`, 'stuck');
+        return warn(`${name} is stuck: its offset is gone`, 'stuck');
       const blocker = findBlocker(by, partition, view);
       if (blocker !== undefined)
-        return alarm(`blocked: record ${blocker} has failed`, `blocked by record ${blocker}`, 'blocked');
+        return warn(`blocked: record ${blocker} has failed`, `blocked by record ${blocker}`, 'blocked');
       const labels = usesLeases(view.parameters)
         ? [`lease: ${name}`, `lease: ${short}`]
         : [`only ${name} reads it`, `read by ${name}`, name];

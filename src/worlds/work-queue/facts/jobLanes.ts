@@ -59,7 +59,7 @@ function getWaits({ id: job, events }: Job, untilMicros: Micros): Fact[] {
     if (!isBackoff && entry.kind !== 'itemDeadLettered') return [];
     const period = { job, fromMicros: entry.atMicros, toMicros: events[index + 1]?.atMicros ?? untilMicros };
     if (isBackoff) return [{ ...period, kind: 'backoff', label: 'waits', tone: 'waiting', shape: 'line' }];
-    return [{ ...period, kind: 'deadLetter', label: 'dead letter', tone: 'suspect', shape: 'dashed' }];
+    return [{ ...period, kind: 'deadLetter', label: 'dead letter', tone: 'failed', shape: 'dashed' }];
   });
 }
 
@@ -111,7 +111,7 @@ function createOutcomeDescriber(jobs: readonly Job[], trace: readonly Entry[]): 
         kind: 'deadJob',
         label: '',
         result: 'dead letter',
-        tone: 'suspect',
+        tone: 'failed',
         sentence: deadSentence,
         severity: 1,
       };

@@ -41,7 +41,7 @@ export function getTenantFacts(trace: readonly Entry[], jobs: readonly Job[], un
       kind: 'quietWait',
       process: BROKER,
       label: `job ${id} waits ${time}`,
-      tone: 'failed',
+      tone: 'neutral',
       shape: 'dashed',
     },
   ];

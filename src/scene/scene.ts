@@ -1,7 +1,16 @@
 import type { Address, Micros } from '../simulation/kernel/types.ts';
 import type { Box, Point, Size } from './parts/box.ts';
 
-export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'neutral' | 'soft';
+export type Tone =
+  | 'active'
+  | 'working'
+  | 'suspect'
+  | 'failed'
+  | 'delayed'
+  | 'duplicate'
+  | 'waiting'
+  | 'neutral'
+  | 'soft';
 
 export type Style = { readonly [name: string]: string | number };
 

@@ -62,6 +62,10 @@ describe.each(THEMES)('the theme %s', (theme) => {
     expect(contrast(token('highlight-line'), token('surface'))).toBeGreaterThanOrEqual(3);
   });
 
+  it('outlines a highlight in the text colour', () => {
+    expect(token('highlight-line')).toBe(token('text'));
+  });
+
   it('gives the seven states distinct colours', () => {
     const shades = STATES.map((state) => token(`state-${state}`));
     expect(new Set(shades).size).toBe(STATES.length);

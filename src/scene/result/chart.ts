@@ -115,7 +115,12 @@ export function drawValueAxis(sheet: Sheet, x: Scale, y: Scale, period: Period, 
 }
 
 /** The corners of a line that holds each level until the next one, and the last one until `right`. */
-export function getStepPoints(levels: readonly Pick<Fact, 'fromMicros' | 'value'>[], x: Scale, y: Scale, right: number): Point[] {
+export function getStepPoints(
+  levels: readonly Pick<Fact, 'fromMicros' | 'value'>[],
+  x: Scale,
+  y: Scale,
+  right: number,
+): Point[] {
   // A long run has many values for each pixel.
   const columns = [...group(levels, ({ fromMicros }) => Math.round(x(fromMicros)))];
   return columns.flatMap(([left, own], index) => {

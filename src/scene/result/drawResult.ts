@@ -11,7 +11,7 @@ import { type FreePlay, getFreePlayHeadline } from './freePlay/freePlay.ts';
 import { drawLanes } from './lanes.ts';
 import { drawLedger } from './ledger.ts';
 import { findWorst, getDefaultEvidence, getNeutralTitle, type ResultRun, type Selection, select } from './selection.ts';
-import { FONT, measure, Sheet } from './sheet.ts';
+import { breakLines, FONT, measure, Sheet } from './sheet.ts';
 
 export type { ResultRun };
 
@@ -71,7 +71,8 @@ export function drawResult({
 }
 
 function drawForm(input: FormInput, evidence: Evidence, freePlay: FreePlay | undefined): string[] {
-  if (freePlay?.count?.chart) return drawCountChart(input, freePlay, { ...freePlay.count, chart: freePlay.count.chart });
+  if (freePlay?.count?.chart)
+    return drawCountChart(input, freePlay, { ...freePlay.count, chart: freePlay.count.chart });
   // Without an action to keep in view, lanes follow the playhead.
   if (evidence.form === 'lanes') return drawLanes(input, evidence, freePlay?.latestAction && freePlay);
   return evidence.form === 'chart' ? drawChart(input, evidence) : drawLedger(input);
@@ -105,19 +106,4 @@ function writeHeadline(sheet: Sheet, headline: string): number {
   for (const [index, line] of lines.entries())
     sheet.write(fitText([line], width, size, true) ?? '', { x: MARGIN, y: 12 + index * 16 }, { size, isStrong: true });
   return HEADLINE_HEIGHT + (lines.length - 1) * 16;
-}
-
-/** Prefers a line for each of two sentences, then two lines of similar length. */
-function breakLines(text: string, fits: (line: string) => boolean): string[] {
-  const breakAt = (space: number) => (space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [text]);
-  const candidates = [[text], breakAt(text.indexOf('. ') + 1), breakAt(text.indexOf(' ', text.length / 2 - 2))];
-  const fitting = candidates.find((lines) => lines.every(fits));
-  if (fitting !== undefined) return fitting;
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && fits(longer)) lines[lines.length - 1] = longer;
-    else lines.push(word);
-  }
-  return lines;
 }

@@ -2,7 +2,7 @@ import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Fact, WorldFacts } from './fact.ts';
 import { isRunTotal, type Selection } from './selection.ts';
-import { LINE, measure, type Sheet } from './sheet.ts';
+import { breakLines, FONT, LINE, measure, type Sheet } from './sheet.ts';
 
 /** What each form draws from. A form returns its text form. */
 export type FormInput = {
@@ -39,6 +39,18 @@ export function getPanelBoxes(sheet: Sheet, box: Box, runs: readonly Selection[]
     );
     return { ...box, y: y + 17, height: height - 18 };
   });
+}
+
+/** Writes a row's name into its column, centred on the box's height. A long one takes two lines if the row has room. */
+export function writeRowName(sheet: Sheet, name: string, box: Box): void {
+  const width = box.width + 0.01;
+  const style = { ...NAME_STYLE, size: measure(name, NAME_STYLE) <= width ? NAME_STYLE.size : FONT };
+  const broken = breakLines(name, (line) => measure(line, style) <= width);
+  const lines = broken.length > 1 && box.height >= 2 * LINE ? [broken[0]!, broken.slice(1).join(' ')] : [name];
+  for (const [index, line] of lines.entries()) {
+    const y = box.y + box.height / 2 + (index - (lines.length - 1) / 2) * (LINE + 0.1);
+    sheet.write(fitText([line], width, style.size, true) ?? '', { x: box.x, y }, style);
+  }
 }
 
 /** The count of what was left out takes a line below a single run. With two, it stands beside each run's label. */

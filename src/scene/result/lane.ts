@@ -1,4 +1,4 @@
-import { greatest } from 'd3-array';
+import { greatest, sum } from 'd3-array';
 import { clamp } from '../../utils/math.ts';
 import { getTextColour } from '../painter.ts';
 import { type Box, centredBox, inflate, overlap, union } from '../parts/box.ts';
@@ -29,15 +29,23 @@ const isPoint = ({ shape, toMicros }: Fact) => shape === 'cross' || (shape === u
 const isFilled = ({ shape, tone }: Fact) =>
   shape === 'solid' || (shape === 'card' && (tone === 'duplicate' || tone === 'failed'));
 
-/** Gives cards their width. One that a later card or cross would cover moves aside, by up to three times its width. */
-export function spreadCards(facts: readonly PlacedFact[]): PlacedFact[] {
+const getCardWidth = ({ shortLabel = '' }: Fact) =>
+  Math.max(MIN_CARD_WIDTH, measure(shortLabel, { isStrong: true }) + 4);
+
+/**
+ * Gives cards their width. One that a later card or cross would cover moves aside, by up to three times its width. If the
+ * axis is too short for all of them, they stay thin ticks.
+ */
+export function spreadCards(facts: readonly PlacedFact[], axisLeft: number, axisRight: number): readonly PlacedFact[] {
+  const neededWidth = sum(facts, ({ fact }) => (fact.shape === 'card' ? getCardWidth(fact) : 0));
+  if (neededWidth > axisRight - axisLeft) return facts;
   let limit = Infinity;
   const spread = facts.toReversed().map((placed) => {
     const { fact, left: at } = placed;
     if (fact.shape === 'cross') limit = Math.min(limit, at - POINT_SIZE / 2);
     if (fact.shape !== 'card') return placed;
-    const width = Math.max(MIN_CARD_WIDTH, measure(fact.shortLabel ?? '', { isStrong: true }) + 4);
-    const right = clamp(limit, at - 2.5 * width, at + width / 2);
+    const width = getCardWidth(fact);
+    const right = Math.max(clamp(limit, at - 2.5 * width, at + width / 2), axisLeft + width / 2);
     limit = right - width;
     return { fact, left: limit, right };
   });

@@ -6,8 +6,8 @@ import { uncapitalize } from '../../utils/text.ts';
 import { getPlayingPeriod, getRoundedPeriod, type Period } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { Fact, WorldFacts } from './fact.ts';
-import { isFaultOf } from './faultFacts.ts';
-import type { ActionLane } from './freePlay/actionLanes.ts';
+import { FAULT_KINDS, isFaultOf } from './faultFacts.ts';
+import { ACTION_KIND, type ActionLane } from './freePlay/actionLanes.ts';
 import { getEnd, isBackground, isTotal, keepCheapest, type Selection } from './selection.ts';
 
 export type LanesEvidence = Extract<Evidence, { form: 'lanes' }>;
@@ -65,7 +65,11 @@ export function getRows({ facts }: Selection, evidence: LanesEvidence, world: Wo
 }
 
 /** A row for each action lane, with what its process did, and the rows that remain. */
-export function pinRows(rows: readonly Row[], lanes: readonly ActionLane[], run: Selection): { pinned: Row[]; others: Row[] } {
+export function pinRows(
+  rows: readonly Row[],
+  lanes: readonly ActionLane[],
+  run: Selection,
+): { pinned: Row[]; others: Row[] } {
   const isRowOf = ({ process, name }: ActionLane, row: Row) => process !== undefined && row.name === name;
   const pinned = lanes.map((lane) => {
     const own = rows.find((row) => isRowOf(lane, row));
@@ -73,6 +77,15 @@ export function pinRows(rows: readonly Row[], lanes: readonly ActionLane[], run:
     return { name: lane.name, note: own?.note, zeroMicros: 0, facts: [...facts, ...lane.facts] };
   });
   return { pinned, others: rows.filter((row) => !lanes.some((lane) => isRowOf(lane, row))) };
+}
+
+/** Whether the lane of an action already shows this network fault or outage, or its end. */
+export function isInActionLane({ kind, fromMicros }: Fact, rows: readonly Row[]): boolean {
+  const startsOrEndsThen = (other: Fact) => other.fromMicros === fromMicros || other.toMicros === fromMicros;
+  const isFault = FAULT_KINDS.some((faultKind) => faultKind === kind);
+  return (
+    isFault && rows.some(({ facts }) => facts.some((other) => other.kind === ACTION_KIND && startsOrEndsThen(other)))
+  );
 }
 
 /** The rows nearest to the focus. Jobs stay neighbours, so that they share a short period. */

@@ -13,11 +13,21 @@ import {
   getPanelBoxes,
   NAME_STYLE,
   writeRest,
+  writeRowName,
   writeRunTotal,
 } from './form.ts';
 import type { FreePlay } from './freePlay/freePlay.ts';
 import { drawShapes, highlightFacts, type Lane, spreadCards, writeLabels } from './lane.ts';
-import { getAxisPeriod, getRows, isInPeriod, keepNearestRows, type LanesEvidence, pinRows, type Row } from './laneRows.ts';
+import {
+  getAxisPeriod,
+  getRows,
+  isInActionLane,
+  isInPeriod,
+  keepNearestRows,
+  type LanesEvidence,
+  pinRows,
+  type Row,
+} from './laneRows.ts';
 import { getEnd, isBackground, isTotal, type Selection } from './selection.ts';
 import { LINE, measure, type Sheet } from './sheet.ts';
 
@@ -105,7 +115,8 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
   writeRest(input, box, rest);
   const heading = isTall ? undefined : rows.map(getTotal).find((total) => total?.label)?.label;
   sheet.write(heading ?? '', { x: box.x + box.width, y: box.y + LINE / 2 }, { tone: 'soft', anchor: 'end' });
-  const bands = evidence.fromStart ? [] : run.facts.filter((fact) => isBackground(fact) && isInPeriod(fact, period));
+  const isBand = (fact: Fact) => isBackground(fact) && isInPeriod(fact, period) && !isInActionLane(fact, rows);
+  const bands = evidence.fromStart ? [] : run.facts.filter(isBand);
   const bandBox = { ...box, height: box.height - getFooterHeight(input.runs, hidden) };
   drawBands(sheet, bands, run, bandBox, x);
 
@@ -159,6 +170,8 @@ function getLane({ facts, zeroMicros }: Row, box: Box, { x, period, isTall }: La
     facts
       .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
       .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) })),
+    x(period[0]),
+    x(period[1]),
   );
   if (box.height < LABELLED_ROW_HEIGHT) {
     // A faint line would only strike through the labels.
@@ -189,8 +202,7 @@ function writeRowHeading(sheet: Sheet, row: Row, box: Box): void {
 }
 
 function writeRowColumns(sheet: Sheet, row: Row, box: Box, y: number, laneLeft: number): void {
-  const name = fitText([row.name], laneLeft - GAP - box.x + 0.01, NAME_STYLE.size, true);
-  sheet.write(name ?? '', { x: box.x, y }, NAME_STYLE);
+  writeRowName(sheet, row.name, { ...box, y: y - box.height / 2, width: laneLeft - GAP - box.x });
   const { result = '', tone = 'soft' } = getTotal(row) ?? {};
   const isStrong = tone !== 'working' && tone !== 'soft';
   sheet.write(result, { x: box.x + box.width, y }, { size: NAME_STYLE.size, tone, isStrong, anchor: 'end' });

@@ -25,7 +25,10 @@ export const harmRules: HarmRules<SharedState, SharedStateMetricId> = {
       summarize: (count) => `${countedWere(count, 'job')} never done`,
     }),
     duplicates('duplicates'),
-    countedHarm('missingRows', 3, ['job without a row', 'jobs without a row'], { outcome: 'failed', invariantIds: ['jobFindsRow'] }),
+    countedHarm('missingRows', 3, ['job without a row', 'jobs without a row'], {
+      outcome: 'failed',
+      invariantIds: ['jobFindsRow'],
+    }),
     countedHarm('overdue', 3, 'overdue job', {
       unit: 'jobs',
       summarize: (count) =>

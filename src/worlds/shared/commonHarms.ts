@@ -20,7 +20,8 @@ export const duplicates = <Id extends string>(id: Id): Harm<Id> =>
 export const ignoredDuplicates = <Id extends string>(id: Id): Harm<Id> =>
   countedHarm(id, 1, 'ignored duplicate', { isResidual: true });
 
-export const deadLetters = <Id extends string>(id: Id): Harm<Id> => countedHarm(id, 3, 'dead letter', { unit: 'jobs', outcome: 'failed' });
+export const deadLetters = <Id extends string>(id: Id): Harm<Id> =>
+  countedHarm(id, 3, 'dead letter', { unit: 'jobs', outcome: 'failed' });
 
 export const backlog = <Id extends string>(id: Id): Harm<Id> =>
   countedHarm(id, 3, 'unfinished job', {

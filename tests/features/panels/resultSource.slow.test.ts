@@ -20,7 +20,11 @@ function createSource(session: Session, evidence = EVIDENCE) {
   const id = session.getState().opened.preset!;
   const withEvidence: Verdicts = { [id]: { ...verdicts[id]!, evidence } };
   const { second } = getComparison(session).getState();
-  const source = createResultSource(second ? [session, second] : [session], { facts, verdicts: withEvidence, harmRules });
+  const source = createResultSource(second ? [session, second] : [session], {
+    facts,
+    verdicts: withEvidence,
+    harmRules,
+  });
   return (viewMicros: number) => {
     session.getState().seek(viewMicros);
     while (second?.getState().pendingSeekMicros !== undefined) second.getState().advance(0);

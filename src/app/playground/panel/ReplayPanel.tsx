@@ -73,7 +73,13 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
   const { hasFailed, failure, text } = verdict;
   return (
     <>
-      <VerdictTitle badge={<Badge tone={hasFailed ? 'bad' : 'good'} isViolation>{hasFailed ? 'Fails' : 'Holds'}</Badge>}>
+      <VerdictTitle
+        badge={
+          <Badge tone={hasFailed ? 'bad' : 'good'} isViolation>
+            {hasFailed ? 'Fails' : 'Holds'}
+          </Badge>
+        }
+      >
         {verdict.title}
       </VerdictTitle>
       <div className={styles.prose} role="status">

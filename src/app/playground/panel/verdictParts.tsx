@@ -21,7 +21,9 @@ type BadgeProps = {
 
 export function Badge({ tone, isViolation = false, children }: BadgeProps) {
   return (
-    <strong className={cx(styles.result, tone === 'good' && styles.good, tone === 'bad' && isViolation && styles.broken)}>
+    <strong
+      className={cx(styles.result, tone === 'good' && styles.good, tone === 'bad' && isViolation && styles.broken)}
+    >
       {tone === 'bad' && <WarningIcon size={16} />}
       {tone === 'good' && <CheckIcon size={16} />}
       <span>{children}</span>

@@ -23,6 +23,9 @@ export type ActionTrace = {
   readonly untilMicros: Micros;
 };
 
+/** The kind of the facts in an action's lane. */
+export const ACTION_KIND = 'action';
+
 const MAX_LANES = 3;
 const NETWORK_VERBS = ['partition', 'heal', 'drop', 'delay'];
 /** `faultFacts.ts` draws what these do. */
@@ -74,7 +77,7 @@ function toFacts(action: Action, run: ActionTrace): Fact[] {
   const isRecovery = commands.some((fault) => isRecoveryOf(fault.do, command, commands));
   // A recovery shows as the end of its fault's bar.
   if (isRecovery || LIFECYCLE_VERBS.includes(command.do)) return [];
-  const fact = { kind: `action ${command.do}`, fromMicros: atMicros, ...getAppearance(action, run.world) };
+  const fact = { kind: ACTION_KIND, fromMicros: atMicros, ...getAppearance(action, run.world) };
   const endKinds = command.do === 'set' ? ['parameterChanged'] : getFaultEnd(command.do, commands)?.entryKinds;
   // A signal is a moment. Its process then drains and stops.
   if (endKinds === undefined || command.do === 'terminate') return [fact];

@@ -9,7 +9,7 @@ import { AXIS_HEIGHT, describeTime, drawAxis, getFreePlayAxis, type Period, type
 import { drawValueAxis, getStepPoints, getTopValue } from '../chart.ts';
 import type { Fact } from '../fact.ts';
 import { isFaultOf } from '../faultFacts.ts';
-import { describeFact, type FormInput, NAME_STYLE } from '../form.ts';
+import { describeFact, type FormInput, NAME_STYLE, writeRowName } from '../form.ts';
 import { drawShapes, type Lane, writeLabels } from '../lane.ts';
 import { isInPeriod } from '../laneRows.ts';
 import { getEnd } from '../selection.ts';
@@ -31,7 +31,7 @@ const BAR_HEIGHT = 18;
 const ROW_HEIGHT = BAR_HEIGHT + LINE + 2;
 const LOW_ROW_HEIGHT = BAR_HEIGHT + 4;
 const MAX_LANES_SHARE = 0.45;
-const MAX_NAMES_SHARE = 0.3;
+const MAX_NAMES_SHARE = 0.35;
 const GAP = 8;
 const SWATCH = 16;
 const MAX_FACTS_READ_OUT = 12;
@@ -81,7 +81,9 @@ function getRows({ runs }: FormInput, { lanes }: FreePlay, period: Period): Row[
   const sides = runs.map((run, index) =>
     lanes[index]!.map(({ key, name, process, facts }) => {
       const faults = run.facts.filter((fact) => isFaultOf(process, fact));
-      const all = [...faults, ...facts].filter((fact) => isInPeriod(fact, period));
+      // No work is drawn here, so a bracket that would leave room for it becomes a bar.
+      const bars = facts.map((fact): Fact => (fact.shape === 'bracket' ? { ...fact, shape: 'dashed' } : fact));
+      const all = [...bars, ...faults].filter((fact) => isInPeriod(fact, period));
       return { key, name, facts: all, side: run.label };
     }),
   );
@@ -137,8 +139,7 @@ function drawRows(sheet: Sheet, rows: readonly Row[], first: Box, x: Scale, peri
       labelRoom: first.height === ROW_HEIGHT ? 'above' : 'beside',
       facts: facts.map((fact) => ({ fact, left: x(fact.fromMicros), right: x(getEnd(fact)) })),
     };
-    const fitted = fitText([name], x(period[0]) - GAP - first.x + 0.01, NAME_STYLE.size, true);
-    sheet.write(fitted ?? '', { x: first.x, y }, NAME_STYLE);
+    writeRowName(sheet, name, { ...first, y: y - first.height / 2, width: x(period[0]) - GAP - first.x });
     sheet.line(
       period.map((at) => ({ x: x(at), y })),
       'var(--line)',

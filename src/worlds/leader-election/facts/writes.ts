@@ -75,9 +75,7 @@ function describeAssignment({ entry, isStale, firstWriter }: Write, repeatSenten
   } as const;
   if (entry.kind === 'writeRefused') {
     const sentence = `Storage refused ${getName(from)}’s write of job ${jobId}.`;
-    return [
-      { ...card, kind: 'refusedWrite', shape: 'cross', label: 'refused', tone: 'failed', sentence, severity: 1 },
-    ];
+    return [{ ...card, kind: 'refusedWrite', shape: 'cross', label: 'refused', tone: 'failed', sentence, severity: 1 }];
   }
   const assignment: Fact =
     firstWriter === undefined

@@ -75,7 +75,9 @@ function findStaleReads(requests: readonly Request[]): Map<Request, Request> {
 function getLedgerLine(request: Request, missedWrite: Request | undefined): Fact | undefined {
   const { operation, invoked, server } = request;
   const line = { process: invoked.address, fromMicros: invoked.atMicros };
-  const failure = isRefused(request) ? ({ result: 'refused', tone: 'failed' } as const) : ({ result: 'no answer', tone: 'suspect' } as const);
+  const failure = isRefused(request)
+    ? ({ result: 'refused', tone: 'failed' } as const)
+    : ({ result: 'no answer', tone: 'suspect' } as const);
   if (operation.op === 'write') {
     // A confirmed write stands at its OK, so that only the reads below it must see it.
     const confirmation = getConfirmation(request);

@@ -27,7 +27,12 @@ export const getReplicatedQueueSeries = createSeriesSelector<Bucket>(
       title: 'How long do a commit and an answer take?',
       unit: 'ms',
       lines: [
-        { id: 'commitP50Ms', label: 'Commit, median', tone: 'waiting', at: ({ p50Micros }) => optionalMicrosToMs(p50Micros) },
+        {
+          id: 'commitP50Ms',
+          label: 'Commit, median',
+          tone: 'waiting',
+          at: ({ p50Micros }) => optionalMicrosToMs(p50Micros),
+        },
         {
           id: 'commitP95Ms',
           label: 'Commit, 95th percentile',

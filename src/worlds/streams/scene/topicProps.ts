@@ -139,8 +139,7 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
       if (by.status === 'paused') return warn(`${name} owns it, but is paused`, `${name} is paused`, 'paused');
       if (!areConnected(view.rules(), by.address, BROKER)) return alarm(`${name} can’t reach it`, 'no link');
       const log = getLog(getTopics(view), partition);
-      if (held.isPaused && held.position < log.firstIndex)
-        return warn(`${name} is stuck: its offset is gone`, 'stuck');
+      if (held.isPaused && held.position < log.firstIndex) return warn(`${name} is stuck: its offset is gone`, 'stuck');
       const blocker = findBlocker(by, partition, view);
       if (blocker !== undefined)
         return warn(`blocked: record ${blocker} has failed`, `blocked by record ${blocker}`, 'blocked');

@@ -62,11 +62,7 @@ it('slides a card, continuing from its current position if interrupted', () => {
   expect(glides.at(1_240)[0]).toBe(last);
 });
 
-it('bounces a falling crown, and lowers a new one into place', () => {
-  const { at } = startTransition(node([createMark('crown', 0, 0)]), node([createMark('crown', 0, 100)]));
-  const heights = Array.from({ length: 32 }, (_, step) => at(20 * step)[0]!.y);
-  expect([heights[0], heights.at(-1), Math.max(...heights)]).toEqual([0, 100, 100]);
-  expect(heights.some((y, step) => y < heights[step - 1]! - 2)).toBe(true);
+it('lowers a new crown into place', () => {
   const coming = startTransition(node([]), node([createMark('crown', 0, 100)]));
   expect([0, 420].flatMap(coming.at).map(({ y }) => Math.round(y))).toEqual([74, 100]);
 });

@@ -6,6 +6,8 @@ import type { Mentions } from './mentions.ts';
 export type Highlights = {
   /** Identifies the answers, as a cache key. */
   readonly key: string;
+  /** The text mentions too much. Then a shape that shows the first job several times highlights it once. */
+  readonly isCrowded: boolean;
   readonly processes: readonly Address[];
   hasJob(id: number): boolean;
   /** Takes the name of a shape's part: "partition 2". */
@@ -30,6 +32,7 @@ export function chooseHighlights(mentions: Mentions, drawn: readonly NamedProces
   const first = least(processes, ({ position }) => position);
   return {
     key: `${isCrowded} ${mentions.text}`,
+    isCrowded,
     processes: processes.filter((process) => !isCrowded || process === first).map(({ address }) => address),
     hasJob: isCrowded ? (id) => id === mentions.firstJob : mentions.hasJob,
     hasPart: (name) => !isCrowded && mentions.has(name),

@@ -67,7 +67,7 @@ export function describeTime({ fromMicros, toMicros }: Fact, zeroMicros = 0): st
   return toMicros === undefined ? `at ${from}` : `from ${from} to ${formatDuration(toMicros - zeroMicros)}`;
 }
 
-/** Periods that concern every row are bands behind them, and such moments are vertical lines. */
+/** Periods that concern every row are grey bands behind them, with a top edge in their colour. Such moments are vertical lines. */
 export function drawBands(sheet: Sheet, bands: readonly Fact[], run: Selection, box: Box, x: Scale): void {
   const getPriority = (fact: Fact) => (fact === run.focus ? 2 : run.highlighted.has(fact) ? 1 : 0);
   const ordered = [...bands].sort((a, b) => getPriority(a) - getPriority(b));
@@ -75,9 +75,11 @@ export function drawBands(sheet: Sheet, bands: readonly Fact[], run: Selection, 
     const left = x(fact.fromMicros);
     const area = { ...box, x: left, width: Math.max(2, x(getEnd(fact)) - left) };
     if (run.highlighted.has(fact)) sheet.highlight(area, { isArea: true });
-    else if (fact.toMicros !== undefined)
-      sheet.rect(area, { fill: `var(--state-${fact.tone === 'soft' ? 'waiting' : fact.tone}-soft)`, opacity: 0.7 });
-    else
+    else if (fact.toMicros !== undefined) {
+      sheet.rect(area, { fill: 'var(--state-waiting-fill)', opacity: 0.16 });
+      const topEdge = [left, left + area.width].map((at) => ({ x: at, y: box.y }));
+      sheet.line(topEdge, getLineColour(fact.tone), { width: 1.5 });
+    } else
       sheet.line(
         [box.y + LINE, box.y + box.height].map((y) => ({ x: left, y })),
         getLineColour(fact.tone),

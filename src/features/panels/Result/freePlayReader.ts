@@ -1,4 +1,3 @@
-import { greatest, range } from 'd3-array';
 import { MetricSampler } from '../../../playback/metricSamples.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
@@ -80,7 +79,7 @@ export function createFreePlayReader(sides: readonly Session[], { facts, harmRul
 /** A role can mean another process on each side. Then the words keep the role. */
 function describeLatest(sides: readonly (readonly Action[])[], { world }: SessionState): FreePlay['latestAction'] {
   const lastActions = sides.flatMap((actions) => actions.slice(-1));
-  const latest = greatest(lastActions, ({ atMicros }) => atMicros);
+  const latest = lastActions.toSorted((a, b) => b.atMicros - a.atMicros)[0];
   if (latest === undefined) return undefined;
   const { command, atMicros } = latest;
   const targets = new Set(lastActions.filter((action) => action.atMicros === atMicros).map(getActionTarget));
@@ -90,5 +89,7 @@ function describeLatest(sides: readonly (readonly Action[])[], { world }: Sessio
 /** The period's start, and then multiples of a power of two, so that most samples are reused as the period grows. */
 function getSampleTimes([from, to]: Period): Micros[] {
   const step = 2 ** Math.ceil(Math.log2(Math.max(1, (to - from) / MAX_SAMPLES)));
-  return [from, ...range((Math.floor(from / step) + 1) * step, to, step)];
+  const times = [from];
+  for (let micros = (Math.floor(from / step) + 1) * step; micros < to; micros += step) times.push(micros);
+  return times;
 }

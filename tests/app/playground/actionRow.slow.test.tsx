@@ -22,6 +22,15 @@ describe('an action on the stage', () => {
     expect(session.getState().playing).toBe(true);
   });
 
+  it('is orange only if it kills, even where another action is the main one', () => {
+    renderWithSession(
+      createTestSession('sandbox-balancer', { actions: ['slow-worker', 'kill-worker'] }),
+      <ActionRow place="stage" />,
+    );
+    expect(button(/^Kill a worker/).className).toMatch(/danger/);
+    expect(button(/^Slow down/).className).not.toMatch(/danger/);
+  });
+
   it('appears in a run with third-party code only once that code is allowed', () => {
     const code = 'export const afterFailure = () => giveUp(); // of somebody else';
     const session = createTestSession('naive');

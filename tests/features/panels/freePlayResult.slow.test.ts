@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { startRun } from '../../../src/analysis/run.ts';
 import { createResultSource, type ResultModel } from '../../../src/features/panels/Result/resultSource.ts';
 import { getComparison } from '../../../src/playback/comparison.ts';
+import { MetricSampler } from '../../../src/playback/metricSamples.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { drawResult } from '../../../src/scene/result/drawResult.ts';
 import type { Command } from '../../../src/simulation/kernel/types.ts';
@@ -151,6 +152,28 @@ it('doesn’t take a script’s fault for the user’s', async () => {
   )!;
   const { readAt } = await open(scripted.preset!, [], { seed: scripted.seed + 1 });
   expect(readAt(scripted.untilMs / 1_000).freePlay).toMatchObject({ latestAction: undefined });
+});
+
+it('gives no lane to the faults that an on-call round asks for', async () => {
+  const { readAt } = await open('on-call-square-2017', []);
+  const { count, lanes } = readAt(preset('on-call-square-2017').untilMs / 1_000).freePlay!;
+  expect(count?.chart).toBeDefined();
+  expect(lanes).toEqual([[]]);
+});
+
+it('samples a chart in several calls if time is short', () => {
+  const session = createTestSession('sandbox-queue');
+  session.getState().seek(20 * SECOND);
+  let nowMs = 0;
+  const sampler = new MetricSampler(['completions'], () => (nowMs += 10));
+  const { world } = session.getState();
+  const times = [5, 10, 15].map((seconds) => seconds * SECOND);
+  const results = times.map(() => sampler.readWithin(world, session.history(), times, 1));
+  expect(results).toEqual([
+    undefined,
+    undefined,
+    new MetricSampler(['completions']).read(world, session.history(), times),
+  ]);
 });
 
 const playable = catalogue.presets.filter(

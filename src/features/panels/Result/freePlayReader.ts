@@ -15,6 +15,7 @@ import { withFactTerms } from '../../../scene/result/readFacts.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Harm } from '../../../simulation/scenarios/harm.ts';
+import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import { getFaultEnd } from '../../../simulation/scenarios/recoveries.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { capitalize } from '../../../utils/text.ts';
@@ -63,9 +64,11 @@ export function createFreePlayReader(sides: readonly Session[], { facts, harmRul
 
     const isFault = ({ command }: Action) => getFaultEnd(command.do) ?? getFaultEnd(command.do, world.commands);
     const lanes = readings.map(({ actionEntries: entries, run: { untilMicros } }, side) => {
+      // In an on-call round, the script is the puzzle.
+      const known = isOnCall(scenario) ? own[side]! : actions[side]!;
       // A chart replaces the lanes that would show the script's faults.
-      const chosen = hasChart && latestAction === undefined ? actions[side]!.filter(isFault) : own[side]!;
-      return getActionLanes(actions[side]!, chosen, { world, getProcessName, entries, untilMicros });
+      const chosen = hasChart && latestAction === undefined ? known.filter(isFault) : own[side]!;
+      return getActionLanes(known, chosen, { world, getProcessName, entries, untilMicros });
     });
     const count = harm && {
       harm: { ...harm, summarize: (amount: number) => applyTerms(world, harm.summarize(amount)) },

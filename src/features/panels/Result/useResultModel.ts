@@ -12,6 +12,9 @@ const REPLAY_BUDGET_MS = 8;
 /** While the playhead moves, the drawing is updated at most this often. */
 const REDRAW_INTERVAL_MS = 40;
 
+/** A long run takes longer to read, and then waits this many times as long, which leaves time for playback. */
+const IDLE_FACTOR = 4;
+
 const isSameMoment = (a: SessionState, b: SessionState): boolean =>
   a.frame === b.frame && a.viewMicros === b.viewMicros && a.scenario === b.scenario;
 
@@ -24,16 +27,19 @@ export function useResultModel(content: ResultContent): ResultModel | undefined 
     const sides = second === undefined ? [first] : [first, second];
     const read = createResultSource(sides, content);
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let intervalMs = REDRAW_INTERVAL_MS;
     function update(): void {
       clearTimeout(timer);
+      const startedMs = performance.now();
       const next = read(REPLAY_BUDGET_MS);
+      intervalMs = Math.max(REDRAW_INTERVAL_MS, IDLE_FACTOR * (performance.now() - startedMs));
       timer = next === undefined ? setTimeout(update) : undefined;
       if (next !== undefined) setModel(next);
     }
     function onChange(state: SessionState, before: SessionState): void {
       if (isSameMoment(state, before)) return;
       if (state.opened !== before.opened) setModel(undefined);
-      if (isMoving(state)) timer ??= setTimeout(update, REDRAW_INTERVAL_MS);
+      if (isMoving(state)) timer ??= setTimeout(update, intervalMs);
       else update();
     }
     update();

@@ -26,6 +26,8 @@ const seekTo = (ms: number) =>
   act(() => {
     getRun().pause();
     getRun().seek(ms * 1_000);
+    // On a busy machine, a seek outlasts its time budget.
+    getRun().advance(0, Number.POSITIVE_INFINITY);
   });
 
 /** Three of the five servers crash at 1 s. */

@@ -28,7 +28,9 @@ export const placeOne = <Props, W extends WorldTypes>(
 
 /** An arrangement's nodes can't move apart in a network partition, so those that are cut off say so. */
 export const getCutOffFaults = (address: Address, view: WorldView): readonly FaultAppearance[] =>
-  getCutOffAddresses(getPartitionSides(view)).includes(address) ? [{ kind: 'broken', labels: ['network partition', 'no network'] }] : [];
+  getCutOffAddresses(getPartitionSides(view)).includes(address)
+    ? [{ kind: 'broken', labels: ['network partition', 'no network'] }]
+    : [];
 
 /** In layout units: less than one side of a comparison on a laptop, and more than a phone. */
 const FULL_TEXT_WIDTH = 450;

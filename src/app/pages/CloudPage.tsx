@@ -105,7 +105,7 @@ export default function CloudPage() {
                   <a
                     className={page.runLink}
                     href={`#/play?s=${getServicePreset(service)}`}
-                    aria-label={`See ${service} run with its defaults`}
+                    aria-label={`See it run with its defaults: ${service}`}
                   >
                     See it run with its defaults
                   </a>

@@ -52,7 +52,7 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         <h2>{subtitle}</h2>
         <p className={page.muted}>{about}</p>
       </div>
-      <div className={styles.progress}>
+      <div>
         <p className={page.muted}>{place?.isFinished ? 'Finished' : progress}</p>
         <div className={styles.bar} aria-hidden="true">
           {stages.map(({ id }, index) => (

@@ -213,7 +213,9 @@ describe('another run', () => {
     openStep('naive');
     await expectStep('naive');
     await userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
-    await userEvent.click(await screen.findByRole('menuitemradio', { name: new RegExp(`^${preset('broker-dies').title}`) }));
+    await userEvent.click(
+      await screen.findByRole('menuitemradio', { name: new RegExp(`^${preset('broker-dies').title}`) }),
+    );
     await heading(preset('broker-dies').question!);
     expect(steps()).toHaveTextContent('2 of');
     await betAndRun();

@@ -69,7 +69,11 @@ const hasFewJobs = ({ view: { parameters }, hasDesk }: Context): boolean =>
 
 /** Whether more jobs may come to wait than a short lane holds, under the current settings or those that the script makes. */
 function canBackUp(context: Context): boolean {
-  const { view: { parameters }, script = [], hasDesk } = context;
+  const {
+    view: { parameters },
+    script = [],
+    hasDesk,
+  } = context;
   if (hasDesk) return true;
   if (hasFewJobs(context)) return false;
   const stalls = script.some((entry) => entry.do === 'outage' || (entry.do === 'crash' && entry.target === BROKER));

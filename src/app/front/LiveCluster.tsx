@@ -1,4 +1,4 @@
-import { type MouseEvent, useEffect, useRef, useState } from 'react';
+import { type CSSProperties, type MouseEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { type SceneController, Stage } from '../../features/panels/Stage/index.ts';
@@ -8,6 +8,7 @@ import { afterSeek } from '../../playback/session.ts';
 import { findToolTarget } from '../../scene/toolTargets.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import { getCatalogue } from '../../state/catalogues.ts';
+import { useFontScale } from '../playground/useFontScale.ts';
 import styles from './Hero.module.css';
 import {
   type ClusterStatus,
@@ -33,6 +34,7 @@ export function LiveCluster({ isRunning, killRequest, onKill, onStatus }: LiveCl
   const [session] = useState(() => openCluster(getCatalogue(HERO_WORLD)));
   const [isOpen, setOpen] = useState(false);
   const [controller, setController] = useState<SceneController>();
+  const fontScale = useFontScale();
   const pointerType = useRef('mouse');
 
   useEffect(() => createPlayer(session).destroy, [session]);
@@ -78,7 +80,7 @@ export function LiveCluster({ isRunning, killRequest, onKill, onStatus }: LiveCl
         if (address !== undefined) onKill(address);
       }}
     >
-      <div className={styles.live} inert>
+      <div className={styles.live} style={{ '--unit': fontScale } as CSSProperties} inert>
         <SessionContext value={session}>
           <Stage insets={HERO_INSETS} onController={setController} />
         </SessionContext>

@@ -77,7 +77,9 @@ function splitFragment(fragment: string): { readonly path: string; readonly quer
   const query = [...new URLSearchParams(keys.join('&'))];
   const last = query.pop();
   if (last === undefined) return { path: stripTrailingPunctuation(path), query: new URLSearchParams() };
-  return { path, query: new URLSearchParams([...query, [last[0], stripTrailingPunctuation(last[1])]]) };
+  // In a search, punctuation is part of the text, as in `C#`.
+  const value = last[0] === 'q' ? last[1] : stripTrailingPunctuation(last[1]);
+  return { path, query: new URLSearchParams([...query, [last[0], value]]) };
 }
 
 /** Strips punctuation that follows a URL in prose: `.`, `)`, `>` or a quote. */

@@ -17,7 +17,7 @@ describe('routes', () => {
     expect(parseRoute(to.concept('dead letters/é'))).toMatchObject({ page: 'concepts', concept: 'dead letters/é' });
     expect(parseRoute('#/run-sheet')).toMatchObject({ page: 'run-sheet', lesson: undefined });
     expect(parseRoute(to.runSheet('04-consensus'))).toMatchObject({ page: 'run-sheet', lesson: '04-consensus' });
-    expect(parseRoute(to.search('a b&c?d')).query.get('q')).toBe('a b&c?d');
+    for (const text of ['a b&c?d', 'C#', 'expired.']) expect(parseRoute(to.search(text)).query.get('q')).toBe(text);
     for (const page of ['workshops', 'scenarios', 'cloud', 'csharp', 'limits', 'reading'] as const)
       expect(parseRoute(to[page]).page).toBe(page);
   });

@@ -114,8 +114,9 @@ describe('a pool of workers', () => {
     return new Set(links.filter(({ from }) => from === 'broker').map(({ edge }) => edge.d)).size;
   };
 
-  it('shares one link to the queue from seven workers on', () => {
-    expect([6, 7, 12].map((workers) => countEdges(change(getPreset('herd'), { workers })))).toEqual([6, 1, 1]);
+  it('shares one link to the queue from seven workers on, and from six with a photo store', () => {
+    expect([6, 7, 12].map((workers) => countEdges(change(getPreset('naive'), { workers })))).toEqual([6, 1, 1]);
+    expect([5, 6, 12].map((workers) => countEdges(change(getPreset('herd'), { workers })))).toEqual([5, 1, 1]);
   });
 
   it('draws a cut link by itself', () => {

@@ -44,14 +44,14 @@ export function Hero() {
     setChoice('play');
     setKillRequest({ target });
   };
-  const waitingText = choice === 'play' ? 'Starting the cluster …' : openingHeadline;
 
   return (
     <figure ref={figure} className={styles.hero} aria-label="Five Raft servers, and the log of each">
       <div className={styles.stage}>
         {status === undefined && <Still onKill={kill} />}
         {shouldLoad && (
-          <Lazy name="the cluster" module={liveCluster} silent>
+          // Only someone who has pressed a button waits for it, and hears of a failure.
+          <Lazy name="the cluster" module={liveCluster} silent={choice === undefined}>
             {({ LiveCluster }) => (
               <LiveCluster isRunning={isPlaying && isInView} {...{ killRequest }} onKill={kill} onStatus={setStatus} />
             )}
@@ -69,7 +69,7 @@ export function Hero() {
         >
           Kill the leader
         </Button>
-        <p className={styles.headline}>{capitalize(status?.headline ?? waitingText)}</p>
+        <p className={styles.headline}>{capitalize(status?.headline ?? openingHeadline)}</p>
         <IconButton
           label={isPlaying ? 'Pause' : 'Play'}
           icon={isPlaying ? <PauseIcon /> : <PlayIcon />}

@@ -1,7 +1,7 @@
 import type { WorldFacts } from '../../scene/result/fact.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import type { Address, TraceEntry } from '../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
+import { BROKER, DEPENDENCY, RESULT_STORE } from '../shared/addresses.ts';
 import { getCallFacts } from './facts/calls.ts';
 import { getJobLaneFacts } from './facts/jobLanes.ts';
 import { readJobs } from './facts/jobs.ts';
@@ -29,7 +29,11 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'parameterChanged',
 ]);
 
-const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'queue', [RESULT_STORE]: 'album' };
+const NAMES: { readonly [address: Address]: string } = {
+  [BROKER]: 'queue',
+  [RESULT_STORE]: 'album',
+  [DEPENDENCY]: 'photo store',
+};
 
 export const facts: WorldFacts = {
   isRelevant: ({ kind }: TraceEntry) => RELEVANT_KINDS.has(kind),
@@ -40,7 +44,7 @@ export const facts: WorldFacts = {
       ...getJobLaneFacts(trace, jobs, untilMicros),
       ...getProcessLaneFacts(jobs, untilMicros),
       ...getCallFacts(trace, jobs, untilMicros),
-      ...getTenantFacts(trace, jobs, untilMicros),
+      ...getTenantFacts(jobs, untilMicros),
     ];
   },
   getProcessName: (address) => NAMES[address] ?? formatAddress(address),

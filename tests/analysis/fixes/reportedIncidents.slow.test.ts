@@ -120,7 +120,7 @@ describe('a lost quorum', () => {
   ])('names the dead voters: %s replaced', (subject, variant) => {
     const { cause, advice } = getAnswer(REPORT, variant);
     expect(cause).toContain(`${subject} replaced, but never removed`);
-    expect(advice).toMatch(/^Remove each dead member before you add/);
+    expect(advice).toMatch(/^Remove each crashed member before you add/);
   });
 
   test('does not blame them if it would be lost without them too', () => {

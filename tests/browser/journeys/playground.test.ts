@@ -220,6 +220,18 @@ test('on a phone, Messages has a way back to the picture', async ({ open }) => {
   await expectPlaying(page);
 });
 
+test('Result shows what the user did, and leads back to the picture', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
+  await button(page, 'Kill a worker').click();
+  await button(page, 'Result').click();
+  await page
+    .getByText(/^You killed worker \d at /)
+    .first()
+    .waitFor({ state: 'attached' });
+  await button(page, 'Back to the picture').click();
+  await node(page, 'worker-1').waitFor();
+});
+
 test('a drag that rests acts before its release, and is one undo step', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-raft', LAPTOP);
   const { x, y, width, height } = (await slider(page, 'Message loss').boundingBox())!;

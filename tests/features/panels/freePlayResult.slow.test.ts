@@ -69,6 +69,34 @@ describe('a comparison', () => {
   });
 });
 
+describe('the headline', () => {
+  const getHeadline = async (id: string, actions: Parameters<typeof open>[1], seconds: number) =>
+    draw((await open(id, actions)).readAt(seconds)).headline;
+
+  it('tells of a lost quorum, not of a count that is milder', async () => {
+    const kills = ['leader', 'server-1', 'server-2'].map((target, i) => [1_000 + 20 * i, kill(target)] as const);
+    expect(await getHeadline('sandbox-raft', kills, 3)).toMatch(/At 3 s: no leader for 2000 ms/);
+  });
+
+  it('compares the number that the scenario is about, if nothing worse has happened', async () => {
+    expect(await getHeadline('noisy-tenant', [[3_000, kill('worker-1')]], 20)).toMatch(
+      /At 20 s: others wait [\d.]+ s with “In order of arrival”; others wait [\d.]+ s with “Fair queue”\.$/,
+    );
+  });
+
+  it('dates an action before the first Play at the start', async () => {
+    expect(await getHeadline('sticky-connections', [[0.001, kill('worker-1')]], 5)).toMatch(
+      /^You killed worker 1 at the start\./,
+    );
+  });
+
+  it('gives the jobs of a bulk import no numbers', async () => {
+    const { lines } = draw((await open('noisy-tenant', [[3_000, kill('worker-1')]])).readAt(8));
+    expect(lines.join()).toContain('import job');
+    expect(lines.join()).not.toMatch(/90\d\d/);
+  });
+});
+
 describe('a playground', () => {
   it('has a lane for each of the last three subjects, and ends a fault where it was ended', async () => {
     const link = { from: 'worker-1', to: 'broker' };
@@ -129,7 +157,7 @@ describe('a playground', () => {
     const { headline, lines } = draw(
       (await open('sandbox-queue', [[9_000, { do: 'slow', target: 'worker-3', factor: 1.1 }]])).readAt(60),
     );
-    expect(headline).toBe('You slowed down worker 3 at 9 s.');
+    expect(headline).toMatch(/^You slowed down worker 3 at 9 s\. At 1 min: \d+ of \d+ done, 0 lost\.$/);
     expect(lines.map((line) => line.split(':')[0])).toEqual(['worker 3', 'worker 1', 'worker 2', 'worker 4']);
   });
 
@@ -142,7 +170,7 @@ describe('a playground', () => {
       .find((address) => view.process(address)!.status === 'crashed')!
       .slice(-1);
     expect(model.freePlay!.count!.chart).toBeUndefined();
-    expect(draw(model).headline).toBe(`You killed server ${number} at 1.5 s. By 3 s, there was 1 change of leader.`);
+    expect(draw(model).headline).toMatch(new RegExp(`^You killed server ${number} at 1.5 s. At 3 s: server \\d leads`));
   });
 });
 

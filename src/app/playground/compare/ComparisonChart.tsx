@@ -11,7 +11,7 @@ import styles from './ComparisonChart.module.css';
 
 /** In multiples of the font size. */
 const HEIGHT = 6.25;
-const MARGIN = { left: 3.75, right: 1.75, top: 0.6, bottom: 1.4 };
+const MARGIN = { left: 4.5, right: 1.75, top: 0.6, bottom: 1.4 };
 
 /** Plots the number on both sides' tabs over time. It is one line of a world's chart, so the title names that line. */
 export function ComparisonChart({ second }: { readonly second: Session }) {

@@ -54,6 +54,7 @@ export const DeskBar = memo(function DeskBar({
   const live = useLiveSession();
   const phoneItems = usePhoneItems();
   const isProjected = useIsProjected();
+  const { showsResult, toggleResult } = useDeskCommands();
   return (
     <header className={barStyles.bar}>
       {siteMenu}
@@ -62,9 +63,14 @@ export const DeskBar = memo(function DeskBar({
         {isProjected && <DeskWall />}
         {live && <live.Badge />}
         {!isPhone && (
-          <Button kind="plain" onClick={openSettings}>
-            All settings
-          </Button>
+          <>
+            <Button kind="plain" pressed={showsResult} onClick={toggleResult}>
+              Result
+            </Button>
+            <Button kind="plain" onClick={openSettings}>
+              All settings
+            </Button>
+          </>
         )}
         <MenuButton
           kind="plain"
@@ -91,11 +97,13 @@ export const DeskBar = memo(function DeskBar({
 /** What a larger screen has as buttons. */
 function usePhoneItems(): MenuProps['items'] {
   const { isFollowing } = useFollowing();
-  const { showsMachine, toggleMachine, showsMessages, toggleMessages, startAgain } = useDeskCommands();
+  const { showsMachine, toggleMachine, showsMessages, toggleMessages, showsResult, toggleResult, startAgain } =
+    useDeskCommands();
   return [
     { id: 'settings', label: 'All settings', onSelect: openSettings },
     { id: 'machine', label: 'State machine', checked: showsMachine, onSelect: toggleMachine },
     { id: 'messages', label: 'Messages', checked: showsMessages, onSelect: toggleMessages },
+    { id: 'result', label: 'Result', checked: showsResult, onSelect: toggleResult },
     ...(isFollowing ? [] : [{ id: 'again', label: 'Start again', onSelect: startAgain }]),
     'line',
   ];
@@ -105,8 +113,9 @@ type TitleProps = Pick<DeskBarProps, 'theme' | 'isPhone'>;
 
 function Title({ theme, isPhone }: TitleProps) {
   const opened = useSession((state) => state.opened);
-  const { showsMessages, toggleMessages } = useDeskCommands();
-  const showsBack = isPhone && showsMessages;
+  const setStageView = useSession((state) => state.setStageView);
+  const { showsMessages, showsResult } = useDeskCommands();
+  const showsBack = isPhone && (showsMessages || showsResult);
   if (!showsBack && !isSandbox(opened)) return <h1 className={styles.title}>{opened.title}</h1>;
   return (
     <>
@@ -114,7 +123,7 @@ function Title({ theme, isPhone }: TitleProps) {
         <h1>{opened.title}</h1>
       </VisuallyHidden>
       {showsBack ? (
-        <Button kind="plain" icon={<ChevronLeftIcon />} onClick={toggleMessages}>
+        <Button kind="plain" icon={<ChevronLeftIcon />} onClick={() => setStageView('picture')}>
           Back to the picture
         </Button>
       ) : (

@@ -3,7 +3,7 @@ import { Hint } from '../../../features/desk/Hint.tsx';
 import { RedoButton, Tools, UndoButton } from '../../../features/desk/Tools.tsx';
 import { useSession } from '../../../features/panels/useSession.ts';
 import { useFollowing, usePresenter } from '../../../state/liveSession.ts';
-import { Button, IconButton, MessagesIcon, RestartIcon, StatesIcon } from '../../../ui/index.ts';
+import { Button, ChevronLeftIcon, IconButton, MessagesIcon, RestartIcon, StatesIcon } from '../../../ui/index.ts';
 import styles from './ToolRow.module.css';
 import { useDeskCommands } from './useDeskCommands.ts';
 
@@ -12,13 +12,20 @@ export const ToolRow = memo(function ToolRow() {
   const { isFollowing } = useFollowing();
   const presenter = usePresenter();
   const worldId = useSession((state) => state.world.id);
-  const { showsMachine, toggleMachine, showsMessages, toggleMessages, startAgain } = useDeskCommands();
+  const { showsMachine, toggleMachine, showsMessages, toggleMessages, showsResult, toggleResult, startAgain } =
+    useDeskCommands();
   return (
     <div className={styles.area}>
       <div className={styles.row}>
         <Tools />
         <div className={styles.hint}>
-          <Hint key={worldId} />
+          {showsResult ? (
+            <Button kind="plain" icon={<ChevronLeftIcon />} onClick={toggleResult}>
+              Back to the picture
+            </Button>
+          ) : (
+            <Hint key={worldId} />
+          )}
         </div>
         <div className={styles.commands}>
           <UndoButton />

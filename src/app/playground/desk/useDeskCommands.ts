@@ -20,10 +20,12 @@ export function useDeskCommands() {
     return address !== undefined && !getDesk(world.id).queues?.kinds.includes(kind ?? '');
   });
   const showsMessages = useSession(({ stageView }) => stageView === 'messages');
+  const showsResult = useSession(({ stageView }) => stageView === 'result');
   const { select, setStageView, open, play } = session.getState();
   return {
     showsMachine,
     showsMessages,
+    showsResult,
     toggleMachine() {
       const main = showsMachine ? undefined : findMainProcess(session.getState());
       setStageView('picture');
@@ -31,6 +33,7 @@ export function useDeskCommands() {
       select(main === undefined ? undefined : { kind: 'address', id: main });
     },
     toggleMessages: () => setStageView(showsMessages ? 'picture' : 'messages'),
+    toggleResult: () => setStageView(showsResult ? 'picture' : 'result'),
     /** Drops everything that the user has done. Undo brings it back. */
     startAgain() {
       const { world, opened } = session.getState();

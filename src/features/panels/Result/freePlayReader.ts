@@ -75,7 +75,10 @@ export function createFreePlayReader(sides: readonly Session[], { facts, harmRul
       totals: getTotals(harm),
       ...(hasChart && { chart: { title: capitalize(applyTerms(world, harm.plural ?? harm.id)), lines } }),
     };
-    return { period, latestAction, lanes, count };
+    const headlines = states.map(({ frame }) =>
+      world.headline(scenario.headline ?? '', frame.metrics, states.length > 1),
+    );
+    return { period, latestAction, lanes, count, headlines };
   };
 }
 

@@ -68,6 +68,8 @@ function describeLink({ from, to, bothWays }: { from: string; to: string; bothWa
 export function describeAction(command: Command, address: Address | undefined, world: World): string {
   const target = formatTarget(address ?? String(command.target), world);
   if (isPoolCommand(command)) return command.do === 'deploy' ? 'started a deploy' : `sent SIGTERM to ${target}`;
+  if (command.do === 'outage') return 'began an outage';
+  if (command.do === 'recover') return 'ended the outage';
   if (!isKernelCommand(command)) {
     const chosen = `chose “${getCommandLabel(command, world)}”`;
     return command.target === undefined ? chosen : `${chosen} for ${target}`;

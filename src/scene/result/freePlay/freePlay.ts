@@ -1,5 +1,6 @@
 import { greatest, max } from 'd3-array';
 import { formatCount, formatDuration } from '../../../format/format.ts';
+import { MICROS_PER_MS } from '../../../simulation/kernel/time.ts';
 import type { Micros, Parameters } from '../../../simulation/kernel/types.ts';
 import type { Harm } from '../../../simulation/scenarios/harm.ts';
 import { uncapitalize } from '../../../utils/text.ts';
@@ -27,6 +28,8 @@ export type FreePlay = {
   /** For each run. */
   readonly lanes: readonly (readonly ActionLane[])[];
   readonly count: HarmCount | undefined;
+  /** For each run, the number that its scenario is about: "server 2 leads term 3 · 12 committed". */
+  readonly headlines: readonly string[];
 };
 
 const SECOND_MICROS = 1_000_000;
@@ -59,16 +62,31 @@ export function findWorstCount(
 /** The latest action and the harm, in a sentence each, because the one need not have caused the other. */
 export function getFreePlayHeadline(freePlay: FreePlay, runs: readonly ResultRun[]): string | undefined {
   const { latestAction } = freePlay;
-  const action = latestAction && `You ${latestAction.words} at ${formatTenths(latestAction.atMicros)}.`;
+  const action = latestAction && `You ${latestAction.words} at ${formatMoment(latestAction.atMicros)}.`;
   return [action, describeHarm(freePlay, runs)].filter((sentence) => sentence !== undefined).join(' ') || undefined;
 }
 
-function describeHarm({ count, period }: FreePlay, runs: readonly ResultRun[]): string | undefined {
+/** An action before the first Play comes a microsecond after time 0. */
+const formatMoment = (micros: Micros): string => (micros < MICROS_PER_MS ? 'the start' : formatTenths(micros));
+
+function describeHarm(freePlay: FreePlay, runs: readonly ResultRun[]): string | undefined {
+  const { count, period } = freePlay;
   const counted = count && `By ${formatDeadline(period[1])}, ${uncapitalize(describeCount(count, runs))}.`;
-  if (runs.length > 1 || (count !== undefined && isSerious(count.harm))) return counted;
+  if (count !== undefined && isSerious(count.harm)) return counted;
+  // A mild count, such as one retry, would distract from a long wait or a lost quorum.
+  const otherwise = freePlay.latestAction === undefined ? counted : describeHeadlines(freePlay, runs);
+  if (runs.length > 1) return otherwise;
   // No metric counts a stale read, or two leaders at once.
   const worst = findWorst(runs[0]!.facts.filter(({ fromMicros }) => fromMicros >= period[0]));
-  return (worst?.severity ?? 0) >= SERIOUS ? (worst?.sentence ?? counted) : counted;
+  return (worst?.severity ?? 0) >= SERIOUS ? (worst?.sentence ?? otherwise) : otherwise;
+}
+
+function describeHeadlines({ headlines, period }: FreePlay, runs: readonly ResultRun[]): string {
+  const parts = runs.map(({ label }, index) => {
+    const headline = headlines[index]!.replaceAll(' · ', ', ');
+    return runs.length > 1 ? `${headline} with “${label}”` : headline;
+  });
+  return `At ${formatTenths(period[1])}: ${parts.join('; ')}.`;
 }
 
 function describeCount({ harm, totals }: HarmCount, runs: readonly ResultRun[]): string {

@@ -21,6 +21,8 @@ export type Job = {
   /** A worker that has deleted it before its work, and so has the only copy. */
   holder?: Address | undefined;
   isEnqueued: boolean;
+  /** One of a bulk import's jobs, which the page shows without a number. */
+  isBulk?: boolean | undefined;
 };
 
 export const countEffects = ({ attempts }: Job): number =>
@@ -60,6 +62,9 @@ export function readJobs(trace: readonly Entry[]): Job[] {
     };
     jobs.set(id, job);
     switch (entry.kind) {
+      case 'itemCreated':
+        job.isBulk = entry.data.isBulk;
+        break;
       case 'workStarted':
         job.attempts.push({ worker: entry.address, fromMicros: entry.atMicros });
         hold(entry.address, job);

@@ -35,9 +35,10 @@ function getTimeouts({ id: job, events }: Job): Fact[] {
   });
 }
 
-function describeWork({ id: job, attempts }: Job, attempt: Attempt, untilMicros: Micros): Fact {
+function describeWork({ id: job, attempts, isBulk }: Job, attempt: Attempt, untilMicros: Micros): Fact {
   const { worker, fromMicros, toMicros = untilMicros, outcome } = attempt;
-  const bar = { job, process: worker, label: `job ${job}`, shortLabel: String(job), fromMicros, toMicros };
+  const labels = isBulk ? { label: 'import job', shortLabel: '' } : { label: `job ${job}`, shortLabel: String(job) };
+  const bar = { job, process: worker, ...labels, fromMicros, toMicros };
   if (outcome === 'failed') return { ...bar, kind: 'failedWork', tone: 'failed' };
   if (outcome === 'crashed' || outcome === 'interrupted') return { ...bar, kind: 'work', tone: 'failed' };
   const isRepeat = attempts

@@ -3,14 +3,11 @@ import type { Fact } from '../../../scene/result/fact.ts';
 import { formatTenths } from '../../../scene/result/factText.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { BROKER } from '../../shared/addresses.ts';
-import type { Entry } from '../types.ts';
 import type { Job } from './jobs.ts';
 
 /** In a run with a bulk import: whose jobs the workers did, and the longest wait of another tenant. */
-export function getTenantFacts(trace: readonly Entry[], jobs: readonly Job[], untilMicros: Micros): Fact[] {
-  const imported = new Set(
-    trace.flatMap(({ kind, data }) => (kind === 'itemCreated' && data.isBulk ? data.itemId : [])),
-  );
+export function getTenantFacts(jobs: readonly Job[], untilMicros: Micros): Fact[] {
+  const imported = new Set(jobs.filter(({ isBulk }) => isBulk).map(({ id }) => id));
   if (imported.size === 0) return [];
   const work = jobs.flatMap(({ id, attempts }) =>
     attempts.map(

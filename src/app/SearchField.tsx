@@ -49,7 +49,6 @@ export function SearchField({ size, value, onChange, onSubmit, ref }: SearchFiel
         placeholder="Search an error, symptom or topic"
         enterKeyHint="search"
         autoCapitalize="none"
-        autoCorrect="off"
         spellCheck={false}
         maxLength={MAX_QUERY_LENGTH}
         value={value}

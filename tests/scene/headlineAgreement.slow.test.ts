@@ -39,8 +39,8 @@ function getClaims(headline: string, { nodes }: Scene): readonly { said: string;
   // The headline knows that a leader has been replaced, but the leader's own label does not.
   const [, kind, number, role] = /(\w+) (\d+) (?:thinks it )?(leads)/.exec(headline) ?? [];
   const getRoles = (some: readonly SceneNode[]) => some.map(({ state }) => state.split(',')[0]);
-  // The first text is the album's title.
-  const albumTexts = flatten(album?.marks ?? []).flatMap(({ text }) => text || []);
+  // The first text is the album's title. A tally has both in one text: "album: 5".
+  const albumTexts = flatten(album?.marks ?? []).flatMap(({ text }) => (text ? text.split(': ') : []));
   return [
     ...(done && album ? [{ said: done, shown: albumTexts.slice(1, 2) }] : []),
     ...(role ? [{ said: role, shown: getRoles(nodes.filter(({ address }) => address === `${kind}-${number}`)) }] : []),

@@ -177,10 +177,10 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await expect.poll(() => getRunFingerprint(second)).toBeUndefined();
   await second.locator('[data-address="server-2"]').click();
   await second.getByRole('menuitem', { name: 'Freeze' }).click();
-  await actionFeed.getByText(/ paused server 2\.$/).waitFor();
+  await actionFeed.getByText(/ froze server 2\.$/).waitFor();
   await pause(presenter);
   await expectSameRun(presenter, phones);
-  const marks = presenter.getByRole('button', { name: /^(Crash the leader|Pause server 2) at / });
+  const marks = presenter.getByRole('button', { name: /^(Kill the leader|Freeze server 2) at / });
   expect(await marks.count()).toBe(2);
 
   // The presenter's Undo also reverts participants' actions.

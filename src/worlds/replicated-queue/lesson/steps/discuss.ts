@@ -16,8 +16,7 @@ const youAreTheServers: Step = {
   sections: ['you-are-the-servers'],
 };
 
-const clusterSizeQuestion =
-  'How many servers may fail in a cluster of six? And if a network partition splits it in half?';
+const clusterSizeQuestion = 'How many servers may fail in a cluster of six? And if a partition splits it in half?';
 
 export const discuss: readonly Step[] = [
   {

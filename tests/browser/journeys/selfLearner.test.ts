@@ -99,7 +99,7 @@ const MAX_PRESSES = 250;
 test.for(Object.entries(CORE_IDEAS))(
   'on a phone, the primary button leads through %s and meets all its ideas',
   async ([lesson, ideas], { open }) => {
-    const { page } = await open('#/', { ...PHONE, reducedMotion: 'reduce' });
+    const { page } = await open('#/workshops', { ...PHONE, reducedMotion: 'reduce' });
     await page.locator(`a[href^="#/learn/${lesson}"]`).first().tap();
     await primaryButton(page)
       .getByText(/Next|Place your bet|Play the game|Hint/)

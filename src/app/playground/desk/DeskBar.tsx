@@ -55,6 +55,10 @@ export const DeskBar = memo(function DeskBar({
   const phoneItems = usePhoneItems();
   const isProjected = useIsProjected();
   const { showsResult, toggleResult } = useDeskCommands();
+  // A projected bar needs its room for the facilitator's menu and a live session's badge.
+  const wallItems = isProjected
+    ? [{ id: 'result', label: 'Result', checked: showsResult, onSelect: toggleResult }]
+    : [];
   return (
     <header className={barStyles.bar}>
       {siteMenu}
@@ -62,22 +66,22 @@ export const DeskBar = memo(function DeskBar({
       <div className={styles.tools}>
         {isProjected && <DeskWall />}
         {live && <live.Badge />}
+        {!isPhone && !isProjected && (
+          <Button kind="plain" pressed={showsResult} onClick={toggleResult}>
+            Result
+          </Button>
+        )}
         {!isPhone && (
-          <>
-            <Button kind="plain" pressed={showsResult} onClick={toggleResult}>
-              Result
-            </Button>
-            <Button kind="plain" onClick={openSettings}>
-              All settings
-            </Button>
-          </>
+          <Button kind="plain" onClick={openSettings}>
+            All settings
+          </Button>
         )}
         <MenuButton
           kind="plain"
           label="More"
           hideLabel
           icon={<MoreIcon size={20} />}
-          menu={(menu) => <ScenarioMenu menu={menu} onOpen={onOpen} firstItems={isPhone ? phoneItems : []} />}
+          menu={(menu) => <ScenarioMenu menu={menu} onOpen={onOpen} firstItems={isPhone ? phoneItems : wallItems} />}
         />
         {isPhone ? (
           <IconButton label="Share" icon={<ShareIcon size={20} />} onClick={onShare} />

@@ -16,7 +16,7 @@ test('killing the leader changes the headline and the caption before the next fr
     await new Promise(requestAnimationFrame);
     return [document.querySelector('header p'), document.querySelector('[role="status"] p')].map((p) => p?.textContent);
   });
-  expect(after).toEqual([expect.stringMatching(/^no leader/), expect.stringMatching(/crash/i)]);
+  expect(after).toEqual([expect.stringMatching(/^no leader/), expect.stringMatching(/Kill the leader|crashes/)]);
 });
 
 test('on a phone, a link past the end opens at the end, from where the run can continue', async ({ open }) => {

@@ -204,7 +204,7 @@ it.each([
   ['full-house', 'Attempts rejected'],
   ['slow-spell', 'With retries'],
   ['dead-worker', 'Lost'],
-  ['liveness-kills-busy', 'Restarts so far'],
+  ['liveness-kills-busy', 'Restarts'],
 ])('charts the number on the tabs of %s', (id, label) => {
   renderPreset(id, 5_000);
   expect(screen.getByRole('figure').querySelector('strong')).toHaveTextContent(label);

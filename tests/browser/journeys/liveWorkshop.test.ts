@@ -136,6 +136,10 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
 test('each phone plays the game itself, and follows again at the next step', async ({ room }) => {
   const { wall, phones, click } = await openRoom(room);
   await wall.evaluate(() => location.assign('#/learn/02-sharing-work'));
+  // Until the wall has opened the step and told the room, a phone may still be sent there.
+  await primaryButton(wall).getByText('Play the game').waitFor();
+  await phones[0].waitForURL(/step=game/);
+  await expectSameRun(wall, phones);
   await primaryButton(phones[0]).getByText('Play the game').tap();
   await button(phones[0], 'Start').tap();
   await click('Play the game');

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type RefObject, useEffect, useEffectEvent, useRef }
 import { cx, isTyping, SearchIcon } from '../ui/index.ts';
 import styles from './SearchField.module.css';
 
-const MAX_QUERY_LENGTH = 200;
+export const MAX_QUERY_LENGTH = 200;
 
 type SearchFieldProps = {
   readonly size: 'small' | 'large';

@@ -176,6 +176,13 @@ describe('the search', () => {
     expect(history.length).toBe(entryCount);
   });
 
+  it('takes no more text from a link than the field accepts', () => {
+    const text = 'lock lost '.repeat(30);
+    history.replaceState(null, '', `#/failures?q=${encodeURIComponent(text)}`);
+    render(<App />);
+    expect(screen.getByRole('searchbox')).toHaveValue(text.slice(0, 200));
+  });
+
   it('opens the first result on Enter', async () => {
     render(<App />);
     await userEvent.type(screen.getByRole('searchbox'), 'MessageLockLost{Enter}');

@@ -28,7 +28,8 @@ export type Results = {
 export function findResults(query: string): Results {
   const answer = searchScenarios(query);
   const pages = findNamedPages(query);
-  const failures = answer.hits.flatMap((hit) => toFailureResult(hit, query) ?? []).slice(0, MAX_FAILURES);
+  const failureHits = answer.hits.filter(({ failure }) => failure !== undefined).slice(0, MAX_FAILURES);
+  const failures = failureHits.flatMap((hit) => toFailureResult(hit, query) ?? []);
   const scenarios = answer.hits.flatMap((hit) => toScenarioResult(hit, query) ?? []);
   const lists = [
     { title: 'Pages', results: pages },

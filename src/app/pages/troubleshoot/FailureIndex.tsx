@@ -5,7 +5,7 @@ import { worldIndex } from '../../../worlds/worldIndex.ts';
 import { type FailureIndexEntry, failureIndex } from '../../failureIndex.prepared.ts';
 import { MoreLink } from '../../MoreLink.tsx';
 import { to } from '../../route.ts';
-import { SearchField } from '../../SearchField.tsx';
+import { MAX_QUERY_LENGTH, SearchField } from '../../SearchField.tsx';
 import { CHECK_LINK, IMPORT_LINK } from '../../toolLinks.ts';
 import page from '../page.module.css';
 import { replaceHistoryEntry, useReturnToOpenedLink } from '../useReturnToOpenedLink.ts';
@@ -29,7 +29,7 @@ type FailureIndexProps = {
 export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
   // Typing replaces the URL without a navigation, so the typed text holds until the next one.
   const [typed, setTyped] = useState<{ readonly query: URLSearchParams; readonly text: string }>();
-  const text = typed?.query === query ? typed.text : (query.get('q') ?? '');
+  const text = typed?.query === query ? typed.text : (query.get('q') ?? '').slice(0, MAX_QUERY_LENGTH);
   const isSearching = text.trim() !== '';
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {

@@ -22,6 +22,8 @@ beforeEach(() =>
     CREATE TABLE jobs (id serial, due timestamptz DEFAULT now(), attempts int DEFAULT 0);
     CREATE TABLE outbox (id serial, body text);
     CREATE TABLE inbox (job_id text PRIMARY KEY);
+    CREATE TABLE tags (id serial, name text UNIQUE);
+    CREATE TABLE accounts (id int PRIMARY KEY);
   `),
 );
 
@@ -56,7 +58,7 @@ const ONE_OF_EIGHT = [1, 0, 0, 0, 0, 0, 0, 0];
 test('covers every PostgreSQL block', () => {
   const ids = Object.keys(RECIPES).filter((id) => RECIPES[id]!.blocks.some(isPostgreSql));
   expect(ids.join(' ')).toBe(
-    'lease release fencing idempotency-key offsets-in-storage atomic-update version-check claim schedule-slot outbox inbox',
+    'lease release fencing idempotency-key offsets-in-storage atomic-update version-check get-or-create lock-order claim schedule-slot outbox inbox',
   );
 });
 
@@ -108,6 +110,29 @@ test('eight atomic updates count eight likes', async () => {
 test('one of eight writers that have read the same version wins', async () => {
   const writes = eight(() => ({ id: 1, likes: 1, version: 1 }));
   expect(getCounts(await callEach('version-check', writes))).toEqual(ONE_OF_EIGHT);
+});
+
+test('eight requests for one tag make one row, and all get its id', async () => {
+  const results = await callEach(
+    'get-or-create',
+    eight(() => ({ name: 'cats' })),
+  );
+  expect(results.map(({ row }) => row)).toEqual(eight(() => ({ id: 1 })));
+  expect(await read('SELECT count(*) FROM tags')).toBe(1);
+});
+
+test.each([
+  { from: 1, to: 3 },
+  { from: 3, to: 1 },
+])('a transfer from account $from to $to locks only these two, the lower id first', async (transfer) => {
+  await database.exec('INSERT INTO accounts VALUES (3), (2), (1)');
+  await database.exec('BEGIN');
+  const { rows } = await database.query(getStatements('lock-order', transfer)[0]!);
+  // A row lock stores the id of its transaction in xmax.
+  const locked = await read("SELECT array_agg(id ORDER BY id) FROM accounts WHERE xmax <> '0'");
+  await database.exec('ROLLBACK');
+  expect(rows).toEqual([{ id: 1 }, { id: 3 }]);
+  expect(locked).toEqual([1, 3]);
 });
 
 test('eight workers claim six jobs, each once', async () => {

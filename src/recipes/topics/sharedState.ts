@@ -85,6 +85,37 @@ await db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
       },
     ],
   },
+  'get-or-create': {
+    title: 'Insert first, and then read',
+    blocks: [
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL',
+        check: run('PostgreSQL 18'),
+        language: 'sql',
+        code: `\
+-- tags.name is UNIQUE.
+INSERT INTO tags (name) VALUES (@name) ON CONFLICT (name) DO NOTHING;
+SELECT id FROM tags WHERE name = @name; -- a second statement, so that it sees the other request's row`,
+        trap: '`RETURNING id` returns no row after a conflict, and a `SELECT` in the same statement can miss the other request’s row. Above read committed, the insert can fail with error 40001, so retry the transaction.',
+      },
+    ],
+  },
+  'lock-order': {
+    title: 'Lock the rows in the same order everywhere',
+    blocks: [
+      {
+        stacks: ['aws', 'java'],
+        label: 'PostgreSQL',
+        check: run('PostgreSQL 18'),
+        language: 'sql',
+        code: `\
+-- First in the transaction, before any update.
+SELECT id FROM accounts WHERE id IN (@from, @to) ORDER BY id FOR UPDATE;`,
+        trap: 'Outside a transaction, it releases its locks at once. One code path that skips it can still deadlock with the others, so keep the retry.',
+      },
+    ],
+  },
   claim: {
     title: 'Give each job to one worker',
     blocks: [

@@ -1,6 +1,43 @@
 import type { RecipeRef } from '../recipes/index.ts';
 import type { ParamOverrides, WorldTypes } from '../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+import type { FailureGroup } from './groups.ts';
+
+/* In the texts of pages and fixes, backticks mark code. */
+
+/** `world/id`, as in the page's address. */
+export type PageId = `${string}/${string}`;
+
+export type FailurePage = {
+  readonly group: FailureGroup;
+  /** Only if it differs from the entry's name. */
+  readonly title?: string;
+  /** Other names, which only the search reads. */
+  readonly names?: readonly string[];
+  /** What happens in a real system. */
+  readonly cause: string;
+  /** The sign is one sentence that tells this failure from its neighbours. Their pages and the search show it too. */
+  readonly confirm: readonly [sign: string, ...checks: string[]];
+  readonly confusedWith: readonly PageId[];
+  /** Ids of the world's fixes and procedures, in the order in which to try them. */
+  readonly fixes: readonly [string, ...string[]];
+};
+
+export type ErrorText = {
+  /** The fixed part of a real product's message. `…` stands for a part that varies. */
+  readonly text: string;
+  /** The URL of the file or page that shows the text, or else where it was seen. */
+  readonly source: string;
+  /** Other causes, or healthy systems, give it too. */
+  readonly isAmbiguous?: true;
+};
+
+/** How somebody who doesn't know the cause yet recognises a failure. */
+type Recognition = {
+  /** In that person's words. A page shows the first three of its own entry. */
+  readonly symptoms: readonly string[];
+  readonly errorTexts?: readonly ErrorText[];
+};
 
 /** A run that shows a failure for which the library has no scenario. Other settings have the world's defaults. */
 type FailureCase<W extends WorldTypes = WorldTypes> = {
@@ -11,33 +48,53 @@ type FailureCase<W extends WorldTypes = WorldTypes> = {
   readonly speed?: number;
 };
 
+type Published<W extends WorldTypes> = Recognition & {
+  /** The settings for which it is the best-known failure. A search for their vendors' keys finds it. */
+  readonly settings?: readonly (keyof W['params'] & string)[];
+  /** Its own page, or the page that it is merged into. */
+  readonly page: FailurePage | PageId;
+};
+
 export type FailureText<W extends WorldTypes = WorldTypes> = {
   /** What the industry calls it. */
   readonly name: string;
-  /** What somebody sees who doesn't know the cause yet, in their words. */
-  readonly symptoms: readonly string[];
-  /** The fixed parts of real products' messages. `source` is the page or file that shows the text. */
-  readonly errorTexts?: readonly { readonly text: string; readonly source: string }[];
-  /** The settings for which it is the best-known failure. A search for their vendors' keys finds it. */
-  readonly settings?: readonly (keyof W['params'] & string)[];
-  /** The ids of all fixes that its detector may offer, for the reference page. */
-  readonly fixes?: readonly string[];
-  /** By fix id: code that does the fix only for this failure. The reference page shows it under that fix. */
-  readonly recipes?: { readonly [fixId: string]: RecipeRef };
   /** The id of the library scenario that teaches it, or else a case of its own. */
   readonly example: string | FailureCase<W>;
+} & (Published<W> | { readonly page?: undefined });
+
+export type UnsimulatedFailure = Recognition & {
+  readonly name: string;
+  readonly page: FailurePage;
+  /** The id of the library scenario that comes nearest. */
+  readonly nearest: string;
+};
+
+export type UnsimulatedFailures = { readonly [id: PageId]: UnsimulatedFailure };
+
+type FixCode = {
+  readonly recipe: RecipeRef;
+  /** Quotes the code that does the fix. A stack gets the recipe only if its main blocks contain one of these. */
+  readonly shows: readonly [string, ...string[]];
 };
 
 export type FixText = {
   /** In the imperative: "Raise the visibility timeout". */
   readonly name: string;
+  /** What to do, if the name doesn't say enough. Every page that lists the fix shows them. */
+  readonly steps?: string;
   /** What it costs, and how it goes wrong, in whole sentences. */
   readonly price: string;
-  readonly recipe?: RecipeRef;
-};
+  /** A page then warns of it, with the price, before the steps. */
+  readonly canLoseData?: true;
+} & (FixCode | { readonly recipe?: undefined; readonly shows?: undefined });
 
-/** The texts of one world's catalogue, by id. They are plain data, so that a page can load them without the simulator. */
+export type FixTexts = { readonly [id: string]: FixText };
+
+/** The texts of one world's catalogue, by id. */
 export type FailureTexts<W extends WorldTypes = WorldTypes> = {
   readonly failures: { readonly [id: string]: FailureText<W> };
-  readonly fixes: { readonly [id: string]: FixText };
+  /** The fixes that a detector may offer. */
+  readonly fixes: FixTexts;
+  /** The fixes that only a page lists, because the simulation has no setting for them. */
+  readonly procedures: FixTexts;
 };

@@ -3,7 +3,7 @@ import type { Failure, StandardFix } from '../../../failures/failure.ts';
 import type { Fault } from '../../../failures/faults.ts';
 import type { LeaderElectionMetricId } from '../metrics/index.ts';
 import type { LeaderElection } from '../types.ts';
-import type { failureTexts } from './texts.ts';
+import type { failureTexts } from './texts/index.ts';
 
 type Catalogue = {
   readonly world: LeaderElection;

@@ -1,4 +1,4 @@
-import type { FailureTexts } from '../../../failures/failureTexts.ts';
+import type { FixTexts } from '../../../failures/failureTexts.ts';
 
 export const fixTexts = {
   'more-workers': {
@@ -17,11 +17,11 @@ export const fixTexts = {
     name: 'Confirm each read with a quorum (ReadIndex)',
     price: 'Each read costs a round trip from the leader to a majority, and fails without a quorum.',
     recipe: 'etcd',
+    shows: ['--consistency=l'],
   },
   'longer-visibility': {
     name: 'Raise the visibility timeout',
     price: 'The jobs of a crashed worker wait longer.',
-    recipe: 'renew-lock',
   },
   'more-attempts': {
     name: 'Allow more deliveries',
@@ -32,12 +32,14 @@ export const fixTexts = {
     price:
       'The cluster must store each key in the same log entry as its effect, and keep it as long as a client may retry. Without a quorum, clients wait instead of failing.',
     recipe: 'idempotency-key',
+    shows: ['Idempotency-Key', 'ON CONFLICT (idempotency_key)'],
   },
   deduplicate: {
     name: 'Give each job a key that the queue accepts only once',
     price:
       'The queue must remember the keys. They protect only submissions, so other requests can still be applied twice.',
     recipe: 'idempotency-key',
+    shows: ['Idempotency-Key', 'ON CONFLICT (idempotency_key)'],
   },
   'learner-first': {
     name: 'Add new servers as learners',
@@ -51,22 +53,25 @@ export const fixTexts = {
     name: 'Move the log to a fast disk, and raise the election timeout until then',
     price:
       'Each server needs a disk that nothing else keeps busy. The longer timeout only bridges the move: it delays every real failover, so lower it again afterwards.',
-    recipe: 'etcd',
   },
   'dedicated-disk': {
     name: 'Move the log to a fast disk',
+    steps:
+      'Check that all members are healthy. Stop one, copy its whole data directory, start it, and wait until it has caught up. Never start it on the empty disk.',
     price: 'Each server needs a disk that nothing else keeps busy. Move one server at a time, to keep the quorum.',
   },
   'longer-election-timeout': {
     name: 'Raise the election timeout',
+    steps:
+      'Restart one member at a time, the leader last, and wait until each is healthy. Unseal each Vault server before you go on.',
     price:
       'A real crash is noticed later. Writes still wait for a slow disk or network, so repair that if you can. Set the same value on every server.',
-    recipe: 'etcd',
   },
   'faster-heartbeats': {
     name: 'Send ten heartbeats per election timeout',
     price: 'The leader sends more messages.',
     recipe: 'etcd',
+    shows: ['--heartbeat-interval=100 --election-timeout=1000'],
   },
   'heartbeats-wait-for-disk': {
     name: 'Make heartbeats wait for the disk',
@@ -76,13 +81,14 @@ export const fixTexts = {
   'random-timeouts': {
     name: 'Spread the election timeouts at random',
     price: 'Some elections start later.',
-    recipe: 'etcd',
   },
   'pre-vote': {
     name: 'Turn on pre-vote',
+    steps: 'It is on by default from etcd 3.5 and hashicorp/raft 1.7. Restart one member at a time.',
     price:
       'Each election takes one more round trip. It needs CheckQuorum, or a leader that has lost its majority can block elections.',
     recipe: 'etcd',
+    shows: ['--pre-vote=true'],
   },
   'no-op-entry': {
     name: 'Start each term with a no-op entry',
@@ -98,7 +104,8 @@ export const fixTexts = {
   },
   'shorter-timers': {
     name: 'Shorten the election timeout',
+    steps:
+      'Keep the timeout at ten round trips or more, and restart one member at a time. etcd refuses to start if it is less than five heartbeat intervals.',
     price: 'A slow disk, a pause or a network delay deposes a healthy leader sooner.',
-    recipe: 'etcd',
   },
-} as const satisfies FailureTexts['fixes'];
+} as const satisfies FixTexts;

@@ -4,7 +4,7 @@ import type { Fault } from '../../../failures/faults.ts';
 import type { ReplicatedQueueMetricId } from '../metrics/index.ts';
 import type { ReplicatedQueue } from '../types.ts';
 import type { LOG_INVARIANTS } from './harmGroups.ts';
-import type { failureTexts } from './texts.ts';
+import type { failureTexts } from './texts/index.ts';
 
 type Catalogue = {
   readonly world: ReplicatedQueue;

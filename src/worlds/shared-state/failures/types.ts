@@ -2,7 +2,7 @@ import type { RunEvidence } from '../../../failures/evidence.ts';
 import type { Failure, StandardFix } from '../../../failures/failure.ts';
 import type { SharedStateMetricId } from '../metrics/index.ts';
 import type { SharedState } from '../types.ts';
-import type { failureTexts } from './texts.ts';
+import type { failureTexts } from './texts/index.ts';
 
 type Catalogue = {
   readonly world: SharedState;

@@ -1,13 +1,17 @@
-import type { FailureTexts } from '../../../failures/failureTexts.ts';
+import type { FixTexts } from '../../../failures/failureTexts.ts';
 
 export const fixTexts = {
   'longer-retention': {
     name: 'Keep records longer, and reset to the earliest',
+    steps:
+      'Do this first, because the deletion goes on. Raise `retention.ms`, and `retention.bytes` if it is set. Check that the disks have room, because a full disk stops its broker.',
     price:
       'The log needs more disk space, and a new group replays all of it. The group is still behind, so alert on the lag.',
   },
   'reset-earliest': {
     name: 'Reset to the earliest offset',
+    steps:
+      'Set `auto.offset.reset=earliest`. It applies only when the group has no valid offset, so it doesn’t bring back what has been skipped.',
     price: 'Deleted records stay lost. A new group, or one whose offsets have expired, replays the whole log.',
   },
   'dead-letter-topic': {
@@ -15,12 +19,14 @@ export const fixTexts = {
     price:
       'Somebody has to look after the dead letters, and later records of the same key go on without them. An outage turns healthy records into dead letters too.',
     recipe: 'retry-topic',
+    shows: ['photos-dlt', '@DltHandler'],
   },
   'retry-topic': {
     name: 'Retry in a retry topic',
     price:
       'Later records overtake the failed one, so its key loses its order. A record that keeps failing becomes a dead letter.',
     recipe: 'retry-topic',
+    shows: ['photos-retry', '@RetryableTopic'],
   },
   'retry-in-place': {
     name: 'Retry in place',
@@ -31,22 +37,31 @@ export const fixTexts = {
     price:
       'A crash now repeats records. Each needs a stable id, which must be saved in the same transaction as its effect.',
     recipe: 'commit-after',
+    shows: ['StoreOffset(record)', 'ack-mode=record'],
   },
   idempotent: {
     name: 'Make the write idempotent',
+    steps: 'Do this in any case, because any rebalance can repeat records.',
     price:
       'Each record needs a stable id, which must be saved in the same transaction as its effect. The work is still repeated.',
     recipe: 'inbox',
+    shows: ['db.Inbox.Add', 'INSERT INTO inbox'],
   },
   'offset-with-result': {
     name: 'Save the offset with the result',
+    steps:
+      'When a partition is assigned, start after the saved offset. The check also refuses a deliberate replay until you lower that offset, and it doesn’t cover a new group id.',
     price: 'Results and offsets must be in one database. Effects outside it, such as emails, can still repeat.',
     recipe: 'offsets-in-storage',
+    shows: ['INSERT INTO offsets', 'o.Last < offset'],
   },
   'smaller-batch': {
     name: 'Fetch smaller batches',
+    steps:
+      'In Java, lower `max.poll.records` until a batch takes at most half the max poll interval. Confluent’s .NET consumer returns one record at a time, so it has no batch to shrink.',
     price: 'The consumers poll and commit more often, which costs throughput.',
     recipe: 'max-poll',
+    shows: ['max-poll-records=50'],
   },
   'larger-batch': {
     name: 'Fetch larger batches',
@@ -54,30 +69,41 @@ export const fixTexts = {
   },
   'longer-poll-interval': {
     name: 'Raise the max poll interval',
+    steps: 'Set it to twice your slowest batch.',
     price:
       'A consumer that hangs keeps its partitions for longer. It is also the rebalance timeout, so one busy member can hold up the group for that long.',
     recipe: 'max-poll',
+    shows: ['MaxPollIntervalMs = 600_000'],
   },
   'longer-session': {
     name: 'Raise the session timeout',
+    steps:
+      'Stay within the broker’s limits for the session, 6 s to 30 min by default, or the consumer can’t join. Confluent’s .NET client also needs a max poll interval at least as long. With `group.protocol=consumer`, the brokers hold these settings.',
     price: 'After a crash, the consumer’s partitions wait that long for a new owner.',
   },
   'shorter-session': {
     name: 'Lower the session timeout',
+    steps:
+      'Stay within the broker’s limits for the session, 6 s to 30 min by default, or the consumer can’t join. Confluent’s .NET client also needs a max poll interval at least as long. With `group.protocol=consumer`, the brokers hold these settings.',
     price: 'A pause or a slow restart causes a rebalance sooner, and with it duplicates.',
   },
   'shorter-heartbeat': {
     name: 'Send heartbeats more often',
+    steps:
+      'Stay within the broker’s limits for the session, 6 s to 30 min by default, or the consumer can’t join. Confluent’s .NET client also needs a max poll interval at least as long. With `group.protocol=consumer`, the brokers hold these settings.',
     price: 'The coordinator gets more requests.',
   },
   'shorter-lease': {
     name: 'Shorten the leases and their cycle',
     price: 'The lease store gets more requests, and a pause costs a consumer its leases sooner.',
+    recipe: 'partition-leases',
+    shows: ['PartitionOwnershipExpirationInterval'],
   },
   'renew-sooner': {
     name: 'Renew the leases three times within their expiry',
     price: 'The lease store gets more requests.',
     recipe: 'partition-leases',
+    shows: ['LoadBalancingUpdateInterval'],
   },
   'commit-more-often': {
     name: 'Commit more often',
@@ -86,9 +112,12 @@ export const fixTexts = {
   },
   'static-members': {
     name: 'Use static members',
+    steps:
+      'Make the session timeout longer than a restart. Two running consumers must never share an id, or the older one is fenced and stops.',
     price:
       'Each consumer needs an id of its own that survives a restart. Its partitions wait while it is away, for up to the session timeout.',
     recipe: 'static-membership',
+    shows: ['GroupInstanceId', 'group.instance.id'],
   },
   'dynamic-members': {
     name: 'Turn static members off',
@@ -96,9 +125,12 @@ export const fixTexts = {
   },
   'cooperative-assignor': {
     name: 'Use the cooperative assignor',
+    steps:
+      'In Java, list it beside the old assignor in one deploy, and remove the old one in the next. Confluent’s .NET client refuses such a list, so stop all consumers of the group, and then start them with the new setting.',
     price:
       'A move takes two rebalances, and commits can fail during them. With Kafka’s Java client, a batch must fit into the session timeout. All members must support the assignor before the group switches.',
     recipe: 'static-membership',
+    shows: ['CooperativeSticky'],
   },
   'key-by-entity': {
     name: 'Use the customer as the key',
@@ -107,24 +139,31 @@ export const fixTexts = {
   },
   'finer-key': {
     name: 'Use a finer key',
+    steps: 'It spreads only new records. The existing backlog stays in the hot partition.',
     price: 'A customer’s records no longer stay in order.',
     recipe: 'partitions',
+    shows: ['Key = photoId'],
   },
   'finer-key-and-consumers': {
     name: 'Use a finer key, and add consumers',
+    steps: 'It spreads only new records. The existing backlog stays in the hot partition.',
     price:
       'A customer’s records no longer stay in order. More consumers cost more, and added partitions can never be removed.',
     recipe: 'partitions',
+    shows: ['Key = photoId'],
   },
   'more-partitions': {
     name: 'Add partitions',
+    steps:
+      'First set `auto.offset.reset=earliest` in every group that reads the topic. With `latest`, a group can miss the first records of a new partition. The existing backlog stays in the old partitions.',
     price:
       'Partitions can never be removed. Keys move to other partitions, so a key’s new records can overtake its old ones.',
     recipe: 'partitions/commands',
+    shows: ['--alter --topic'],
   },
   'more-consumers': {
     name: 'Add consumers',
     price:
       'They cost more, and each needs a partition. If you add partitions for them, you can never remove those, and keys move, which breaks their order.',
   },
-} as const satisfies FailureTexts['fixes'];
+} as const satisfies FixTexts;

@@ -3,7 +3,7 @@ import type { Failure, StandardFix } from '../../../failures/failure.ts';
 import type { Fault } from '../../../failures/faults.ts';
 import type { StreamsMetricId } from '../metrics/index.ts';
 import type { Streams } from '../types.ts';
-import type { failureTexts } from './texts.ts';
+import type { failureTexts } from './texts/index.ts';
 
 export type HarmId = StreamsMetricId | 'customerOrderKept' | 'oneConsumerPerPartition';
 

@@ -3,7 +3,7 @@ import type { Detection, Failure, StandardFix } from '../../../failures/failure.
 import type { Fault } from '../../../failures/faults.ts';
 import type { WorkQueueMetricId } from '../metrics/index.ts';
 import type { WorkQueue } from '../types.ts';
-import type { failureTexts } from './texts.ts';
+import type { failureTexts } from './texts/index.ts';
 
 type Catalogue = {
   readonly world: WorkQueue;

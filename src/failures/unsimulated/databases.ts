@@ -1,0 +1,187 @@
+import type { UnsimulatedFailures } from '../failureTexts.ts';
+
+export const databases: UnsimulatedFailures = {
+  'shared-state/cron-lock-released-early': {
+    name: 'Cron lock is released before the other servers fire',
+    symptoms: [
+      'A short scheduled task runs on two servers, one right after the other, although it takes a lock',
+      'With ShedLock or a lock in Redis, the quick cron jobs are duplicated and the long ones are not',
+      'The duplicate runs are milliseconds or seconds apart, and never overlap',
+    ],
+    page: {
+      group: 'twice',
+      names: ['lockAtLeastFor'],
+      cause:
+        'The servers’ timers fire at slightly different moments. The first server finishes the task and releases the lock before the second one asks for it. A lock prevents overlap; it doesn’t record that this run has happened.',
+      confirm: [
+        'The second run starts just after the first has ended, and both acquired the lock.',
+        'Log the start, the end and the host of each run. With ShedLock’s debug log, both hosts write `Locked` for the same time slot.',
+      ],
+      confusedWith: ['leader-election/timers-out-of-order', 'shared-state/cron-on-every-replica'],
+      fixes: ['unique-key', 'minimum-lock-time'],
+    },
+    nearest: 'cron-times-three',
+  },
+  'shared-state/get-or-create': {
+    name: 'Get-or-create race',
+    symptoms: [
+      'There are duplicate rows although we check whether the record exists before we insert it',
+      'Get-or-create makes two records when requests arrive simultaneously',
+      'A double click or two parallel requests create the same user twice, or one of them fails with a unique violation',
+    ],
+    errorTexts: [
+      { text: 'duplicate key value violates unique constraint', source: 'seen on PostgreSQL 18.6' },
+      { text: 'SQLSTATE 23505', source: 'pgx, `PgError.Error`, read in copies of its source' },
+      { text: 'PG::UniqueViolation', source: 'https://github.com/exercism/exercism/issues/2412' },
+      { text: 'Cannot insert duplicate key row in object', source: 'SQL Server’s documentation of error 2601' },
+      { text: 'Violation of UNIQUE KEY constraint', source: 'SQL Server’s documentation of error 2627' },
+      { text: 'get() returned more than one', source: 'Django, `QuerySet.get`, read in copies of its source' },
+    ],
+    page: {
+      group: 'twice',
+      names: ['upsert', 'find or create', 'get_or_create', 'check-then-insert'],
+      cause:
+        'Two requests both look for a row, find none, and insert it. Without a unique constraint you get two rows. With one, the second insert fails, and the app has to handle that.',
+      confirm: [
+        'The duplicate rows, or the row and the failed insert, are only moments apart.',
+        '`SELECT name, count(*) FROM tags GROUP BY name HAVING count(*) > 1` finds the duplicates. A unique violation means that the constraint exists and works.',
+      ],
+      confusedWith: [
+        'replicated-queue/retry-duplicates',
+        'shared-state/cron-on-every-replica',
+        'shared-state/write-skew',
+      ],
+      fixes: ['insert-first'],
+    },
+    nearest: 'cron-times-three',
+  },
+  'shared-state/replica-lag': {
+    name: 'Replica lag (read-your-writes)',
+    symptoms: [
+      'Users don’t see their own update until they refresh',
+      'A record that was just saved returns 404 on the next request',
+      'We get stale data since reads go to a read replica',
+    ],
+    page: {
+      group: 'wrong',
+      names: ['read replica', 'replication lag', 'read your own writes', 'read after write'],
+      cause:
+        'A replica applies the primary’s changes a little later. A read that goes to the replica right after a write doesn’t see that write. The delay grows during bulk writes and long queries.',
+      confirm: [
+        'The same query returns the new value on the primary and the old one on the replica.',
+        'In PostgreSQL, `SELECT pg_is_in_recovery()` is true on a connection to a replica. The replica has your write once `pg_last_wal_replay_lsn()` has reached the value that the primary’s `pg_current_wal_lsn()` had after your commit.',
+      ],
+      confusedWith: ['shared-state/enqueue-before-commit', 'replicated-queue/stale-read'],
+      fixes: ['read-from-primary', 'wait-for-replica'],
+    },
+    nearest: 'stale-read',
+  },
+  'shared-state/write-skew': {
+    name: 'Write skew',
+    symptoms: [
+      'A room or a seat is booked twice although we check for conflicts in a transaction',
+      'A limit or a quota is exceeded when two requests arrive together',
+    ],
+    errorTexts: [
+      {
+        text: 'could not serialize access due to read/write dependencies among transactions',
+        source: 'seen on PostgreSQL 18.6, where serializable prevented it',
+      },
+    ],
+    page: {
+      group: 'wrong',
+      names: ['serializable', 'phantom', 'double booking'],
+      cause:
+        'Two transactions check the same rule, and each then inserts or changes a different row. Neither sees the other’s write, so both commit and together break the rule. Repeatable read in PostgreSQL doesn’t prevent that.',
+      confirm: [
+        'The rule covers several rows, and the rows that break it were written at the same time.',
+        'Open two sessions, run the check in both, and then write and commit in both.',
+      ],
+      confusedWith: ['shared-state/lost-update', 'shared-state/get-or-create'],
+      fixes: ['use-constraint', 'lock-parent-row', 'serializable'],
+    },
+    nearest: 'repeatable-read',
+  },
+  'shared-state/deadlock': {
+    name: 'Deadlock',
+    symptoms: [
+      'Transactions fail at random under load, and work when they are retried',
+      'Two batch updates or transfers block each other, and the database aborts one',
+    ],
+    errorTexts: [
+      { text: 'deadlock detected', source: 'seen on PostgreSQL 18.6' },
+      { text: '40P01', source: 'seen on PostgreSQL 18.6' },
+      { text: 'has been chosen as the deadlock victim', source: 'SQL Server’s documentation of error 1205' },
+      {
+        text: 'Deadlock found when trying to get lock',
+        source:
+          'https://github.com/mysql/mysql-connector-j/blob/cf2917ea/src/main/core-api/java/com/mysql/cj/exceptions/MysqlErrorNumbers.java#L2035',
+      },
+    ],
+    page: {
+      group: 'failing',
+      names: ['deadlock', 'deadlocked', 'deadlock victim'],
+      cause:
+        'Two transactions each hold a lock that the other needs, usually because they change the same rows in a different order. The database notices the cycle, and rolls one of them back.',
+      confirm: [
+        'The database aborts one transaction with a deadlock error, and the other goes on.',
+        'PostgreSQL’s server log shows both statements, and `pg_stat_database.deadlocks` counts the cases. MySQL shows the last one in `SHOW ENGINE INNODB STATUS`, and SQL Server in the `system_health` session.',
+      ],
+      confusedWith: ['shared-state/idle-in-transaction', 'shared-state/write-conflicts'],
+      fixes: ['retry-transaction', 'lock-in-order'],
+    },
+    nearest: 'lock-convoy',
+  },
+  'shared-state/pool-exhausted': {
+    name: 'Connection pool exhausted',
+    symptoms: [
+      'Requests wait and then time out while getting a database connection, although the database is idle',
+      'The app stops answering after some hours, and a restart helps for a while',
+      'The database refuses new connections since we added instances',
+    ],
+    errorTexts: [
+      {
+        text: 'The timeout period elapsed prior to obtaining a connection from the pool',
+        source:
+          'https://github.com/dotnet/SqlClient/blob/c16adb7a1/src/Microsoft.Data.SqlClient/src/Resources/Strings.resx#L205',
+      },
+      {
+        text: 'The connection pool has been exhausted',
+        source: 'https://github.com/npgsql/npgsql/blob/3cb5804b7/src/Npgsql/PoolingDataSource.cs#L177',
+      },
+      {
+        text: 'Connection is not available, request timed out after',
+        source:
+          'https://github.com/brettwooldridge/HikariCP/blob/604d7d58/src/main/java/com/zaxxer/hikari/pool/HikariPool.java#L705',
+      },
+      {
+        text: 'QueuePool limit of size … overflow … reached',
+        source: 'https://github.com/sqlalchemy/sqlalchemy/blob/f35da7e2b9/lib/sqlalchemy/pool/impl.py#L166',
+      },
+      { text: 'sorry, too many clients already', source: 'seen on PostgreSQL 18.6' },
+      { text: 'remaining connection slots are reserved', source: 'the PostgreSQL 18.6 binary' },
+    ],
+    page: {
+      group: 'errors',
+      names: [
+        'connection pool',
+        'pool exhaustion',
+        'max pool size',
+        'HikariCP',
+        'PgBouncer',
+        'too many connections',
+        'connection leak',
+      ],
+      cause:
+        'Every connection of the pool is in use, so the next request waits and then fails. Connections are leaked, or held during slow queries, lock waits or calls to other services. If the database itself refuses, the pools of all instances together exceed its limit.',
+      confirm: [
+        'The connections in use stay at the pool’s maximum, and requests wait for one.',
+        'Watch `hikaricp.connections.active`, or the state `used` of Npgsql’s `db.client.connection.count`, which is `db.client.connections.usage` in Npgsql 8 and 9. A count that doesn’t fall when the traffic does points to a leak.',
+        'Run `SELECT state, count(*) FROM pg_stat_activity GROUP BY state`. Many `active` sessions mean slow queries or locks. If they are `idle` or `idle in transaction` while requests wait for the pool, the app holds them.',
+      ],
+      confusedWith: ['shared-state/idle-in-transaction', 'work-queue/throttled'],
+      fixes: ['hold-briefly', 'fit-pools', 'larger-pool'],
+    },
+    nearest: 'lock-convoy',
+  },
+};

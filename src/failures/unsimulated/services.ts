@@ -1,0 +1,185 @@
+import type { UnsimulatedFailures } from '../failureTexts.ts';
+
+export const services: UnsimulatedFailures = {
+  'distribution/dead-idle-connection': {
+    name: 'Idle connection dropped by a gateway',
+    symptoms: [
+      'The first request after a quiet period fails or hangs, and the next one works',
+      'Connections to the database, Redis or the broker are reset after some idle minutes, only in the cloud',
+      'A consumer looks connected, but receives nothing until we restart it',
+    ],
+    errorTexts: [
+      {
+        text: 'Possibly consider using a shorter maxLifetime value',
+        source:
+          'https://github.com/brettwooldridge/HikariCP/blob/604d7d58/src/main/java/com/zaxxer/hikari/pool/PoolBase.java#L181',
+      },
+      {
+        text: 'The last packet successfully received from the server was',
+        source:
+          'https://github.com/mysql/mysql-connector-j/blob/cf2917ea/src/main/resources/com/mysql/cj/LocalizedErrorMessages.properties#L697',
+        isAmbiguous: true,
+      },
+      {
+        text: 'Exception while reading from stream',
+        source: 'https://github.com/npgsql/npgsql/blob/3cb5804b7/src/Npgsql/Internal/NpgsqlReadBuffer.cs#L185',
+        isAmbiguous: true,
+      },
+      { text: 'ECONNRESET', source: 'seen on Node 20', isAmbiguous: true },
+      { text: 'Connection reset by peer', source: 'the C library’s text for `ECONNRESET`', isAmbiguous: true },
+    ],
+    page: {
+      group: 'errors',
+      names: [
+        'dead connection',
+        'idle connection',
+        'stale connection',
+        'half-open connection',
+        'TCP keepalive',
+        'NAT timeout',
+      ],
+      cause:
+        'A NAT gateway, a firewall or a load balancer forgets a connection that has been idle for some minutes, and tells neither end. The client’s pool still holds it. The next use is reset, or hangs until TCP gives up.',
+      confirm: [
+        'A connection fails only after it has been idle for longer than a fixed time.',
+        'Compare that time with the gateway’s idle timeout: 350 s for an AWS NAT gateway, which counts such cases in `IdleTimeoutCount`, and 4 min by default for Azure’s.',
+      ],
+      confusedWith: [
+        'distribution/keep-alive-race',
+        'distribution/dead-backend',
+        'shared-state/idle-timeout-too-short',
+      ],
+      fixes: ['send-keepalives', 'close-idle-sooner', 'retry-on-new-connection'],
+    },
+    nearest: 'sticky-connections',
+  },
+  'distribution/keep-alive-race': {
+    name: 'Server closes a keep-alive connection first',
+    symptoms: [
+      'A few requests a day get 502 from the load balancer, without any deploy, and the app logs nothing',
+      'Sporadic connection resets between the proxy and a healthy backend',
+    ],
+    errorTexts: [
+      {
+        text: 'upstream prematurely closed connection',
+        source: 'https://github.com/nginx/nginx/blob/3f6f7824d/src/http/ngx_http_upstream.c#L2549',
+        isAmbiguous: true,
+      },
+      { text: 'socket hang up', source: 'seen on Node 20', isAmbiguous: true },
+      { text: 'ECONNRESET', source: 'seen on Node 20', isAmbiguous: true },
+    ],
+    page: {
+      group: 'errors',
+      names: ['keepAliveTimeout', 'keep-alive timeout'],
+      cause:
+        'The server closes idle connections sooner than the load balancer or the client does. Now and then a request is sent on a connection at the moment when the server closes it.',
+      confirm: [
+        'The failures are rare and immediate, and the server’s keep-alive timeout is shorter than its caller’s idle timeout.',
+        'An ALB keeps idle connections for 60 s by default, and a Node 20 server for 5 s.',
+      ],
+      confusedWith: ['distribution/deregistration-race', 'distribution/dead-idle-connection'],
+      fixes: ['longer-keep-alive'],
+    },
+    nearest: 'errors-at-deploy',
+  },
+  'distribution/circuit-open': {
+    name: 'Circuit breaker is open',
+    symptoms: [
+      'All calls to one dependency fail at once, without reaching it',
+      'The errors come in blocks of equal length, with a few real attempts between them',
+    ],
+    errorTexts: [
+      {
+        text: 'The circuit is now open and is not allowing calls',
+        source:
+          'https://github.com/App-vNext/Polly/blob/173d6d1d/src/Polly.Core/CircuitBreaker/BrokenCircuitException.cs#L15',
+      },
+      {
+        text: 'BrokenCircuitException',
+        source:
+          'https://github.com/App-vNext/Polly/blob/173d6d1d/src/Polly.Core/CircuitBreaker/BrokenCircuitException.cs#L15',
+      },
+      { text: 'is OPEN and does not permit further calls', source: 'Resilience4j, `CallNotPermittedException.java`' },
+      { text: 'CallNotPermittedException', source: 'Resilience4j, `CallNotPermittedException.java`' },
+    ],
+    page: {
+      group: 'errors',
+      names: ['open circuit'],
+      cause:
+        'Too many recent calls to a dependency failed, so the breaker refuses further calls for a while. The exception is a consequence. The cause is in the failures just before the breaker opened.',
+      confirm: [
+        'The calls fail in the caller within microseconds, and the dependency sees almost none of them.',
+        'Find the last errors before the first refusal, and check the dependency directly.',
+      ],
+      confusedWith: ['distribution/failing-backend', 'distribution/slow-readmission', 'distribution/overload'],
+      fixes: ['repair-dependency', 'check-breaker-rule'],
+    },
+    nearest: 'breaker',
+  },
+  'distribution/oom-killed': {
+    name: 'Out of memory (OOMKilled)',
+    symptoms: [
+      'A worker or a pod vanishes in the middle of a job, with exit code 137 and no exception',
+      'The same large job kills one worker after another',
+      'Memory grows for hours, and then the container restarts',
+    ],
+    errorTexts: [
+      { text: 'OOMKilled', source: 'containerd’s CRI plugin, `oomExitReason`' },
+      { text: 'Memory cgroup out of memory', source: 'Linux, `mm/oom_kill.c`' },
+      {
+        text: 'Worker exited prematurely: signal 9 (SIGKILL)',
+        source: 'https://github.com/celery/billiard/blob/bd2f803/billiard/pool.py#L1266',
+        isAmbiguous: true,
+      },
+      {
+        text: 'WorkerLostError',
+        source: 'https://github.com/celery/billiard/blob/bd2f803/billiard/pool.py#L1266',
+        isAmbiguous: true,
+      },
+    ],
+    page: {
+      group: 'restarts',
+      names: ['out of memory', 'OOM', 'memory limit', 'memory leak'],
+      cause:
+        'The container used more memory than its limit, and the kernel killed a process in it. There is no SIGTERM, so no handler runs. If one job needs that much, each of its deliveries kills another worker.',
+      confirm: [
+        'The process ends without a shutdown in its log, when its memory reaches the limit.',
+        '`kubectl describe pod` shows `OOMKilled` as the last state’s reason. Exit code 137 alone means only SIGKILL. If only a child process was killed, look in the node’s kernel log.',
+      ],
+      confusedWith: ['work-queue/killed-mid-job', 'distribution/liveness-kills-busy', 'work-queue/poison-message'],
+      fixes: ['hold-less', 'higher-memory-limit', 'limit-deliveries'],
+    },
+    nearest: 'worker-dies',
+  },
+  'distribution/slow-start-killed': {
+    name: 'Probe kills a slow start',
+    symptoms: [
+      'A new pod restarts again and again, and never becomes ready',
+      'The app starts on a laptop, but is killed in the cluster during its migrations or its warm-up',
+      'CrashLoopBackOff without any error in the log since we lowered the CPU limit',
+    ],
+    errorTexts: [
+      { text: 'failed startup probe, will be restarted', source: 'the kubelet 1.34.3 binary' },
+      { text: 'Startup probe failed', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
+      {
+        text: 'Liveness probe failed: … connection refused',
+        source: 'the kubelet 1.34.3 binary, and the system’s error text',
+      },
+      { text: 'failed liveness probe, will be restarted', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
+      { text: 'Back-off restarting failed container', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
+    ],
+    page: {
+      group: 'restarts',
+      names: ['startup probe', 'initialDelaySeconds', 'CrashLoopBackOff'],
+      cause:
+        'The liveness or startup probe gives up before the app has opened its port. The kubelet restarts the container, and the start begins again. With the defaults, the third failed probe comes after about 20 to 30 s.',
+      confirm: [
+        'The container is killed at the same age each time, before it has ever been ready.',
+        '`kubectl describe pod` shows probes that fail with `connection refused`, and `kubectl logs --previous` ends in the middle of the start, without an error.',
+      ],
+      confusedWith: ['distribution/liveness-kills-busy', 'distribution/oom-killed'],
+      fixes: ['startup-probe', 'start-faster'],
+    },
+    nearest: 'liveness-kills-busy',
+  },
+};

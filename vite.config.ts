@@ -5,7 +5,7 @@ import { BUILD_TARGETS } from './scripts/browserSupport.ts';
 import { chunkGroups } from './scripts/chunks.ts';
 import { headPlugin } from './scripts/head.ts';
 import { offlinePlugin } from './scripts/offline.ts';
-import { preparedPlugin } from './scripts/prepared.ts';
+import { preparedPlugin, preparedWorkerPlugin } from './scripts/prepared.ts';
 import { getRepositoryUrl } from './scripts/repository.ts';
 
 export default defineConfig({
@@ -28,5 +28,5 @@ export default defineConfig({
       output: { codeSplitting: { groups: chunkGroups } },
     },
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [preparedWorkerPlugin()] },
 });

@@ -31,6 +31,16 @@ export function loadPreparedSources(): Promise<Sources> {
   return cached;
 }
 
+const load: Plugin['load'] = {
+  filter: { id: /\.prepared\.ts$/ },
+  async handler(id) {
+    const { modules } = await loadPreparedSources();
+    return Object.entries(modules[normalizePath(relative(import.meta.dirname, id))]!)
+      .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
+      .join('\n');
+  },
+};
+
 /**
  * Evaluates each `*.prepared.ts` at build time and replaces it with its exports as plain data, so that its imports are
  * not bundled.
@@ -44,14 +54,9 @@ export function preparedPlugin(): Plugin {
     buildStart() {
       cached = undefined;
     },
-    load: {
-      filter: { id: /\.prepared\.ts$/ },
-      async handler(id) {
-        const { modules } = await loadPreparedSources();
-        return Object.entries(modules[normalizePath(relative(import.meta.dirname, id))]!)
-          .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
-          .join('\n');
-      },
-    },
+    load,
   };
 }
+
+/** The same for a worker, which Vite bundles in a build of its own during the page's. */
+export const preparedWorkerPlugin = (): Plugin => ({ name: 'lockstep:prepared-worker', enforce: 'pre', load });

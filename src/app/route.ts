@@ -121,8 +121,8 @@ export const to = {
   csharp: '#/csharp',
   concepts: '#/concepts',
   concept: (id: string) => `#/concepts/${encodeURIComponent(id)}`,
-  /** All failures, those of a world, or one. */
-  failures: (...worldAndId: readonly string[]) => ['#/failures', ...worldAndId].join('/'),
+  failures: (world?: string) => (world ? `#/failures/${world}` : '#/failures'),
+  failureGroup: (group: string) => `#/failures${toSearch({ group })}`,
   limits: '#/limits',
   reading: '#/reading',
   runSheet: (lesson: string) => `#/run-sheet/${encodeURIComponent(lesson)}`,

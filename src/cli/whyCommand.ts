@@ -25,10 +25,10 @@ import { formatSide, selectSides } from './sides.ts';
 export const whyCommand: CliCommand = {
   name: 'why',
   usage:
-    'why SCENARIO [--at MS] [--about ADDRESS|JOB|GUARANTEE] [--recipes azure|aws|java] [--json] [--side first|second] [--seed N] [--set name=value …]',
+    'why SCENARIO [--at MS] [--about ADDRESS|JOB|GUARANTEE] [--recipes azure|aws|java] [--json] [--base URL] [--side first|second] [--seed N] [--set name=value …]',
   description:
     'the steps that led to the run’s worst harm, the failure behind it and its first fix; --about asks about server-2, job 3 (as 3) or noJobLost instead',
-  options: [...SCENARIO_OPTIONS, '--at', '--about', '--recipes', '--json', '--side'],
+  options: [...SCENARIO_OPTIONS, '--at', '--about', '--recipes', '--json', '--base', '--side'],
   async run(context) {
     const output = parseOutputOptions(context);
     if (!output.ok) return output;
@@ -88,20 +88,20 @@ function findAnswer(
 
 const getAnswerLines = (
   { question, steps, failures = [], action }: Answer,
-  { stack }: OutputOptions,
+  options: OutputOptions,
 ): readonly string[] => [
   question,
   ...indent([
     ...steps.map(({ text }, index) => `${index + 1}. ${plainText(text)}`),
     ...failures.flatMap((diagnosis) => [
-      ...getDiagnosisLines(diagnosis),
+      ...getDiagnosisLines(diagnosis, options),
       ...diagnosis.fixes.slice(0, 1).flatMap((fix) => formatItem('Fix:', getFixLines(fix))),
     ]),
     ...(action === undefined ? [] : formatItem('Now:', getFixLines(action))),
   ]),
   ...getRecipeLines(
     failures.flatMap(({ fixes }) => fixes.slice(0, 1)),
-    stack,
+    options.stack,
   ),
 ];
 

@@ -1,9 +1,15 @@
 import type { Refusal } from '../config-reader/types.ts';
+import type { PageId } from '../failures/failureTexts.ts';
 import type { RecipeRef } from '../recipes/index.ts';
 import type { Parameters, Scenario } from '../simulation/scenarios/types.ts';
 
 /** An entry in the catalogue of failures. */
-export type FailureRef = { readonly world: string; readonly id: string; readonly name: string };
+export type FailureRef = {
+  readonly world: string;
+  readonly id: string;
+  readonly name: string;
+  readonly pageId: PageId;
+};
 
 /** The time for one job under a time limit. */
 export type Budget = { readonly id: string; readonly ms: number; readonly isTight: boolean };

@@ -96,11 +96,18 @@ export type Fix = {
 /** A standard fix that doesn't work in this run. */
 export type RejectedFix = Pick<Fix, 'offerId' | 'title' | 'description'> & { readonly reason: string };
 
+export type NamedFailure = {
+  readonly id: string;
+  readonly name: string;
+  /** Its page in Troubleshoot, as `world/id`. Undefined if it has none. */
+  readonly pageId: `${string}/${string}` | undefined;
+};
+
 /** One harm of a run, the named failure that explains it, and the fixes for that. */
 export type Diagnosis = {
   readonly world: string;
   /** Undefined if no entry of the catalogue fits. */
-  readonly failure: { readonly id: string; readonly name: string } | undefined;
+  readonly failure: NamedFailure | undefined;
   /** The failure is present, but none of its fixes helps, so it may not be the cause. */
   readonly isOnlyPresent: boolean;
   /** The harm and its size: "20 jobs went to the dead-letter queue." Empty if no harm measures what was asked about. */

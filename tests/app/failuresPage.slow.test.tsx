@@ -1,9 +1,9 @@
 import { cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
+import { failurePages } from '../../src/app/failurePages.prepared.ts';
 import TroubleshootPage from '../../src/app/pages/troubleshoot/TroubleshootPage.tsx';
 import { parseRoute } from '../../src/app/route.ts';
-import { explanationsByWorld } from '../../src/worlds/explanations.ts';
 
 afterEach(() => {
   cleanup();
@@ -16,53 +16,109 @@ function open(fragment: string): void {
   render(<TroubleshootPage world={route.world} id={route.id} query={route.query} />);
 }
 
-test('the list links to every failure of the catalogue', () => {
-  open('#/failures');
-  const links = [...document.querySelectorAll('section li > a')].map((link) => link.getAttribute('href'));
-  const all = Object.entries(explanationsByWorld).flatMap(
-    ([
-      world,
-      {
-        failureTexts: { failures },
-      },
-    ]) => Object.keys(failures).map((id) => `#/failures/${world}/${id}`),
+const getListedIds = (selector = 'section li > a') =>
+  [...document.querySelectorAll(selector)].map((link) => link.getAttribute('href')!.replace('#/failures/', ''));
+const getSection = (name: string) => screen.getByRole('region', { name });
+const getFix = (name: string | RegExp) => screen.getByRole('heading', { name }).parentElement!;
+
+describe('the index', () => {
+  test('links to every page once, and shows three of each of the ten groups until it is unfolded', () => {
+    open('#/failures');
+    expect(getListedIds().toSorted()).toEqual(failurePages.map(({ id }) => id).toSorted());
+    const groups = screen.getAllByRole('region');
+    expect(groups.map((group) => group.querySelectorAll(':scope > ul > li').length)).toEqual(Array(10).fill(3));
+  });
+
+  test('of a world has its own pages, and those that its entries are merged into', () => {
+    open('#/failures/streams');
+    expect(getListedIds()).toEqual(expect.arrayContaining(['streams/hot-partition', 'work-queue/burst']));
+    expect(getListedIds()).not.toContain('work-queue/noisy-tenant');
+    expect(screen.queryByText('Show all')).toBeNull();
+  });
+
+  test('of a group has all its pages', () => {
+    open('#/failures?group=wrong');
+    expect(getSection('Data is wrong, stale or out of order')).toBeVisible();
+    expect(getListedIds('section > ul a')).toHaveLength(8);
+  });
+
+  test.each(['streams/nosuch', 'nosuch', 'streams/lost-update', 'constructor/name', 'constructor'])(
+    'opens for %s, and says why',
+    (path) => {
+      open(`#/failures/${path}`);
+      expect(screen.getByRole('alert')).toHaveTextContent(`There is no failure "${path}" here.`);
+    },
   );
-  expect(links.toSorted()).toEqual(all.toSorted());
 });
 
-test('a failure has its symptoms, error texts, fixes, code and scenario, also with a full stop after its address', async () => {
-  open('#/failures/shared-state/cron-on-every-replica.');
-  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('Check-then-insert race');
-  expect(screen.getByText(/^The cron job runs once on every pod/)).toBeVisible();
-  expect(screen.getByText('SQLSTATE 23505')).toBeVisible();
-  expect(screen.getByRole('link', { name: 'See it happen' }).getAttribute('href')).toContain('s=cron-times-three');
-  const fix = screen.getByRole('heading', { name: 'Make the time slot a unique key' }).parentElement!;
-  await userEvent.click(within(fix).getByRole('button', { name: '.NET on AWS' }));
-  expect(fix).toHaveTextContent('CREATE TABLE runs');
-});
+describe('a page', () => {
+  test('has its sections in order, and its own title, also with a full stop after its address', () => {
+    open('#/failures/work-queue/visibility-too-short.');
+    expect(document.title).toBe('Visibility timeout shorter than the job · Lockstep');
+    expect(screen.getAllByRole('region').map((section) => section.getAttribute('aria-label'))).toEqual([
+      'What happens',
+      'Symptoms',
+      'How to confirm it',
+      'It may be something else',
+      'Fixes',
+      'Error texts',
+      'See it happen',
+    ]);
+    expect(within(getSection('Symptoms')).getAllByRole('listitem')).toHaveLength(3);
+    expect(screen.getByRole('link', { name: 'See it happen' })).toHaveAttribute(
+      'href',
+      expect.stringContaining('s=visibility-too-short'),
+    );
+  });
 
-test.each([
-  ['liveness-kills-busy', ['The code: Restart a worker that hangs, but not a busy one']],
-  ['probe-cascade', []],
-  ['no-ready-worker', []],
-])('on the page %s, more tolerant checks have the code %j', (id, titles) => {
-  open(`#/failures/distribution/${id}`);
-  const fix = screen.getByRole('heading', { name: 'Make the health checks more tolerant' }).parentElement!;
-  const folds = within(fix).queryAllByText(/^The code: /);
-  expect(folds.map(({ textContent }) => textContent)).toEqual(titles);
-});
+  test('shows each neighbour with that page’s sign', () => {
+    open('#/failures/shared-state/lost-update');
+    const link = screen.getByRole('link', { name: 'Write skew' });
+    expect(link).toHaveAttribute('href', '#/failures/shared-state/write-skew');
+    expect(link.closest('tr')).toHaveTextContent(/^The rule covers several rows, and the rows that break it/);
+  });
 
-test.each(['streams/nosuch', 'nosuch', 'streams/lost-update', 'constructor/name'])(
-  '%s opens the list, and says why',
-  (path) => {
-    open(`#/failures/${path}`);
-    expect(screen.getByRole('alert')).toHaveTextContent(`There is no failure "${path}" here.`);
-  },
-);
+  test('folds the code of a fix', async () => {
+    open('#/failures/shared-state/cron-on-every-replica');
+    const fix = getFix('Make the time slot a unique key');
+    expect(fix.querySelector('details')).not.toHaveAttribute('open');
+    await userEvent.click(within(fix).getByText('Show the code'));
+    await userEvent.click(await within(fix).findByRole('button', { name: '.NET on AWS' }));
+    expect(fix).toHaveTextContent('CREATE TABLE runs');
+  });
 
-test('a world’s address lists only its failures', () => {
-  open('#/failures/streams');
-  const links = [...document.querySelectorAll('section li > a')].map((link) => link.getAttribute('href'));
-  const ids = Object.keys(explanationsByWorld.streams.failureTexts.failures);
-  expect(links).toEqual(ids.map((id) => `#/failures/streams/${id}`));
+  test('says before the steps that a procedure can lose data', () => {
+    open('#/failures/replicated-queue/no-quorum');
+    expect(getFix(/rebuild from the survivors/)).toHaveTextContent(
+      /This can lose data\..*Acknowledged writes that the survivors lack are lost.*--force-new-cluster/,
+    );
+    expect(getFix('Bring members back with their data')).not.toHaveTextContent('This can lose data');
+  });
+
+  test('marks an error text that other causes give too', () => {
+    open('#/failures/work-queue/visibility-too-short');
+    const getRow = (text: string) => within(getSection('Error texts')).getByText(text).closest('li');
+    expect(getRow('MaxDeliveryCountExceeded')).toHaveTextContent('Other causes give this text too.');
+    expect(getRow('MessageLockLost')).not.toHaveTextContent('Other causes');
+  });
+
+  test('without a simulation says so, and links the nearest scenario', () => {
+    open('#/failures/shared-state/deadlock');
+    const section = getSection('See it happen');
+    expect(section).toHaveTextContent('Lockstep doesn’t simulate this.');
+    expect(within(section).getByRole('link')).toHaveAttribute('href', '#/play?s=lock-convoy');
+  });
+
+  test.each([
+    ['streams/max-poll-exceeded', 1],
+    ['streams/hot-partition', 0],
+  ])('%s offers the configuration check %i times, because a rule has to cover it', (id, count) => {
+    open(`#/failures/${id}`);
+    expect(screen.queryAllByRole('link', { name: 'Check your configuration' })).toHaveLength(count);
+  });
+
+  test.each(failurePages)('$id shows no backtick', ({ id }) => {
+    open(`#/failures/${id}`);
+    expect(document.body.textContent).not.toContain('`');
+  });
 });

@@ -1,8 +1,13 @@
 import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { App } from '../../src/app/App.tsx';
-import { type FailureIndexEntry, failureIndex } from '../../src/app/failureIndex.prepared.ts';
+import { failurePages } from '../../src/app/failurePages.prepared.ts';
+import { getExampleScenario } from '../../src/failures/exampleScenario.ts';
 import { preloadModules } from '../../src/ui/index.ts';
+import { failureNames } from '../../src/worlds/failureNames.prepared.ts';
+import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
+import { getForWorld } from '../../src/worlds/order.ts';
+import { catalogue } from '../../src/worlds/released.ts';
 import { readReleases } from '../support/releasedNames.ts';
 
 /* Released addresses under `#/failures`. They may redirect, and a failure may get another name or page. */
@@ -17,10 +22,11 @@ type Released = {
   };
 };
 
-function getFailure(path: string): FailureIndexEntry {
-  const failure = failureIndex.find(({ world, id }) => `${world}/${id}` === path);
-  if (failure === undefined) throw new Error(`The failure ${path} no longer exists`);
-  return failure;
+function findPage(path: string) {
+  const [world, id] = path.split('/') as [string, string];
+  const entry = failureNames[world]![id];
+  if (entry === undefined) throw new Error(`The failure ${path} no longer exists`);
+  return failurePages.find((page) => page.id === entry.pageId);
 }
 
 function open(address: string): void {
@@ -28,16 +34,11 @@ function open(address: string): void {
   render(<App />);
 }
 
-const getTexts = (selector: string) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
-
 async function expectLinksTo(paths: readonly string[]): Promise<void> {
-  const names = paths.map((path) => getFailure(path).name);
-  expect(names).not.toEqual([]);
-  await waitFor(() => {
-    const links = getTexts('a').join('\n');
-    expect(names.filter((name) => !links.includes(name))).toEqual([]);
-  });
-  expect(getTexts('[role="alert"]')).toEqual([]);
+  const addresses = paths.flatMap((path) => findPage(path) ?? []).map(({ id }) => `#/failures/${id}`);
+  expect(addresses).not.toEqual([]);
+  await waitFor(() => expect([...document.links].map(({ hash }) => hash)).toEqual(expect.arrayContaining(addresses)));
+  expect(screen.queryByRole('alert')).toBeNull();
 }
 
 beforeAll(() => preloadModules());
@@ -48,21 +49,32 @@ const releases = readReleases<Released>('released').flatMap(([file, { failures }
 );
 
 describe.each(releases)('%s', (_, { list, worlds, entries }) => {
-  test(`${list} lists every failure`, async () => {
+  test(`${list} lists the page of every failure`, async () => {
     open(list);
     await expectLinksTo(Object.keys(entries));
   });
 
-  test.each(Object.entries(worlds))('the address of %s lists its failures', async (world, address) => {
+  test.each(Object.entries(worlds))('the address of %s lists the pages of its failures', async (world, address) => {
     open(address);
     await expectLinksTo(Object.keys(entries).filter((path) => path.startsWith(`${world}/`)));
   });
 
-  test.each(Object.entries(entries))('the address of %s opens that failure', async (path, address) => {
-    const { name, link } = getFailure(path);
+  const withPage = Object.entries(entries).filter(([path]) => findPage(path));
+  test.each(withPage)('the address of %s opens its page, without another history entry', async (path, address) => {
+    const { id, title } = findPage(path)!;
+    const { length } = history;
     open(address);
-    expect(await screen.findByRole('heading', { level: 1 })).toHaveTextContent(name);
-    // Failures of different worlds can share a name, but not a scenario.
-    expect([...document.links].map(({ hash }) => hash)).toContain(link);
+    expect(await screen.findByRole('heading', { level: 1 })).toHaveTextContent(title);
+    expect(location.hash).toBe(`#/failures/${id}`);
+    expect(history).toHaveLength(length);
+  });
+
+  const withoutPage = Object.entries(entries).filter(([path]) => !findPage(path));
+  test.each(withoutPage)('the address of %s opens its example', async (path, address) => {
+    const [world, id] = path.split('/') as [string, string];
+    const { title } = getExampleScenario(world, getForWorld(failureTextsByWorld, world).failures[id]!, catalogue);
+    open(address);
+    await waitFor(() => expect(document.title).toContain(title));
+    expect(location.hash).toMatch(/^#\/play\?/);
   });
 });

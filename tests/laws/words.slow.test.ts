@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { failurePages } from '../../src/app/failurePages.prepared.ts';
 import { glossary } from '../../src/curriculum/glossary.ts';
 import { RECIPES } from '../../src/recipes/index.ts';
-import { explanationsByWorld } from '../../src/worlds/explanations.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { getForWorld } from '../../src/worlds/order.ts';
 import { SANDBOXES } from '../../src/worlds/sandboxes.ts';
@@ -23,13 +23,10 @@ const AWKWARD_PHRASES: readonly (readonly [instead: string, phrase: RegExp])[] =
 
 /** Symptoms and error texts are in the words of the people who search for them, and of other products. */
 const searchTexts = new Set(
-  Object.values(explanationsByWorld)
-    .map(({ failureTexts }) => failureTexts)
-    .flatMap(({ failures }) => Object.values(failures))
-    .flatMap(({ symptoms, errorTexts = [] }) => [
-      ...symptoms,
-      ...errorTexts.flatMap(({ text, source }) => [text, source]),
-    ]),
+  failurePages.flatMap(({ symptoms, errorTexts }) => [
+    ...symptoms,
+    ...errorTexts.flatMap(({ text, source }) => [text, source]),
+  ]),
 );
 
 const toLetters = (text: string) => text.replace(/[^a-z]/gi, '');

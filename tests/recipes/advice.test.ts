@@ -25,7 +25,7 @@ describe('no code is shown where the nearest recipe does the opposite', () => {
     ['work-queue', 'more-attempts'],
     ['replicated-queue', 'more-attempts'],
   ])('the fix %s/%s', (world, fixId) => {
-    expect(getExplanations(world).failureTexts.fixes[fixId]!.recipe).toBeUndefined();
+    expect(getExplanations(world).fixTexts[fixId]!.recipe).toBeUndefined();
   });
 
   const verdicts = { ...distributionVerdicts, ...streamsVerdicts };

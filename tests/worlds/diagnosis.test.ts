@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { getExampleScenario } from '../../src/failures/exampleScenario.ts';
 import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import { getExplanations } from '../../src/worlds/explanations.ts';
+import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
 import { WORLD_IDS } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { diagnose } from '../support/fixes.ts';
 
 // Each world's `failures.slow.test.ts` checks all of its failures.
 test.each(WORLD_IDS)('%s diagnoses the example of its first failure', (world) => {
-  const [id, text] = Object.entries(getExplanations(world).failureTexts.failures)[0]!;
+  const [id, text] = Object.entries(failureTextsByWorld[world].failures)[0]!;
   const example = getExampleScenario(world, text, catalogue);
   const sides = example.compare ? SIDES.map((side) => getSideScenario(example, side)) : [example];
   expect(sides.flatMap((side) => diagnose(side)).map(({ failure }) => failure?.id)).toContain(id);

@@ -54,7 +54,7 @@ function toFailureResult(hit: Hit, query: string): Result | undefined {
   if (hit.failure === undefined) return undefined;
   const { world, id, name, symptoms } = hit.failure;
   return {
-    href: to.failures(world, id),
+    href: `#/failures/${world}/${id}`,
     title: name,
     kind: getWorldTitle(hit),
     about: `${capitalize(symptoms[0]!)}.`,

@@ -1,5 +1,7 @@
-import { failureIndex } from '../failureIndex.prepared.ts';
+import { failurePages } from '../failurePages.prepared.ts';
 import { renderThumbnails } from './renderThumbnails.ts';
 
+const presets = failurePages.flatMap(({ run }) => (run.showsFailure && run.scenario ? run.scenario.preset : []));
+
 /** The pictures of the library scenarios that show a failure. Evaluated at build time (`scripts/prepared.ts`). */
-export const thumbnails = renderThumbnails([...new Set(failureIndex.flatMap(({ preset }) => preset ?? []))]);
+export const thumbnails = renderThumbnails([...new Set(presets)]);

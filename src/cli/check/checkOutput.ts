@@ -1,6 +1,7 @@
 import { formatFieldValue } from '../../config-check/fields.ts';
-import type { ConfigFinding, Replayed, SubjectReport } from '../../config-check/types.ts';
+import type { ConfigFinding, FailureRef, Replayed, SubjectReport } from '../../config-check/types.ts';
 import { type FieldValue, formatPlace, type Refusal, type Subject } from '../../config-reader/types.ts';
+import { getPageAddress } from '../../failures/pageId.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import type { VendorRow } from '../../vendors/row.ts';
 
@@ -28,11 +29,11 @@ export function toJson({ checked, refusals, notes, notChecked, getLink }: CheckR
   return {
     settings: checked.length === 1 ? checked[0]!.report.settings : {},
     findings: checked.flatMap(({ subject, report }) =>
-      report.findings.map(({ id, failure = null, recipe = null, fixes, ...finding }) => ({
+      report.findings.map(({ id, failure, recipe = null, fixes, ...finding }) => ({
         id,
         subject: subject.name,
         ...withLink(finding),
-        failure,
+        failure: failure ? toFailureJson(failure) : null,
         recipe,
         fixes: fixes.map(withLink),
       })),
@@ -103,9 +104,7 @@ function formatFinding(finding: ConfigFinding, { getLink, base }: CheckResult): 
     ...indent([
       threshold,
       explanation,
-      ...(failure === undefined
-        ? []
-        : [`Known as: ${failure.name} (${base}#/failures/${failure.world}/${failure.id})`]),
+      ...(failure === undefined ? [] : [`Known as: ${failure.name} (${base}${getPageAddress(failure.pageId)})`]),
       ...replay('Replay', finding),
       ...fixes.flatMap((fix) => [
         `Fix: ${fix.text}`,
@@ -191,3 +190,5 @@ export function formatAdvice({ checked, refusals }: CheckResult, hasFinding: boo
   const hint = pairs.length === 0 ? [] : [`To check that too, add --set ${[...new Set(pairs)].join(' ')}`];
   return toLines([...new Set(sentences), ...hint]);
 }
+
+const toFailureJson = ({ pageId, ...failure }: FailureRef) => ({ ...failure, page: getPageAddress(pageId) });

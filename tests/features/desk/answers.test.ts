@@ -19,7 +19,7 @@ function playUntil(worldId: WorldId, play: Play, status: RegExp): DeskPlayer {
 }
 
 it.each(WORLD_IDS)('the switches of %s name fixes of its catalogue', (worldId) => {
-  const known = Object.keys(getExplanations(worldId).failureTexts.fixes);
+  const known = Object.keys(getExplanations(worldId).fixTexts);
   for (const { fixIds } of getDesk(worldId).switches) expect(known).toEqual(expect.arrayContaining([...fixIds]));
 });
 

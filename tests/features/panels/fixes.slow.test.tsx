@@ -1,7 +1,7 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AnalysisRequest, AnalysisResponse, FailureExamples } from '../../../src/analysis/worker.ts';
+import type { AnalysisRequest, AnalysisResponse } from '../../../src/analysis/worker.ts';
 import { Why, type WhyProps } from '../../../src/app/playground/overlay/Why.tsx';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { CanRevealAnswersContext } from '../../../src/features/panels/answerReveal.ts';
@@ -72,7 +72,7 @@ const restart = createFix(1, {
 
 const createDiagnosis = (changes: Partial<Diagnosis> = {}): Diagnosis => ({
   world: 'work-queue',
-  failure: { id: 'at-most-once', name: 'At-most-once delivery' },
+  failure: { id: 'at-most-once', name: 'At-most-once delivery', pageId: 'work-queue/ack-before-work' },
   isOnlyPresent: false,
   harm: '9 jobs were lost.',
   cause: 'Nobody retries.',
@@ -82,7 +82,6 @@ const createDiagnosis = (changes: Partial<Diagnosis> = {}): Diagnosis => ({
   rejectedFixes: [],
   ...changes,
 });
-const EXAMPLES: FailureExamples = { 'at-most-once': 'poison' };
 
 function Answers({ place }: Pick<WhyProps, 'place'>) {
   const [runAnalysis, why] = [useRunAnalysisQuery(), useWhyQuery()];
@@ -114,29 +113,29 @@ const STEPS: Answer = {
   steps: [{ text: 'Job 1 failed.', entryIds: [] }],
 };
 
-function sendReport(changes: Partial<FixReport>, isFinal = true, examples = EXAMPLES): void {
+function sendReport(changes: Partial<FixReport>, isFinal = true): void {
   const report = { failures: [createDiagnosis()], actions: [], playerFixes: [], ...changes };
-  act(() => lastWorker().emit({ kind: 'fixes', id: getRequestId(), report, examples, isFinal }));
+  act(() => lastWorker().emit({ kind: 'fixes', id: getRequestId(), report, isFinal }));
 }
 
-function sendAnswer(answer: Answer, worker = lastWorker(), examples = EXAMPLES): void {
+function sendAnswer(answer: Answer, worker = lastWorker()): void {
   const { id } = worker.request as { id: number };
-  act(() => worker.emit({ kind: 'explained', id, answer, examples, isFinal: true }));
+  act(() => worker.emit({ kind: 'explained', id, answer, isFinal: true }));
 }
 
-type Show = (failures: readonly Diagnosis[], examples?: FailureExamples, scenario?: Scenario) => void;
+type Show = (failures: readonly Diagnosis[]) => void;
 
-const showFixes: Show = (failures, examples, scenario) => {
-  const session = renderAnswers(scenario);
+const showFixes: Show = (failures) => {
+  const session = renderAnswers();
   act(() => queryFixes(session));
-  sendReport({ failures }, true, examples);
+  sendReport({ failures });
 };
 
-const showWhy: Show = (failures, examples, scenario) => {
-  const session = renderAnswers(scenario);
+const showWhy: Show = (failures) => {
+  const session = renderAnswers();
   act(() => askWhy(session, { kind: 'run' }));
   sendAnswer(STEPS);
-  sendAnswer({ ...STEPS, failures }, lastWorker(), examples);
+  sendAnswer({ ...STEPS, failures });
 };
 
 describe('numbers that don’t end at the playhead', () => {
@@ -181,27 +180,16 @@ describe.for([
     );
   });
 
-  it('links to the scenario that teaches the failure', async () => {
+  it('links to the failure’s page', () => {
     show([createDiagnosis()]);
     const link = screen.getByRole('link', { name: 'At-most-once delivery' });
-    expect(link).toHaveAttribute('href', expect.stringContaining('s=poison'));
-    await userEvent.click(link);
-    expect(onOpen).toHaveBeenCalledExactlyOnceWith(preset('poison'));
+    expect(link).toHaveAttribute('href', '#/failures/work-queue/ack-before-work');
   });
 
-  it('links to the failure’s own case if the library has none', async () => {
-    show([createDiagnosis()], { 'at-most-once': { untilMs: 9_000, parameters: { workers: 11 } } });
-    await userEvent.click(screen.getByRole('link', { name: 'At-most-once delivery' }));
-    expect(onOpen.mock.lastCall![0]).toMatchObject({ title: 'At-most-once delivery', parameters: { workers: 11 } });
-  });
-
-  it.each([
-    ['unchanged', naive, 0],
-    ['changed', withWorkers(3), 1],
-  ])('links to the open run only if it is changed: %s', (_, scenario, links) => {
-    show([createDiagnosis()], { 'at-most-once': 'naive' }, scenario);
-    screen.getByRole('heading', { name: 'At-most-once delivery' });
-    expect(screen.queryAllByRole('link')).toHaveLength(links);
+  it('names a failure that has no page without a link', () => {
+    show([createDiagnosis({ failure: { id: 'large-jobs', name: 'Large jobs', pageId: undefined } })]);
+    screen.getByRole('heading', { name: 'Large jobs' });
+    expect(screen.queryByRole('link')).toBeNull();
   });
 
   it('says when the failure is only a possibility', () => {
@@ -216,7 +204,10 @@ describe.for([
   });
 
   it('shows a second failure with its own fixes', () => {
-    const second = createDiagnosis({ failure: { id: 'poison', name: 'Poison message' }, fixes: [createFix(9)] });
+    const second = createDiagnosis({
+      failure: { id: 'poison', name: 'Poison message', pageId: undefined },
+      fixes: [createFix(9)],
+    });
     show([createDiagnosis(), second]);
     const block = screen.getByRole('heading', { name: 'Poison message' }).parentElement!;
     expect(block).toContainElement(getTryButton(9));

@@ -4,7 +4,6 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { runScenario } from '../../../src/analysis/run.ts';
 import type { AnalysisResponse } from '../../../src/analysis/worker.ts';
-import { getExampleScenario } from '../../../src/failures/exampleScenario.ts';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { CanRevealAnswersContext } from '../../../src/features/panels/answerReveal.ts';
 import { Invariants } from '../../../src/features/panels/Invariants/Invariants.tsx';
@@ -16,7 +15,6 @@ import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { explanationsByWorld } from '../../../src/worlds/explanations.ts';
 import { getWorld } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { createTestSession, preset, renderWithSession } from './testSession.tsx';
@@ -101,16 +99,6 @@ it('opens a valid comparison for a run whose script has a command without a targ
   const [first] = within(await findFinishedList()).getAllByRole('button', { name: 'Try it' });
   await userEvent.click(first!);
   expect(checkScenario(onOpen.mock.lastCall![0], catalogue)).toMatchObject({ ok: true });
-});
-
-it('has the example of every failure in the failure’s own world, which is the only one that the page has loaded', () => {
-  for (const [
-    world,
-    {
-      failureTexts: { failures },
-    },
-  ] of Object.entries(explanationsByWorld))
-    for (const text of Object.values(failures)) expect(getExampleScenario(world, text, catalogue).world).toBe(world);
 });
 
 it('is not offered before the run has answered its question', async () => {

@@ -4,13 +4,13 @@ import type { JobTimes } from '../../../config-check/rule.ts';
 import { getStackCheck, listNotChecked } from '../../../config-check/stacks.ts';
 import type { ConfigFinding, Replayed, SubjectReport } from '../../../config-check/types.ts';
 import type { Subject } from '../../../config-reader/types.ts';
+import { getPageAddress } from '../../../failures/pageId.ts';
 import { LazyRecipe } from '../../../features/recipes/LazyRecipe.tsx';
 import { autoplayRequest } from '../../../state/autoplayRequest.ts';
 import { createLink } from '../../../state/links.ts';
 import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { useCatalogue } from '../../../state/useCatalogue.ts';
 import { formatCounted, LinkButton, PlayIcon, StatusIcon } from '../../../ui/index.ts';
-import { to } from '../../route.ts';
 import styles from './CheckPage.module.css';
 
 type ResultsProps = {
@@ -78,7 +78,7 @@ function FindingCard({ finding }: { readonly finding: ConfigFinding }) {
       <p>{explanation}</p>
       {failure && (
         <p>
-          Known as: <a href={to.failures(failure.world, failure.id)}>{failure.name}</a>
+          Known as: <a href={getPageAddress(failure.pageId)}>{failure.name}</a>
         </p>
       )}
       <ReplayLink scenario={finding.scenario} findingId={id} label="Play the failure" subject={title} isPrimary />

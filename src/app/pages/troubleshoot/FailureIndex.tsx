@@ -1,21 +1,18 @@
 import { useEffect, useRef, useState } from 'react';
+import { FAILURE_GROUPS, GROUP_TITLES } from '../../../failures/groups.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
-import { ChevronDownIcon, Lazy, lazyModule } from '../../../ui/index.ts';
+import { Lazy, lazyModule } from '../../../ui/index.ts';
 import { worldIndex } from '../../../worlds/worldIndex.ts';
-import { type FailureIndexEntry, failureIndex } from '../../failureIndex.prepared.ts';
-import { MoreLink } from '../../MoreLink.tsx';
 import { to } from '../../route.ts';
 import { MAX_QUERY_LENGTH, SearchField } from '../../SearchField.tsx';
 import { CHECK_LINK, IMPORT_LINK } from '../../toolLinks.ts';
 import page from '../page.module.css';
 import { replaceHistoryEntry, useReturnToOpenedLink } from '../useReturnToOpenedLink.ts';
+import { FailureGroups } from './FailureGroups.tsx';
 import styles from './FailureIndex.module.css';
 import { SideLinks } from './SideLinks.tsx';
 
 const searchModule = lazyModule(() => import('./SearchResults.tsx'));
-
-/** A group shows this many failures until it is unfolded. */
-const PREVIEW_COUNT = 3;
 
 type FailureIndexProps = {
   /** Lists only this world's failures. */
@@ -38,10 +35,13 @@ export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
     if (query.has('q') && !hidesResults) field.current!.focus();
   }, [query]);
   const rememberLink = useReturnToOpenedLink();
+  const group = FAILURE_GROUPS.find((id) => id === query.get('group'));
+  const worldTitle = worldIndex.find((entry) => entry.world === world)?.title;
 
   const search = (next: string) => {
     setTyped({ query, text: next });
-    const address = next.trim() === '' ? to.failures(...(world ? [world] : [])) : to.search(next.trim());
+    const listAddress = group ? to.failureGroup(group) : to.failures(world);
+    const address = next.trim() === '' ? listAddress : to.search(next.trim());
     replaceHistoryEntry({ openedLink: undefined }, address);
   };
   const openFirstResult = () =>
@@ -82,53 +82,35 @@ export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
               {({ SearchResults }) => <SearchResults query={text} />}
             </Lazy>
           ) : (
-            <Groups world={world} />
+            <>
+              {worldTitle && <p className={styles.filter}>{`The failures of the topic “${worldTitle}”.`}</p>}
+              <FailureGroups groups={group ? [group] : FAILURE_GROUPS} world={world} />
+            </>
           )}
         </div>
-        <SideLinks title="Start from your own system" links={[CHECK_LINK, IMPORT_LINK]} />
+        <div className={styles.side}>
+          {isSearching && <GroupLinks />}
+          <SideLinks title="Start from your own system" links={[CHECK_LINK, IMPORT_LINK]} />
+        </div>
       </div>
     </article>
   );
 }
 
-function Groups({ world: only }: { readonly world: string | undefined }) {
-  const groups = worldIndex.filter(({ world }) => only === undefined || world === only);
+function GroupLinks() {
+  const title = 'Or browse by what you observe';
   return (
-    <div className={only ? styles.oneGroup : styles.groups}>
-      {groups.map(({ world, title }) => {
-        const failures = failureIndex.filter((failure) => failure.world === world);
-        const shownCount = only ? failures.length : PREVIEW_COUNT;
-        return (
-          <section key={world} className={styles.group} aria-label={title}>
-            <h2>{title}</h2>
-            <FailureLinks failures={failures.slice(0, shownCount)} />
-            {failures.length > shownCount && (
-              <details>
-                <summary className={page.link}>
-                  Show all
-                  <ChevronDownIcon size={16} />
-                </summary>
-                <FailureLinks failures={failures.slice(shownCount)} />
-              </details>
-            )}
-          </section>
-        );
-      })}
-      {only && <MoreLink href={to.failures()}>All failures</MoreLink>}
-    </div>
-  );
-}
-
-function FailureLinks({ failures }: { readonly failures: readonly FailureIndexEntry[] }) {
-  return (
-    <ul>
-      {failures.map(({ world, id, name }) => (
-        <li key={id}>
-          <a className={page.plainLink} href={to.failures(world, id)}>
-            {name}
-          </a>
-        </li>
-      ))}
-    </ul>
+    <nav className={styles.browse} aria-label={title}>
+      <h2 className={page.label}>{title}</h2>
+      <ul>
+        {FAILURE_GROUPS.map((group) => (
+          <li key={group}>
+            <a className={page.plainLink} href={to.failureGroup(group)}>
+              {GROUP_TITLES[group]}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </nav>
   );
 }

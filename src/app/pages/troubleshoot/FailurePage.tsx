@@ -1,29 +1,26 @@
-import { useEffect } from 'react';
-import { Fold } from '../../../features/recipes/Fold.tsx';
-import { RecipeView } from '../../../features/recipes/RecipeView.tsx';
-import { getRecipeTitle } from '../../../recipes/index.ts';
-import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { ChevronRightIcon, cx, LinkButton, PlayIcon } from '../../../ui/index.ts';
-import { capitalize } from '../../../utils/text.ts';
-import { worldIndex } from '../../../worlds/worldIndex.ts';
-import { failureDetails } from '../../failureDetails.prepared.ts';
-import type { FailureIndexEntry } from '../../failureIndex.prepared.ts';
+import { type ReactNode, useEffect } from 'react';
+import type { ErrorText, PageId } from '../../../failures/failureTexts.ts';
+import { GROUP_TITLES } from '../../../failures/groups.ts';
+import { getPageAddress } from '../../../failures/pageId.ts';
+import { ChevronRightIcon, cx } from '../../../ui/index.ts';
+import { renderInlineCode } from '../../../ui/inlineCode.tsx';
+import { failurePages, type Page } from '../../failurePages.prepared.ts';
 import { to } from '../../route.ts';
-import { Thumbnail } from '../../thumbnails/Thumbnail.tsx';
 import page from '../page.module.css';
 import styles from './FailurePage.module.css';
+import { FailureSide } from './FailureSide.tsx';
+import { FixList } from './FixList.tsx';
 
-const getWorldTitle = (id: string) => worldIndex.find(({ world }) => world === id)?.title;
+const SHOWN_SYMPTOMS = 3;
 
-/** One failure: how to recognise it, its fixes, and a run that shows it. */
-export function FailurePage({ world, id, name, symptoms, errorTexts, preset, link }: FailureIndexEntry) {
-  const { failures, fixes: fixTexts } = failureDetails[world]!;
-  const { fixes, recipes, sources, concepts, question } = failures[id]!;
+/** One failure: what happens, how to confirm it, what else it may be, and its fixes. */
+export function FailurePage({ failure }: { readonly failure: Page }) {
+  const { title, group, cause, symptoms, confirm, confusedWith, fixes, errorTexts } = failure;
   useEffect(() => {
-    document.title = `${name} · Lockstep`;
-  }, [name]);
+    document.title = `${title} · Lockstep`;
+  }, [title]);
   return (
-    <article className={cx(page.page, page.split)}>
+    <article className={cx(page.page, page.split, styles.article)}>
       <div className={styles.sections}>
         <header>
           <p className={styles.path}>
@@ -31,91 +28,103 @@ export function FailurePage({ world, id, name, symptoms, errorTexts, preset, lin
               Troubleshoot
             </a>
             <ChevronRightIcon size={14} />
-            <a className={page.plainLink} href={to.failures(world)}>
-              {getWorldTitle(world)}
+            <a className={page.plainLink} href={to.failureGroup(group)}>
+              {GROUP_TITLES[group]}
             </a>
           </p>
-          <h1 className={page.title}>{name}</h1>
-        </header>
-        <section>
-          <h2 className={page.heading}>Symptoms</h2>
-          <ul className={styles.bullets}>
-            {symptoms.map((symptom) => (
-              <li key={symptom}>{capitalize(symptom)}</li>
-            ))}
-          </ul>
-        </section>
-        {errorTexts.length > 0 && (
-          <section>
-            <h2 className={page.heading}>Error texts</h2>
-            <ul className={styles.bullets}>
-              {errorTexts.map((text, index) => (
-                <li key={text}>
-                  <code translate="no">{text}</code> <Source source={sources[index]!} />
-                </li>
+          <h1 className={page.title}>{title}</h1>
+          <section className={styles.cause} aria-label="What happens">
+            <p>{renderInlineCode(cause)}</p>
+          </section>
+          <section className={styles.symptoms} aria-label="Symptoms">
+            <h2 className={page.label}>Symptoms</h2>
+            <ul>
+              {symptoms.slice(0, SHOWN_SYMPTOMS).map((symptom) => (
+                <li key={symptom}>{symptom}</li>
               ))}
             </ul>
           </section>
-        )}
-        <section className={styles.stack}>
-          <h2 className={page.heading}>Fixes</h2>
-          <p>
-            {fixes.length === 0
-              ? 'No setting of the simulation fixes it. Watch it happen, and ask “Why?” to learn what you can do.'
-              : 'Which of them helps depends on your numbers. Watch it happen, and ask what would have saved it.'}
-          </p>
-          {fixes.map((fixId, index) => {
-            const { name: title, price, recipe: generalRecipe } = fixTexts[fixId]!;
-            const recipe = recipes[fixId] ?? generalRecipe;
-            return (
-              <div key={fixId} className={styles.fix}>
-                <h3>{title}</h3>
-                <p>
-                  <span className={styles.label}>The price:</span> {price}
-                </p>
-                {recipe && (
-                  <Fold summary={`The code: ${getRecipeTitle(recipe)}`} startsOpen={index === 0}>
-                    <RecipeView reference={recipe} />
-                  </Fold>
-                )}
-              </div>
-            );
-          })}
-        </section>
-      </div>
-      <div className={styles.side}>
-        <section className={styles.example} aria-label="See it happen">
-          {preset && <Thumbnail set="failures" preset={preset} />}
-          <div className={styles.stack}>
-            <p className={page.muted}>
-              {question ?? 'Watch a small case of this failure, and ask what would have saved it.'}
-            </p>
-            <LinkButton kind="primary" size="large" icon={<PlayIcon />} href={link}>
-              See it happen
-            </LinkButton>
-          </div>
-        </section>
-        {concepts.length > 0 && (
-          <p className={page.row}>
-            <span className={page.label}>The ideas behind it</span>
-            {concepts.map((concept) => (
-              <a key={concept.id} className={page.link} href={to.concept(concept.id)}>
-                {concept.name}
-              </a>
+        </header>
+        <Section title="How to confirm it">
+          <ol className={styles.checks}>
+            {confirm.map((check) => (
+              <li key={check}>
+                <p>{renderInlineCode(check)}</p>
+              </li>
             ))}
-          </p>
+          </ol>
+        </Section>
+        <Section title="It may be something else">
+          <Neighbours ids={confusedWith} />
+        </Section>
+        <Section title="Fixes">
+          <FixList fixes={fixes} />
+        </Section>
+        {errorTexts.length > 0 && (
+          <Section title="Error texts">
+            <ul className={styles.errors}>
+              {errorTexts.map((error) => (
+                <ErrorRow key={error.text} {...error} />
+              ))}
+            </ul>
+          </Section>
         )}
-        <CopyButton text={new URL(to.failures(world, id), location.href).href}>Copy the link</CopyButton>
       </div>
+      <FailureSide failure={failure} />
     </article>
   );
 }
 
-function Source({ source }: { readonly source: string }) {
-  if (!/^https:\S+$/.test(source)) return <span className={page.muted}>{`(${source})`}</span>;
+function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
-    <a className={page.muted} href={source} rel="noreferrer">
-      {new URL(source).hostname}
-    </a>
+    <section aria-label={title}>
+      <h2 className={page.heading}>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+/** The pages that look alike, each with the sign that tells it apart. */
+function Neighbours({ ids }: { readonly ids: readonly PageId[] }) {
+  const neighbours = ids.map((id) => failurePages.find((other) => other.id === id)!);
+  return (
+    <table className={cx(page.table, styles.neighbours)}>
+      <thead>
+        <tr>
+          <th scope="col">If you see this</th>
+          <th scope="col">Read this instead</th>
+        </tr>
+      </thead>
+      <tbody>
+        {neighbours.map(({ id, title, confirm: [sign] }) => (
+          <tr key={id}>
+            <td>{renderInlineCode(sign)}</td>
+            <td>
+              <a className={page.link} href={getPageAddress(id)}>
+                {title}
+              </a>
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function ErrorRow({ text, source, isAmbiguous }: ErrorText) {
+  const isLink = source.startsWith('https:');
+  return (
+    <li>
+      <div>
+        <code translate="no">{text}</code>
+        {isAmbiguous && <p className={page.muted}>Other causes give this text too.</p>}
+        {!isLink && <p className={page.muted}>Source: {renderInlineCode(source)}</p>}
+      </div>
+      {isLink && (
+        <a className={cx(page.link, styles.source)} href={source} rel="noreferrer" aria-label={`Source of “${text}”`}>
+          Source
+        </a>
+      )}
+    </li>
   );
 }

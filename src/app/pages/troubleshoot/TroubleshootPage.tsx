@@ -1,6 +1,7 @@
+import { useEffect } from 'react';
 import { useUpdateForLink } from '../../../ui/index.ts';
 import { worldIndex } from '../../../worlds/worldIndex.ts';
-import { failureIndex } from '../../failureIndex.prepared.ts';
+import { failurePages, failureRedirects } from '../../failurePages.prepared.ts';
 import { FailureIndex } from './FailureIndex.tsx';
 import { FailurePage } from './FailurePage.tsx';
 
@@ -12,10 +13,17 @@ type TroubleshootPageProps = {
 
 /** One failure, or else the search and the list of failures. */
 export default function TroubleshootPage({ world, id, query }: TroubleshootPageProps) {
-  const failure = failureIndex.find((entry) => entry.world === world && entry.id === id);
-  const isIndex = id === undefined && (world === undefined || worldIndex.some((entry) => entry.world === world));
-  const unknown = isIndex || failure ? undefined : [world, id].filter(Boolean).join('/');
+  const path = [world, id].filter(Boolean).join('/');
+  const failure = failurePages.find((page) => page.id === path);
+  const redirect = Object.hasOwn(failureRedirects, path) ? failureRedirects[path] : undefined;
+  const isIndex = path === '' || worldIndex.some((entry) => entry.world === path);
+  const unknown = isIndex || failure || redirect ? undefined : path;
   useUpdateForLink(unknown);
-  if (failure) return <FailurePage key={`${world}/${id}`} {...failure} />;
-  return <FailureIndex world={isIndex ? world : undefined} {...{ unknown, query }} />;
+  useEffect(() => {
+    // Replace the entry, so that Back skips the former address.
+    if (redirect !== undefined) location.replace(redirect);
+  }, [redirect]);
+  if (redirect !== undefined) return null;
+  if (failure) return <FailurePage key={failure.id} failure={failure} />;
+  return <FailureIndex world={isIndex ? world : undefined} unknown={unknown} query={query} />;
 }

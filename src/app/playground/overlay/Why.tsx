@@ -47,7 +47,7 @@ const CARD_WIDTHS_REM = [27, 24, 21, 18];
 
 /** The answer to *Why?*: the failure's name, up to three steps whose times are seek links, the cause, and the fixes. */
 export function Why({ query, sceneController, place, onOpen }: WhyProps) {
-  const { about, answer, examples, isLoading, hasFailed, scenario, side, knownMicros } = query;
+  const { about, answer, isLoading, hasFailed, scenario, side, knownMicros } = query;
   const canRevealAnswers = useContext(CanRevealAnswersContext);
   const session = useSessionStore();
   // Decided once for each question, because a link to a time seeks back to before the run's outcome.
@@ -60,8 +60,8 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
     !showsFixes ? withoutFixes(diagnosis) : place === 'panel' ? diagnosis : withFirstFix(diagnosis),
   );
   const action = showsFixes ? answer?.action : undefined;
-  // An example would give the fix away. An embed has no Back, so its link opens a new tab.
-  const nameProps = { examples: showsFixes ? examples : undefined, onOpen: place === 'panel' ? onOpen : undefined };
+  // The failure's page would give the fix away. An embed has no Back, so its link opens a new tab.
+  const nameProps = { hidesLink: !showsFixes, opensNewTab: place !== 'panel' };
   const period = answer?.period ?? { knownMicros, untilMicros: msToMicros(scenario.untilMs) };
   function perform({ commands }: Fix) {
     performAt(session, knownMicros, commands);

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useMemo } from 'react';
 import type { ReplayKind } from '../../../config-check/replayTexts.ts';
 import { REPLAY_VERDICTS } from '../../../config-check/replayVerdicts.ts';
 import type { Phase } from '../../../curriculum/step.ts';
+import { getPageAddress } from '../../../failures/pageId.ts';
 import { type PanelAction, usePanelControls } from '../../../features/lessons/panelStore.ts';
 import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
 import { useSession, useSessionStore } from '../../../features/panels/useSession.ts';
@@ -86,7 +87,7 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
         <p>{text}</p>
         {hasFailed && (
           <p>
-            Known as: <a href={to.failures(failure.world, failure.id)}>{failure.name}</a>
+            Known as: <a href={getPageAddress(failure.pageId)}>{failure.name}</a>
           </p>
         )}
       </div>

@@ -22,7 +22,7 @@ import type { RunAnalysisProps } from './types.ts';
 
 /** "What would have saved it?": the failure, its cause and its fixes. After an on-call round, the player's changes come first. */
 export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly query: FixQuery }) {
-  const { report, examples, state, run, side, invariantId, attempt, askedMicros } = query;
+  const { report, state, run, side, invariantId, attempt, askedMicros } = query;
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const titleId = useId();
@@ -82,11 +82,11 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
       {first && (
         <>
           {attempt && <p className={styles.eyebrow}>If nobody acts</p>}
-          <FailureName diagnosis={first} examples={examples} onOpen={onOpen} />
+          <FailureName diagnosis={first} />
           <CauseAndFixes diagnosis={first} period={period} renderFix={renderFix} />
         </>
       )}
-      <OtherFailures diagnoses={others} period={period} examples={examples} onOpen={onOpen} renderFix={renderFix} />
+      <OtherFailures diagnoses={others} period={period} renderFix={renderFix} />
       {otherActions.length > 0 && (
         <Disclosure
           summary={`What an operator could have done (${otherActions.length})`}

@@ -73,8 +73,7 @@ function startQuery(session: Session, query: RunAnalysisQuery, request: Analysis
     setRunAnalysisQuery({ ...getRunAnalysisQuery(), ...patch } as RunAnalysisQuery);
   const stopWorker = requestDedicatedAnalysis(request, (message) => {
     const state = 'isFinal' in message && message.isFinal ? 'over' : 'looking';
-    if (message.kind === 'fixes')
-      update({ report: message.report && forDesk(session, message.report), examples: message.examples, state });
+    if (message.kind === 'fixes') update({ report: message.report && forDesk(session, message.report), state });
     else if (message.kind === 'vulnerabilities') update({ strips: message.strips, state });
     else update({ state: 'failed', limit: getEventLimit(message) });
   });

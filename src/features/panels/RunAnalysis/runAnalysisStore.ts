@@ -1,7 +1,6 @@
 import { create } from 'zustand';
 import type { SingleFault } from '../../../analysis/faultSweep/singleFault.ts';
 import type { VulnerabilityStripView } from '../../../analysis/faultSweep/stripView.ts';
-import type { FailureExamples } from '../../../analysis/worker.ts';
 import type { FixReport } from '../../../narration/fix.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { EventLimit } from '../../../simulation/scenarios/eventLimit.ts';
@@ -29,7 +28,6 @@ export type FixQuery = BaseQuery & {
   /** The moment at which a fix that is one of the desk's switches is made. */
   readonly askedMicros: Micros;
   readonly report: FixReport | undefined;
-  readonly examples?: FailureExamples | undefined;
   readonly attempt: OnCallAttempt | undefined;
 };
 

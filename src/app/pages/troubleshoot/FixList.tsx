@@ -1,0 +1,45 @@
+import type { FixText } from '../../../failures/failureTexts.ts';
+import { Fold } from '../../../features/recipes/Fold.tsx';
+import { RecipeView } from '../../../features/recipes/RecipeView.tsx';
+import { renderInlineCode } from '../../../ui/inlineCode.tsx';
+import styles from './FixList.module.css';
+
+/** A page's fixes, in the order in which to try them. */
+export function FixList({ fixes }: { readonly fixes: readonly FixText[] }) {
+  return (
+    <ol className={styles.fixes}>
+      {fixes.map((fix) => (
+        <FixItem key={fix.name} fix={fix} />
+      ))}
+    </ol>
+  );
+}
+
+function FixItem({ fix }: { readonly fix: FixText }) {
+  const { name, steps, price, canLoseData, recipe } = fix;
+  const priceText = (
+    <>
+      <b>The price:</b> {renderInlineCode(price)}
+    </>
+  );
+  return (
+    <li>
+      <h3>{renderInlineCode(name)}</h3>
+      {canLoseData && (
+        <div className={styles.warning} role="note">
+          <strong>This can lose data.</strong>
+          <p>{priceText}</p>
+        </div>
+      )}
+      {steps && <p>{renderInlineCode(steps)}</p>}
+      {!canLoseData && <p className={styles.price}>{priceText}</p>}
+      {recipe && (
+        <div className={styles.code}>
+          <Fold summary="Show the code">
+            <RecipeView reference={recipe} />
+          </Fold>
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,85 @@
+import { describe, expect, test } from 'vitest';
+import { failurePages, failureRedirects } from '../../src/app/failurePages.prepared.ts';
+import { unsimulatedFailures } from '../../src/failures/unsimulated/index.ts';
+import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
+
+const pageIds = failurePages.map(({ id }) => id);
+const getPage = (id: string) => failurePages.find((page) => page.id === id)!;
+const findPagesWith = (text: string) =>
+  failurePages.filter(({ errorTexts }) => errorTexts.some((error) => error.text === text)).map(({ id }) => id);
+
+test('there are 130 pages in ten groups, 14 of them without a simulation', () => {
+  const counts: { [group: string]: number } = {};
+  for (const { group } of failurePages) counts[group] = (counts[group] ?? 0) + 1;
+  expect(counts).toEqual({
+    lost: 11,
+    twice: 15,
+    wrong: 8,
+    failing: 10,
+    stuck: 13,
+    backlog: 12,
+    slow: 12,
+    errors: 17,
+    restarts: 10,
+    leader: 22,
+  });
+  expect(new Set(failurePages.map(({ title }) => title)).size).toBe(130);
+  expect(failurePages.filter(({ run }) => !run.showsFailure)).toHaveLength(14);
+});
+
+test('48 entries lead to a page that exists, and 20 to a run', () => {
+  const targets = Object.values(failureRedirects);
+  const toPages = targets.filter((target) => pageIds.some((id) => target === `#/failures/${id}`));
+  const toRuns = targets.filter((target) => target.startsWith('#/play?'));
+  expect([toPages.length, toRuns.length, targets.length]).toEqual([48, 20, 68]);
+});
+
+test.each(failurePages)('$id is complete', ({ id, symptoms, confirm, confusedWith, fixes, errorTexts }) => {
+  expect(symptoms.length).toBeGreaterThanOrEqual(2);
+  expect(confirm.length).toBeLessThanOrEqual(3);
+  expect(confusedWith.length).toBeOneOf([1, 2, 3, 4]);
+  expect(pageIds.filter((other) => other !== id)).toEqual(expect.arrayContaining([...confusedWith]));
+  expect(fixes).not.toContain(undefined);
+  expect(new Set(errorTexts.map(({ text }) => text)).size).toBe(errorTexts.length);
+});
+
+test('a page has three symptoms of its own, or else none of another entry', () => {
+  const ownCounts = Object.entries(failureTextsByWorld).flatMap(([world, { failures }]) =>
+    Object.entries(failures).flatMap(([id, text]) =>
+      typeof text.page === 'object' ? { id: `${world}/${id}`, count: text.symptoms.length } : [],
+    ),
+  );
+  expect(ownCounts.filter(({ id, count }) => count < 3 && getPage(id).symptoms.length > count)).toEqual([]);
+});
+
+test.each(Object.entries(failureTextsByWorld))('every procedure of %s is on a page', (_, { fixes, procedures }) => {
+  const listed = failurePages.flatMap((page) => page.fixes);
+  expect(Object.values(procedures).filter((procedure) => !listed.includes(procedure))).toEqual([]);
+  expect(Object.keys(procedures).filter((id) => id in fixes)).toEqual([]);
+});
+
+test('a page without a simulation takes no entry’s address', () => {
+  expect(Object.keys(unsimulatedFailures).filter((id) => id in failureRedirects)).toEqual([]);
+});
+
+describe('error texts', () => {
+  test('one that several pages have is ambiguous on each', () => {
+    const shared = failurePages.flatMap(({ errorTexts }) =>
+      errorTexts.filter(({ text }) => findPagesWith(text).length > 1),
+    );
+    expect(shared.filter(({ isAmbiguous }) => !isAmbiguous)).toEqual([]);
+  });
+
+  test.each([
+    ['KeeperErrorCode = Session expired', ['leader-election/renewal-too-slow', 'leader-election/zombie-leader']],
+    ['BulkheadFullException', ['distribution/overload']],
+    ['BrokenCircuitException', ['distribution/circuit-open']],
+    ['Election timeout reached, restarting election', ['replicated-queue/no-quorum']],
+    ['No available destinations after load balancing for cluster', ['distribution/no-workers']],
+    ['SQLSTATE 23505', ['shared-state/get-or-create']],
+    ['ReceiptHandleIsInvalid', []],
+    ['Worker exited prematurely: signal 15 (SIGTERM)', []],
+  ])('%s belongs to %j', (text, ids) => {
+    expect(findPagesWith(text).toSorted()).toEqual(ids);
+  });
+});

@@ -80,7 +80,7 @@ type FixCode = {
 export type FixText = {
   /** In the imperative: "Raise the visibility timeout". */
   readonly name: string;
-  /** What to do, if the name doesn't say enough. Every page that lists the fix shows them. */
+  /** What to do, if the name doesn't say enough. Every page that lists the fix shows them, and numbers their lines. */
   readonly steps?: string;
   /** What it costs, and how it goes wrong, in whole sentences. */
   readonly price: string;

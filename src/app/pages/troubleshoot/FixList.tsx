@@ -31,7 +31,7 @@ function FixItem({ fix }: { readonly fix: FixText }) {
           <p>{priceText}</p>
         </div>
       )}
-      {steps && <p>{renderInlineCode(steps)}</p>}
+      {steps && <Steps lines={steps.split('\n')} />}
       {!canLoseData && <p className={styles.price}>{priceText}</p>}
       {recipe && (
         <div className={styles.code}>
@@ -41,5 +41,18 @@ function FixItem({ fix }: { readonly fix: FixText }) {
         </div>
       )}
     </li>
+  );
+}
+
+function Steps({ lines }: { readonly lines: readonly string[] }) {
+  if (lines.length === 1) return <p>{renderInlineCode(lines[0]!)}</p>;
+  return (
+    <ol className={styles.steps} type="a">
+      {lines.map((line) => (
+        <li key={line}>
+          <p>{renderInlineCode(line)}</p>
+        </li>
+      ))}
+    </ol>
   );
 }

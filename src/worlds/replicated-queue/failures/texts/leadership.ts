@@ -41,8 +41,8 @@ export const leadership = {
         'A Raft cluster needs a majority of its voting members to elect a leader and to commit a write. A member that is down still counts until it is removed, so replaced machines that were never removed can take the majority away. Without a majority the cluster refuses writes, including the removal of a member.',
       confirm: [
         'Half or more of the voting members in the member list are down or can’t reach each other.',
-        'In etcd, `etcd_server_has_leader` stays 0 on every running member, and `etcdctl endpoint status -w table` shows `etcdserver: no leader`.',
-        'Count the voters, not the running machines: `etcdctl member list --consistency=s`, `consul operator raft list-peers -stale`, or the last Raft configuration in Vault’s log. That flag needs etcdctl 3.6, and without it, the command fails from 3.5 on while there is no quorum. etcd lists a crashed member as `started`.',
+        'In etcd, `etcd_server_has_leader` stays 0 on every running member, and `etcdctl endpoint status -w table` shows `etcdserver: no leader`. A member that was restarted since then may not answer at all.',
+        'Count the voters, not the running machines: `etcdctl member list --consistency=s`, `consul operator raft list-peers -stale`, or the last Raft configuration in Vault’s log. That flag needs etcdctl 3.6. With 3.5, the command times out while there is no quorum, so use `curl` to get `/members` from a survivor’s peer URL, with the peer certificate if it has one. etcd lists a crashed member as `started`.',
       ],
       confusedWith: [
         'replicated-queue/election-gap',
@@ -335,7 +335,7 @@ export const leadership = {
     page: {
       group: 'leader',
       cause:
-        'A new voting member counts towards the quorum as soon as it is added. If it never starts or can’t be reached, a cluster of one, or of three with a member down, has no majority any more.',
+        'A new voting member counts towards the quorum as soon as it is added. If it never starts or can’t be reached, a cluster of one, or of three with a member down, has no majority any more. By default, etcd refuses to add a member while another is down, but one can fail afterwards.',
       confirm: ['The outage began when a voting member was added, and that member has never joined.'],
       confusedWith: ['replicated-queue/no-quorum'],
       fixes: ['start-new-member', 'learner-first'],

@@ -28,5 +28,9 @@ export default defineConfig({
       output: { codeSplitting: { groups: chunkGroups } },
     },
   },
-  worker: { format: 'es', plugins: () => [preparedWorkerPlugin()] },
+  worker: {
+    format: 'es',
+    plugins: () => [preparedWorkerPlugin()],
+    rolldownOptions: { checks: { pluginTimings: false } },
+  },
 });

@@ -35,7 +35,6 @@ export type Page = Pick<FailurePage, 'cause' | 'confirm' | 'confusedWith'> & {
   readonly keys: readonly string[];
   readonly fixes: readonly FixText[];
   readonly run: PageRun;
-  /** The entries of the page of concepts that have one of its names, or its example. */
   readonly concepts: readonly { readonly id: string; readonly name: string }[];
 };
 
@@ -56,7 +55,8 @@ function createPage(id: PageId, own: Member, page: FailurePage, run: PageRun): P
   const members: readonly Member[] = [own, ...merged];
   const { group, title = own.name, cause, confirm, confusedWith } = page;
   const names = [...new Set([title, ...members.map(({ name }) => name), ...(page.names ?? [])])];
-  const { fixes, procedures } = getForWorld(failureTextsByWorld, own.world);
+  const texts = getForWorld(failureTextsByWorld, own.world);
+  const fixes = page.fixes.map((fixId) => texts.fixes[fixId] ?? texts.procedures[fixId]!);
   const example = run.showsFailure ? run.scenario?.preset : undefined;
   return {
     id,
@@ -70,17 +70,19 @@ function createPage(id: PageId, own: Member, page: FailurePage, run: PageRun): P
     cause,
     confirm,
     confusedWith,
-    fixes: page.fixes.map((fixId) => fixes[fixId] ?? procedures[fixId]!),
+    fixes,
     run,
     concepts: findConcepts(names, example),
   };
 }
 
-function findConcepts(names: readonly string[], preset: string | undefined): Page['concepts'] {
-  const lowerCaseNames = names.map((name) => name.toLowerCase());
-  return concepts
-    .filter(({ name, scenario }) => (preset && scenario === preset) || lowerCaseNames.includes(name.toLowerCase()))
-    .map(({ id, name }) => ({ id, name }));
+/** The concepts that a page's example teaches, then those that occur in its names. */
+function findConcepts(names: readonly string[], example: string | undefined): Page['concepts'] {
+  const text = names.join('\n');
+  const toPattern = (name: string) => new RegExp(`\\b${name.replace(/s$/, '')}s?\\b`, 'i');
+  const taught = concepts.filter(({ scenario }) => example !== undefined && scenario === example);
+  const named = concepts.filter(({ name }) => toPattern(name).test(text));
+  return [...new Set([...taught, ...named])].map(({ id, name }) => ({ id, name }));
 }
 
 function describeScenario(preset: string): PageRun['scenario'] {

@@ -10,6 +10,7 @@ import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './contex
 import {
   getDiagnosisLines,
   getFixLines,
+  getPageLines,
   getRecipeLines,
   type OutputOptions,
   parseOutputOptions,
@@ -94,8 +95,9 @@ const getAnswerLines = (
   ...indent([
     ...steps.map(({ text }, index) => `${index + 1}. ${plainText(text)}`),
     ...failures.flatMap((diagnosis) => [
-      ...getDiagnosisLines(diagnosis, options),
+      ...getDiagnosisLines(diagnosis),
       ...diagnosis.fixes.slice(0, 1).flatMap((fix) => formatItem('Fix:', getFixLines(fix))),
+      ...getPageLines(diagnosis, options),
     ]),
     ...(action === undefined ? [] : formatItem('Now:', getFixLines(action))),
   ]),

@@ -39,7 +39,7 @@ test.each(failurePages)('$id is complete', ({ id, symptoms, confirm, confusedWit
   expect(confirm.length).toBeLessThanOrEqual(3);
   expect(confusedWith.length).toBeOneOf([1, 2, 3, 4]);
   expect(pageIds.filter((other) => other !== id)).toEqual(expect.arrayContaining([...confusedWith]));
-  expect(fixes).not.toContain(undefined);
+  expect(new Set(fixes.map(({ name }) => name)).size).toBe(fixes.length);
   expect(new Set(errorTexts.map(({ text }) => text)).size).toBe(errorTexts.length);
 });
 

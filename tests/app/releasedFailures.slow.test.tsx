@@ -2,7 +2,9 @@ import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { App } from '../../src/app/App.tsx';
 import { failurePages } from '../../src/app/failurePages.prepared.ts';
+import TroubleshootPage from '../../src/app/pages/troubleshoot/TroubleshootPage.tsx';
 import { getExampleScenario } from '../../src/failures/exampleScenario.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { preloadModules } from '../../src/ui/index.ts';
 import { failureNames } from '../../src/worlds/failureNames.prepared.ts';
 import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
@@ -73,8 +75,10 @@ describe.each(releases)('%s', (_, { list, worlds, entries }) => {
   test.each(withoutPage)('the address of %s opens its example', async (path, address) => {
     const [world, id] = path.split('/') as [string, string];
     const { title } = getExampleScenario(world, getForWorld(failureTextsByWorld, world).failures[id]!, catalogue);
-    open(address);
-    await waitFor(() => expect(document.title).toContain(title));
-    expect(location.hash).toMatch(/^#\/play\?/);
+    history.replaceState(null, '', address);
+    // Without the app, which would start the run.
+    render(<TroubleshootPage world={world} id={id} query={new URLSearchParams()} />);
+    await waitFor(() => expect(location.hash).toMatch(/^#\/play\?/));
+    expect(readLink(location.hash, catalogue)).toMatchObject({ value: { scenario: { world, title } } });
   });
 });

@@ -49,3 +49,8 @@ test('--json adds the question and the steps to the failures that saved prints',
     failures: JSON.parse(saved!.stdout).failures,
   });
 });
+
+test.each(['why', 'saved'])('%s prints the address of the page that the failure is merged into', async (command) => {
+  const { stdout } = await runCli([command, 'no-ready-worker', '--base', 'https://example.org/lockstep/']);
+  expect(stdout).toContain('in your own system: https://example.org/lockstep/#/failures/distribution/probe-cascade\n');
+});

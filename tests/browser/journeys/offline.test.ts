@@ -317,3 +317,16 @@ test('a workshop’s last page works offline, and prints only itself, with its c
   );
   expect(await page.locator('button:visible').count()).toBe(0);
 });
+
+test('offline, the search finds a failure’s page, with its picture and its code', async ({ page, host }) => {
+  await page.goto(host.url);
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+  host.isDown = true;
+  await page.goto(`${host.url}#/failures?q=MessageLockLost`);
+  await page.reload();
+  await page.getByRole('link', { name: 'Visibility timeout shorter than the job' }).click();
+  await page.locator('svg[data-preset="visibility-too-short"]').waitFor();
+  await page.getByText('Show the code').first().click();
+  await button(page, '.NET on Azure').click();
+  await page.getByText('MaxAutoLockRenewalDuration').first().waitFor();
+});

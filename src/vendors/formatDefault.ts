@@ -6,7 +6,7 @@ export function formatVendorValue({ unit, values = {} }: VendorRow, value: Setti
   if (unit === 'presence') return value ? 'set' : 'not set';
   if (typeof value !== 'number') return Object.keys(values).find((word) => values[word] === value);
   if (value === 0) return 'not set';
-  return unit === 'count' ? String(value) : formatLongDurationMs(value);
+  return unit === 'count' || unit === 'rate' ? String(value) : formatLongDurationMs(value);
 }
 
 export const formatVendorDefault = (row: VendorRow): string => formatVendorValue(row, row.default) ?? 'not set';

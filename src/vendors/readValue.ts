@@ -5,8 +5,10 @@ import type { Checked, ParameterDescription } from '../simulation/scenarios/type
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { normalizeKey } from './lookup.ts';
 import type { SettingValue, VendorRow, VendorUnit } from './row.ts';
+import { parseTimeSpanMs } from './timeSpan.ts';
 
 const INTEGER = /^-?\d+$/;
+const DECIMAL = /^(\d+(\.\d+)?|\.\d+)$/;
 const ISO_DURATION = /^PT(?=\d)(\d+H)?(\d+M)?(\d+(\.\d+)?S)?$/i;
 
 /** `bareMs` is what a number without a unit counts. Without it, such a number is refused. */
@@ -15,7 +17,8 @@ const DURATION_FORMS: { readonly [Unit in VendorUnit]?: { readonly bareMs?: numb
   s: { bareMs: 1_000, hint: 'in whole seconds or with a unit (45s, 5m)' },
   springDuration: { bareMs: 1, hint: 'in whole milliseconds or with a unit (45s, PT5M)' },
   goDuration: { hint: 'with a unit (15s, 1m30s)' },
-  isoDuration: { hint: 'with a unit (45s, PT5M)' },
+  isoDuration: { hint: 'with a unit (45s, PT5M) or as a TimeSpan (00:00:45)' },
+  timeSpan: { hint: 'as a TimeSpan (00:00:45) or with a unit (45s, 5m)' },
 };
 
 /** Converts a value as the vendor writes it to a valid value of our setting. The error calls the key `label`. */
@@ -47,6 +50,8 @@ export function convertVendorValue(row: VendorRow, written: string): SettingValu
     }
     case 'count':
       return INTEGER.test(text) ? Number(text) : undefined;
+    case 'rate':
+      return DECIMAL.test(text) ? Number(text) : undefined;
     default: {
       const ms = readDurationMs(unit, text);
       // “0s” is as special as “0”.
@@ -62,7 +67,10 @@ const findEnumWord = ({ enumWords = [] }: VendorRow, text: string): string | und
 function readDurationMs(unit: VendorUnit, text: string): number | undefined {
   const bareMs = DURATION_FORMS[unit]?.bareMs;
   if (INTEGER.test(text)) return bareMs === undefined ? undefined : Number(text) * bareMs;
-  const takesIso = unit === 'isoDuration' || unit === 'springDuration';
+  // A key of Azure is read in both of its notations, whichever the vendor's own is.
+  const isAzure = unit === 'isoDuration' || unit === 'timeSpan';
+  if (isAzure && text.includes(':')) return parseTimeSpanMs(text);
+  const takesIso = isAzure || unit === 'springDuration';
   if (takesIso && ISO_DURATION.test(text)) return parseDurationMs(text.slice('PT'.length));
   return /[a-z]$/i.test(text) ? parseDurationMs(text) : undefined;
 }
@@ -71,7 +79,7 @@ function describeExpected({ unit, values = {} }: VendorRow, parameter: Parameter
   if (parameter.kind !== 'number') return formatAlternatives(Object.keys(values));
   const { min, max } = parameter;
   const form = DURATION_FORMS[unit];
-  if (form === undefined) return `a whole number from ${min} to ${max}`;
+  if (form === undefined) return `${unit === 'rate' ? 'a number' : 'a whole number'} from ${min} to ${max}`;
   const unitMs = INTEGER.test(text) ? form.bareMs : getTypedUnitMs(text.replace(/^PT/i, ''));
   return `${formatDurationRange(min, max, unitMs)}, ${form.hint}`;
 }

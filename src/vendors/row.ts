@@ -3,12 +3,16 @@ import type { StackId } from './stacks.ts';
 /** How the vendor writes a value. */
 export type VendorUnit =
   | 'count'
+  /** Per second, with or without a fraction: `0.5`. */
+  | 'rate'
   | 'ms'
   | 's'
   /** `15s`, `1m30s` */
   | 'goDuration'
-  /** `PT1M` */
+  /** `PT1M` in Azure's templates. Its .NET SDK has a TimeSpan for the same key. */
   | 'isoDuration'
+  /** .NET's `00:01:00`. */
+  | 'timeSpan'
   /** Milliseconds, `10s` or `PT10S`. */
   | 'springDuration'
   /** One of the row's `values`. Flags are words too. */

@@ -53,6 +53,19 @@ describe('--set with a vendor’s key', () => {
       theirs: 'LockDuration=PT1M FunctionResponseTypes=[]',
       ours: 'visibilityTimeoutMs=60000 batchFailure=wholeBatch',
     },
+    { preset: 'naive', theirs: 'LockDuration=00:01:30', ours: 'visibilityTimeoutMs=90000' },
+    {
+      preset: 'defaults-event-hubs',
+      theirs: 'PartitionOwnershipExpirationInterval=00:00:30 LoadBalancingUpdateInterval=00:00:07.5',
+      ours: 'sessionTimeoutMs=30000 heartbeatMs=7500',
+    },
+    {
+      preset: 'defaults-event-hubs',
+      theirs: 'PartitionOwnershipExpirationInterval=PT30S LoadBalancingUpdateInterval=10s',
+      ours: 'sessionTimeoutMs=30000 heartbeatMs=10000',
+    },
+    { preset: 'naive', theirs: 'maxDispatchesPerSecond=0.5', ours: 'dispatchRatePerSecond=0.5' },
+    { preset: 'naive', theirs: 'maxDispatchesPerSecond=500.0', ours: 'dispatchRatePerSecond=500' },
     { preset: 'whole-batch', theirs: 'FunctionResponseTypes=["ReportBatchItemFailures"]', ours: 'batchFailure=perJob' },
     { preset: 'deploy-mid-job', theirs: 'terminationGracePeriodSeconds=0', ours: 'gracePeriodMs=1' },
     { preset: 'errors-at-deploy', theirs: 'terminationGracePeriodSeconds=0s', ours: 'gracePeriodMs=1' },
@@ -101,6 +114,11 @@ describe('--set with a vendor’s key', () => {
       error: 'VisibilityTimeout is "50000": expected 0 s to 12 h (43200 s), in whole seconds or with a unit',
     },
     { line: 'naive --set VisibilityTimeout=1.5', error: 'VisibilityTimeout is "1.5": expected' },
+    { line: 'defaults-event-hubs --set LoadBalancingUpdateInterval=30', error: ', as a TimeSpan (00:00:45) or with' },
+    { line: 'naive --set VisibilityTimeout=00:00:30', error: 'in whole seconds or with a unit' },
+    { line: 'naive --set maxDispatchesPerSecond=500.5', error: 'is "500.5": expected a number from 0 to 500' },
+    { line: 'naive --set maxDispatchesPerSecond=2s', error: 'is "2s": expected a number from 0 to 500' },
+    { line: 'naive --set bucket_size=1.5', error: 'is "1.5": expected a whole number' },
     { line: 'defaults-kubernetes --set leaseDuration=15', error: ', with a unit (15s, 1m30s)' },
   ])('refuses $line', async ({ line, error }) => {
     expect(await sim(`link ${line}`)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(error) });

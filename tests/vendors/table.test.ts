@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { streamSettings } from '../../src/curriculum/reference/streamServices.ts';
 import { checkParameter } from '../../src/simulation/scenarios/parameters.ts';
 import { getVendorRow } from '../../src/vendors/lookup.ts';
+import { convertVendorValue } from '../../src/vendors/readValue.ts';
 import { STACKS, type StackId } from '../../src/vendors/stacks.ts';
 import { VENDOR_ROWS } from '../../src/vendors/table.ts';
+import { writeVendorValue } from '../../src/vendors/writeValue.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const findSetting = (world: string, setting: string) =>
@@ -19,6 +21,17 @@ describe('the table of vendor keys', () => {
           expect(checkParameter(parameter!, value)).toEqual({ ok: true, value });
       }
     }
+  });
+
+  test('reads a key as a whole number only if its setting is one', () => {
+    for (const row of VENDOR_ROWS.filter(({ unit }) => unit === 'count'))
+      for (const world of row.stacks.flatMap((stack) => STACKS[stack].worlds))
+        expect(findSetting(world, row.setting), row.setting).toMatchObject({ unit: 'count' });
+  });
+
+  test('reads each numeric default back as it writes it', () => {
+    for (const row of VENDOR_ROWS.filter((row) => typeof row.default === 'number' && row.default !== 0))
+      expect(convertVendorValue(row, writeVendorValue(row, row.default)!), row.setting).toBe(row.default);
   });
 
   test('gives a stack one default for each setting', () => {

@@ -38,6 +38,7 @@ export const loadBalancingRows: readonly VendorRow[] = [
     keys: ['grpc.max_connection_age_ms'],
     unit: 'ms',
     default: 0,
+    caveat: 'an argument of gRPC’s C core, which grpc-java and grpc-dotnet don’t have',
     source: 'gRPC proposal A9, “Server-side Connection Management”',
   },
   // Envoy's defaults apply once a cluster has `outlier_detection`. Its `circuit_breakers` are concurrency limits.

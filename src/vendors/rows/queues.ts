@@ -99,7 +99,7 @@ export const queueRows: readonly VendorRow[] = [
     stacks: ['cloud-tasks'],
     setting: 'dispatchRatePerSecond',
     keys: ['maxDispatchesPerSecond'],
-    unit: 'count',
+    unit: 'rate',
     default: 500,
     range: { max: 500 },
     source: 'Cloud Tasks API, “RateLimits”',

@@ -1,7 +1,7 @@
 /* How a block was checked. Whoever changes its code without checking it again must lower its mark. */
 
 export type BlockCheck = {
-  readonly mark: 'run' | 'validated' | 'names';
+  readonly mark: 'run' | 'validated' | 'names' | 'none';
   readonly text: string;
 };
 
@@ -18,6 +18,9 @@ export const names = (source: string): BlockCheck => ({
   mark: 'names',
   text: `Names checked against ${source}; not run`,
 });
+
+/** For a block whose sources have no recorded version. */
+export const NOT_RUN: BlockCheck = { mark: 'none', text: 'Not run' };
 
 export const POSTGRESQL = run('PostgreSQL 15');
 export const EF_CORE = run('EF Core 10 with PostgreSQL 15, not SQL Server');

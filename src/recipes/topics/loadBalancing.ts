@@ -1,4 +1,4 @@
-import { names, run, validated } from '../checks.ts';
+import { NOT_RUN, names, run, validated } from '../checks.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
 
@@ -135,7 +135,7 @@ profiles:
       {
         stacks: DOTNET,
         label: 'Grpc.Net.Client, in the client',
-        check: names('the source of .NET and Grpc.Net.Client'),
+        check: NOT_RUN,
         language: 'csharp',
         code: `\
 var channel = GrpcChannel.ForAddress("http://workers:8080", new GrpcChannelOptions
@@ -147,7 +147,7 @@ var channel = GrpcChannel.ForAddress("http://workers:8080", new GrpcChannelOptio
       {
         stacks: ['java'],
         label: 'grpc-java, in the server',
-        check: names('grpc-java’s source'),
+        check: NOT_RUN,
         language: 'java',
         code: `\
 Server server = NettyServerBuilder.forPort(8080)

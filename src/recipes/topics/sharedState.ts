@@ -1,6 +1,7 @@
 import { EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET } from '../techStack.ts';
+import { NEW_MESSAGE_ID_TRAP } from '../traps.ts';
 
 export const sharedStateRecipes = {
   'atomic-update': {
@@ -259,7 +260,7 @@ catch (DbUpdateException)
     if (!await db.Inbox.AnyAsync(e => e.Id == jobId)) throw; // some other error
     // A duplicate: acknowledge it, and do nothing else.
 }`,
-        trap: 'The id must come from the producer, and be the same in each delivery. Don’t treat every failed save as a duplicate. This protects only writes to the same database; for a payment or an email, use an idempotency key.',
+        trap: `The id must come from the producer, and be the same in each delivery. ${NEW_MESSAGE_ID_TRAP} Don’t treat every failed save as a duplicate. This protects only writes to the same database; for a payment or an email, use an idempotency key.`,
       },
       {
         stacks: ['java'],
@@ -270,7 +271,7 @@ catch (DbUpdateException)
 WITH fresh AS (INSERT INTO inbox (job_id) VALUES (@job) ON CONFLICT DO NOTHING RETURNING job_id)
 UPDATE photos SET likes = likes + 1
 WHERE id = @photo AND EXISTS (SELECT 1 FROM fresh);`,
-        trap: '`job_id` must be unique. Keep its rows for longer than a job can be delivered again.',
+        trap: `\`job_id\` must be unique. Keep its rows for longer than a job can be delivered again. ${NEW_MESSAGE_ID_TRAP}`,
       },
     ],
     related: ['idempotency-key'],

@@ -102,27 +102,28 @@ spring.kafka.consumer.properties.partition.assignment.strategy=org.apache.kafka.
       {
         stacks: ['azure'],
         label: 'Azure.Messaging.EventHubs.Processor',
-        check: names('the SDK'),
+        check: names('the Event Hubs SDK'),
         language: 'csharp',
         code: `\
 var processor = new EventProcessorClient(checkpointContainer, consumerGroup, hubNamespace, hubName, credential,
     new EventProcessorClientOptions
     {
+        Identifier = Environment.MachineName, // stable, so a restarted processor gets its partitions back
         LoadBalancingUpdateInterval = TimeSpan.FromSeconds(10),
         PartitionOwnershipExpirationInterval = TimeSpan.FromSeconds(30),
     });`,
-        trap: 'Keep the expiry at three cycles or more, or partitions move between healthy processors. Await `StopProcessingAsync` at shutdown: it releases the leases.',
+        trap: 'Keep the expiry at three cycles or more, or partitions move between healthy processors. Await `StopProcessingAsync` at shutdown: it releases the leases. Each processor needs its own `Identifier`, and a Deployment’s pods get new names, so use a StatefulSet.',
       },
       {
         stacks: ['java'],
         label: 'Kinesis Client Library',
-        check: names('the library'),
+        check: names('the Kinesis Client Library'),
         language: 'java',
         code: `\
 Scheduler scheduler = new Scheduler(configs.checkpointConfig(), configs.coordinatorConfig(),
     configs.leaseManagementConfig().failoverTimeMillis(30_000),
     configs.lifecycleConfig(), configs.metricsConfig(), configs.processorConfig(), configs.retrievalConfig());`,
-        trap: 'The default is 10 s. Checkpoint in `shutdownRequested`, but never in `leaseLost`: the shard has a new owner by then.',
+        trap: 'The default is 10 s, so 30 s lengthens the lease. Use it if leases expire under live consumers: it slows the takeover after a crash. Checkpoint in `shutdownRequested`, but never in `leaseLost`: the shard has a new owner by then.',
       },
     ],
   },

@@ -1,6 +1,7 @@
-import { names, run, validated } from '../checks.ts';
+import { NOT_RUN, names, run, validated } from '../checks.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
+import { NEW_MESSAGE_ID_TRAP } from '../traps.ts';
 
 const FAIR_QUEUE_TRAP =
   'On a FIFO queue, the same field orders a tenant’s jobs instead. A message without it counts as a tenant of its own.';
@@ -186,6 +187,9 @@ await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
         trap: 'The attribute is there only if you ask for it. Don’t delete the message. Each delivery counts towards `maxReceiveCount`.',
       },
     ],
+    notes: {
+      java: 'From Spring Cloud AWS 3.4, set an `ExponentialBackoffErrorHandler` as the error handler of the listener’s container factory. It lengthens the visibility timeout with each delivery.',
+    },
     related: ['inbox'],
   },
   'rate-limit': {
@@ -195,10 +199,10 @@ await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
       {
         stacks: DOTNET,
         label: 'System.Threading.RateLimiting',
-        check: names('.NET'),
+        check: run('.NET 10'),
         language: 'csharp',
         code: `\
-// One limiter for the whole process: 2 calls/s, and no burst.
+// One limiter for the whole process: 2 calls/s on average.
 var limiter = new TokenBucketRateLimiter(new TokenBucketRateLimiterOptions
 {
     TokenLimit = 1,
@@ -210,17 +214,17 @@ var limiter = new TokenBucketRateLimiter(new TokenBucketRateLimiterOptions
 using var lease = await limiter.AcquireAsync(1, cancellationToken);
 if (!lease.IsAcquired) throw new InvalidOperationException("Too many calls are waiting.");
 await CallStoreAsync(job, cancellationToken);`,
-        trap: 'The limit holds for one process, so divide the quota by your instances. The visibility timeout runs while a job waits for its token.',
+        trap: 'After a pause, three calls can fall into one second. While 20 callers wait, any more get the exception. The limit holds for one process, so divide the quota by your instances. The visibility timeout runs while a job waits for its token.',
       },
       {
         stacks: TECH_STACKS,
         label: 'Google Cloud Tasks',
-        check: names('gcloud'),
+        check: NOT_RUN,
         language: 'sh',
         code: `\
 gcloud tasks queues update thumbnails --location=europe-west1 \\
   --max-dispatches-per-second=2 --max-concurrent-dispatches=6`,
-        trap: 'Cloud Tasks picks the burst itself, and it can exceed the dependency’s. Look at `maxBurstSize` with `gcloud tasks queues describe`.',
+        trap: 'Cloud Tasks picks the burst itself, and it can exceed the dependency’s: slow queues have a burst of 10. Look at `maxBurstSize` with `gcloud tasks queues describe`.',
       },
     ],
   },
@@ -230,7 +234,7 @@ gcloud tasks queues update thumbnails --location=europe-west1 \\
       {
         stacks: ['aws'],
         label: 'AWSSDK.SQS',
-        check: names('the SDK'),
+        check: NOT_RUN,
         language: 'csharp',
         code: `\
 await sqs.SendMessageAsync(new SendMessageRequest
@@ -244,7 +248,7 @@ await sqs.SendMessageAsync(new SendMessageRequest
       {
         stacks: ['java'],
         label: 'AWS SDK for Java 2',
-        check: names('the SDK'),
+        check: NOT_RUN,
         language: 'java',
         code: 'sqs.sendMessage(request -> request.queueUrl(standardQueueUrl).messageBody(body).messageGroupId(tenantId));',
         trap: FAIR_QUEUE_TRAP,
@@ -308,13 +312,12 @@ await using var dead = client.CreateReceiver("jobs",
 for (var i = 0; i < 100 && await dead.ReceiveMessageAsync(TimeSpan.FromSeconds(5)) is { } message; i++)
 {
     var copy = new ServiceBusMessage(message) { MessageId = Guid.NewGuid().ToString() };
-    copy.ApplicationProperties.Remove("attempt"); // the counter of 4
+    copy.ApplicationProperties.Remove("attempt"); // reset your own retry counter, if you keep one
     await sender.SendMessageAsync(copy);
     await dead.CompleteMessageAsync(message);
     await Task.Delay(200); // at most 5 jobs/s
 }`,
-        note: '`attempt` is the counter of the recipe for waiting in the queue.',
-        trap: 'Send before you complete. Keep the limit on the loop: a job that still fails comes back to this queue.',
+        trap: `Send before you complete. Keep the limit on the loop: a job that still fails comes back to this queue. ${NEW_MESSAGE_ID_TRAP}`,
       },
       {
         stacks: ['aws', 'java'],
@@ -325,7 +328,7 @@ for (var i = 0; i < 100 && await dead.ReceiveMessageAsync(TimeSpan.FromSeconds(5
 aws sqs start-message-move-task \\
   --source-arn "$DEAD_LETTER_QUEUE_ARN" \\
   --max-number-of-messages-per-second 5`,
-        trap: 'Without a rate, SQS chooses one from the size of the backlog. The maximum is 500 jobs/s.',
+        trap: `Without a rate, SQS chooses one from the size of the backlog. The maximum is 500 jobs/s. ${NEW_MESSAGE_ID_TRAP}`,
       },
     ],
   },
@@ -391,7 +394,7 @@ containers:
       {
         stacks: DOTNET,
         label: 'The worker',
-        check: run('.NET 10, before the `try` was added'),
+        check: run('.NET 10'),
         language: 'csharp',
         code: `\
 builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = TimeSpan.FromSeconds(45));

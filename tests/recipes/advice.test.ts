@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { getStackRecipe } from '../../src/recipes/index.ts';
-import { TECH_STACKS } from '../../src/recipes/techStack.ts';
+import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
 import { verdicts as distributionVerdicts } from '../../src/worlds/distribution/outcome.ts';
 import { getExplanations } from '../../src/worlds/explanations.ts';
 import { verdicts as streamsVerdicts } from '../../src/worlds/streams/outcome.ts';
@@ -15,6 +15,41 @@ test.each(TECH_STACKS)('bin-packing configures the scheduler of ordinary pods, f
   ]);
   expect(code).toMatch(/^# First try a PriorityClass or a node pool/);
   expect(note).toMatch(/own profile.*`leaderElection: \{ resourceName: packing-scheduler \}`, and RBAC/);
+});
+
+describe('a recipe says what its code does', () => {
+  const getBlock = (id: string, stack: TechStack) => getStackRecipe(id, stack).main[0]!;
+
+  // On .NET 10, calls went out at 6, 96 and 596 ms, and 9 of 30 callers threw.
+  test('the rate limiter lets three calls into one second, and throws beyond its queue', () => {
+    const { code, trap } = getBlock('rate-limit', 'azure');
+    expect(code).not.toContain('no burst');
+    expect(code).toContain('QueueLimit = 20');
+    expect(trap).toMatch(/three calls can fall into one second.*20 callers wait.*exception/);
+  });
+
+  test('the Event Hubs processor keeps its identifier across restarts', () => {
+    expect(getBlock('partition-leases', 'azure').code).toContain('Identifier = Environment.MachineName');
+  });
+
+  test('30 s lengthens the lease of the KCL', () => {
+    expect(getBlock('partition-leases', 'java').trap).toContain('The default is 10 s, so 30 s lengthens the lease');
+  });
+
+  test.each(TECH_STACKS)('the redrive and the inbox both warn of a copy’s new message id, for %s', (stack) => {
+    for (const id of ['redrive', 'inbox']) expect(getBlock(id, stack).trap).toMatch(/id in the body.*new `MessageId`/);
+  });
+
+  test('Java, which has no code for a delayed redelivery, gets the name of its error handler', () => {
+    expect(getStackRecipe('delayed-redelivery', 'java').note).toContain('`ExponentialBackoffErrorHandler`');
+  });
+});
+
+test('the verdict on an unready worker names the load balancers that send it jobs anyway', () => {
+  expect(distributionVerdicts['no-ready-worker']!.code).toEqual({
+    vendor: 'YARP, ALB and Envoy',
+    say: expect.stringMatching(/^By default, they do send jobs/),
+  });
 });
 
 describe('no code is shown where the nearest recipe does the opposite', () => {

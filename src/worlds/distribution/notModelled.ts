@@ -30,7 +30,7 @@ export const notModelled: World['notModelled'] = [
   },
   {
     what: 'When all workers have failed their health checks, jobs wait or fail.',
-    real: 'AWS load balancers then send requests to all of them. Envoy does so when fewer than half are healthy.',
+    real: 'AWS load balancers then send requests to all of them, and so does YARP by default. Envoy does so when fewer than half are healthy.',
   },
   {
     what: 'No message gets lost.',

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { verdicts } from '../../../src/worlds/replicated-queue/outcome.ts';
 import { askWhy } from '../../support/askWhy.ts';
-import { loadCase } from '../../support/fixes.ts';
+import { diagnose, loadCase } from '../../support/fixes.ts';
 import { play } from '../../support/play.ts';
 
 const SECOND_RETURN = { atMs: 6_000, do: 'restart', target: 'server-3' };
@@ -38,4 +39,11 @@ it('a removed server that returns makes no majority, so no leader is overdue', (
 it('Why? names the removal, the members and the one that is down', () => {
   const answer = askWhy(loadCase('service-fabric-failover'), { kind: 'noLeader' }, 3_600).join(' ');
   expect(answer).toMatch(/Server 1 was removed.* the members are servers 2 and 3.* Server 3 crashed/);
+});
+
+// Microsoft's page lists a target of 3 among the suboptimal settings, also with a minimum of 3.
+it('the verdict and the advice recommend a target of 5 and a minimum of 3', () => {
+  const recommendation = /TargetReplicaSetSize\D+5\D+MinReplicaSetSize\D+3/;
+  expect(verdicts['service-fabric-failover']!.code!.say).toMatch(recommendation);
+  expect(diagnose(loadCase('service-fabric-failover'))[0]!.advice).toMatch(recommendation);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withParameter } from '../../../src/simulation/scenarios/compare.ts';
+import { verdicts } from '../../../src/worlds/work-queue/outcome.ts';
 import { askWhy } from '../../support/askWhy.ts';
 import { diagnose, loadCase } from '../../support/fixes.ts';
 import { play } from '../../support/play.ts';
@@ -46,6 +47,14 @@ it.each([3, 7, 0.3])('a dispatch rate of %d meets the same limit of the store', 
     callsRefused: 0,
     completions: 25,
   });
+});
+
+it('with the burst of a real Cloud Tasks queue, eight calls are refused and no job is lost, as the verdict says', () => {
+  const { measures } = play('s=cloud-tasks-rate&set=dispatchBurst:10@second');
+  expect(measures).toMatchObject({ callsRefused: 8, lost: 0 });
+  expect(verdicts['cloud-tasks-rate']!.say).toMatch(
+    /real .* burst of `10`.* eight refusals remain, and no job is lost/,
+  );
 });
 
 // Measured with BullMQ 6.9.0, where a lower priority stands for the noisy tenant.

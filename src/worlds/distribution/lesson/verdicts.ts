@@ -76,6 +76,10 @@ const texts: Verdicts = {
     concept: 'No healthy upstream',
     say: 'Taking a worker out helps only if another can take its jobs. With one replica, the check turned a delay into errors. Run two, or make the check tolerant.',
     settings: { stack: 'kubernetes-service', names: ['unhealthyAfter'] },
+    code: {
+      vendor: 'YARP, ALB and Envoy',
+      say: 'By default, they do send jobs to an unhealthy worker if no other is left',
+    },
   },
   'sticky-connections': {
     result: 'Wait cut to {metric.second.longestWaitMs}',

@@ -124,7 +124,7 @@ const replication: Verdicts = {
     tone: 'bad',
     concept: 'Replica set size',
     say: 'With a minimum of two, the set shrank, and its quorum became both members. With three, the failed replica stayed a member, so its return brought the writes back.',
-    code: { vendor: 'Service Fabric', say: '`MinReplicaSetSize="3"` and `TargetReplicaSetSize="3"`, or more' },
+    code: { vendor: 'Service Fabric', say: '`TargetReplicaSetSize="5"` and `MinReplicaSetSize="3"`' },
   },
   'partition-3-2': {
     result: 'Two leaders, two terms',

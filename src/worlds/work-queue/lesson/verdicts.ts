@@ -240,7 +240,7 @@ const texts: Verdicts = {
     result: '{metric.lost} vs {metric.second.lost} lost',
     tone: 'good',
     concept: 'Rate limiting',
-    say: 'A **token bucket** lets the queue deliver no faster than the store allows, so jobs wait instead of failing. Now set the burst to `10`: refusals return.',
+    say: 'A **token bucket** makes jobs wait instead of failing. But real Cloud Tasks queues this slow have a burst of `10`. Set that: eight refusals remain, and no job is lost.',
     settings: { stack: 'cloud-tasks', names: ['dispatchRatePerSecond'] },
     recipe: 'rate-limit',
   },

@@ -1,8 +1,9 @@
-import { type KeyboardEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react';
+import { type ClipboardEvent, type KeyboardEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react';
 import { cx, isTyping, SearchIcon } from '../ui/index.ts';
 import styles from './SearchField.module.css';
 
-export const MAX_QUERY_LENGTH = 200;
+/** An input drops the line breaks of its value, which would glue words together. */
+export const joinLines = (text: string): string => text.replace(/[\r\n]+/g, ' ');
 
 type SearchFieldProps = {
   readonly size: 'small' | 'large';
@@ -37,6 +38,16 @@ export function SearchField({ size, value, onChange, onSubmit, ref }: SearchFiel
     if (key === 'Escape') onChange('');
   };
 
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
+    const pasted = event.clipboardData.getData('text');
+    const line = joinLines(pasted);
+    if (line === pasted) return;
+    event.preventDefault();
+    const field = event.currentTarget;
+    field.setRangeText(line, field.selectionStart!, field.selectionEnd!, 'end');
+    onChange(field.value);
+  };
+
   return (
     // biome-ignore lint/a11y/useSemanticElements: the oldest browsers that we support have no search element.
     <div role="search" className={cx(styles.search, styles[size])}>
@@ -50,10 +61,10 @@ export function SearchField({ size, value, onChange, onSubmit, ref }: SearchFiel
         enterKeyHint="search"
         autoCapitalize="none"
         spellCheck={false}
-        maxLength={MAX_QUERY_LENGTH}
         value={value}
         onChange={(event) => onChange(event.target.value)}
         onKeyDown={onKeyDown}
+        onPaste={onPaste}
       />
       <span aria-hidden="true">{value === '' ? '/' : 'Esc'}</span>
     </div>

@@ -29,6 +29,8 @@ export type Page = Pick<FailurePage, 'cause' | 'confirm' | 'confusedWith'> & {
   readonly group: FailureGroup;
   readonly worlds: readonly string[];
   readonly names: readonly string[];
+  /** Those of the names that only lead the search here, such as a product's. */
+  readonly aliases: readonly string[];
   readonly symptoms: readonly string[];
   readonly errorTexts: readonly ErrorText[];
   /** The vendors' keys for the settings behind it. */
@@ -64,6 +66,7 @@ function createPage(id: PageId, own: Member, page: FailurePage, run: PageRun): P
     group,
     worlds: [...new Set(members.map(({ world }) => world))],
     names,
+    aliases: page.names ?? [],
     symptoms: members.flatMap(({ symptoms }) => symptoms),
     errorTexts: members.flatMap(({ errorTexts = [] }) => errorTexts),
     keys: members.flatMap(({ world, settings = [] }) => settings.flatMap((name) => getVendorKeys(world, name))),

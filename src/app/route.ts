@@ -102,6 +102,15 @@ function toSearch(values: { readonly [key: string]: string }): string {
   return search && `?${search}`;
 }
 
+const MAX_ADDRESS_QUERY_LENGTH = 300;
+
+/** The part of a search that its address holds. It never ends in half a surrogate pair. */
+export const shortenQuery = (query: string): string =>
+  query
+    .trim()
+    .slice(0, MAX_ADDRESS_QUERY_LENGTH)
+    .replace(/[\ud800-\udbff]$/, '');
+
 /** The hrefs of the site's pages. */
 export const to = {
   front: '#/',
@@ -114,7 +123,7 @@ export const to = {
   trainers: `#/workshops?section=${TRAINERS_SECTION}`,
   scenarios: '#/scenarios',
   /** The key `q` puts the focus in the search field, even if it is empty. */
-  search: (query = '') => `#/failures?${new URLSearchParams({ q: query })}`,
+  search: (query = '') => `#/failures?${new URLSearchParams({ q: shortenQuery(query) })}`,
   importLog: '#/import',
   check: (stack = '') => `#/check${toSearch({ stack })}`,
   cloud: '#/cloud',

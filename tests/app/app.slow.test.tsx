@@ -176,12 +176,24 @@ describe('the search', () => {
     expect(history.length).toBe(entryCount);
   });
 
-  it('takes no more text from a link than the field accepts', () => {
-    const text = 'lock lost '.repeat(30);
-    history.replaceState(null, '', `#/failures?q=${encodeURIComponent(text)}`);
-    render(<App />);
-    expect(screen.getByRole('searchbox')).toHaveValue(text.slice(0, 200));
-  });
+  it.each(['the large field', 'the header’s field', 'a link'])(
+    'searches all of a long text from %s, and keeps 300 characters in the URL',
+    async (source) => {
+      const start = 'q'.repeat(299);
+      const text = `${start}😀 <b>deadlock\r\ndetected</b>`;
+      if (source === 'the header’s field') history.replaceState(null, '', '#/reading');
+      if (source === 'a link') history.replaceState(null, '', `#/failures?q=${encodeURIComponent(text)}`);
+      render(<App />);
+      if (source !== 'a link') {
+        await userEvent.click(screen.getByRole('searchbox'));
+        await userEvent.paste(text);
+      }
+      if (source === 'the header’s field') await userEvent.keyboard('{Enter}');
+      await screen.findByText('This error text or name belongs to the first page.');
+      expect(screen.getByRole('searchbox')).toHaveValue(`${start}😀 <b>deadlock detected</b>`);
+      expect(location.hash).toBe(`#/failures?q=${start}`);
+    },
+  );
 
   it('opens the first result on Enter', async () => {
     render(<App />);
@@ -196,18 +208,18 @@ describe('the search', () => {
     const links = await screen.findAllByRole('link', { name: /^Playground: / });
     expect(links).toHaveLength(6);
     expect(links[3]).toHaveAttribute('href', '#/play?s=sandbox-raft');
-    expect(screen.queryByText(/Nothing found/)).toBeNull();
+    expect(screen.queryByText(/No page fits/)).toBeNull();
   });
 
   it('suggests searches when nothing is found', () => {
     history.replaceState(null, '', '#/failures?q=qqq');
     render(<App />);
-    screen.getByText(/^Nothing found/);
+    screen.getByText(/^No page fits/);
     for (const { hash } of within(
       screen.getByRole('navigation', { name: 'Suggested searches' }),
     ).getAllByRole<HTMLAnchorElement>('link')) {
       navigate(hash);
-      screen.getByText(/^\d+ found/);
+      screen.getByRole('region', { name: 'Scenarios' });
     }
   });
 });

@@ -1,13 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
+import { searchFailures } from '../../src/app/search/failures.ts';
+import { replaceFormerTerms } from '../../src/app/search/formerTerms.ts';
 import { MISSING_TOPICS } from '../../src/app/search/notModelled.ts';
+import { Phrases } from '../../src/app/search/phrases.ts';
 import { PRODUCTS } from '../../src/app/search/products.ts';
 import { findResults } from '../../src/app/search/results.ts';
-import { searchScenarios } from '../../src/app/search/search.ts';
+import { searchScenarios } from '../../src/app/search/scenarios.ts';
 import { TOPICS } from '../../src/app/search/topics.ts';
 
-const searchPresets = (query: string) =>
-  searchScenarios(query).hits.flatMap(({ entry }) => entry?.scenarios.map(({ preset }) => preset) ?? []);
+const toQuery = (text: string) => new Phrases(replaceFormerTerms(text));
+const search = (text: string) => searchScenarios(toQuery(text));
+const searchPresets = (text: string) =>
+  search(text).hits.flatMap(({ entry }) => entry.scenarios.map(({ preset }) => preset));
+/** The scenarios that the listed failures' pages open. */
+const searchExamples = (text: string) =>
+  searchFailures(toQuery(text)).hits.map(({ page }) => page.run.scenario?.preset);
 
 describe('the scenario search', () => {
   it.each([
@@ -30,7 +38,6 @@ describe('the scenario search', () => {
     ['Heartbeats, and a network partition', 'naive-heartbeat'],
     ['Cut off, with a lease', 'cut-off-with-lease'],
   ])('the former term “%s” still finds %s', (query, preset) => {
-    expect(searchScenarios(query).nearestBy).toBeUndefined();
     expect(searchPresets(query).slice(0, 8)).toContain(preset);
   });
 
@@ -73,7 +80,7 @@ describe('the scenario search', () => {
     ['postmortem', 'cloudflare-2020'],
     ['github', 'github-2018-webhooks'],
   ])('“%s” finds %s among the top results', (query, preset) => {
-    expect(searchScenarios(query).missing).toBeUndefined();
+    expect(search(query).missing).toBeUndefined();
     expect(searchPresets(query).slice(0, 8)).toContain(preset);
   });
 
@@ -89,8 +96,6 @@ describe('the scenario search', () => {
     ['rabbit', 'requeue'],
     ['redis', 'paused-zombie'],
     ['debezium', 'outbox'],
-    ['postgres deadlock', 'lock-convoy'],
-    ['write skew', 'repeatable-read'],
     ['distributed transaction', 'dual-write'],
     ['kafka read_committed', 'crash-before-commit'],
     ['saga', 'lost-reply'],
@@ -98,17 +103,13 @@ describe('the scenario search', () => {
     ['2pc', 'lost-reply'],
     ['paxos', 'elect'],
     ['byzantine', 'chaos-raft'],
-    ['dead idle connection', 'sticky-connections'],
-    ['connection pool exhausted', 'lock-convoy'],
     ['sharding', 'one-queue-or-four'],
     ['temporal', 'worker-dies'],
-    ['postgres replication', 'stale-read'],
-    ['read replica', 'github-2018'],
     ['cosmos db', 'version-check'],
     ['canary deployment', 'errors-at-deploy'],
     ['maxSurge', 'errors-at-deploy'],
   ])('“%s” is not modelled, and the closest scenario is among the top results: %s', (query, preset) => {
-    expect(searchScenarios(query).missing).toBeDefined();
+    expect(search(query).missing).toBeDefined();
     expect(searchPresets(query).slice(0, 6)).toContain(preset);
   });
 
@@ -119,7 +120,6 @@ describe('the scenario search', () => {
         'SIGKILL',
         'graceful shutdown',
         'grace period',
-        'terminationGracePeriodSeconds',
         'ECS stopTimeout',
         'HostOptions.ShutdownTimeout',
         'deploy',
@@ -127,14 +127,12 @@ describe('the scenario search', () => {
         'kubernetes graceful shutdown',
         'exit code 137',
       ],
-      'signal-ignored': ['PID 1', 'docker entrypoint', 'SIGTERM ignored', 'sigterm not received', 'tini'],
+      'signal-ignored': ['PID 1', 'docker entrypoint', 'SIGTERM ignored', 'tini'],
       'errors-at-deploy': [
         '502',
         'ALB 502',
         'HTTP 502',
-        'nginx bad gateway',
-        '502 during deployment',
-        'errors during deploy',
+
         'preStop',
         'pre-stop hook',
         'rolling update',
@@ -162,7 +160,7 @@ describe('the scenario search', () => {
       'defaults-event-hubs': ['Event Hubs', 'eventhubs'],
       'cloud-tasks-rate': ['rate limiting', 'Cloud Tasks', '429 Too Many Requests'],
       'noisy-tenant': ['noisy neighbor', 'fair queue'],
-      'pending-pod': ['Insufficient cpu', 'bin packing'],
+      'pending-pod': ['bin packing'],
       'liveness-kills-busy': ['Liveness probe failed'],
       'service-fabric-failover': ['Service Fabric'],
       'sticky-connections': ['gRPC load balancing'],
@@ -172,13 +170,11 @@ describe('the scenario search', () => {
       'six-consumers': ['consumer group', 'shard', 'kinesis shards', 'partition', 'idle consumers'],
       'hot-key': ['lag', 'kafka consumer lag', 'hot partition', 'hot shard', 'partition key', 'kinesis iterator age'],
       'one-more-joins': ['rebalance', 'kafka rebalancing', 'CooperativeStickyAssignor'],
-      'rebalance-loop': ['max.poll.interval.ms', 'max.poll.records', 'CommitFailedException', 'rebalance storm'],
-      zombie: ['generation', 'session.timeout.ms', 'zombie consumer', 'ILLEGAL_GENERATION', 'kafka heartbeat'],
-      'rolling-deploy': ['static membership', 'group.instance.id', 'kafka rolling deploy'],
+      zombie: ['generation', 'session.timeout.ms', 'zombie consumer', 'kafka heartbeat'],
+      'rolling-deploy': ['static membership', 'kafka rolling deploy'],
       'poison-record': ['poison pill', 'kafka dlq', 'dead letter topic'],
       'retry-topic': ['retry topic', 'kafka retries', 'kafka ordering'],
-      overtaken: ['auto.offset.reset', 'kafka retention', 'offset out of range'],
-      'commit-first': ['kafka lost messages'],
+      overtaken: ['kafka retention'],
       'lose-a-like': ['lost update', 'race condition', 'transactions', 'postgres', 'database', 'SQL'],
       'version-check': [
         'ETag',
@@ -193,9 +189,9 @@ describe('the scenario search', () => {
       'conditional-claim': ['conditional write', 'dynamodb ConditionExpression'],
       'lock-convoy': ['select for update', 'row lock', 'idle in transaction'],
       'skip-locked': ['SKIP LOCKED', 'select for update skip locked', 'READPAST'],
-      'cron-times-three': ['cron', 'cron job runs twice', 'kubernetes cronjob'],
+      'cron-times-three': ['cron', 'kubernetes cronjob'],
       'unique-key': ['on conflict do nothing', 'unique constraint'],
-      'job-before-commit': ['after_commit', 'RecordNotFound'],
+      'job-before-commit': ['after_commit'],
       'dual-write': ['dual write'],
       outbox: [
         'outbox',
@@ -216,26 +212,48 @@ describe('the scenario search', () => {
       'short-rush': ['lambda', 'scale out'],
     }).flatMap(([preset, queries]) => queries.map((query) => [query, preset])),
   )('“%s” finds %s first', (query, preset) => {
-    expect(searchScenarios(query).missing).toBeUndefined();
+    expect(search(query).missing).toBeUndefined();
     expect(searchPresets(query)[0]).toBe(preset);
+  });
+
+  it.each([
+    ['terminationGracePeriodSeconds', 'deploy-mid-job'],
+    ['sigterm not received', 'signal-ignored'],
+    ['nginx bad gateway', 'errors-at-deploy'],
+    ['502 during deployment', 'errors-at-deploy'],
+    ['errors during deploy', 'errors-at-deploy'],
+    ['Insufficient cpu', 'pending-pod'],
+    ['max.poll.interval.ms', 'rebalance-loop'],
+    ['max.poll.records', 'rebalance-loop'],
+    ['CommitFailedException', 'rebalance-loop'],
+    ['rebalance storm', 'rebalance-loop'],
+    ['ILLEGAL_GENERATION', 'zombie'],
+    ['group.instance.id', 'rolling-deploy'],
+    ['auto.offset.reset', 'overtaken'],
+    ['offset out of range', 'overtaken'],
+    ['kafka lost messages', 'commit-first'],
+    ['cron job runs twice', 'cron-times-three'],
+    ['RecordNotFound', 'job-before-commit'],
+  ])('“%s” finds a failure’s page that opens %s', (query, preset) => {
+    expect(searchExamples(query)).toContain(preset);
   });
 
   it('ranks the best match first, and entries that only mention the word last', () => {
     expect(searchPresets('dlq')[0]).toBe('dead-letters');
-    expect(searchScenarios('raft').hits[0]?.entry?.scenarios.map(({ preset }) => preset)).toContain('elect');
+    expect(search('raft').hits[0]?.entry.scenarios.map(({ preset }) => preset)).toContain('elect');
   });
 
-  it('ranks a name that matches more of the words above one that matches fewer', () => {
+  it('ranks a topic first, and adds no scenario for the product beside it', () => {
     const found = searchPresets('sqs dead letter queue');
-    expect(found).toContain('defaults-sqs');
     expect(found[0]).toBe('dead-letters');
+    expect(found).not.toContain('defaults-pub-sub');
   });
 
   it('lists every scenario about streams first for “Kafka”', () => {
     const { entries } = allScenarios.find(({ world }) => world === 'streams')!;
     expect(
       new Set(
-        searchScenarios('Kafka')
+        search('Kafka')
           .hits.slice(0, entries.length)
           .map(({ entry }) => entry),
       ),
@@ -246,13 +264,24 @@ describe('the scenario search', () => {
     const entries = allScenarios
       .flatMap((world) => world.entries)
       .filter(({ question }) => /\bleader\b/.test(question));
-    expect(searchScenarios('leader').hits.map(({ entry }) => entry)).toEqual(expect.arrayContaining(entries));
+    expect(search('leader').hits.map(({ entry }) => entry)).toEqual(expect.arrayContaining(entries));
   });
 
-  it('falls back to partial matches if nothing matches all words', () => {
-    const { hits, nearestBy } = searchScenarios('photo qqq');
-    expect([nearestBy, hits.length > 0]).toEqual(['someWords', true]);
-    expect(searchScenarios('qqq').hits).toEqual([]);
+  it.each(['photo qqq', 'nginx qqq', 'qqq'])(
+    'finds nothing for “%s”, because no scenario has all its words',
+    (query) => {
+      expect(search(query).hits).toEqual([]);
+    },
+  );
+
+  it('doesn’t take Polly for poll, nor a project for a projection', () => {
+    expect(search('Polly').hits.map(({ world }) => world)).not.toContain('streams');
+    expect(search('poll').hits[0]!.world).not.toBe('distribution');
+    expect(search('jobs pile up in my project').missing).toBeUndefined();
+  });
+
+  it('completes a word', () => {
+    expect(searchPresets('idempo').slice(0, 8)).toContain('idempotent');
   });
 
   it('topics and products point only to listed scenarios', () => {
@@ -294,13 +323,45 @@ describe('the results', () => {
     },
   );
 
-  it('put a failure’s page before the scenarios, with the error text that matched', () => {
-    const query = 'AmazonSQSException: The receipt handle has expired.';
-    expect(findResults(query).lists.map(({ title }) => title)).toEqual(['Failures', 'Scenarios']);
-    expect(findFirst(query)).toMatchObject({
+  it('are pages, then failures, then scenarios', () => {
+    expect(findResults('import log').lists[0]!.title).toBe('Pages');
+    expect(findResults('split brain').lists.map(({ title }) => title)).toEqual(['Failures', 'Scenarios']);
+  });
+
+  it('show a failure with its group, its cause, its sign and the error text that matched', () => {
+    expect(findFirst('AmazonSQSException: The receipt handle has expired.')).toMatchObject({
       href: '#/failures/work-queue/visibility-too-short',
-      errorText: 'The receipt handle has expired',
+      kind: 'Work is done twice',
+      quote: { text: 'The receipt handle has expired', isAmbiguous: false },
     });
+    expect(findFirst('noisy tenant')).toMatchObject({
+      about: 'One tenant fills a shared queue, which delivers in order of arrival.',
+      sign: 'Most of the waiting jobs belong to one tenant.',
+    });
+    expect(findFirst('read ECONNRESET')?.quote).toEqual({ text: 'ECONNRESET', isAmbiguous: true });
+  });
+
+  it.each([
+    ['deadlock detected', 'This error text or name belongs to the first page.'],
+    ['duplicates', 'These may fit. Each page says how to confirm it.'],
+    ['Kafka', 'These may fit. Each page says how to confirm it.'],
+    ['qqq', 'No page fits. Try the exact error text, or describe what you see.'],
+    ['???', 'No page fits. Try the exact error text, or describe what you see.'],
+  ])('for “%s” have the status “%s”', (query, status) => {
+    expect(findResults(query).status).toBe(status);
+  });
+
+  it('say what was left out of a very long text', () => {
+    const text = 'deadlock detected'.padStart(100_000);
+    expect(findResults(text).status).toBe('This error text or name belongs to the first page.');
+    expect(findResults(`qqq ${text}`).status).toMatch(/ Only the first 100,000 characters were searched\.$/);
+  });
+
+  it('have a notice only above scenarios', () => {
+    const getNotices = (query: string) =>
+      findResults(query).lists.flatMap(({ title, notice }) => (notice ? title : []));
+    expect(getNotices('rabbitmq crash')).toEqual(['Scenarios']);
+    expect(getNotices('rabbitmq delivery acknowledgement timed out')).toEqual([]);
   });
 
   it('show a scenario by its title, also if its headline matched', () => {

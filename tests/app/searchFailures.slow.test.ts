@@ -1,13 +1,21 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { failureIndex } from '../../src/app/failureIndex.prepared.ts';
-import { searchScenarios } from '../../src/app/search/search.ts';
+import { failurePages } from '../../src/app/failurePages.prepared.ts';
+import { findResults } from '../../src/app/search/results.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { VENDOR_ROWS } from '../../src/vendors/table.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /* The expected failures are model-labelled. */
 
-const searchFailures = (query: string) => searchScenarios(query).hits.map(({ failure }) => failure?.id);
+/** The ids of the listed pages, as `world/id`. */
+function searchPages(query: string): readonly string[] {
+  const failures = findResults(query).lists.find(({ title }) => title === 'Failures');
+  return failures?.results.map(({ href }) => href.replace('#/failures/', '')) ?? [];
+}
+
+const searchFailures = (query: string) => searchPages(query).map((id) => id.split('/')[1]);
+const isExact = (query: string) => findResults(query).certainty === 'exact';
 
 describe('the search by symptom', () => {
   it.each([
@@ -52,32 +60,44 @@ describe('the search by symptom', () => {
     expect(searchFailures(query).slice(0, 2).join(' ')).toMatch(new RegExp(ids.join('|')));
   });
 
-  it('says that a deadlock is not modelled', () => {
-    expect(searchScenarios('postgres deadlock detected').missing).toMatch(/^Deadlocks are not modelled/);
-  });
-
-  it('keeps a product’s notice beside a symptom', () => {
-    expect(searchScenarios('rabbitmq task never finishes').missing).toMatch(/^RabbitMQ has no scenario/);
-  });
-
-  it('doesn’t take Polly for poll, nor a project for a projection', () => {
-    expect(searchScenarios('Polly').hits.map(({ world }) => world)).not.toContain('streams');
-    expect(searchScenarios('poll').hits[0]!.world).not.toBe('distribution');
-    expect(searchScenarios('jobs pile up in my project').missing).toBeUndefined();
-  });
-
-  it.each(['Polly', 'Kafka', 'nginx qqq'])(
-    'calls the hits for “%s” nearest, because only a product matched',
-    (query) => {
-      expect(searchScenarios(query).nearestBy).toBe('product');
-    },
-  );
-
   it.each([
-    ['idempo', 'idempotent'],
-    ['thundring herd', 'herd'],
-  ])('completes or corrects “%s”', (query, preset) => {
-    expect(searchScenarios(query).hits[0]!.entry?.scenarios.map((scenario) => scenario.preset)).toContain(preset);
+    ['postgres deadlock', 'deadlock'],
+    ['write skew', 'write-skew'],
+    ['dead idle connection', 'dead-idle-connection'],
+    ['connection pool exhausted', 'pool-exhausted'],
+    ['postgres replication', 'replica-lag'],
+    ['read replica', 'replica-lag'],
+    ['thundring herd', 'thundering-herd'],
+    ['deadl', 'deadlock'],
+    ['MessageLockLo', 'visibility-too-short'],
+  ])('“%s” finds %s first', (query, id) => {
+    expect(searchFailures(query)[0]).toBe(id);
+  });
+
+  it.each(['Polly', 'Kafka', 'nginx qqq'])('lists no page for “%s”, because only a product matches', (query) => {
+    expect(searchPages(query)).toEqual([]);
+  });
+});
+
+describe('the recorded searches', () => {
+  const cases: readonly { readonly text: string; readonly finds: readonly string[] }[] = JSON.parse(
+    readFileSync(`${import.meta.dirname}/../cases/searches/failure-searches.json`, 'utf8'),
+  );
+  const answers = cases.map((search) => ({ ...search, pages: searchPages(search.text) }));
+
+  it('show the page for at least 45 of the 49 that have one', () => {
+    const shown = answers.filter(({ finds, pages }) => pages.some((id) => finds.includes(id)));
+    expect(shown.length).toBeGreaterThanOrEqual(45);
+  });
+
+  it('show no page for at least 10 of the other 15', () => {
+    const empty = answers.filter(({ finds, pages }) => finds.length === 0 && pages.length === 0);
+    expect(empty.length).toBeGreaterThanOrEqual(10);
+  });
+
+  it('have no wrong exact answer, and at most five pages', () => {
+    expect(answers.filter(({ text, finds, pages }) => isExact(text) && !finds.includes(pages[0]!))).toEqual([]);
+    expect(Math.max(...answers.map(({ pages }) => pages.length))).toBe(5);
   });
 });
 
@@ -113,36 +133,99 @@ describe('the search by error text or key', () => {
     ['ackDeadlineSeconds', 'visibility-too-short'],
   ])('“%s” finds %s first', (query, ...ids) => {
     expect(ids).toContain(searchFailures(query)[0]);
-    expect(searchScenarios(query).nearestBy).toBeUndefined();
   });
 
   it('ranks an error text above the symptoms and the product beside it', () => {
     expect(searchFailures('kafka consumer lag keeps growing, and then slow fdatasync')[0]).toBe('disk-stall-elections');
   });
 
-  it('finds each failure by its name, and by each of its error texts', () => {
-    const missed = failureIndex.flatMap((failure) =>
-      [failure.name, ...failure.errorTexts].filter(
-        (text) =>
-          !searchScenarios(text.replaceAll('…', '5'))
-            .hits.slice(0, 6)
-            .some(
-              (hit) => hit.failure === failure || hit.entry?.scenarios.some(({ preset }) => preset === failure.preset),
-            ),
-      ),
+  it('finds each page by each of its names and error texts, and is sure of no other page', () => {
+    const missed = failurePages.flatMap(({ id, names, errorTexts }) =>
+      [...names, ...errorTexts.map(({ text }) => text.replaceAll('…', '5'))].filter((query) => {
+        const pages = searchPages(query);
+        return isExact(query) ? pages[0] !== id : !pages.includes(id);
+      }),
     );
     expect(missed).toEqual([]);
   });
 
-  it('finds each vendor’s key', () => {
+  it('finds a page or a scenario by each vendor’s key', () => {
     const keys = VENDOR_ROWS.flatMap((row) => row.keys);
     const isFound = (key: string) =>
-      searchScenarios(['Timeout', '--consistency'].includes(key) ? key : `qqq zzz xxx ${key}`).nearestBy === undefined;
+      findResults(['Timeout', '--consistency'].includes(key) ? key : `qqq zzz xxx ${key}`).lists.length > 0;
     expect(keys.filter((key) => !isFound(key))).toEqual([]);
   });
 });
 
-it('each failure’s link opens a run of its world', () => {
-  for (const { world, link } of failureIndex)
-    expect(readLink(link, catalogue)).toMatchObject({ value: { scenario: { world } } });
+describe('an exact answer', () => {
+  it.each([
+    ['a distinctive text', 'ERROR: deadlock detected', 'deadlock'],
+    ['a title', 'thundering herd', 'thundering-herd'],
+    ['a merged entry’s name', 'Slow disk causes elections', 'disk-stall-elections'],
+    ['a text after an escaped line break', '{"error":"failed\\ndeadlock detected"}', 'deadlock'],
+    ['a text with varying parts', 'QueuePool limit of size 30 overflow 20 reached', 'pool-exhausted'],
+    [
+      'a text that contains an ambiguous one',
+      'etcdserver: request timed out, possibly due to previous leader failure',
+      'election-gap',
+    ],
+  ])('is given for %s', (_, query, id) => {
+    expect([isExact(query), searchFailures(query)[0]]).toEqual([true, id]);
+  });
+
+  it.each([
+    ['an ambiguous text', 'etcdserver: request timed out'],
+    ['the texts of two pages', 'deadlock detected, and later: The connection pool has been exhausted'],
+    ['a name of two pages', 'Poison message'],
+    ['an alias', 'CrashLoopBackOff'],
+    ['a text below a named page', 'import log OOMKilled'],
+    ['a key', 'max.poll.interval.ms'],
+    ['a fragment', 'request timed out after'],
+    ['a text that is a fragment of another page’s', 'probe failed: context deadline exceeded'],
+    ['a text that overlaps another page’s', 'Startup probe failed: context deadline exceeded'],
+    ['a part of a longer name', 'NotOOMKilled'],
+    ['a class name’s words in a sentence', 'relation "users" does not exist'],
+    ['parts in the wrong order', 'with higher epoch, said the new receiver'],
+    ['parts that are far apart', `New receiver ${'qqq '.repeat(50)} with higher epoch`],
+  ])('is not given for %s', (_, query) => {
+    expect(isExact(query)).toBe(false);
+  });
+});
+
+describe('a pasted stack trace', () => {
+  const FRAMES = {
+    'C#': '   at Shop.Cache.Pipeline.LockDuration(Int32 batchSize) in /src/Shop/Pipeline.cs:line 42 ',
+    Java: '\tat shop.queue.Worker$Retry.checkVisibilityTimeout(Worker.java:130) ~[shop-2.8.jar:2.8] ',
+    Python: '  File "/app/shop/queue/worker.py", line 21, in batch_size ',
+  };
+
+  describe.each(Object.entries(FRAMES))('in %s', (_, frame) => {
+    const frames = frame.repeat(120);
+
+    it('is found by an error text anywhere in it', () => {
+      const trace = `${frames} Caused by: ERROR: deadlock detected ${frames}`;
+      expect([isExact(trace), searchFailures(trace)[0]]).toEqual([true, 'deadlock']);
+    });
+
+    it('is found by the words of its message', () => {
+      expect(searchFailures(`Timeout while getting a connection from pool. ${frames}`)[0]).toBe('pool-exhausted');
+    });
+
+    it('finds nothing by its frames', () => {
+      expect(findResults(`KeyError: 'surname' ${frames}`).lists).toEqual([]);
+    });
+  });
+
+  it.each([
+    ['no space', 'aB3'.repeat(7_000)],
+    ['3,000 distinct words', Array.from({ length: 3_000 }, (_, index) => `qq${index.toString(36)}zzz`).join(' ')],
+  ])('is searched to its end if it has %s', (_, noise) => {
+    expect(findResults(noise).lists).toEqual([]);
+    expect(searchFailures(`${noise}:OOMKilled`)).toEqual(['oom-killed']);
+  });
+});
+
+it('each page that has an example opens a run of its world', () => {
+  for (const { id, run } of failurePages.filter((page) => page.run.showsFailure))
+    expect(readLink(run.href, catalogue)).toMatchObject({ value: { scenario: { world: id.split('/')[0] } } });
 });

@@ -42,33 +42,6 @@ export const MISSING_TOPICS: readonly Topic[] = [
     missing: 'Copies that are merged later, such as CRDTs, are not modelled.',
   },
   {
-    names: [
-      'dead connection',
-      'idle connection',
-      'stale connection',
-      'half-open connection',
-      'TCP keepalive',
-      'NAT timeout',
-    ],
-    keys: ['ECONNRESET', 'connection reset by peer'],
-    nearest: ['sticky-connections', 'errors-at-deploy'],
-    missing: 'Dead idle connections are not modelled: here, no gateway silently drops a connection that is not in use.',
-  },
-  {
-    names: [
-      'connection pool',
-      'pool exhaustion',
-      'pool exhausted',
-      'max pool size',
-      'HikariCP',
-      'PgBouncer',
-      'too many connections',
-    ],
-    nearest: ['lock-convoy', 'skip-locked'],
-    missing:
-      'Exhausted connection pools are not modelled: each app has one connection, and runs one request at a time.',
-  },
-  {
     names: ['cache', 'cache stampede', 'Memcached', 'CDN'],
     nearest: ['herd', 'herd-with-jitter'],
     missing: 'Caches are not modelled.',
@@ -118,20 +91,5 @@ export const MISSING_TOPICS: readonly Topic[] = [
     names: ['change data capture', 'CDC', 'Debezium', 'change feed'],
     nearest: ['outbox', 'relay-crashes', 'dual-write'],
     missing: 'Change data capture is not modelled. Here, a relay polls the outbox table.',
-  },
-  {
-    names: ['deadlock', 'deadlocked', 'deadlock detected', 'deadlock victim', '40P01'],
-    nearest: ['lock-convoy', 'skip-locked'],
-    missing: 'Deadlocks are not modelled: no transaction locks two rows that another transaction wants.',
-  },
-  {
-    names: ['serializable', 'write skew', 'phantom'],
-    nearest: ['repeatable-read', 'cron-times-three'],
-    missing: 'Serializable isolation is not modelled. You can choose read committed or repeatable read.',
-  },
-  {
-    names: ['replication', 'read replica', 'replica lag', 'replication lag', 'Multi-AZ'],
-    nearest: ['stale-read', 'github-2018', 'cap-consistent', 'cap-stale', 'kill-the-leader'],
-    missing: 'Our SQL database has no replicas. Other scenarios show stale reads and a failover.',
   },
 ];

@@ -1,6 +1,8 @@
-export type Product = {
+import type { Phrases } from './phrases.ts';
+
+type Product = {
   readonly names: readonly string[];
-  /** The worlds that model it. Their failures rank higher, so that "Kafka DLQ" is not about a queue. */
+  /** The worlds that model it. Their failures and scenarios rank higher, so that "Kafka DLQ" is not about a queue. */
   readonly worlds: readonly string[];
   /** The presets that come nearest, if the query says nothing else that we know. */
   readonly nearest: readonly string[];
@@ -131,3 +133,10 @@ export const PRODUCTS: readonly Product[] = [
   },
   { names: ['Postgres', 'PostgreSQL', 'Npgsql', 'RDS', 'SQL'], worlds: ['shared-state'], nearest: DATABASE_OVERVIEW },
 ];
+
+/** The products that a query names, how it spells them, and the worlds that model them. */
+export function findProducts(phrases: Phrases) {
+  const findSpellings = ({ names }: Product) => names.flatMap((name) => phrases.find(name) ?? []);
+  const products = PRODUCTS.filter((product) => findSpellings(product).length > 0);
+  return { products, spellings: products.flatMap(findSpellings), worlds: products.flatMap(({ worlds }) => worlds) };
+}

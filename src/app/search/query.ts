@@ -1,4 +1,4 @@
-/* Splits a query into words, and finds phrases in it however they are spelt. */
+/* Splits a query into words. */
 
 const STOP_WORDS: ReadonlySet<string> = new Set(
   `a about an and any are as at be because been being but by can could d did do does for from get gets getting got had has
@@ -8,40 +8,38 @@ const STOP_WORDS: ReadonlySet<string> = new Set(
   ),
 );
 
+/** A longer word is a hash or an encoded payload. Stemming and correcting it would take quadratic time. */
+const MAX_WORD_LENGTH = 60;
+/** A query with more distinct words was pasted, not typed. */
+const MAX_TYPED_WORDS = 30;
+/** Shorter unknown words are neither completed nor corrected. */
+const MIN_PREFIX_LENGTH = 3;
+const MIN_FUZZY_LENGTH = 6;
+
 export const tokenize = (text: string): string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
 
-export const isStopWord = (word: string): boolean => STOP_WORDS.has(word);
+export const isContentWord = (word: string): boolean => !STOP_WORDS.has(word) && word.length <= MAX_WORD_LENGTH;
 
 /** The words that carry meaning, each once. */
-export const getContentWords = (text: string): readonly string[] => [
-  ...new Set(tokenize(text).filter((word) => !isStopWord(word))),
-];
+export const getContentWords = (text: string): readonly string[] => [...new Set(tokenize(text).filter(isContentWord))];
 
-/** Drops case, separators and a final plural. A stemmer would go too far: a project is no projection. */
-export const normalize = (phrase: string): string =>
-  tokenize(phrase)
-    .join('')
-    .replace(/ies$/, 'y')
-    .replace(/(?<=...)e?s$|(?<=...)e$/, '');
+export const isPasted = (words: readonly string[]): boolean => words.length > MAX_TYPED_WORDS;
 
-/** A word, or one part of a name in camel case. */
-const WORD_PART = /\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{L}+|\d+/gu;
+/** Drops a final plural. A stemmer would go too far: a project is no projection. */
+export const toSingular = (letters: string): string =>
+  letters.replace(/ies$/, 'y').replace(/(?<=...)e?s$|(?<=...)e$/, '');
 
-/** Every run of neighbouring words in a text, so that `MaxPollIntervalMs` contains "max.poll.interval.ms" and "poll interval". */
-export class Phrases {
-  private readonly spellings = new Map<string, string>();
+/** Drops case, separators and a final plural. */
+export const normalize = (phrase: string): string => toSingular(tokenize(phrase).join(''));
 
-  constructor(text: string) {
-    const parts = [...text.matchAll(WORD_PART)];
-    for (const [index, first] of parts.entries())
-      for (const last of parts.slice(index)) {
-        const spelling = text.slice(first.index, last.index + last[0].length);
-        this.spellings.set(normalize(spelling), spelling);
-      }
-  }
-
-  /** The phrase as the text spells it, or undefined if the text doesn't contain it. */
-  find(phrase: string): string | undefined {
-    return this.spellings.get(normalize(phrase));
-  }
+/**
+ * MiniSearch's options that complete or correct the terms which an index lacks. A known term is taken as typed, so
+ * that "poll" doesn't find Polly, and so is a pasted text, which has no typos.
+ */
+export function getTypoOptions(terms: readonly string[], isKnown: (term: string) => boolean) {
+  const unknown = isPasted(terms) ? [] : terms.filter((term) => !isKnown(term));
+  return {
+    prefix: (term: string) => term.length >= MIN_PREFIX_LENGTH && unknown.includes(term),
+    fuzzy: (term: string) => term.length >= MIN_FUZZY_LENGTH && unknown.includes(term) && 1,
+  };
 }

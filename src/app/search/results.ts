@@ -1,76 +1,93 @@
-import { capitalize } from '../../utils/text.ts';
+import { GROUP_TITLES } from '../../failures/groups.ts';
+import { getPageAddress } from '../../failures/pageId.ts';
+import { formatCount } from '../../format/format.ts';
 import { allScenarios } from '../allScenarios.prepared.ts';
 import { to } from '../route.ts';
 import type { DescribedLink } from '../toolLinks.ts';
-import type { Hit } from './hits.ts';
+import type { Quote } from './failureMatches.ts';
+import { type FailureHit, searchFailures } from './failures.ts';
+import { replaceFormerTerms } from './formerTerms.ts';
+import type { ScenarioHit } from './hits.ts';
 import { findNamedPages } from './pages.ts';
+import { Phrases } from './phrases.ts';
 import { getContentWords, normalize } from './query.ts';
-import { findMatchingErrorText, type SearchAnswer, searchScenarios } from './search.ts';
+import { searchScenarios } from './scenarios.ts';
+import { removeStackFrames } from './stackFrames.ts';
 
 /* What the search shows for a query: the pages that it names, then failures, then scenarios. */
 
-const MAX_FAILURES = 5;
+const MAX_QUERY_LENGTH = 100_000;
+
+const STATUS_LINES = {
+  exact: 'This error text or name belongs to the first page.',
+  possible: 'These may fit. Each page says how to confirm it.',
+  none: 'No page fits. Try the exact error text, or describe what you see.',
+};
 
 export type Result = DescribedLink & {
   /** Where it belongs, such as "Streams". */
   readonly kind?: string;
-  readonly errorText?: string | undefined;
+  /** What tells a failure from its neighbours. */
+  readonly sign?: string;
+  readonly quote?: Quote | undefined;
 };
+
+type ResultList = { readonly title: string; readonly notice?: string | undefined; readonly results: readonly Result[] };
 
 export type Results = {
   /** Only those that have results. */
-  readonly lists: readonly { readonly title: string; readonly results: readonly Result[] }[];
+  readonly lists: readonly ResultList[];
+  readonly certainty: keyof typeof STATUS_LINES;
   readonly status: string;
-  /** The query may be about something that Lockstep leaves out. */
-  readonly isBeyondModel: boolean;
 };
 
-export function findResults(query: string): Results {
-  const answer = searchScenarios(query);
-  const pages = findNamedPages(query);
-  const failureHits = answer.hits.filter(({ failure }) => failure !== undefined).slice(0, MAX_FAILURES);
-  const failures = failureHits.flatMap((hit) => toFailureResult(hit, query) ?? []);
-  const scenarios = answer.hits.flatMap((hit) => toScenarioResult(hit, query) ?? []);
+export function findResults(typed: string): Results {
+  const { text, isStackTrace } = removeStackFrames(typed.slice(0, MAX_QUERY_LENGTH));
+  const query = new Phrases(replaceFormerTerms(text));
+  const pages = findNamedPages(text);
+  const failures = searchFailures(query, isStackTrace);
+  const scenarios = searchScenarios(query);
   const lists = [
     { title: 'Pages', results: pages },
-    { title: 'Failures', results: failures },
-    { title: 'Scenarios', results: scenarios },
+    { title: 'Failures', results: failures.hits.map(toFailureResult) },
+    {
+      title: 'Scenarios',
+      notice: scenarios.missing,
+      results: scenarios.hits.map((hit) => toScenarioResult(hit, text)),
+    },
   ].filter(({ results }) => results.length > 0);
-  const count = pages.length + failures.length + scenarios.length;
-  if (pages.length > 0) return { lists, status: `${count} found.`, isBeyondModel: false };
-  return { lists, status: describeAnswer(answer, count), isBeyondModel: count === 0 || answer.missing !== undefined };
+
+  // Below a named page, the failure's page is not the first.
+  const isExact = failures.isExact && pages.length === 0;
+  const certainty = getCertainty(isExact, lists);
+  const isCut = typed.length > MAX_QUERY_LENGTH;
+  const cutNotice = isCut ? ` Only the first ${formatCount(MAX_QUERY_LENGTH)} characters were searched.` : '';
+  return { lists, certainty, status: STATUS_LINES[certainty] + cutNotice };
 }
 
-function describeAnswer({ missing, nearestBy }: SearchAnswer, count: number): string {
-  if (count === 0) return 'Nothing found. Try an error text, what went wrong, or the name of a product.';
-  if (missing !== undefined) return `${missing} These come nearest.`;
-  if (nearestBy === 'product') return 'Only the name of a product matched. These come nearest.';
-  return nearestBy === 'someWords' ? 'Only some of these words matched. These come nearest.' : `${count} found.`;
+function getCertainty(isExact: boolean, lists: readonly ResultList[]): Results['certainty'] {
+  if (isExact) return 'exact';
+  return lists.length > 0 ? 'possible' : 'none';
 }
 
-const getWorldTitle = ({ world }: Hit) => allScenarios.find((index) => index.world === world)!.title;
+const getFirstSentence = (text: string): string => text.split(/(?<=\.) /)[0]!;
 
-function toFailureResult(hit: Hit, query: string): Result | undefined {
-  if (hit.failure === undefined) return undefined;
-  const { world, id, name, symptoms } = hit.failure;
-  return {
-    href: `#/failures/${world}/${id}`,
-    title: name,
-    kind: getWorldTitle(hit),
-    about: `${capitalize(symptoms[0]!)}.`,
-    errorText: findMatchingErrorText(hit.failure, query),
-  };
-}
+const toFailureResult = ({ page, quote }: FailureHit): Result => ({
+  href: getPageAddress(page.id),
+  title: page.title,
+  kind: GROUP_TITLES[page.group],
+  about: getFirstSentence(page.cause),
+  sign: page.confirm[0],
+  quote,
+});
 
-/** Of a scenario's variants, it opens the one that the query names, or else the one that shows the hit's failure. */
-function toScenarioResult(hit: Hit, query: string): Result | undefined {
-  if (hit.entry === undefined) return undefined;
+/** Of a scenario's variants, it opens the one that the query names. */
+function toScenarioResult({ world, entry }: ScenarioHit, query: string): Result {
   const typed = getContentWords(query).map(normalize);
   const countWords = (text: string) => getContentWords(text).filter((word) => typed.includes(normalize(word))).length;
-  const [best] = hit.entry.scenarios.toSorted(
-    (a, b) =>
-      countWords(`${b.title} ${b.preset}`) - countWords(`${a.title} ${a.preset}`) ||
-      Number(b.preset === hit.failure?.preset) - Number(a.preset === hit.failure?.preset),
+  const [best] = entry.scenarios.toSorted(
+    (a, b) => countWords(`${b.title} ${b.preset}`) - countWords(`${a.title} ${a.preset}`),
   );
-  return { href: to.play(best!.preset), title: best!.title, kind: getWorldTitle(hit), about: best!.question };
+  const kind = allScenarios.find((index) => index.world === world)!.title;
+  return { href: to.play(best!.preset), title: best!.title, kind, about: best!.question };
 }

@@ -72,7 +72,7 @@ export const TOPICS: readonly Topic[] = [
   },
   { names: ['heartbeat'], nearest: ['heartbeat-extends', 'naive-heartbeat'] },
   { names: ['nack', 'ack'], nearest: ['worker-dies', 'ack-first', 'requeue'] },
-  { names: ['backoff', 'jitter', 'retry'], nearest: ['herd', 'herd-with-jitter', 'exponential'] },
+  { names: ['backoff', 'jitter', 'retry', 'thundering herd'], nearest: ['herd', 'herd-with-jitter', 'exponential'] },
   { names: ['transient failure', 'transient error'], nearest: ['naive', 'retry-at-once', 'exponential'] },
   { names: ['partial batch', 'batch', 'batching'], keys: ['batchItemFailures'], nearest: ['whole-batch', 'poison'] },
   {
@@ -189,6 +189,7 @@ export const TOPICS: readonly Topic[] = [
       'checkpoint',
       'checkpointing',
       'commit offset',
+      'uncommitted offset',
       'auto commit',
       'duplicate',
       'exactly once',

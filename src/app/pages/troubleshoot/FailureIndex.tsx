@@ -1,16 +1,17 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { FAILURE_GROUPS, GROUP_TITLES } from '../../../failures/groups.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { Lazy, lazyModule } from '../../../ui/index.ts';
 import { worldIndex } from '../../../worlds/worldIndex.ts';
 import { to } from '../../route.ts';
-import { MAX_QUERY_LENGTH, SearchField } from '../../SearchField.tsx';
+import { SearchField } from '../../SearchField.tsx';
 import { CHECK_LINK, IMPORT_LINK } from '../../toolLinks.ts';
 import page from '../page.module.css';
-import { replaceHistoryEntry, useReturnToOpenedLink } from '../useReturnToOpenedLink.ts';
+import { useReturnToOpenedLink } from '../useReturnToOpenedLink.ts';
 import { FailureGroups } from './FailureGroups.tsx';
 import styles from './FailureIndex.module.css';
 import { SideLinks } from './SideLinks.tsx';
+import { useSearchText } from './useSearchText.ts';
 
 const searchModule = lazyModule(() => import('./SearchResults.tsx'));
 
@@ -22,11 +23,10 @@ type FailureIndexProps = {
   readonly query: URLSearchParams;
 };
 
-/** The search, with the list of failures while it is empty. The URL holds the query, so that Back and links restore it. */
+/** The search, with the list of failures while it is empty. */
 export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
-  // Typing replaces the URL without a navigation, so the typed text holds until the next one.
-  const [typed, setTyped] = useState<{ readonly query: URLSearchParams; readonly text: string }>();
-  const text = typed?.query === query ? typed.text : (query.get('q') ?? '').slice(0, MAX_QUERY_LENGTH);
+  const group = FAILURE_GROUPS.find((id) => id === query.get('group'));
+  const [text, setText] = useSearchText(query, group ? to.failureGroup(group) : to.failures(world));
   const isSearching = text.trim() !== '';
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -35,15 +35,8 @@ export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
     if (query.has('q') && !hidesResults) field.current!.focus();
   }, [query]);
   const rememberLink = useReturnToOpenedLink();
-  const group = FAILURE_GROUPS.find((id) => id === query.get('group'));
   const worldTitle = worldIndex.find((entry) => entry.world === world)?.title;
 
-  const search = (next: string) => {
-    setTyped({ query, text: next });
-    const listAddress = group ? to.failureGroup(group) : to.failures(world);
-    const address = next.trim() === '' ? listAddress : to.search(next.trim());
-    replaceHistoryEntry({ openedLink: undefined }, address);
-  };
   const openFirstResult = () =>
     searchModule.load().then(
       ({ findFirstResult }) => {
@@ -65,7 +58,7 @@ export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
           </p>
         )}
         <div className={styles.field}>
-          <SearchField ref={field} size="large" value={text} onChange={search} onSubmit={openFirstResult} />
+          <SearchField ref={field} size="large" value={text} onChange={setText} onSubmit={openFirstResult} />
         </div>
         <p className={styles.status} role="status">
           {isSearching && (

@@ -1,32 +1,45 @@
-import { useMemo } from 'react';
 import { cx } from '../../../ui/index.ts';
+import { renderInlineCode } from '../../../ui/inlineCode.tsx';
 import { to } from '../../route.ts';
-import { findResults, type Result } from '../../search/results.ts';
+import { findResults, type Result, type Results } from '../../search/results.ts';
 import page from '../page.module.css';
 import styles from './SearchResults.module.css';
 
 const SUGGESTED_QUERIES = ['retry', 'duplicates', 'load balancer', 'split brain', 'Raft', 'outbox'];
 
-const useResults = (query: string) => useMemo(() => findResults(query), [query]);
+let latest: { readonly query: string; readonly results: Results } | undefined;
+
+/** The status line, the lists and Enter share one search. */
+function getResults(query: string): Results {
+  if (latest?.query !== query) latest = { query, results: findResults(query) };
+  return latest.results;
+}
 
 /** The address that Enter opens. */
-export const findFirstResult = (query: string): string | undefined => findResults(query).lists[0]?.results[0]?.href;
+export const findFirstResult = (query: string): string | undefined => getResults(query).lists[0]?.results[0]?.href;
 
 export function SearchStatus({ query }: { readonly query: string }) {
-  const { status, isBeyondModel } = useResults(query);
+  const { status, lists } = getResults(query);
   return (
     <>
-      {status} {isBeyondModel && <a href={to.limits}>What this does not model</a>}
+      {status} {lists.length === 0 && <LimitsLink />}
     </>
   );
 }
 
+const LimitsLink = () => <a href={to.limits}>What this does not model</a>;
+
 export function SearchResults({ query }: { readonly query: string }) {
-  const { lists } = useResults(query);
+  const { lists } = getResults(query);
   if (lists.length === 0) return <Suggestions />;
-  return lists.map(({ title, results }) => (
+  return lists.map(({ title, notice, results }) => (
     <section key={title} className={styles.list} aria-label={title}>
       <h2 className={page.label}>{title}</h2>
+      {notice && (
+        <p className={styles.notice}>
+          {notice} <LimitsLink />
+        </p>
+      )}
       <ul>
         {results.map((result) => (
           <Row key={result.href} {...result} isFirst={result === lists[0]!.results[0]} />
@@ -36,7 +49,7 @@ export function SearchResults({ query }: { readonly query: string }) {
   ));
 }
 
-function Row({ href, title, kind, about, errorText, isFirst }: Result & { readonly isFirst: boolean }) {
+function Row({ href, title, kind, about, sign, quote, isFirst }: Result & { readonly isFirst: boolean }) {
   return (
     <li className={cx(styles.row, isFirst && styles.first)}>
       <div className={styles.head}>
@@ -45,8 +58,17 @@ function Row({ href, title, kind, about, errorText, isFirst }: Result & { readon
         </a>
         {kind && <span>{kind}</span>}
       </div>
-      <p>{about}</p>
-      {errorText && <code translate="no">{errorText}</code>}
+      <p>{renderInlineCode(about)}</p>
+      {sign && (
+        <p className={styles.sign}>
+          <b>Sign:</b> {renderInlineCode(sign)}
+        </p>
+      )}
+      {quote && (
+        <p className={styles.quote}>
+          <code translate="no">{quote.text}</code> {quote.isAmbiguous && 'Other causes give this text too.'}
+        </p>
+      )}
     </li>
   );
 }

@@ -114,7 +114,7 @@ export type Diagnosis = {
   readonly harm: string;
   /** Sentences with time links (`timeLink`). */
   readonly cause: string;
-  /** What to do if there is no fix. */
+  /** What to do if there is no fix, or besides the fixes. */
   readonly advice: string | undefined;
   /** In the catalogue's order. */
   readonly fixes: readonly Fix[];

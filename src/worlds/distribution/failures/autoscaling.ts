@@ -6,6 +6,7 @@ import { clamp, maxOf } from '../../../utils/math.ts';
 import { usesAutoscaler } from '../protocol/autoscaler.ts';
 import { addWorkers } from './fixes.ts';
 import { describeLoad, findPeak, getCapacity, getUtilisation } from './load.ts';
+import { procedures } from './procedures.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
 
 /* The autoscaler provides too few workers, or provides them too late. */
@@ -95,6 +96,7 @@ export const autoscalingLag: DistributionFailure = {
     return {
       cause: `${describeLoad(peak)}, but there ${fewest === 1 ? 'was' : 'were'} only ${fewest} for a time. The autoscaler’s minimum is ${formatCounted(minWorkers, 'worker')}, it decides every ${formatMs(scaleEveryMs)}, and a new worker takes ${formatMs(workerStartMs)} to start.`,
       fixes: [addWorkers(run)],
+      adviceWithFixes: `${procedures['scale-sooner'].name}. You then need fewer idle workers.`,
       // The first workers keep the jobs that they are given until the others are ready.
       explainsMs: (lagMs * peak.load) / fewest + run.longestJobMs,
     };

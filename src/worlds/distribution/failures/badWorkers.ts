@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs, HEADROOM } from '../../../failures/formulas.ts';
 import { formatCounted, formatNumber } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
@@ -18,6 +19,7 @@ import {
 } from './fixes.ts';
 import { findPeak, getLongestRequestMs, getLongestWorkMs, getPeakLoad, getUtilisation } from './load.ts';
 import { findTotalOutage, findWorkerFaults, isDuring, isWorker } from './outages.ts';
+import { procedures } from './procedures.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
 
 /* One worker is silent, broken or slow, and still gets jobs. */
@@ -175,7 +177,7 @@ export const failingBackend: DistributionFailure = {
       ],
       advice: isShared
         ? 'No healthy worker is left to send the jobs to. Roll back, or repair what the workers depend on.'
-        : 'A circuit breaker has to see some failures before it can act. Replace the worker, and let clients retry idempotent requests.',
+        : formatProcedure(procedures['replace-broken-instance']),
     };
   },
 };
@@ -209,7 +211,7 @@ export const slowBackend: DistributionFailure = {
       fixes: isBlind(parameters)
         ? [LEAST_OUTSTANDING, { id: 'two-choices', changes: { dispatchPolicy: 'twoChoices' } }]
         : [SHARED_QUEUE, getPeakLoad(run) >= parameters.workers - 1 && addWorkers(run, 1)],
-      advice: 'Every policy gives a slow worker some jobs. Replace it, and keep enough capacity to do without it.',
+      advice: `${formatProcedure(procedures['replace-slow-instance'])} Keep enough capacity to do without it.`,
     };
   },
 };

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs, HEADROOM } from '../../../failures/formulas.ts';
 import { formatCounted, formatShare } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
@@ -6,6 +7,7 @@ import { maxOf } from '../../../utils/math.ts';
 import { addWorkers, getClientTimeoutMs, shedLoad } from './fixes.ts';
 import { compareLoad, getCapacity, getPhases, getTravelMs, getUtilisation, getWorkMsByJob } from './load.ts';
 import { findWorkerFaults, isDuring } from './outages.ts';
+import { procedures } from './procedures.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
 
 /* The clients' own timeouts and retries do the harm. */
@@ -48,7 +50,7 @@ export const clientTimeoutTooShort: DistributionFailure = {
             ],
       advice:
         timeoutMs === undefined
-          ? 'No client should hold a connection for that long. Answer at once with the job’s id, do the work from a queue, and let the client ask for the result.'
+          ? `No client should hold a connection for that long. ${formatProcedure(procedures['answer-at-once'])} ${procedures['answer-at-once'].price}`
           : undefined,
     };
   },

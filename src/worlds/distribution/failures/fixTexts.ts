@@ -143,6 +143,7 @@ export const fixTexts = {
   },
   'more-workers': {
     name: 'Add workers',
+    steps: 'Keep at least one more worker than can be out at once.',
     price:
       'They cost more, and put more load on what they call. If a shared database is the bottleneck, they don’t help.',
   },

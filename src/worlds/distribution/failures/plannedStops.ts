@@ -1,9 +1,11 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs, HEADROOM, HOUR_MS, MINUTE_MS, roundUp, SECOND_MS } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { timeLink } from '../../../narration/wording.ts';
 import { maxOf, sumBy } from '../../../utils/math.ts';
 import { getLongestWorkMs, getWorkMsByJob } from './load.ts';
+import { procedures } from './procedures.ts';
 import type { DistributionEvidence, DistributionFailure } from './types.ts';
 
 /* Jobs that fail in a deploy or a scale-in. */
@@ -101,7 +103,7 @@ export const killedMidRequest: DistributionFailure = {
         !isTooLong(allJobsGraceMs) && { id: 'longer-grace-period', changes: { gracePeriodMs: allJobsGraceMs } },
       ],
       advice: isTooLong(allJobsGraceMs)
-        ? 'A deploy can’t wait that long. Put such work in a durable queue, and save checkpoints so that another worker can go on.'
+        ? `A deploy can’t wait that long. ${formatProcedure(procedures['durable-queue'])}`
         : undefined,
     };
   },

@@ -13,6 +13,7 @@ export const procedures = {
   },
   'node-pool': {
     name: 'Give large pods a node pool or a priority',
+    steps: 'Reserve the pool for them, or set their priority above that of the small pods.',
     price: 'A pool can stand idle, and a priority evicts other pods, if need be against their disruption budgets.',
   },
   'restart-hung-instance': {
@@ -22,6 +23,7 @@ export const procedures = {
   },
   'replace-slow-instance': {
     name: 'Replace the slow instance',
+    steps: 'Until then, every balancing policy gives it some requests. Find out what slows it down.',
     price: 'You need enough capacity to do without it.',
   },
   'scale-sooner': {
@@ -30,10 +32,13 @@ export const procedures = {
   },
   'durable-queue': {
     name: 'Move long work to a durable queue',
+    steps: 'Save checkpoints, so that another worker can go on.',
     price: 'The client has to ask for the result.',
   },
   'replace-broken-instance': {
     name: 'Replace the instance, or roll back',
+    steps:
+      'Let clients retry idempotent requests, because a circuit breaker has to see some failures before it can act.',
     price: 'The others take its load, and you lose the evidence unless you keep its logs.',
   },
   'roll-back': {
@@ -43,14 +48,17 @@ export const procedures = {
   },
   'several-zones': {
     name: 'Run instances in several zones, and replace those that fail',
+    steps: 'Let the platform do the replacing. No setting of the load balancer helps while no instance runs.',
     price: 'Spare instances cost money, and a bad release still reaches all of them.',
   },
   'check-outside-queue': {
-    name: 'Answer the check outside the work queue',
+    name: 'Answer the health check outside the work queue',
+    steps: 'Give it a thread of its own.',
     price: 'The check no longer notices a stuck work queue.',
   },
   'answer-at-once': {
     name: 'Answer at once, and do the work from a queue',
+    steps: 'Put the job’s id into the answer.',
     price: 'The client has to ask for the result.',
   },
   'send-keepalives': {

@@ -5,6 +5,7 @@ import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import { getLeadershipStarts } from '../reasons/leadershipHistory.ts';
 import { at, findCut, findStop, pickFault } from './conditions.ts';
+import { STEP_DOWN_WITHOUT_DATA } from './procedures.ts';
 import type { LeaderElectionFailure } from './types.ts';
 
 /* Failures in which jobs pile up although there is a leader. */
@@ -55,7 +56,7 @@ export const leaderCannotWork: LeaderElectionFailure = {
         cause: `${run.capitalisedName(leader)} leads, but after ${fault.text}, it couldn’t get jobs done. The election doesn’t check whether the leader reaches its data.`,
         fault,
         advice: cuts.includes(fault)
-          ? 'Repair the network. A leader that can’t reach its data should step down, so that a standby can try. Alert on progress, not only on leadership.'
+          ? `Repair the network. ${STEP_DOWN_WITHOUT_DATA} Alert on progress, not only on leadership.`
           : 'Another leader would not help, because all of them need the same data. Repair that service, and replicate it.',
       }
     );

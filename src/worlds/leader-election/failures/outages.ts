@@ -5,6 +5,7 @@ import { at, findCut, findOutage, findStop, getCandidates, pickIncident } from '
 import { getFailoverMs } from './failover.ts';
 import { findGapParts, GAP_HARMS, getGaps, getTotalMs } from './gaps.ts';
 import { getLeaseNoun } from './leases.ts';
+import { ADD_SECOND_ROUTE, EXIT_WITHOUT_ANSWERS, REPLICATE_LOCK_SERVICE } from './procedures.ts';
 import { getLeaseChanges, REPEATED_JOBS } from './standardFixes.ts';
 import type { LeaderElectionEvidence as Evidence, LeaderElectionFailure } from './types.ts';
 
@@ -85,9 +86,7 @@ export const lockServiceUnreachable: LeaderElectionFailure = {
       cause: `After ${fault.text}, ${who} from the lock service, so nobody could hold a ${getLeaseNoun(run.parameters)}.`,
       fault,
       advice: `Stopping is the safe outcome. ${
-        isDown
-          ? 'Repair the lock service, and run it on three or five servers across zones.'
-          : 'Repair the network, and run a standby that reaches the lock service by another way.'
+        isDown ? `Repair the lock service. ${REPLICATE_LOCK_SERVICE}` : `Repair the network. ${ADD_SECOND_ROUTE}`
       }`,
       explainsMs: getTotalMs(parts),
     };
@@ -118,8 +117,7 @@ export const oneWayLink: LeaderElectionFailure = {
     return {
       cause: `After ${fault.text}, the requests of a coordinator still arrived, but the answers didn’t. So it couldn’t lead, yet it kept the ${getLeaseNoun(run.parameters)} from the standbys.`,
       fault,
-      advice:
-        'A coordinator that gets no answers should exit, so that its requests stop. Alert when the holder of the lease does no work.',
+      advice: `${EXIT_WITHOUT_ANSWERS} Alert when the holder of the lease does no work.`,
       explainsMs: getTotalMs(parts),
     };
   },

@@ -4,6 +4,7 @@ import type { FixTexts } from '../../../failures/failureTexts.ts';
 export const procedures = {
   'keep-close': {
     name: 'Keep the leader, a majority and the clients close together',
+    steps: 'Choose the region of the busiest clients. No timer shortens a round trip.',
     price: 'Losing that region then loses the quorum.',
   },
   'bring-members-back': {
@@ -58,6 +59,8 @@ export const procedures = {
   },
   'find-pauses': {
     name: 'Find what pauses the servers',
+    steps:
+      'Look for garbage collection, CPU throttling, swapping or snapshots of the virtual machine. A longer election timeout keeps the leader, but clients then wait out each pause.',
     price: 'It may take dedicated CPUs or more memory.',
   },
   'stop-leader': {

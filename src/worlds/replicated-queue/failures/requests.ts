@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs, HEADROOM, timeoutFor } from '../../../failures/formulas.ts';
 import { formatCounted, formatShare } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
@@ -7,6 +8,7 @@ import type { Params } from '../parameters.ts';
 import { getPeriodAt } from './connectivity.ts';
 import { AVAILABILITY_HARMS, RESULT_HARMS, WAIT_HARMS } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getTenures } from './leadership.ts';
+import { procedures } from './procedures.ts';
 import { getFailoverMs, getRequestMs, getRoundTripMs, getWorstMs } from './timing.ts';
 import type { RaftEvidence, RaftFailure } from './types.ts';
 
@@ -218,7 +220,7 @@ export const quorumLatency: RaftFailure = {
     return {
       cause: `${reason} round trip takes up to ${formatMs(roundTripMs)}. A write needs one from the client to the leader, and one from the leader to a majority.${change}`,
       fault,
-      advice: 'No timer shortens a round trip. Keep the leader, a majority and the busiest clients close together.',
+      advice: formatProcedure(procedures['keep-close']),
       explainsMs: (2 + extraTrips) * roundTripMs,
     };
   },

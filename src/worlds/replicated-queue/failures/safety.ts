@@ -5,6 +5,7 @@ import { TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts';
 import { microsToMs } from '../../../simulation/kernel/time.ts';
 import { type Params, ruleParameters } from '../parameters.ts';
 import { AVAILABILITY_HARMS, LOG_INVARIANTS, RESULT_HARMS } from './harmGroups.ts';
+import { procedures } from './procedures.ts';
 import type { RaftEvidence, RaftFailure } from './types.ts';
 
 /* Failures that lose committed data, or return wrong data. */
@@ -43,8 +44,7 @@ export const wipedDisk: RaftFailure = {
     return {
       cause: `Because of ${fault.text}, that server forgot its votes and the entries that it had confirmed. It still counted as a member.`,
       fault,
-      advice:
-        'Never start a member with an empty disk under its old identity. Remove it from the cluster, and add it again as a new member.',
+      advice: `Never start a member with an empty disk under its old identity. ${procedures['replace-member'].name}.`,
     };
   },
 };

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { SECOND_MS } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
@@ -6,6 +7,7 @@ import { STUCK_LIKE_SECONDS } from '../metrics/index.ts';
 import { isConflict } from '../metrics/totals.ts';
 import { ATOMIC_UPDATE, skipLocked } from './fixes.ts';
 import { findOpenLikes } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import { LINE_MS } from './transactions.ts';
 import type { SharedStateEvidence, SharedStateFailure } from './types.ts';
 
@@ -69,8 +71,7 @@ export const hotRow: SharedStateFailure = {
         `The ${apps} apps update the same row, and each keeps its lock until it commits. Updates had to wait ${formatCounted(waits.length, 'time')}.` +
         (check ? ` With “${check}”, the app that waited is then refused, and has to try again.` : ''),
       fixes: [ATOMIC_UPDATE],
-      advice:
-        'Writes to one row always take turns, so more apps don’t help. Commit right after the update, add several likes in one statement, or spread the counter over several rows.',
+      advice: `Writes to one row always take turns, so more apps don’t help. ${formatProcedure(procedures['spread-updates'])}`,
       explainsMs: waits.length * LINE_MS,
     };
   },

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import { formatMs, HEADROOM } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
@@ -7,6 +8,7 @@ import type { Params } from '../parameters.ts';
 import { LINK_MS, WEB_APP } from '../protocol/constants.ts';
 import { ATOMIC_UPDATE, CONDITIONAL_CLAIM, EXPIRING_CLAIM_ADVICE, idleTimeoutFor } from './fixes.ts';
 import { blame, isExposedTo } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import {
   findSilences,
   getCycleMs,
@@ -51,6 +53,8 @@ function workOutsideTransaction({ task }: Params): SharedStateFix | false {
   return task === 'upload' && { id: 'idempotent', changes: { idempotent: true, inbox: false } };
 }
 
+const WORK_OUTSIDE_ADVICE = formatProcedure(procedures['work-outside-transaction']);
+
 export const idleTimeoutTooShort: SharedStateFailure = {
   id: 'idle-timeout-too-short',
   harms: ['duplicates', 'duplicatesIgnored', 'overdue', 'stuckLikes'],
@@ -66,6 +70,7 @@ export const idleTimeoutTooShort: SharedStateFailure = {
       app === WEB_APP || parameters.task === 'count' ? '' : `, around a job of ${formatMs(parameters.processingMs)}`;
     const longestMs = Math.max(neededMs, getLongestSilenceMs(run));
     const idleTimeoutMs = idleTimeoutFor(longestMs);
+    const isRaisedForJob = job !== '' && fault === undefined && idleTimeoutMs !== undefined;
     const isStillShort = run.periods.at(-1)!.idleTimeoutMs === parameters.idleTimeoutMs && !fault?.hasEnded;
     return {
       cause:
@@ -75,9 +80,8 @@ export const idleTimeoutTooShort: SharedStateFailure = {
       fixes: [
         idleTimeoutMs === undefined ? workOutsideTransaction(parameters) : raiseIdleTimeout(idleTimeoutMs, parameters),
       ],
-      advice: isStillShort
-        ? 'No such transaction can commit. Do slow work outside the transaction, and keep the timeout well above what remains.'
-        : undefined,
+      advice: isStillShort ? `No such transaction can commit. ${WORK_OUTSIDE_ADVICE}` : undefined,
+      adviceWithFixes: isRaisedForJob ? `Treat a longer timeout as a stopgap. ${WORK_OUTSIDE_ADVICE}` : undefined,
     };
   },
 };

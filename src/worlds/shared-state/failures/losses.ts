@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { timeLink } from '../../../narration/wording.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import { BROKER } from '../../shared/addresses.ts';
@@ -5,6 +6,7 @@ import { DATABASE } from '../protocol/constants.ts';
 import type { Entry } from '../types.ts';
 import { EXPIRING_CLAIM_ADVICE, expiringClaim, getLongestJobSilenceMs, idleTimeoutFor } from './fixes.ts';
 import { blame, exposureAt, findDroppedJobs, formatInterruption, isDataDisk, STOP_FAULTS, STOP_KINDS } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import type { SharedStateEvidence, SharedStateFailure } from './types.ts';
 
 /* Committed work that nobody will finish, and committed data that is gone. */
@@ -70,8 +72,7 @@ export const missedSlot: SharedStateFailure = {
         `${run.capitalisedName(claim.data.by)} inserted the row for time slot ${itemId}, and ${formatInterruption(interruption)}. ` +
         'The row says only that a run began, so no app repeats it.',
       fault,
-      advice:
-        'If every run matters, insert the job into an outbox in the same transaction as the slot. Or record when a run ends, and take over slots that never did.',
+      advice: formatProcedure(procedures['take-over-runs']),
     };
   },
 };

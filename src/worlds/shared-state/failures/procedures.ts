@@ -12,6 +12,8 @@ export const procedures = {
   },
   'take-over-runs': {
     name: 'Record when a run ends, and take over those that don’t',
+    steps:
+      'You need this only if every run matters. You can instead insert the job into an outbox, in the same transaction as the time slot.',
     price: 'A slow run can be taken over too, so make it idempotent.',
   },
   'minimum-lock-time': {
@@ -71,6 +73,7 @@ export const procedures = {
   },
   'work-outside-transaction': {
     name: 'Do slow work outside the transaction',
+    steps: 'Keep the idle timeout well above what remains.',
     price: 'The job then needs a claim that expires.',
   },
   'retry-transaction': {
@@ -99,6 +102,7 @@ export const procedures = {
   },
   'spread-updates': {
     name: 'Batch the updates, or spread them over several rows',
+    steps: 'In either case, commit right after the update.',
     price: 'Reads must add the rows up.',
   },
   'hold-briefly': {

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import {
   batchSizeFor,
@@ -18,6 +19,7 @@ import type { MemberAssignment } from '../protocol/facts.ts';
 import { CUSTOMERS } from '../protocol/partitioner.ts';
 import { formatPartition, listPartitions, type Partition } from '../protocol/records.ts';
 import type { AnyEntry } from '../types.ts';
+import { procedures } from './procedures.ts';
 import { getLongestBatchMs, getRecordMs, KAFKA_DEFAULTS, maxBy } from './timing.ts';
 import { type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -138,8 +140,7 @@ function planCapacity(run: StreamsEvidence, { key }: Pick<Params, 'key'>) {
   return { consumers: count, partitions: Math.max(partitions, count) };
 }
 
-const FASTER_HANDLER =
-  'Make each record cheaper, such as by saving a batch’s results at once, or process several keys side by side in each consumer.';
+const FASTER_HANDLER = formatProcedure(procedures['cheaper-records']);
 
 export const hotPartition: StreamsFailure = {
   id: 'hot-partition',
@@ -192,6 +193,7 @@ export const batchTooSmall: StreamsFailure = {
     return {
       cause: `A poll returns at most ${formatCounted(parameters.maxPollRecords, 'record')}, and a record takes ${formatMs(recordMs)}. Each batch also costs ${formatMs(tripsMs)} of round trips, and with those the consumers can’t keep up.`,
       fixes: [{ id: 'larger-batch', changes: { maxPollRecords } }],
+      adviceWithFixes: formatProcedure(procedures['commit-less-often']),
       explainsMs,
     };
   },

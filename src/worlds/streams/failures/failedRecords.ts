@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { timeLink } from '../../../narration/wording.ts';
@@ -5,6 +6,7 @@ import { BACKOFF_MS, MAX_FAILURES, RETRY_DELAY_MS } from '../protocol/constants.
 import { formatPartition } from '../protocol/records.ts';
 import { findAppend, findForward, isAboutPhoto } from '../reasons/history.ts';
 import type { Entry } from '../types.ts';
+import { procedures } from './procedures.ts';
 import { getDurationMs, getLongestBatchMs, getWaits, maxBy } from './timing.ts';
 import { type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -65,6 +67,7 @@ export const transientDeadLettered: StreamsFailure = {
     return {
       cause: `Record ${itemId} became a dead letter after ${formatCounted(failures, 'attempt')}, but attempt ${poisonFailures + 1} would have succeeded.`,
       fixes: [poisonFailures < MAX_FAILURES && RETRY_TOPIC_FIX, getRetryInPlace(run)],
+      adviceWithFixes: 'Retry in place before you use a retry topic, because that keeps the order.',
     };
   },
 };
@@ -136,8 +139,7 @@ export const retryBreaksOrder: StreamsFailure = {
     return {
       cause: `${earlier.customer}’s record ${earlier.itemId} failed, and went to the retry topic. Its partition went on, so record ${later.itemId} overtook it.`,
       fixes: [getRetryInPlace(run)],
-      advice:
-        'That is the price of not blocking the partition. Give records a version, and let the storage ignore older ones.',
+      advice: `That is the price of not blocking the partition. ${formatProcedure(procedures['version-records'])}`,
     };
   },
 };

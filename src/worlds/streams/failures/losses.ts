@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { DAY_MS, formatMs, HEADROOM } from '../../../failures/formulas.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { timeLink } from '../../../narration/wording.ts';
@@ -11,6 +12,7 @@ import { isAboutPhoto, isAt } from '../reasons/history.ts';
 import type { Entry } from '../types.ts';
 import { OFFSET_WITH_RESULT } from './duplicates.ts';
 import { findOvertaking, getRetryInPlace } from './failedRecords.ts';
+import { procedures } from './procedures.ts';
 import { findExitFault } from './removals.ts';
 import { type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -137,8 +139,7 @@ export const logLost: StreamsFailure = {
       fault && {
         fault,
         cause: `${capitalize(fault.text)} destroyed the only copy of the log.`,
-        advice:
-          'Keep three replicas of each partition, and let producers wait for two of them. Lockstep’s broker has no replicas.',
+        advice: `${formatProcedure(procedures['keep-replicas'])} Lockstep’s broker has no replicas.`,
       }
     );
   },

@@ -24,6 +24,7 @@ export const procedures = {
   },
   'version-records': {
     name: 'Give records a version, and ignore older ones',
+    steps: 'Let the storage compare the versions, in the same operation as the write.',
     price: 'The producer must number each key’s records, and each must carry the whole state.',
   },
   'skip-record': {
@@ -35,12 +36,13 @@ export const procedures = {
   },
   'repair-broker': {
     name: 'Repair the broker or the network, and replicate the broker',
+    steps: 'No consumer setting helps. With replicas, another broker takes over from a failed one.',
     price: 'Replicas cost machines, and a failover still takes seconds.',
   },
   'bound-handler': {
     name: 'Bound the handler, or pause the partitions',
     steps:
-      'Give each call in the handler a timeout. For long work or an outage of the storage, pause the partitions, work on another thread, keep polling, and resume afterwards. Turn auto-commit off first, or it commits records that are still being processed, and a crash loses them.',
+      'Give each call in the handler a timeout. For long work or an outage of the storage, first turn auto-commit off, or it commits records that are still being processed, and a crash loses them. Then pause the partitions, work on another thread, keep polling, and resume afterwards.',
     price: 'You have to commit the offsets yourself, and to handle a rebalance during the work.',
   },
   'remove-static-member': {
@@ -57,18 +59,22 @@ export const procedures = {
   },
   'cheaper-records': {
     name: 'Make each record cheaper',
+    steps: 'For example, save a batch’s results at once. Or process several keys side by side in each consumer.',
     price: 'Parallel work inside a consumer makes order and commits harder.',
   },
   'replace-slow-consumer': {
     name: 'Find what slows it down, or replace it',
+    steps: 'Alert on the lag of each partition, because the total hides one slow consumer.',
     price: 'Replacing it causes a rebalance.',
   },
   'commit-less-often': {
     name: 'Commit less often, or asynchronously',
+    steps: 'This also works with Confluent’s .NET consumer, which has no batch to enlarge.',
     price: 'A crash repeats more records.',
   },
   'alert-on-growth': {
     name: 'Alert on lag that keeps growing',
+    steps: 'Or alert on the age of the oldest unprocessed record.',
     price: 'The alert fires later.',
   },
   'raise-retention-first': {

@@ -85,6 +85,8 @@ const hasRevoked = (rebalances: readonly Rebalance[], run: StreamsEvidence): boo
     .all('partitionsRevoked', ({ data }) => data.reason === 'rebalance' || data.reason === 'moved')
     .some(({ id }) => rebalances.some(({ start }) => start === run.last('rebalanceStarted', (other) => other.id < id)));
 
+const CONSUMER_PROTOCOL_ADVICE = 'With Kafka 4’s `group.protocol=consumer`, a rebalance doesn’t stop the whole group.';
+
 export const restartRebalances: StreamsFailure = {
   id: 'restart-rebalances',
   harms: ['revocations', ...WAITS],
@@ -109,6 +111,7 @@ export const restartRebalances: StreamsFailure = {
         isWait && getWorstWaitMs(run, harmId) < HEADROOM * downtimeMs
           ? 'Static members would avoid the rebalances, but their partitions would wait for the whole restart. Make the restarts quicker first.'
           : undefined,
+      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
       explainsMs: getStandstillMs(rebalances, run),
     };
   },
@@ -164,12 +167,13 @@ export const slowRebalance: StreamsFailure = {
     return {
       cause: `The rebalance that began ${timeLink(start)} ${length}, because ${run.name(consumer)} was busy with ${work}. A member rejoins only in a poll, and the group waits for that up to the max poll interval of ${formatMs(maxPollIntervalMs)}.`,
       fixes: [
-        staticMembers && { ...staticMembers, measuredBy },
         maxPollRecords < batch.size && { id: 'smaller-batch', changes: { maxPollRecords } },
+        staticMembers && { ...staticMembers, measuredBy },
         { ...COOPERATIVE, measuredBy },
       ],
       advice:
         'Static members or the cooperative assignor keep the other members working, but the busy one’s own records wait in any case. Give the handler a timeout, or move long work out of the poll loop.',
+      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
       explainsMs: durationMs,
     };
   },
@@ -206,6 +210,7 @@ export const eagerRebalance: StreamsFailure = {
       cause: `A rebalance began ${timeLink(start)}. With the ${assignor} assignor, every member gives up all its partitions for it, even those that it gets back.`,
       fixes: [COOPERATIVE],
       advice: harmId === 'revocations' ? 'In this run, most of them had to move anyway.' : undefined,
+      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
       explainsMs: getStandstillMs(getRebalances(run), run),
     };
   },

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import { formatMs, HEADROOM } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
@@ -13,6 +14,7 @@ import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../protocol/constants.ts';
 import { commitsAutomatically } from '../protocol/consumerCommit.actions.ts';
 import type { Entry } from '../types.ts';
 import { describeLimit, IDEMPOTENT, OFFSET_WITH_RESULT } from './duplicates.ts';
+import { procedures } from './procedures.ts';
 import { findByTrigger, findExitFault, findRemovals, getRemovals } from './removals.ts';
 import { getShorterSession } from './timeouts.ts';
 import { getDurationMs, getLongestBatchMs, getRecordMs, getWaits, KAFKA_DEFAULTS, maxBy } from './timing.ts';
@@ -46,14 +48,13 @@ export const uncommittedLag: StreamsFailure = {
     return {
       cause: `The lag counts from the committed offsets, and the consumers commit only every ${formatMs(parameters.autoCommitMs)}. Of the ${formatCounted(lag, 'record')} in the lag, ${doneCount} are already processed.`,
       fixes: [parameters.autoCommitMs > autoCommitMs && { id: 'commit-more-often', changes: { autoCommitMs } }],
-      advice:
-        'The consumers are not behind. Alert on a lag that keeps growing, or on the age of the oldest unprocessed record.',
+      advice: `The consumers are not behind. ${formatProcedure(procedures['alert-on-growth'])}`,
     };
   },
 };
 
 const SINK_ADVICE =
-  'Repair the storage or the way to it. While it is away, pause the partitions and keep polling, so that the consumer stays in the group.';
+  'Repair the storage or the way to it. Give each call to it a timeout, or pause the partitions and keep polling while it is away, so that the consumer stays in the group.';
 
 export const blockedHandler: StreamsFailure = {
   id: 'blocked-handler',
@@ -72,6 +73,7 @@ export const blockedHandler: StreamsFailure = {
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. A consumer doesn’t go on until the album has saved its result.${sequel ?? ''}`,
       fixes: harmId === 'duplicates' ? [IDEMPOTENT, OFFSET_WITH_RESULT] : [],
       advice: SINK_ADVICE,
+      adviceWithFixes: `Making the repeats harmless doesn’t end the hang. ${SINK_ADVICE}`,
       explainsMs: fault.durationMs + getRecoveryMs(run),
     };
   },
@@ -92,8 +94,7 @@ export const brokerUnreachable: StreamsFailure = {
     return {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. ${need}`,
-      advice:
-        'No consumer setting helps. Repair the network or the broker. With replicas, another broker takes over from a failed one; Lockstep has only one.',
+      advice: `${formatProcedure(procedures['repair-broker'])} Lockstep has only one broker.`,
       explainsMs: fault.durationMs + getRecoveryMs(run),
     };
   },
@@ -203,8 +204,7 @@ export const slowConsumer: StreamsFailure = {
     return {
       fault,
       cause: `${capitalize(fault.text)} ${effect}. The group assigns partitions by their number, so a slow member keeps its share.`,
-      advice:
-        'Find out what slows it down, or replace it. Alert on the lag of each partition, because the total hides it.',
+      advice: formatProcedure(procedures['replace-slow-consumer']),
       explainsMs: fault.durationMs + run.longestJobMs,
     };
   },

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs, roundUp, timeoutFor } from '../../../failures/formulas.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
@@ -17,6 +18,7 @@ import {
   getQueueTripMs,
   isVictim,
 } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import { attemptsFor, keepDeadLetters, MIN_DELIVERIES } from './retryFixes.ts';
 import type { WorkQueueEvidence, WorkQueueFailure } from './types.ts';
 import { heartbeatFor, MAX_VISIBILITY_MS, renewsInTime } from './visibility.ts';
@@ -178,7 +180,7 @@ export const deadLetteredPoison: WorkQueueFailure = {
     const firstMs = (id: number) => run.attempts.find(({ jobId }) => jobId === id)!.fromMs;
     return {
       cause: `${capitalize(formatJobs([...ids]))} ${ids.size === 1 ? 'is a poison message' : 'are poison messages'}: every attempt failed.${limit ? ` The limit is ${limit}.` : ''}`,
-      advice: 'That is what the dead-letter queue is for. Fix the handler or the data, then redrive.',
+      advice: `That is what the dead-letter queue is for. ${formatProcedure(procedures.redrive)}`,
       explainsMs: maxOf(poison.map((letter) => getEntryMs(letter) - firstMs(letter.data.itemId))),
     };
   },

@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { SILENCING_FAULTS } from '../../../failures/faults.ts';
 import { capacityFor, formatMs, HEADROOM, SECOND_MS } from '../../../failures/formulas.ts';
 import { formatCounted, formatRate } from '../../../format/format.ts';
@@ -15,6 +16,7 @@ import {
   getPlainJobMs,
   oncePerRun,
 } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import type { WorkQueueDetection, WorkQueueEvidence, WorkQueueFailure, WorkQueueFix } from './types.ts';
 
 /* Jobs wait although nothing fails: the workers are too few, or can't get at them. */
@@ -216,7 +218,7 @@ export const burst: WorkQueueFailure = {
     const { count, workers, totalMs, drainMs } = found;
     return ifOldestFits(run, harmId, {
       cause: `${formatCounted(count, 'job')} arrived ${totalMs > 0 ? `within ${formatMs(totalMs)}` : 'at once'}. With ${formatCounted(workers, 'worker')}, they take about ${formatMs(drainMs)}.`,
-      advice: 'A queue is meant to absorb that. If urgent jobs must not wait, give bulk work a queue of its own.',
+      advice: `A queue is meant to absorb that. ${formatProcedure(procedures['bulk-queue'])}`,
       explainsMs: drainMs,
     });
   },

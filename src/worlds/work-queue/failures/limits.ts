@@ -1,3 +1,4 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { capacityFor, formatMs, SECOND_MS } from '../../../failures/formulas.ts';
 import { formatCounted, formatRate } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
@@ -9,6 +10,7 @@ import { getStoreLimit } from '../protocol/tokenBucket.ts';
 import { WAITS } from './capacity.ts';
 import { formatLimit, getRateLimitedAttempts } from './failedAttempts.ts';
 import { findMax, getDeliveries, getHoldMs, isVictim } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import type { WorkQueueEvidence, WorkQueueFailure } from './types.ts';
 
 /* A rate limit that is exceeded or too tight, and one tenant who takes all the workers. */
@@ -110,7 +112,7 @@ export const noisyTenant: WorkQueueFailure = {
           trades: ['timeInSystemP95Ms'],
         },
       ],
-      advice: 'Give bulk work a queue of its own. More workers only shorten the wait, until the next import is larger.',
+      advice: formatProcedure(procedures['bulk-queue']),
     };
   },
 };

@@ -3,10 +3,10 @@ import { formatCounted } from '../../../format/format.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { formatJobs } from '../../../narration/wording.ts';
 import { capitalize } from '../../../utils/text.ts';
-
 import { addWorkers, findOverload } from './capacity.ts';
 import { getFailedAttempts, getPoisonIds, getTransientRate } from './failedAttempts.ts';
 import { getDeliveries, getHoldMs, isVictim } from './jobs.ts';
+import { REPLICATE_JOBS } from './procedures.ts';
 import { attemptsFor, keepDeadLetters, MAX_RETENTION_MS, raiseLimits, USUAL_DELIVERIES } from './retryFixes.ts';
 import { findInterruptions, waitForJobs } from './stops.ts';
 import type { WorkQueueFailure } from './types.ts';
@@ -129,7 +129,7 @@ export const queueDataLost: WorkQueueFailure = {
       fault && {
         cause: `${capitalize(fault.text)} held the only copy of its jobs.`,
         fault,
-        advice: 'Use a queue that replicates its jobs, or keep them in an outbox until they are done.',
+        advice: REPLICATE_JOBS,
       }
     );
   },

@@ -1,9 +1,13 @@
 import type { FixTexts } from '../../../failures/failureTexts.ts';
 
+/* Steps that a detector's advice quotes without the rest of their procedure. */
+export const REPLICATE_JOBS = 'Use a queue that replicates its jobs, or keep them in an outbox until they are done.';
+
 /** The fixes that the simulation has no setting for. */
 export const procedures = {
   outbox: {
     name: 'Write each job to an outbox',
+    steps: 'Let a relay send it when the queue is back. Retries in memory bridge only a short outage.',
     price: 'Jobs wait for the relay, and can be sent twice.',
     recipe: 'outbox',
     shows: ['db.Outbox.Add', 'INSERT INTO outbox'],
@@ -15,8 +19,7 @@ export const procedures = {
   },
   'keep-replicas': {
     name: 'Replicate the data, and keep backups',
-    steps:
-      'Copy the data out first, because adding a volume restarts the store. Turn on persistence too: a Redis primary that restarts empty also empties its replicas.',
+    steps: `Copy the data out first, because adding a volume restarts the store. Turn on persistence too: a Redis primary that restarts empty also empties its replicas. ${REPLICATE_JOBS}`,
     price: 'Each write waits for a second copy, or a failover can lose the newest ones. Restores need practice.',
   },
   'await-confirmation': {
@@ -71,10 +74,12 @@ export const procedures = {
   },
   'restart-workers': {
     name: 'Restart the workers, and alert on the age of the oldest job',
+    steps: 'Run at least two workers, so that one crash doesn’t stop the work.',
     price: 'The backlog then arrives at the dependencies at full speed.',
   },
   'bulk-queue': {
     name: 'Give bulk work a queue of its own',
+    steps: 'Do this if urgent jobs must not wait. More workers only shorten the wait, until the next burst is larger.',
     price: 'There are two queues to run and to watch.',
   },
   'spread-starts': {
@@ -83,6 +88,7 @@ export const procedures = {
   },
   checkpoints: {
     name: 'Save checkpoints, or split the job',
+    steps: 'Another worker can then continue where the first one stopped.',
     price: 'Each step must be safe to repeat.',
   },
 } as const satisfies FixTexts;

@@ -18,6 +18,7 @@ import {
   keepFatal,
 } from './failedAttempts.ts';
 import { findMax, getFailureReason, getHoldMs, isVictim } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import { attemptsFor, attemptsToOutlast, backOff, keepGivenUp, raiseLimits, USUAL_DELIVERIES } from './retryFixes.ts';
 import type { WorkQueueAttempt, WorkQueueEvidence, WorkQueueFailure, WorkQueueFix } from './types.ts';
 
@@ -25,8 +26,7 @@ import type { WorkQueueAttempt, WorkQueueEvidence, WorkQueueFailure, WorkQueueFi
 
 const HARMS = ['lost', 'deadLettered', 'open', 'timeInSystemP95Ms', 'retries'] as const;
 
-const LONG_OUTAGE_ADVICE =
-  'Retries can’t bridge an outage this long. Stop the workers until it ends, and redrive the dead letters afterwards.';
+const LONG_OUTAGE_ADVICE = `Retries can’t bridge an outage this long. ${procedures['stop-workers'].name}.`;
 
 const retriesWithoutWait = ({ retryStrategy }: Params) => retryStrategy === 'immediate' || retryStrategy === 'requeue';
 

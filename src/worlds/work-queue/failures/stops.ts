@@ -1,9 +1,11 @@
+import { formatProcedure } from '../../../failures/advice.ts';
 import { formatMs, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../failures/formulas.ts';
 import { getEntryMs } from '../../../narration/runEvents.ts';
 import { timeLink } from '../../../narration/wording.ts';
 import type { Params } from '../parameters.ts';
 import { acksBeforeWork } from '../protocol/worker.ts';
 import { getAttemptMs, getDeliveries, getHoldMs, getLongestJobMs, isVictim, timeoutWithin } from './jobs.ts';
+import { procedures } from './procedures.ts';
 import type { WorkQueueEvidence, WorkQueueFailure, WorkQueueFix } from './types.ts';
 
 /* A deploy or a scale-in stops a worker in the middle of a job. */
@@ -25,8 +27,7 @@ const HARMS = [
   'recognised',
 ] as const;
 
-const CHECKPOINT_ADVICE =
-  'No deploy can wait for a job this long. Save checkpoints so that another worker can continue it, or split it into shorter jobs.';
+const CHECKPOINT_ADVICE = `No deploy can wait for a job this long. ${formatProcedure(procedures.checkpoints)}`;
 
 const graceFor = (ms: number): number => timeoutWithin([FARGATE_LIMIT_MS], ms);
 

@@ -31,11 +31,18 @@ export const databases: UnsimulatedFailures = {
     ],
     errorTexts: [
       { text: 'duplicate key value violates unique constraint', source: 'seen on PostgreSQL 18.6' },
-      { text: 'SQLSTATE 23505', source: 'pgx, `PgError.Error`, read in copies of its source' },
+      {
+        text: 'SQLSTATE 23505',
+        source: 'https://github.com/jackc/pgx/blob/0f7b95c3a4501e136cc1cccec0ba63de514e259e/pgconn/errors.go',
+      },
       { text: 'PG::UniqueViolation', source: 'https://github.com/exercism/exercism/issues/2412' },
       { text: 'Cannot insert duplicate key row in object', source: 'SQL Server’s documentation of error 2601' },
       { text: 'Violation of UNIQUE KEY constraint', source: 'SQL Server’s documentation of error 2627' },
-      { text: 'get() returned more than one', source: 'Django, `QuerySet.get`, read in copies of its source' },
+      {
+        text: 'get() returned more than one',
+        source:
+          'https://github.com/django/django/blob/002dbd16b4453fc9c89533002ab17189a8122e70/django/db/models/query.py',
+      },
     ],
     page: {
       group: 'twice',
@@ -159,7 +166,7 @@ export const databases: UnsimulatedFailures = {
         source: 'https://github.com/sqlalchemy/sqlalchemy/blob/f35da7e2b9/lib/sqlalchemy/pool/impl.py#L166',
       },
       { text: 'sorry, too many clients already', source: 'seen on PostgreSQL 18.6' },
-      { text: 'remaining connection slots are reserved', source: 'the PostgreSQL 18.6 binary' },
+      { text: 'remaining connection slots are reserved', source: 'PostgreSQL 18.6' },
     ],
     page: {
       group: 'errors',

@@ -99,8 +99,16 @@ export const services: UnsimulatedFailures = {
         source:
           'https://github.com/App-vNext/Polly/blob/173d6d1d/src/Polly.Core/CircuitBreaker/BrokenCircuitException.cs#L15',
       },
-      { text: 'is OPEN and does not permit further calls', source: 'Resilience4j, `CallNotPermittedException.java`' },
-      { text: 'CallNotPermittedException', source: 'Resilience4j, `CallNotPermittedException.java`' },
+      {
+        text: 'is OPEN and does not permit further calls',
+        source:
+          'https://github.com/resilience4j/resilience4j/blob/1759cbd424aeace50a0cc87af883882c90045571/resilience4j-circuitbreaker/src/main/java/io/github/resilience4j/circuitbreaker/CallNotPermittedException.java',
+      },
+      {
+        text: 'CallNotPermittedException',
+        source:
+          'https://github.com/resilience4j/resilience4j/blob/1759cbd424aeace50a0cc87af883882c90045571/resilience4j-circuitbreaker/src/main/java/io/github/resilience4j/circuitbreaker/CallNotPermittedException.java',
+      },
     ],
     page: {
       group: 'errors',
@@ -124,8 +132,15 @@ export const services: UnsimulatedFailures = {
       'Memory grows for hours, and then the container restarts',
     ],
     errorTexts: [
-      { text: 'OOMKilled', source: 'containerd’s CRI plugin, `oomExitReason`' },
-      { text: 'Memory cgroup out of memory', source: 'Linux, `mm/oom_kill.c`' },
+      {
+        text: 'OOMKilled',
+        source:
+          'https://github.com/containerd/containerd/blob/196b610d90f67b2e614f7aa3c4a829d7bb6f8ec8/internal/cri/server/helpers.go',
+      },
+      {
+        text: 'Memory cgroup out of memory',
+        source: 'https://github.com/torvalds/linux/blob/82c1388f1d80463287f6d2e4a1afbdbe4e3b536f/mm/oom_kill.c',
+      },
       {
         text: 'Worker exited prematurely: signal 9 (SIGKILL)',
         source: 'https://github.com/celery/billiard/blob/bd2f803/billiard/pool.py#L1266',
@@ -159,14 +174,14 @@ export const services: UnsimulatedFailures = {
       'CrashLoopBackOff without any error in the log since we lowered the CPU limit',
     ],
     errorTexts: [
-      { text: 'failed startup probe, will be restarted', source: 'the kubelet 1.34.3 binary' },
-      { text: 'Startup probe failed', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
+      { text: 'failed startup probe, will be restarted', source: 'kubelet 1.34.3' },
+      { text: 'Startup probe failed', source: 'kubelet 1.34.3', isAmbiguous: true },
       {
         text: 'Liveness probe failed: … connection refused',
-        source: 'the kubelet 1.34.3 binary, and the system’s error text',
+        source: 'kubelet 1.34.3, and the system’s error text',
       },
-      { text: 'failed liveness probe, will be restarted', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
-      { text: 'Back-off restarting failed container', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
+      { text: 'failed liveness probe, will be restarted', source: 'kubelet 1.34.3', isAmbiguous: true },
+      { text: 'Back-off restarting failed container', source: 'kubelet 1.34.3', isAmbiguous: true },
     ],
     page: {
       group: 'restarts',

@@ -1,12 +1,13 @@
 import type { FixTexts } from '../../../failures/failureTexts.ts';
 
 const RETRY_PRICE =
-  'A request can run twice, so it must be idempotent. The budget keeps retries from overloading the other workers, so some clients get no second try.';
+  'A request can run twice, so it must be idempotent. A retry budget keeps retries from overloading the other workers, so some clients get no second try.';
 
 export const fixTexts = {
   'prestop-wait': {
     name: 'Keep serving until the load balancer knows',
-    steps: 'The deploy that adds the hook still stops the old pods without it, so choose a quiet time.',
+    steps:
+      'Add a preStop hook that waits until the load balancer has removed the instance. The deploy that adds the hook still stops the old pods without it, so choose a quiet time.',
     price:
       'Each stop takes that much longer. The hook counts against the grace period, and a real routing delay varies, so measure it.',
     recipe: 'graceful-shutdown',
@@ -27,7 +28,7 @@ export const fixTexts = {
   'circuit-breaker': {
     name: 'Add a circuit breaker for each worker',
     price:
-      'The other workers take its load, and each test job still fails. A fault that all workers share ejects all of them, so limit how many may be out.',
+      'The other workers take its load, and each trial request still fails. A fault that all workers share ejects all of them, so limit how many may be out.',
     recipe: 'circuit-breaker',
     shows: ['SetPassive', 'AddCircuitBreaker', 'CircuitBreaker.of'],
   },
@@ -37,7 +38,7 @@ export const fixTexts = {
   },
   'shorter-break': {
     name: 'Test an ejected worker sooner',
-    price: 'While a worker is still broken, more test jobs fail.',
+    price: 'While a worker is still broken, more trial requests fail.',
   },
   'lower-healthy-threshold': {
     name: 'Take a worker back after fewer checks',
@@ -134,6 +135,7 @@ export const fixTexts = {
   },
   'shared-queue': {
     name: 'Keep the jobs in one shared queue',
+    steps: 'Let the load balancer hold the waiting requests, and give each to the next free worker.',
     price:
       'A worker idles for a round trip between two jobs, which can take more workers. The waiting jobs are lost if the load balancer crashes.',
   },

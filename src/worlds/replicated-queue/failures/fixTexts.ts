@@ -30,7 +30,7 @@ export const fixTexts = {
   'idempotency-key': {
     name: 'Retry with an idempotency key',
     price:
-      'The cluster must store each key in the same log entry as its effect, and keep it as long as a client may retry. Without a quorum, clients wait instead of failing.',
+      'The receiver must store each key in the same write as its effect, and keep it as long as a client may retry. During an outage, clients wait instead of failing.',
     recipe: 'idempotency-key',
     shows: ['Idempotency-Key', 'ON CONFLICT (idempotency_key)'],
   },
@@ -100,7 +100,7 @@ export const fixTexts = {
   },
   'longer-client-timeout': {
     name: 'Raise the client timeout',
-    price: 'A client takes longer to give up on a crashed leader.',
+    price: 'A client takes longer to give up on a crashed server.',
   },
   'shorter-timers': {
     name: 'Shorten the election timeout',

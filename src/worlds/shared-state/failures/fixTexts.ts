@@ -27,7 +27,7 @@ export const fixTexts = {
     shows: ['IsolationLevel.Snapshot'],
   },
   'expiring-claim': {
-    name: 'Let each claim expire after twice the job',
+    name: 'Let each claim expire after twice the job time',
     price:
       'A job that outlasts its claim is taken again, so it must be idempotent. After a crash, it waits for the expiry.',
     recipe: 'claim/expiring',
@@ -62,6 +62,7 @@ export const fixTexts = {
   },
   'send-after-commit': {
     name: 'Send the job after the commit',
+    steps: 'It prevents a job without its row, but not a row without its job.',
     price: 'A crash between the commit and the send loses the job. Only an outbox closes that gap.',
   },
   outbox: {
@@ -87,10 +88,11 @@ export const fixTexts = {
   'longer-idle-timeout': {
     name: 'Raise the idle transaction timeout',
     price:
-      'A failed app keeps its locks for that long, and long transactions hold back vacuum. Raise it only for this role or session, or move the slow work out of the transaction.',
+      'A failed app keeps its locks for the whole timeout, and long transactions hold back vacuum. Raise it only for this role or session, or move the slow work out of the transaction.',
   },
   'idle-timeout': {
     name: 'End idle transactions sooner',
+    steps: 'In PostgreSQL, set `idle_in_transaction_session_timeout`.',
     price:
       'A healthy transaction that is silent for longer is rolled back too, and its work is repeated. Set it for the app’s role, so that it spares migrations and batch jobs.',
   },

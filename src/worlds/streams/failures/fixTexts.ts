@@ -2,14 +2,14 @@ import type { FixTexts } from '../../../failures/failureTexts.ts';
 
 export const fixTexts = {
   'longer-retention': {
-    name: 'Keep records longer, and reset to the earliest',
+    name: 'Keep records longer, and fall back to the earliest',
     steps:
       'Do this first, because the deletion goes on. Raise `retention.ms`, and `retention.bytes` if it is set. Check that the disks have room, because a full disk stops its broker.',
     price:
       'The log needs more disk space, and a new group replays all of it. The group is still behind, so alert on the lag.',
   },
   'reset-earliest': {
-    name: 'Reset to the earliest offset',
+    name: 'Fall back to the earliest offset',
     steps:
       'Set `auto.offset.reset=earliest`. It applies only when the group has no valid offset, so it doesn’t bring back what has been skipped.',
     price: 'Deleted records stay lost. A new group, or one whose offsets have expired, replays the whole log.',
@@ -50,7 +50,7 @@ export const fixTexts = {
   'offset-with-result': {
     name: 'Save the offset with the result',
     steps:
-      'When a partition is assigned, start after the saved offset. The check also refuses a deliberate replay until you lower that offset, and it doesn’t cover a new group id.',
+      'When a partition is assigned, start after the saved offset, and write only records beyond it. That check also refuses a deliberate replay until you lower that offset, and it doesn’t cover a new group id.',
     price: 'Results and offsets must be in one database. Effects outside it, such as emails, can still repeat.',
     recipe: 'offsets-in-storage',
     shows: ['INSERT INTO offsets', 'o.Last < offset'],
@@ -79,7 +79,7 @@ export const fixTexts = {
     name: 'Raise the session timeout',
     steps:
       'Stay within the broker’s limits for the session, 6 s to 30 min by default, or the consumer can’t join. Confluent’s .NET client also needs a max poll interval at least as long. With `group.protocol=consumer`, the brokers hold these settings.',
-    price: 'After a crash, the consumer’s partitions wait that long for a new owner.',
+    price: 'After a crash, the consumer’s partitions wait a whole session timeout for a new owner.',
   },
   'shorter-session': {
     name: 'Lower the session timeout',
@@ -90,7 +90,7 @@ export const fixTexts = {
   'shorter-heartbeat': {
     name: 'Send heartbeats more often',
     steps:
-      'Stay within the broker’s limits for the session, 6 s to 30 min by default, or the consumer can’t join. Confluent’s .NET client also needs a max poll interval at least as long. With `group.protocol=consumer`, the brokers hold these settings.',
+      'Keep `heartbeat.interval.ms` at a third of the session timeout or less. With `group.protocol=consumer`, the brokers hold this setting.',
     price: 'The coordinator gets more requests.',
   },
   'shorter-lease': {
@@ -121,6 +121,7 @@ export const fixTexts = {
   },
   'dynamic-members': {
     name: 'Turn static members off',
+    steps: 'It helps only if a consumer stops cleanly. A killed one keeps its partitions until its session expires.',
     price: 'Every restart causes two rebalances again.',
   },
   'cooperative-assignor': {
@@ -133,14 +134,15 @@ export const fixTexts = {
     shows: ['CooperativeSticky'],
   },
   'key-by-entity': {
-    name: 'Use the customer as the key',
+    name: 'Use the entity’s id as the key',
+    steps: 'Choose the entity whose records must stay in order, such as the customer.',
     price:
-      'A busy customer makes a hot partition. During the switch, old and new records of a customer are in different partitions.',
+      'A busy entity makes a hot partition. During the switch, old and new records of an entity are in different partitions.',
   },
   'finer-key': {
     name: 'Use a finer key',
     steps: 'It spreads only new records. The existing backlog stays in the hot partition.',
-    price: 'A customer’s records no longer stay in order.',
+    price: 'Records that shared the old key no longer stay in order.',
     recipe: 'partitions',
     shows: ['Key = photoId'],
   },
@@ -148,7 +150,7 @@ export const fixTexts = {
     name: 'Use a finer key, and add consumers',
     steps: 'It spreads only new records. The existing backlog stays in the hot partition.',
     price:
-      'A customer’s records no longer stay in order. More consumers cost more, and added partitions can never be removed.',
+      'Records that shared the old key no longer stay in order. More consumers cost more, and added partitions can never be removed.',
     recipe: 'partitions',
     shows: ['Key = photoId'],
   },

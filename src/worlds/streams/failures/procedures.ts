@@ -65,7 +65,7 @@ export const procedures = {
   'replace-slow-consumer': {
     name: 'Find what slows it down, or replace it',
     steps: 'Alert on the lag of each partition, because the total hides one slow consumer.',
-    price: 'Replacing it causes a rebalance.',
+    price: 'In a stream, replacing it causes a rebalance.',
   },
   'commit-less-often': {
     name: 'Commit less often, or asynchronously',

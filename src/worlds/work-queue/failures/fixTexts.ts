@@ -43,7 +43,7 @@ export const fixTexts = {
   'ack-after-work': {
     name: 'Delete a job only after its work',
     steps:
-      'Set a delivery limit and a dead-letter queue first, or a job that crashes its worker comes back again and again.',
+      'Set a delivery limit and a dead-letter queue first, or a job that crashes its worker comes back again and again. Celery needs both `acks_late` and `task_reject_on_worker_lost`.',
     price:
       'A job can now run twice, so its idempotency key and its effect must commit together. Somebody has to look after the dead letters.',
     recipe: 'ack-after-work',
@@ -151,13 +151,14 @@ export const fixTexts = {
     name: 'Use a fair queue',
     steps: 'It can’t hold back jobs that were sent without their tenant, so it doesn’t help with today’s backlog.',
     price:
-      'Each job must name its tenant, and the import finishes later. Where the broker has none, use a second queue.',
+      'Each job must name its tenant, and the busy tenant’s jobs finish later. Where the broker has none, use a second queue.',
     recipe: 'fair-queue',
     shows: ['MessageGroupId = tenantId', 'messageGroupId(tenantId)'],
   },
   'raise-quota': {
     name: 'Raise the dependency’s capacity',
-    price: 'This works only if that limit is yours to raise, and the service behind it can take the load.',
+    price:
+      'This works only if the dependency’s limit is the bottleneck and yours to raise, and the service behind it can take the load.',
   },
   'longer-retention': {
     name: 'Keep the jobs for longer',

@@ -100,10 +100,15 @@ export const failedRequests = {
       'The load balancer has no healthy targets after a zone outage',
     ],
     errorTexts: [
-      { text: 'No available destinations after load balancing for cluster', source: 'YARP, LoadBalancingMiddleware' },
+      {
+        text: 'No available destinations after load balancing for cluster',
+        source:
+          'https://github.com/dotnet/yarp/blob/31ea843214591d0174aa67a046463d224f1b8d6e/src/ReverseProxy/LoadBalancing/LoadBalancingMiddleware.cs',
+      },
       {
         text: 'no live upstreams while connecting to upstream',
-        source: 'https://github.com/evertramos/nginx-proxy-automation/issues/350',
+        source:
+          'https://github.com/nginx/nginx/blob/0123ee3adfd63955819ca02fbe62bb0f42db84ef/src/http/ngx_http_upstream.c',
         isAmbiguous: true,
       },
     ],
@@ -135,15 +140,22 @@ export const failedRequests = {
       'The health endpoint is slow whenever all threads are busy with requests',
     ],
     errorTexts: [
-      { text: 'Readiness probe failed', source: 'https://github.com/projectcontour/contour/issues/5771' },
+      {
+        text: 'Readiness probe failed',
+        source:
+          'https://github.com/kubernetes/kubernetes/blob/0048eae8ebd4311f66de786f24ae56ec97bc0040/pkg/kubelet/prober/prober.go',
+        isAmbiguous: true,
+      },
       {
         text: 'probe failed: … context deadline exceeded',
         source: 'https://github.com/kubernetes/kubernetes/issues/115469',
+        isAmbiguous: true,
       },
       { text: 'failed_to_pick_backend', source: 'https://github.com/datacommonsorg/website/pull/6624' },
       {
         text: 'no live upstreams while connecting to upstream',
-        source: 'https://github.com/evertramos/nginx-proxy-automation/issues/350',
+        source:
+          'https://github.com/nginx/nginx/blob/0123ee3adfd63955819ca02fbe62bb0f42db84ef/src/http/ngx_http_upstream.c',
         isAmbiguous: true,
       },
     ],
@@ -215,13 +227,18 @@ export const failedRequests = {
     errorTexts: [
       {
         text: 'TimeoutRejectedException',
-        source: 'https://github.com/dodopizza/httpclient-resilience-policies/issues/70',
+        source:
+          'https://github.com/App-vNext/Polly/blob/0454d0ba0d8e330fa63534f9bebdc4d7010b0130/src/Polly.Core/Timeout/TimeoutResilienceStrategy.cs',
       },
       {
         text: 'The delegate executed asynchronously through TimeoutPolicy did not complete within the timeout',
         source: 'https://github.com/dodopizza/httpclient-resilience-policies/issues/70',
       },
-      { text: "The operation didn't complete within the allowed timeout", source: 'Polly 8, TimeoutRejectedException' },
+      {
+        text: "The operation didn't complete within the allowed timeout",
+        source:
+          'https://github.com/App-vNext/Polly/blob/0454d0ba0d8e330fa63534f9bebdc4d7010b0130/src/Polly.Core/Timeout/TimeoutResilienceStrategy.cs',
+      },
       {
         text: 'The request was canceled due to the configured HttpClient.Timeout',
         source: 'https://github.com/microsoft/CromwellOnAzure/issues/452',
@@ -253,12 +270,25 @@ export const failedRequests = {
         text: 'upstream connect error or disconnect/reset before headers. reset reason: overflow',
         source: 'https://github.com/istio/istio/issues/19454',
       },
-      { text: 'RateLimiterRejectedException', source: 'Polly 8, RateLimiterRejectedException' },
-      { text: 'it was rejected by the rate limiter', source: 'Polly 8, RateLimiterRejectedException' },
-      { text: 'BulkheadFullException', source: 'https://github.com/resilience4j/resilience4j/issues/791' },
+      {
+        text: 'RateLimiterRejectedException',
+        source:
+          'https://github.com/App-vNext/Polly/blob/07124acf6b127192f687447b75cddf2b8c19b873/src/Polly.RateLimiting/RateLimiterRejectedException.cs',
+      },
+      {
+        text: 'it was rejected by the rate limiter',
+        source:
+          'https://github.com/App-vNext/Polly/blob/07124acf6b127192f687447b75cddf2b8c19b873/src/Polly.RateLimiting/RateLimiterRejectedException.cs',
+      },
+      {
+        text: 'BulkheadFullException',
+        source:
+          'https://github.com/resilience4j/resilience4j/blob/00a612229d73ee4533ada4bc544a42e6fc21bf57/resilience4j-bulkhead/src/main/java/io/github/resilience4j/bulkhead/BulkheadFullException.java',
+      },
       {
         text: 'is full and does not permit further calls',
-        source: 'https://github.com/resilience4j/resilience4j/issues/791',
+        source:
+          'https://github.com/resilience4j/resilience4j/blob/00a612229d73ee4533ada4bc544a42e6fc21bf57/resilience4j-bulkhead/src/main/java/io/github/resilience4j/bulkhead/BulkheadFullException.java',
       },
     ],
     page: {

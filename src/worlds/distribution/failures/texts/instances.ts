@@ -11,8 +11,17 @@ export const instances = {
       'An ECS task can’t be placed, because no instance has enough CPU left',
     ],
     errorTexts: [
-      { text: 'Insufficient cpu', source: 'kube-scheduler 1.34, noderesources/fit.go' },
-      { text: 'FailedScheduling', source: 'kube-scheduler 1.34, schedule_one.go', isAmbiguous: true },
+      {
+        text: 'Insufficient cpu',
+        source:
+          'https://github.com/kubernetes/kubernetes/blob/007f7ae7dc217d27dad994dce003cfe1c5bc6706/pkg/scheduler/framework/plugins/noderesources/fit.go',
+      },
+      {
+        text: 'FailedScheduling',
+        source:
+          'https://github.com/kubernetes/kubernetes/blob/003b4460edb52bc9a9fe6cf54294e5b3e4681610/pkg/scheduler/schedule_one.go',
+        isAmbiguous: true,
+      },
     ],
     settings: ['nodeScoring'],
     page: {
@@ -54,11 +63,16 @@ export const instances = {
       'The restart count rises under load, although the application logs no crash',
     ],
     errorTexts: [
-      { text: 'Liveness probe failed', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
-      { text: 'failed liveness probe, will be restarted', source: 'the kubelet 1.34.3 binary', isAmbiguous: true },
+      {
+        text: 'Liveness probe failed',
+        source:
+          'https://github.com/kubernetes/kubernetes/blob/0048eae8ebd4311f66de786f24ae56ec97bc0040/pkg/kubelet/prober/prober.go',
+        isAmbiguous: true,
+      },
+      { text: 'failed liveness probe, will be restarted', source: 'kubelet 1.34.3', isAmbiguous: true },
       {
         text: 'Liveness probe failed: … context deadline exceeded',
-        source: 'the kubelet 1.34.3 binary, and Go’s `context` package',
+        source: 'kubelet 1.34.3, and Go’s `context` package',
       },
     ],
     settings: ['unhealthyAfter', 'healthTimeoutMs'],

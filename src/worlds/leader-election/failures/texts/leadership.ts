@@ -117,7 +117,8 @@ export const leadership = {
     errorTexts: [
       {
         text: 'lock is held by … and has not yet expired',
-        source: 'https://github.com/ovn-kubernetes/ovn-kubernetes/issues/3070',
+        source:
+          'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
         isAmbiguous: true,
       },
     ],
@@ -144,10 +145,15 @@ export const leadership = {
     errorTexts: [
       {
         text: 'attempting to acquire leader lease',
-        source: 'https://github.com/kubernetes/kubernetes/issues/112023',
+        source:
+          'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
         isAmbiguous: true,
       },
-      { text: 'There is already a lease present', source: 'Azure/Azurite: src/blob/errors/StorageErrorFactory.ts' },
+      {
+        text: 'There is already a lease present',
+        source:
+          'https://github.com/Azure/Azurite/blob/0041333d123680bf04a52647dba5dd0768ca75df/src/blob/errors/StorageErrorFactory.ts',
+      },
     ],
     settings: ['releasesOnStop'],
     page: {
@@ -193,7 +199,8 @@ export const leadership = {
     errorTexts: [
       {
         text: 'error retrieving resource lock',
-        source: 'https://github.com/ovn-kubernetes/ovn-kubernetes/issues/3070',
+        source:
+          'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
         isAmbiguous: true,
       },
       {

@@ -51,7 +51,8 @@ export const lostLeases = {
     errorTexts: [
       {
         text: 'leaseDuration must be greater than renewDeadline',
-        source: 'kubernetes/client-go: tools/leaderelection/leaderelection.go',
+        source:
+          'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
       },
       {
         text: "Cannot release a lock that's no longer owned",
@@ -62,7 +63,11 @@ export const lostLeases = {
         text: 'Lock was released in the store due to expiration',
         source: 'https://github.com/spring-projects/spring-integration/pull/2661',
       },
-      { text: 'unable to achieve a quorum during its retry window', source: 'node-redlock afe5cf9', isAmbiguous: true },
+      {
+        text: 'unable to achieve a quorum during its retry window',
+        source: 'https://github.com/mike-marcacci/node-redlock/issues/185',
+        isAmbiguous: true,
+      },
     ],
     settings: ['retryPeriodMs'],
     page: {
@@ -122,13 +127,20 @@ export const lostLeases = {
     errorTexts: [
       {
         text: 'KeeperErrorCode = Session expired',
-        source: 'https://github.com/gbif/pipelines/issues/683',
+        source:
+          'https://github.com/apache/zookeeper/blob/071e93f9c940c5fd8be3269f32aeac674d4e508d/zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java',
         isAmbiguous: true,
       },
-      { text: 'SessionExpiredException', source: 'https://github.com/gbif/pipelines/issues/683', isAmbiguous: true },
+      {
+        text: 'SessionExpiredException',
+        source:
+          'https://github.com/apache/zookeeper/blob/071e93f9c940c5fd8be3269f32aeac674d4e508d/zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java',
+        isAmbiguous: true,
+      },
       {
         text: 'The lease ID specified did not match the lease ID for the blob',
-        source: 'Azure/Azurite: src/blob/errors/StorageErrorFactory.ts',
+        source:
+          'https://github.com/Azure/Azurite/blob/0041333d123680bf04a52647dba5dd0768ca75df/src/blob/errors/StorageErrorFactory.ts',
       },
     ],
     page: 'leader-election/zombie-leader',
@@ -167,7 +179,11 @@ export const lostLeases = {
         text: 'Failed to update lease',
         source: 'https://github.com/kubernetes/client-go/blob/32ce75a7d/tools/leaderelection/leaderelection.go#L509',
       },
-      { text: 'Failed to update lock', source: 'https://github.com/datainfrahq/druid-operator/issues/201' },
+      {
+        text: 'Failed to update lock',
+        source:
+          'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
+      },
       {
         text: 'Error retrieving lease lock',
         source: 'https://github.com/kubernetes/client-go/blob/32ce75a7d/tools/leaderelection/leaderelection.go#L473',
@@ -175,11 +191,21 @@ export const lostLeases = {
       },
       {
         text: 'error retrieving resource lock',
-        source: 'https://github.com/ovn-kubernetes/ovn-kubernetes/issues/3070',
+        source:
+          'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
         isAmbiguous: true,
       },
-      { text: 'Client session timed out, have not heard from server', source: 'ZooKeeper, `ClientCnxn.java`' },
-      { text: 'KeeperErrorCode = Session expired', source: 'ZooKeeper, `KeeperException.java`', isAmbiguous: true },
+      {
+        text: 'Client session timed out, have not heard from server',
+        source:
+          'https://github.com/apache/zookeeper/blob/0043fd7c1dc903d5878f58121d7e09091dddf050/zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java',
+      },
+      {
+        text: 'KeeperErrorCode = Session expired',
+        source:
+          'https://github.com/apache/zookeeper/blob/071e93f9c940c5fd8be3269f32aeac674d4e508d/zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java',
+        isAmbiguous: true,
+      },
     ],
     settings: ['leaseDurationMs', 'renewDeadlineMs'],
     page: {

@@ -31,8 +31,11 @@ export const leadership = {
         text: 'Election timeout reached, restarting election',
         source: 'https://github.com/hashicorp/raft/blob/1837036/raft.go#L434',
       },
-      { text: 'stepped down to follower since quorum is not active', source: 'etcd-io/raft, `raft.go`' },
-      { text: 'No cluster leader', source: 'https://github.com/hashicorp/consul/issues/993' },
+      {
+        text: 'stepped down to follower since quorum is not active',
+        source: 'https://github.com/etcd-io/raft/blob/00db8d312ff890ada17ac4b376fd14f60dfc37f2/raft.go',
+      },
+      { text: 'No cluster leader', source: 'https://github.com/hashicorp/consul/issues/993', isAmbiguous: true },
     ],
     page: {
       group: 'leader',
@@ -110,14 +113,22 @@ export const leadership = {
       'Consul, Vault or Nomad loses leadership under write load, with high fsync latency and iowait',
     ],
     errorTexts: [
-      { text: 'leader failed to send out heartbeat on time', source: 'https://github.com/etcd-io/etcd' },
+      {
+        text: 'leader failed to send out heartbeat on time',
+        source:
+          'https://github.com/etcd-io/etcd/blob/07bebc43dbce4db4209c23b7e270c74e329e63b0/server/etcdserver/raft.go',
+      },
       {
         text: 'etcdserver: failed to send out heartbeat on time',
         source: 'https://github.com/etcd-io/etcd/issues/7312',
       },
       { text: 'server is likely overloaded', source: 'https://github.com/etcd-io/etcd/issues/7312' },
       { text: 'slow fdatasync', source: 'https://github.com/etcd-io/etcd/issues/15247' },
-      { text: 'apply request took too long', source: 'https://github.com/etcd-io/etcd/issues/15247' },
+      {
+        text: 'apply request took too long',
+        source: 'https://github.com/etcd-io/etcd/issues/15247',
+        isAmbiguous: true,
+      },
       {
         text: 'etcdserver: request timed out',
         source: 'https://github.com/etcd-io/etcd/blob/c34dc7ee0/server/etcdserver/errors/errors.go#L27',
@@ -170,7 +181,10 @@ export const leadership = {
       'We lowered the timeouts for a faster failover, and now the cluster keeps re-electing',
     ],
     errorTexts: [
-      { text: 'should be at least as 5 times as --heartbeat-interval', source: 'https://github.com/etcd-io/etcd' },
+      {
+        text: 'should be at least as 5 times as --heartbeat-interval',
+        source: 'https://github.com/etcd-io/etcd/blob/00ddd0ca85c37278232f22d32954a4664ed3cfc9/server/embed/config.go',
+      },
     ],
     settings: ['electionTimeoutMinMs', 'heartbeatIntervalMs'],
     page: {

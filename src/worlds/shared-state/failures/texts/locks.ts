@@ -20,10 +20,15 @@ export const locks = {
         text: 'ObjectOptimisticLockingFailureException',
         source: 'https://github.com/zalando-stups/fullstop/issues/345',
       },
-      { text: 'StaleObjectStateException', source: 'https://github.com/zalando-stups/fullstop/issues/345' },
+      {
+        text: 'StaleObjectStateException',
+        source:
+          'https://github.com/hibernate/hibernate-orm/blob/097328b2fd8e45791c8e7eccbfc5e8a58e7b5007/hibernate-core/src/main/java/org/hibernate/StaleObjectStateException.java',
+      },
       {
         text: 'Row was updated or deleted by another transaction',
-        source: 'https://github.com/zalando-stups/fullstop/issues/345',
+        source:
+          'https://github.com/hibernate/hibernate-orm/blob/097328b2fd8e45791c8e7eccbfc5e8a58e7b5007/hibernate-core/src/main/java/org/hibernate/StaleObjectStateException.java',
       },
       { text: 'OptimisticLockException', source: 'https://github.com/travel-cloud/Cheddar/pull/27' },
       {
@@ -42,7 +47,7 @@ export const locks = {
       { text: 'The conditional request failed', source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332' },
       {
         text: 'Row was already updated or deleted by another transaction',
-        source: 'Hibernate, `StaleObjectStateException.java`',
+        source: 'Hibernate 7, `StaleObjectStateException.java`',
       },
     ],
     page: {

@@ -174,14 +174,26 @@ export const wrongData = {
     errorTexts: [
       {
         text: 'DoesNotExist',
-        source: 'https://medium.com/hypertrack/dealing-with-database-transactions-in-django-celery-eac351d52f5f',
+        source:
+          'https://github.com/django/django/blob/002dbd16b4453fc9c89533002ab17189a8122e70/django/db/models/query.py',
+        isAmbiguous: true,
       },
       {
         text: 'matching query does not exist',
-        source: 'https://medium.com/hypertrack/dealing-with-database-transactions-in-django-celery-eac351d52f5f',
+        source:
+          'https://github.com/django/django/blob/002dbd16b4453fc9c89533002ab17189a8122e70/django/db/models/query.py',
+        isAmbiguous: true,
       },
-      { text: 'ActiveRecord::RecordNotFound', source: 'https://github.com/sidekiq/sidekiq/issues/322' },
-      { text: 'ActiveJob::DeserializationError', source: 'https://github.com/sidekiq/sidekiq/issues/3681' },
+      {
+        text: 'ActiveRecord::RecordNotFound',
+        source: 'https://github.com/sidekiq/sidekiq/issues/322',
+        isAmbiguous: true,
+      },
+      {
+        text: 'ActiveJob::DeserializationError',
+        source: 'https://github.com/sidekiq/sidekiq/issues/3681',
+        isAmbiguous: true,
+      },
     ],
     page: {
       group: 'wrong',

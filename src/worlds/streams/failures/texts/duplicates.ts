@@ -79,31 +79,37 @@ export const duplicates = {
         text: 'Broker: Unknown member',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
+        isAmbiguous: true,
       },
       {
         text: 'UNKNOWN_MEMBER_ID',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
+        isAmbiguous: true,
       },
       {
         text: 'ILLEGAL_GENERATION',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
+        isAmbiguous: true,
       },
       {
         text: 'Broker: Specified group generation id is not valid',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
+        isAmbiguous: true,
       },
       {
         text: 'Local: Erroneous state',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
+        isAmbiguous: true,
       },
       {
         text: 'Local: Group partition assignment lost',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
+        isAmbiguous: true,
       },
     ],
     page: {
@@ -126,7 +132,8 @@ export const duplicates = {
     errorTexts: [
       {
         text: "instance doesn't hold the lease for this shard",
-        source: 'Kinesis Client Library, DynamoDBCheckpointer.java',
+        source:
+          'https://github.com/awslabs/amazon-kinesis-client/blob/0a6a33308a16812a045acdf12fb07bd8f3a99c17/amazon-kinesis-client/src/main/java/software/amazon/kinesis/checkpoint/dynamodb/DynamoDBCheckpointer.java',
       },
       { text: 'New receiver … with higher epoch', source: 'https://github.com/Azure/azure-sdk-for-java/issues/12483' },
     ],

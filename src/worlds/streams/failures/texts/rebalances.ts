@@ -38,7 +38,8 @@ export const rebalances = {
     errorTexts: [
       {
         text: 'Preparing to rebalance group',
-        source: 'https://github.com/spring-attic/spring-cloud-stream-binder-kafka/issues/664',
+        source:
+          'https://github.com/apache/kafka/blob/01394d939a2f9caabfbad975d67c4b262d046efb/core/src/main/scala/kafka/coordinator/group/GroupCoordinator.scala',
         isAmbiguous: true,
       },
     ],
@@ -64,7 +65,8 @@ export const rebalances = {
     errorTexts: [
       {
         text: 'Revoking previously assigned partitions',
-        source: 'https://github.com/dpkp/kafka-python/issues/1787',
+        source:
+          'https://github.com/apache/kafka/blob/0062cdac3a39509a4e6203a58350a662282f6408/clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerCoordinator.java',
         isAmbiguous: true,
       },
       {
@@ -75,7 +77,7 @@ export const rebalances = {
       {
         text: 'Revoke previously assigned partitions',
         source:
-          'https://github.com/apache/kafka/blob/1eb7644349c/clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerRebalanceListenerInvoker.java#L80',
+          'https://github.com/apache/kafka/blob/00b63173cd0a2fbd80afbca85fbc97f45d84b560/clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerRebalanceListenerInvoker.java',
         isAmbiguous: true,
       },
     ],
@@ -110,7 +112,10 @@ export const rebalances = {
       group: 'restarts',
       cause:
         'With Kafka’s classic protocol, a rebalance ends only when every member has polled again. One member in a long batch holds up the group for as long as the max poll interval.',
-      confirm: ['The group stays in `PreparingRebalance` until one member finishes its batch.'],
+      confirm: [
+        'The group stays in `PreparingRebalance` until one member finishes its batch.',
+        'With the cooperative assignor, look also for failed commits and repeated batches. A longer session and an idempotent write help only against those.',
+      ],
       confusedWith: ['streams/max-poll-exceeded', 'streams/crash-detection'],
       fixes: ['smaller-batch', 'static-members', 'cooperative-assignor', 'longer-session', 'idempotent'],
     },
@@ -134,7 +139,8 @@ export const rebalances = {
     errorTexts: [
       {
         text: 'RebalanceInProgressException',
-        source: 'https://github.com/spring-projects/spring-kafka/issues/1445',
+        source:
+          'https://github.com/apache/kafka/blob/289af301b9936bee2685e1a855ed3475dfba92bf/clients/src/main/java/org/apache/kafka/common/errors/RebalanceInProgressException.java',
         isAmbiguous: true,
       },
       {

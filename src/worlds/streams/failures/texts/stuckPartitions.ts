@@ -14,18 +14,24 @@ export const stuckPartitions = {
     errorTexts: [
       {
         text: 'This error handler cannot process … directly',
-        source: 'https://github.com/spring-cloud/spring-cloud-stream/issues/2256',
+        source:
+          'https://github.com/spring-projects/spring-kafka/blob/9fa16caf09e07ddee96897aeeeb245e22ab239b8/spring-kafka/src/main/java/org/springframework/kafka/listener/SeekUtils.java',
       },
       { text: 'SerializationException', source: 'https://github.com/spring-cloud/spring-cloud-stream/issues/2256' },
       {
         text: 'Seek to current after exception',
-        source: 'https://github.com/spring-projects/spring-kafka/issues/3056',
+        source:
+          'https://github.com/spring-projects/spring-kafka/blob/08e86606cebaabe3921a914a8adbd25106f2ce8f/spring-kafka/src/main/java/org/springframework/kafka/listener/SeekUtils.java',
       },
-      { text: 'Record in retry and not yet recovered', source: 'Spring Kafka, `SeekUtils.java`' },
+      {
+        text: 'Record in retry and not yet recovered',
+        source:
+          'https://github.com/spring-projects/spring-kafka/blob/9fa16caf09e07ddee96897aeeeb245e22ab239b8/spring-kafka/src/main/java/org/springframework/kafka/listener/SeekUtils.java',
+      },
       {
         text: 'Error deserializing … for partition',
         source:
-          'https://github.com/apache/kafka/blob/1eb7644349c/clients/src/main/java/org/apache/kafka/clients/consumer/internals/CompletedFetch.java#L347',
+          'https://github.com/apache/kafka/blob/00b63173cd0a2fbd80afbca85fbc97f45d84b560/clients/src/main/java/org/apache/kafka/clients/consumer/internals/CompletedFetch.java',
       },
     ],
     page: {
@@ -167,11 +173,13 @@ export const stuckPartitions = {
     errorTexts: [
       {
         text: 'has failed, removing it from the group',
-        source: 'https://github.com/spring-attic/spring-cloud-stream-binder-kafka/issues/664',
+        source:
+          'https://github.com/apache/kafka/blob/01394d939a2f9caabfbad975d67c4b262d046efb/core/src/main/scala/kafka/coordinator/group/GroupCoordinator.scala',
       },
       {
         text: 'on heartbeat expiration',
-        source: 'https://github.com/spring-attic/spring-cloud-stream-binder-kafka/issues/664',
+        source:
+          'https://github.com/apache/kafka/blob/01394d939a2f9caabfbad975d67c4b262d046efb/core/src/main/scala/kafka/coordinator/group/GroupCoordinator.scala',
       },
     ],
     page: {

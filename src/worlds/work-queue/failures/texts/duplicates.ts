@@ -35,7 +35,8 @@ export const duplicates = {
       { text: 'Missing lock for job', source: 'https://github.com/taskforcesh/bullmq/issues/489' },
       {
         text: 'MaxDeliveryCountExceeded',
-        source: 'https://github.com/MicrosoftDocs/azure-docs/issues/101077',
+        source:
+          'https://github.com/MicrosoftDocs/azure-docs/blob/01e30bd33d9db828ebab1cfa5ad9ba0aa4f3ebc4/articles/service-bus-messaging/service-bus-dead-letter-queues.md',
         isAmbiguous: true,
       },
     ],

@@ -127,7 +127,8 @@ export const failedJobs = {
     errorTexts: [
       {
         text: 'MaxDeliveryCountExceeded',
-        source: 'https://github.com/MicrosoftDocs/azure-docs/issues/101077',
+        source:
+          'https://github.com/MicrosoftDocs/azure-docs/blob/01e30bd33d9db828ebab1cfa5ad9ba0aa4f3ebc4/articles/service-bus-messaging/service-bus-dead-letter-queues.md',
         isAmbiguous: true,
       },
       {
@@ -283,8 +284,12 @@ export const failedJobs = {
     ],
     errorTexts: [
       { text: 'Sidekiq::Shutdown', source: 'https://github.com/sidekiq/sidekiq/issues/897' },
-      { text: 'Terminating … busy worker threads', source: 'https://github.com/d34ndev/sidekiq-limit_fetch/issues/99' },
-      { text: 'Terminating … busy threads', source: 'Sidekiq, `manager.rb`' },
+      {
+        text: 'Terminating … busy worker threads',
+        source:
+          'https://github.com/sidekiq/sidekiq/blob/fce05c9d4b4c0411c982078a4cf3a63f20f739bc/lib/sidekiq/manager.rb',
+      },
+      { text: 'Terminating … busy threads', source: 'Sidekiq, `lib/sidekiq/manager.rb`' },
     ],
     settings: ['gracePeriodMs'],
     page: {

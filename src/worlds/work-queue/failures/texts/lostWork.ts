@@ -53,7 +53,14 @@ export const lostWork = {
       'Celery loses the running task when it is OOMKilled (acks_late or task_reject_on_worker_lost is off)',
       'Messages get lost with RabbitMQ auto ack or Service Bus ReceiveAndDelete',
     ],
-    errorTexts: [{ text: 'WorkerLostError', source: 'https://github.com/celery/celery/issues/682', isAmbiguous: true }],
+    errorTexts: [
+      {
+        text: 'WorkerLostError',
+        source:
+          'https://github.com/celery/billiard/blob/08b34d38cb7f8487bef5a55bf1cb5ef8f4b695f2/billiard/exceptions.py',
+        isAmbiguous: true,
+      },
+    ],
     page: {
       group: 'lost',
       title: 'Acknowledged before the work (at-most-once)',

@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { failurePages, failureRedirects } from '../../src/app/failurePages.prepared.ts';
 import { unsimulatedFailures } from '../../src/failures/unsimulated/index.ts';
@@ -58,11 +59,41 @@ test.each(Object.entries(failureTextsByWorld))('every procedure of %s is on a pa
   expect(Object.keys(procedures).filter((id) => id in fixes)).toEqual([]);
 });
 
+/** The source of a world's detectors, and of the modules that build their fixes. */
+function readDetectors(world: string): string {
+  const folder = new URL(`../../src/worlds/${world}/failures/`, import.meta.url);
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.ts') && name !== 'fixTexts.ts' && name !== 'procedures.ts')
+    .map((name) => readFileSync(new URL(name, folder), 'utf8'))
+    .join('');
+}
+
+test.each(Object.entries(failureTextsByWorld))('every fix of %s is on a page or in a detector', (world, { fixes }) => {
+  const listed = failurePages.flatMap((page) => page.fixes);
+  const detectors = readDetectors(world);
+  const unused = Object.entries(fixes).filter(([id, fix]) => !listed.includes(fix) && !detectors.includes(`'${id}'`));
+  expect(unused.map(([id]) => id)).toEqual([]);
+});
+
+test('no page gives the same steps twice', () => {
+  const repeating = failurePages.filter(({ fixes }) => {
+    const steps = fixes.flatMap((fix) => fix.steps ?? []);
+    return new Set(steps).size < steps.length;
+  });
+  expect(repeating.map(({ id }) => id)).toEqual([]);
+});
+
 test('a page without a simulation takes no entry’s address', () => {
   expect(Object.keys(unsimulatedFailures).filter((id) => id in failureRedirects)).toEqual([]);
 });
 
 describe('error texts', () => {
+  test('a link to GitHub names a thread, or a file at a commit', () => {
+    const sources = failurePages.flatMap(({ errorTexts }) => errorTexts.map(({ source }) => source));
+    const links = sources.filter((source) => source.startsWith('https://github.com/'));
+    expect(links.filter((link) => !/\/(issues|pull)\/\d+$|\/blob\/[0-9a-f]{7,40}\/./.test(link))).toEqual([]);
+  });
+
   test('one that several pages have is ambiguous on each', () => {
     const shared = failurePages.flatMap(({ errorTexts }) =>
       errorTexts.filter(({ text }) => findPagesWith(text).length > 1),

@@ -13,7 +13,7 @@ export function findAnswerProblems(diagnosis: Diagnosis): readonly string[] {
   const texts = [plainText(formatDiagnosis(diagnosis)), ...fixes.flatMap(({ effect, price }) => [effect, price!])];
   return [
     ...texts.filter(
-      (text) => !/^[A-Z0-9“].*\.$/.test(text) || /undefined|NaN|Infinity| {2}|[{}']|\. [a-z]+ [a-z\d]/.test(text),
+      (text) => !/^[A-Z0-9“].*\.$/.test(text) || /undefined|NaN|Infinity| {2}|[{}'`]|\. [a-z]+ [a-z\d]/.test(text),
     ),
     ...fixes.flatMap(({ id, changes, scenario: { parameters: values } }) =>
       parameters.flatMap((parameter) => {

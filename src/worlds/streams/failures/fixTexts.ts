@@ -148,7 +148,8 @@ export const fixTexts = {
   },
   'finer-key-and-consumers': {
     name: 'Use a finer key, and add consumers',
-    steps: 'It spreads only new records. The existing backlog stays in the hot partition.',
+    steps:
+      'Do this if the consumers can’t keep up after the load is spread. The existing backlog stays in the hot partition.',
     price:
       'Records that shared the old key no longer stay in order. More consumers cost more, and added partitions can never be removed.',
     recipe: 'partitions',

@@ -5,7 +5,8 @@ import { procedures } from '../../../src/worlds/streams/failures/procedures.ts';
 import { failureTexts } from '../../../src/worlds/streams/failures/texts/index.ts';
 import { diagnose, loadCase } from '../../support/fixes.ts';
 
-const STORAGE_OUTAGE = 's=hot-key&set=hotKey:false,arrivalRatePerSecond:1.5&do=crash:result-store@5000';
+const getStorageOutage = (maxPollIntervalMs: number) =>
+  `s=hot-key&set=hotKey:false,arrivalRatePerSecond:1.5,maxPollIntervalMs:${maxPollIntervalMs}&do=crash:result-store@5000,restart:result-store@16000&until=40000`;
 
 test.each([
   ['one-more-joins', 'eager-rebalance', 'group.protocol=consumer'],
@@ -18,6 +19,7 @@ test.each([
   ],
   ['s=poison-record&set=onFailure:deadLetter,poisonFailures:1', 'transient-dead-lettered', 'Retry in place before'],
   ['s=skip-locked&set=idleTimeoutMs:1000', 'idle-timeout-too-short', 'outside the transaction'],
+  [getStorageOutage(6_000), 'blocked-handler', 'a timeout, or pause the partitions'],
   ['short-rush', 'autoscaling-lag', 'earlier signal'],
 ])('%s: the fixes of %s come with the advice “%s”', (caseId, failureId, words) => {
   const { failure, fixes, advice } = diagnose(loadCase(caseId))[0]!;
@@ -27,7 +29,7 @@ test.each([
 });
 
 test('a handler that waits for its storage is advised a timeout, or a pause of the partitions', () => {
-  const { failure, advice } = diagnose(loadCase(`${STORAGE_OUTAGE},restart:result-store@12000`))[0]!;
+  const { failure, advice } = diagnose(loadCase(getStorageOutage(60_000)))[0]!;
   expect(failure?.id).toBe('blocked-handler');
   expect(advice).toMatch(/a timeout, or pause the partitions/);
 });

@@ -55,8 +55,8 @@ export function checkSubject(subject: Subject, jobs: JobTimes | undefined): Subj
     const advice =
       fixes.length === 0 && outcome.budget ? ' No value in the vendor’s range is enough: split the job.' : '';
     const { text, ...replay } = withReplay(diagnosis, subject.values, qualify(outcome.explanation, judgement) + advice);
-    const { id, title, failure, recipe } = problem;
-    findings.push({ id, title, threshold, explanation: text, failure, recipe, fixes, ...replay });
+    const { id, title, failure } = problem;
+    findings.push({ id, title, threshold, explanation: text, failure, fixes, ...replay });
     if (rule.title === undefined) warnings.push(outcome.explanation);
   }
 
@@ -94,7 +94,6 @@ const reportIgnoredKey = (ignored: IgnoredKey): ConfigFinding => ({
   threshold: AT_ANY_JOB_TIME,
   explanation: `${ignored.key} (${formatPlace(ignored)}) has no effect, because Kafka doesn’t know it by that name. Write ${ignored.rightKey}.`,
   failure: undefined,
-  recipe: undefined,
   fixes: [],
   scenario: undefined,
   standIns: undefined,

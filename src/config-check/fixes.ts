@@ -21,7 +21,7 @@ export function createFixes(diagnosis: Diagnosis, rule: Rule<Settings>, before: 
   const { stack, subject, jobs, problem } = diagnosis;
   const failedBefore = before.filter(hasFailed).map((judgement) => judgement.rule);
 
-  function attempt({ changes, note }: Candidate<Settings>) {
+  function attempt({ changes, note, code }: Candidate<Settings>) {
     const changed: FieldValue[] = [];
     const values = subject.values.map((field): FieldValue => {
       const value = changes[field.id];
@@ -40,7 +40,7 @@ export function createFixes(diagnosis: Diagnosis, rule: Rule<Settings>, before: 
     const isCure = after.filter(hasFailed).every((left) => left.rule !== rule && failedBefore.includes(left.rule));
     if (!isCure || assignments.length === 0 || assignments.length < changed.length) return undefined;
     const isTight = after.some(({ outcome }) => outcome?.budget?.isTight);
-    return { values, assignments, note, isTight, isTooSlow: after.some(exceedsTimeLimit) };
+    return { values, assignments, note, code, isTight, isTooSlow: after.some(exceedsTimeLimit) };
   }
 
   const isAboutTime = before.some((judgement) => judgement.rule === rule && exceedsTimeLimit(judgement));
@@ -50,7 +50,7 @@ export function createFixes(diagnosis: Diagnosis, rule: Rule<Settings>, before: 
     if (isAboutTime) return undefined;
     const more = stack.fitTimeLimits?.(getSetup(diagnosis, alone.values), getKnownValues(stack, alone.values));
     const note = `${candidate.note} The rest is for the time limit.`;
-    const whole = attempt({ changes: { ...candidate.changes, ...more }, note });
+    const whole = attempt({ ...candidate, changes: { ...candidate.changes, ...more }, note });
     // If no setting makes the jobs fit, their own finding says so.
     return whole && !whole.isTooSlow ? whole : alone;
   }
@@ -63,11 +63,11 @@ export function createFixes(diagnosis: Diagnosis, rule: Rule<Settings>, before: 
   return (candidates ?? [])
     .flatMap((candidate) => complete(candidate) ?? [])
     .sort((a, b) => Number(a.isTight) - Number(b.isTight))
-    .map(({ values, assignments, note, isTight }) => {
+    .map(({ values, assignments, note, code, isTight }) => {
       const [first, ...also] = assignments;
       const changes = formatList(assignments.map(({ key, value }) => `${key} to ${value}`));
       const text = `Set ${changes}. ${note}${isTight && isAboutTime ? ' That is still tight.' : ''}`;
       const settings = toSettings(stack, values);
-      return { ...first!, ...(also.length > 0 && { also }), settings, ...withReplay(diagnosis, values, text) };
+      return { ...first!, ...(also.length > 0 && { also }), settings, code, ...withReplay(diagnosis, values, text) };
     });
 }

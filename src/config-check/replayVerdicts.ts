@@ -1,8 +1,9 @@
 import { formatCounted, formatLongDurationMs } from '../format/format.ts';
-import type { RecipeRef } from '../recipes/index.ts';
+import type { FixCode } from '../recipes/fixCode.ts';
 import type { Evidence } from '../scene/result/evidence.ts';
 import type { MetricId } from '../worlds/metricIds.ts';
 import { FAILURES } from './failures.ts';
+import { FIX_CODES } from './fixCodes.ts';
 import type { ReplayKind } from './replayTexts.ts';
 import type { FailureRef } from './types.ts';
 
@@ -13,7 +14,8 @@ type ReplayVerdict = {
   readonly text: string;
   readonly evidence: Evidence;
   readonly failure: FailureRef;
-  readonly recipe: RecipeRef;
+  /** Only if the finding's fixes share their code, because a replay doesn't know which of them it shows. */
+  readonly code?: FixCode;
 };
 
 type Judge = (get: (metric: MetricId) => number) => ReplayVerdict;
@@ -44,7 +46,6 @@ const judgeBatches: Judge = (get) => {
     text: `${summary} ${describeRepeats(get('duplicates'))}`,
     evidence: lanes('process', summary, BATCHES),
     failure: FAILURES.maxPollExceeded,
-    recipe: 'max-poll',
   };
 };
 
@@ -59,7 +60,6 @@ const judgeJoin: Judge = (get) => {
     text: `${summary} ${describeRepeats(get('duplicates'))}`,
     evidence: lanes('process', summary, [...BATCHES, 'rebalance']),
     failure: FAILURES.batchOutlastsSession,
-    recipe: 'max-poll',
   };
 };
 
@@ -81,7 +81,7 @@ const judgeCrash: Judge = (get) => {
         }
       : lanes('process', 'No record was lost.', ['crash', 'down', 'rebalance', 'work', 'commit']),
     failure: FAILURES.commitBeforeProcessing,
-    recipe: 'commit-after',
+    code: FIX_CODES.commitAfter,
   };
 };
 
@@ -96,7 +96,6 @@ const judgeInvocation: Judge = (get) => {
     text: `${summary} Job 1 stands for the whole batch.`,
     evidence: lanes('job', summary, ATTEMPTS),
     failure: FAILURES.jobTimeoutTooShort,
-    recipe: 'partial-batch',
   };
 };
 
@@ -110,7 +109,7 @@ const judgePoison: Judge = (get) => {
     text: summary,
     evidence: lanes('job', summary, ATTEMPTS),
     failure: FAILURES.poisonMessage,
-    recipe: 'dead-letter',
+    code: FIX_CODES.deadLetterQueue,
   };
 };
 
@@ -128,7 +127,7 @@ const judgePoisonInBatch: Judge = (get) => {
     text: summary,
     evidence: lanes('job', summary, ATTEMPTS),
     failure: FAILURES.wholeBatchRetry,
-    recipe: 'partial-batch',
+    code: FIX_CODES.partialBatchResponse,
   };
 };
 
@@ -141,7 +140,7 @@ const judgeDeploy: Judge = (get) => {
     text: summary,
     evidence: lanes('process', summary, ['crash', 'down', 'work', 'failedWork']),
     failure: FAILURES.killedMidJob,
-    recipe: 'graceful-shutdown',
+    code: FIX_CODES.longerGracePeriod,
   };
 };
 
@@ -157,7 +156,6 @@ const judgeLeaders: Judge = (get) => {
     text: summary,
     evidence: lanes('process', summary, ['linkFault', 'leader', 'stepDown'], hasFailed ? 'twoLeaders' : undefined),
     failure: FAILURES.timersOutOfOrder,
-    recipe: 'lease',
   };
 };
 

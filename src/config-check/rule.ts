@@ -1,6 +1,6 @@
 import type { Facts, FieldValue, StackKeys } from '../config-reader/types.ts';
 import { formatLongDurationMs } from '../format/format.ts';
-import type { RecipeRef } from '../recipes/index.ts';
+import type { FixCode } from '../recipes/fixCode.ts';
 import type { SettingValue } from '../vendors/row.ts';
 import type { Replay } from './replay.ts';
 import type { Budget, FailureRef } from './types.ts';
@@ -27,14 +27,17 @@ export type Config<S extends Settings> = {
 export type Setup<S extends Settings> = S & JobTimes;
 
 /** New values for some fields. Those that stay the same are dropped. `note` gives the price. */
-export type Candidate<S extends Settings> = { readonly changes: Partial<S>; readonly note: string };
+export type Candidate<S extends Settings> = {
+  readonly changes: Partial<S>;
+  readonly note: string;
+  readonly code?: FixCode | undefined;
+};
 
 /** One kind of finding. */
 export type Problem<S extends Settings> = {
   readonly id: string;
   readonly title: string;
   readonly failure?: FailureRef;
-  readonly recipe?: RecipeRef;
   /** A fix is replayed with the workload that made `original` fail. */
   createReplay?(setup: Setup<S>, original: Setup<S>, facts: Facts): Replay;
   getCandidates?(setup: Setup<S>, known: Partial<S>, facts: Facts): readonly Candidate<S>[];

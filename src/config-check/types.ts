@@ -1,6 +1,6 @@
 import type { Refusal } from '../config-reader/types.ts';
 import type { PageId } from '../failures/failureTexts.ts';
-import type { RecipeRef } from '../recipes/index.ts';
+import type { FixCode } from '../recipes/fixCode.ts';
 import type { Parameters, Scenario } from '../simulation/scenarios/types.ts';
 
 /** An entry in the catalogue of failures. */
@@ -31,6 +31,7 @@ export type ConfigFix = Replayed & {
   readonly text: string;
   /** All settings after the fix. */
   readonly settings: Parameters;
+  readonly code: FixCode | undefined;
 };
 
 export type ConfigFinding = Replayed & {
@@ -40,7 +41,6 @@ export type ConfigFinding = Replayed & {
   readonly threshold: string;
   readonly explanation: string;
   readonly failure: FailureRef | undefined;
-  readonly recipe: RecipeRef | undefined;
   readonly fixes: readonly ConfigFix[];
 };
 

@@ -1,4 +1,4 @@
-import type { RecipeRef } from '../recipes/index.ts';
+import type { FixCode } from '../recipes/fixCode.ts';
 import type { ParamOverrides, WorldTypes } from '../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 import type { FailureGroup } from './groups.ts';
@@ -70,12 +70,6 @@ export type UnsimulatedFailure = Recognition & {
 };
 
 export type UnsimulatedFailures = { readonly [id: PageId]: UnsimulatedFailure };
-
-type FixCode = {
-  readonly recipe: RecipeRef;
-  /** Quotes the code that does the fix. A stack gets the recipe only if its main blocks contain one of these. */
-  readonly shows: readonly [string, ...string[]];
-};
 
 export type FixText = {
   /** In the imperative: "Raise the visibility timeout". */

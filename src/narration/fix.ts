@@ -1,4 +1,4 @@
-import type { RecipeRef } from '../recipes/index.ts';
+import type { FixCode } from '../recipes/fixCode.ts';
 import type { Command, Micros, Parameters } from '../simulation/kernel/types.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 
@@ -83,7 +83,7 @@ export type Fix = {
   readonly effect: string;
   /** What it costs in a real system, in sentences. */
   readonly price?: string;
-  readonly recipe?: RecipeRef | undefined;
+  readonly code?: FixCode | undefined;
   readonly vendorKeys: readonly VendorKey[];
   /** The commands that make the change during a run. */
   readonly commands: readonly Command[];

@@ -46,6 +46,7 @@ export const getRecipeId = (reference: string): string => reference.split('/')[0
 
 export const getRecipeTitle = (reference: string): string => RECIPES[getRecipeId(reference)]!.title;
 
+/** A recipe as a topic of its own. Under a fix, use `getFixRecipe`. */
 export function getStackRecipe(reference: string, stack: TechStack): StackRecipe {
   const [id, blockId] = reference.split('/');
   const { title, blocks, hasTwoHalves, notes, related } = RECIPES[id!]!;

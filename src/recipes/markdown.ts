@@ -1,13 +1,13 @@
 import { toFencedBlock } from '../utils/markdown.ts';
-import { getStackRecipe } from './index.ts';
+import { type FixCode, getFixRecipe } from './fixCode.ts';
 import type { Block } from './recipe.ts';
 import { TECH_STACK_NAMES, type TechStack } from './techStack.ts';
 
 export const describeMissingCode = (stack: TechStack): string => `We have no code for ${TECH_STACK_NAMES[stack]} here.`;
 
-/** A recipe's main blocks with their traps, as Markdown paragraphs. They also read well in a terminal. */
-export function formatRecipe(reference: string, stack: TechStack): readonly string[] {
-  const { main, note } = getStackRecipe(reference, stack);
+/** A fix's main blocks with their traps, as Markdown paragraphs. They also read well in a terminal. */
+export function formatFixCode(code: FixCode, stack: TechStack): readonly string[] {
+  const { main, note } = getFixRecipe(code, stack);
   const paragraphs = main.length === 0 ? [describeMissingCode(stack)] : main.flatMap(formatBlock);
   return note === undefined ? paragraphs : [...paragraphs, note];
 }

@@ -113,7 +113,8 @@ it('prefers Spring’s reading to that of the Java client in the link, and names
     'href',
     '#/failures/streams/max-poll-exceeded',
   );
-  expect(screen.getByText('The code for your stack')).toBeVisible();
+  // Each of the two fixes has its own.
+  expect(screen.getAllByText('The code for your stack')).toHaveLength(2);
 });
 
 it('refuses a folder or an eleventh file, and keeps what was pasted', async () => {

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runCli } from '../support/runCli.ts';
 
 test.each(['why', 'saved'])(
@@ -17,6 +17,22 @@ test('a stack without a block gets no code', async () => {
   const { stdout } = await runCli(['why', 'whole-batch', '--recipes', 'java']);
   expect(stdout).toContain('We have no code for Java on AWS here.');
   expect(stdout).not.toContain('```');
+});
+
+describe('two fixes of which a stack’s block does only one', () => {
+  test('the text says which fix the code is for', async () => {
+    const { stdout } = await runCli(['saved', 'rebalance-loop', '--recipes', 'java']);
+    expect(stdout).toContain('For “Fetch smaller batches”:\nRecipe: Return to poll in time (max-poll)\n');
+    expect(stdout).toContain('For “Raise the max poll interval”:\nWe have no code for Java on AWS here.\n');
+  });
+
+  test('the JSON has no blocks for the other', async () => {
+    const { stdout } = await runCli(['saved', 'rebalance-loop', '--recipes', 'azure', '--json']);
+    expect(JSON.parse(stdout).failures[0].fixes).toMatchObject([
+      { id: 'smaller-batch', recipe: { id: 'max-poll', title: 'Return to poll in time', blocks: [], note: null } },
+      { id: 'longer-poll-interval', recipe: { blocks: [{ code: expect.stringContaining('600_000') }] } },
+    ]);
+  });
 });
 
 test('the fix for a .NET consumer stores its offsets, and keeps auto-commit', async () => {

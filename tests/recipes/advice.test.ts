@@ -56,7 +56,6 @@ describe('no code is shown where the nearest recipe does the opposite', () => {
   test.each([
     ['distribution', 'tolerant-checks'],
     ['streams', 'key-by-entity'],
-    ['streams', 'shorter-lease'],
     ['work-queue', 'more-attempts'],
     ['replicated-queue', 'more-attempts'],
   ])('the fix %s/%s', (world, fixId) => {

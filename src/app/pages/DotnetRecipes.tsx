@@ -13,7 +13,7 @@ export default function DotnetRecipes() {
         {Object.entries(recipes).map(([id, recipe]) => (
           <Fold key={id} summary={recipe.title}>
             <div className={styles.recipe}>
-              <RecipeView reference={id} offered={DOTNET} />
+              <RecipeView source={{ topic: id }} offered={DOTNET} />
             </div>
           </Fold>
         ))}

@@ -29,13 +29,13 @@ export function toJson({ checked, refusals, notes, notChecked, getLink }: CheckR
   return {
     settings: checked.length === 1 ? checked[0]!.report.settings : {},
     findings: checked.flatMap(({ subject, report }) =>
-      report.findings.map(({ id, failure, recipe = null, fixes, ...finding }) => ({
+      report.findings.map(({ id, failure, fixes, ...finding }) => ({
         id,
         subject: subject.name,
         ...withLink(finding),
         failure: failure ? toFailureJson(failure) : null,
-        recipe,
-        fixes: fixes.map(withLink),
+        recipe: fixes.find(({ code }) => code !== undefined)?.code?.recipe ?? null,
+        fixes: fixes.map(({ code, ...fix }) => withLink(fix)),
       })),
     ),
     margins: checked.flatMap(({ report }) => report.margins),

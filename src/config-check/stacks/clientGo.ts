@@ -21,7 +21,6 @@ function getUnluckyWaitMs({ leaseDurationMs, retryPeriodMs }: Lease): number {
 
 const timerOrder = {
   failure: FAILURES.timersOutOfOrder,
-  recipe: 'lease',
   getCandidates: ({ leaseDurationMs, renewDeadlineMs, retryPeriodMs }) => [
     {
       changes: { leaseDurationMs: ceilToSeconds(renewDeadlineMs + 2 * retryPeriodMs) },

@@ -2,6 +2,7 @@ import { formatCount } from '../../format/format.ts';
 import { capitalize } from '../../utils/text.ts';
 import { FAILURES } from '../failures.ts';
 import { formatKeys } from '../fields.ts';
+import { FIX_CODES } from '../fixCodes.ts';
 import {
   AT_ANY_JOB_TIME,
   type Candidate,
@@ -66,6 +67,7 @@ function getBatchCandidates(setup: Kafka): readonly Candidate<KafkaSettings>[] {
   const smaller = {
     changes: { maxPollRecords },
     note: `A full batch${withLongest} then takes ${time(getWorstCaseMs(maxPollRecords, setup))}.`,
+    code: FIX_CODES.smallerBatch,
   };
   const longer = (changes: Partial<KafkaSettings>) => ({
     changes,
@@ -73,6 +75,8 @@ function getBatchCandidates(setup: Kafka): readonly Candidate<KafkaSettings>[] {
       changes.sessionTimeoutMs === undefined
         ? 'A consumer that hangs is then replaced later.'
         : 'A crashed consumer is then replaced later.',
+    // No recipe raises the session timeout.
+    code: changes.sessionTimeoutMs === undefined ? FIX_CODES.longerPollInterval : undefined,
   });
   if (replayed.longestMs < limitMs) return [smaller, longer(raiseTimeouts(setup))];
   // Even one record takes too long. The batch shrinks only if it is most of what the timeouts would have to cover.
@@ -85,7 +89,6 @@ const rebalanceLoop: Problem<KafkaSettings> = {
   id: 'rebalance-loop',
   title: 'A backlog starts a rebalance loop',
   failure: FAILURES.maxPollExceeded,
-  recipe: 'max-poll',
   createReplay: replayBacklog,
   getCandidates: getBatchCandidates,
 };
@@ -138,12 +141,12 @@ const backgroundCommit: Problem<KafkaSettings> = {
   id: 'background-commit',
   title: 'A crash loses the record in progress',
   failure: FAILURES.commitBeforeProcessing,
-  recipe: 'commit-after',
   createReplay: replayCrashAfterCommit,
   getCandidates: () => [
     {
       changes: { offsetStore: 'auto' },
       note: 'Your code must then store each offset after the work (StoreOffset in .NET). A crash can repeat records.',
+      code: FIX_CODES.commitAfter,
     },
     { changes: { commit: 'after' }, note: 'Your code must then commit after the work. A crash can repeat a record.' },
   ],
@@ -265,11 +268,11 @@ export const librdkafka: StackCheck<KafkaSettings> = {
         id: 'never-commits',
         title: 'The consumer never commits',
         failure: FAILURES.uncommittedLag,
-        recipe: 'commit-after',
         getCandidates: () => [
           {
             changes: { commit: 'background', offsetStore: 'auto' },
             note: 'A timer then commits the offsets that your code has stored.',
+            code: FIX_CODES.commitAfter,
           },
         ],
       },

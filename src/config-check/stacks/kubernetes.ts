@@ -2,6 +2,7 @@ import type { Facts, FieldValue } from '../../config-reader/types.ts';
 import type { VendorRow } from '../../vendors/row.ts';
 import { FAILURES } from '../failures.ts';
 import { getField } from '../fields.ts';
+import { FIX_CODES } from '../fixCodes.ts';
 import { LINK_MS } from '../replay.ts';
 import { REPLAY_TEXTS } from '../replayTexts.ts';
 import {
@@ -97,7 +98,6 @@ const killedJob: Problem<PodSettings> = {
   id: 'grace-period',
   title: 'A deploy kills a running job',
   failure: FAILURES.killedMidJob,
-  recipe: 'graceful-shutdown',
   createReplay(setup, _, facts) {
     const { drainMs } = getShutdown(setup, facts);
     return {
@@ -121,7 +121,12 @@ const killedJob: Problem<PodSettings> = {
       script: [{ atMs: DEPLOY_AT_MS, do: 'deploy' }],
     };
   },
-  getCandidates: (setup, _, facts) => [{ changes: raiseLimits(setup, facts), note: 'A deploy can then take longer.' }],
+  getCandidates(setup, _, facts) {
+    const changes = raiseLimits(setup, facts);
+    // Sidekiq's own timeout may be all that is too short.
+    const code = changes.gracePeriodMs > setup.gracePeriodMs ? FIX_CODES.longerGracePeriod : undefined;
+    return [{ changes, note: 'A deploy can then take longer.', code }];
+  },
 };
 
 function describeLimit(settings: PodSettings, shutdown: Shutdown): string {
@@ -204,11 +209,11 @@ export const kubernetes: StackCheck<PodSettings> = {
         id: 'prestop-outlasts-grace',
         title: 'The preStop hook uses up the grace period',
         failure: FAILURES.killedMidJob,
-        recipe: 'graceful-shutdown',
         getCandidates: (setup, _, facts) => [
           {
             changes: { gracePeriodMs: Math.max(raiseLimits(setup, facts).gracePeriodMs, setup.preStopMs + 30_000) },
             note: 'A deploy can then take longer.',
+            code: FIX_CODES.longerGracePeriod,
           },
         ],
       },

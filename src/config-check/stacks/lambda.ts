@@ -2,6 +2,7 @@ import { formatCount } from '../../format/format.ts';
 import type { VendorRow } from '../../vendors/row.ts';
 import { FAILURES } from '../failures.ts';
 import { formatKeys, getField } from '../fields.ts';
+import { FIX_CODES } from '../fixCodes.ts';
 import { LINK_MS } from '../replay.ts';
 import {
   type Candidate,
@@ -88,7 +89,6 @@ const batchTimeout: Problem<LambdaSettings> = {
   id: 'batch-timeout',
   title: 'An invocation outlasts its timeout',
   failure: FAILURES.jobTimeoutTooShort,
-  recipe: 'partial-batch',
   createReplay: replayInvocation,
   getCandidates: getTimeoutCandidates,
 };
@@ -120,12 +120,12 @@ const noRedrivePolicy: Problem<LambdaSettings> = {
   id: 'no-redrive-policy',
   title: 'A poison message keeps coming back',
   failure: FAILURES.poisonMessage,
-  recipe: 'dead-letter',
   createReplay: replayPoison,
   getCandidates: () => [
     {
       changes: { maxReceiveCount: FIX_RECEIVE_COUNT },
       note: 'The count belongs in a redrive policy that names a dead-letter queue. Somebody has to look after the dead letters.',
+      code: FIX_CODES.deadLetterQueue,
     },
   ],
 };
@@ -150,12 +150,12 @@ const wholeBatch: Problem<LambdaSettings> = {
   id: 'whole-batch',
   title: 'One poison message fails its whole batch',
   failure: FAILURES.wholeBatchRetry,
-  recipe: 'partial-batch',
   createReplay: replayPoisonInBatch,
   getCandidates: () => [
     {
       changes: { batchFailure: 'perJob' },
       note: 'Your function must then return the failed jobs in batchItemFailures.',
+      code: FIX_CODES.partialBatchResponse,
     },
   ],
 };

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { RecipeRef } from '../../recipes/index.ts';
 import { lazyExport, lazyModule } from '../../ui/index.ts';
 import styles from './Fold.module.css';
 import { Fold } from './Fold.tsx';
+import type { RecipeSource } from './RecipeView.tsx';
 
 const recipeViews = lazyModule(() => import('./RecipeView.tsx'));
 const RecipeView = lazyExport('the code', recipeViews, (views) => views.RecipeView);
@@ -11,18 +11,18 @@ const RecipeDialog = lazyExport('the code', recipeViews, (views) => views.Recipe
 const SUMMARY = 'The code for your stack';
 
 type LazyRecipeProps = {
-  readonly reference: RecipeRef;
+  readonly source: RecipeSource;
   /** `dialog` is for the wall, whose panel is too narrow for code that a room can read. */
   readonly opens: 'atOnce' | 'onPress' | 'dialog';
 };
 
 /** A recipe in the side panel. The recipes load when the first one opens. */
-export function LazyRecipe({ reference, opens }: LazyRecipeProps) {
+export function LazyRecipe({ source, opens }: LazyRecipeProps) {
   const [isDialogOpen, setDialogOpen] = useState(false);
   if (opens !== 'dialog')
     return (
       <Fold summary={SUMMARY} startsOpen={opens === 'atOnce'}>
-        <RecipeView reference={reference} hasTitle isNarrow scrollsIntoView={opens === 'onPress'} />
+        <RecipeView source={source} hasTitle isNarrow scrollsIntoView={opens === 'onPress'} />
       </Fold>
     );
   return (
@@ -30,7 +30,7 @@ export function LazyRecipe({ reference, opens }: LazyRecipeProps) {
       <button type="button" className={styles.opener} aria-haspopup="dialog" onClick={() => setDialogOpen(true)}>
         {SUMMARY}
       </button>
-      {isDialogOpen && <RecipeDialog reference={reference} onClose={() => setDialogOpen(false)} />}
+      {isDialogOpen && <RecipeDialog source={source} onClose={() => setDialogOpen(false)} />}
     </>
   );
 }

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type FixCode, getFixRecipe } from '../../recipes/fixCode.ts';
 import { getRecipeTitle, getStackRecipe } from '../../recipes/index.ts';
 import { describeMissingCode } from '../../recipes/markdown.ts';
 import type { TechStack } from '../../recipes/techStack.ts';
@@ -10,8 +11,16 @@ import styles from './Recipe.module.css';
 import { StackSwitch } from './StackSwitch.tsx';
 import { useTechStack } from './techStackStore.ts';
 
+/** The code under a fix, or a recipe as a topic of its own. */
+export type RecipeSource = FixCode | { readonly topic: string };
+
+const getReference = (source: RecipeSource): string => ('topic' in source ? source.topic : source.recipe);
+
+const getRecipe = (source: RecipeSource, stack: TechStack) =>
+  'topic' in source ? getStackRecipe(source.topic, stack) : getFixRecipe(source, stack);
+
 type RecipeViewProps = {
-  readonly reference: string;
+  readonly source: RecipeSource;
   /** The stacks to offer, if not all. Until the user has chosen one of them, it shows the first. */
   readonly offered?: readonly TechStack[];
   readonly hasTitle?: boolean;
@@ -23,7 +32,7 @@ type RecipeViewProps = {
 
 /** A recipe for the user's stack, with the switch for that. */
 export function RecipeView(props: RecipeViewProps) {
-  const { reference, offered, hasTitle = false, isNarrow = false, scrollsIntoView = false } = props;
+  const { source, offered, hasTitle = false, isNarrow = false, scrollsIntoView = false } = props;
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (scrollsIntoView) root.current!.scrollIntoView?.({ block: 'nearest' });
@@ -36,33 +45,33 @@ export function RecipeView(props: RecipeViewProps) {
   );
   return (
     <div ref={root} className={styles.recipe}>
-      {hasTitle && <p className={styles.title}>{getRecipeTitle(reference)}</p>}
+      {hasTitle && <p className={styles.title}>{getRecipeTitle(getReference(source))}</p>}
       <StackSwitch stack={stack} offered={offered} />
-      {stack && <RecipeCode reference={reference} stack={stack} tools={enlarge} />}
-      {stack && <Extras reference={reference} stack={stack} />}
-      {isEnlarged && <RecipeDialog reference={reference} onClose={() => setEnlarged(false)} />}
+      {stack && <RecipeCode source={source} stack={stack} tools={enlarge} />}
+      {stack && <Extras source={source} stack={stack} />}
+      {isEnlarged && <RecipeDialog source={source} onClose={() => setEnlarged(false)} />}
     </div>
   );
 }
 
-export function RecipeDialog({ reference, onClose }: { readonly reference: string; readonly onClose: () => void }) {
+export function RecipeDialog({ source, onClose }: { readonly source: RecipeSource; readonly onClose: () => void }) {
   return (
-    <Dialog title={getRecipeTitle(reference)} size="full" onClose={onClose}>
-      <RecipeView reference={reference} />
+    <Dialog title={getRecipeTitle(getReference(source))} size="full" onClose={onClose}>
+      <RecipeView source={source} />
     </Dialog>
   );
 }
 
-type StackProps = { readonly reference: string; readonly stack: TechStack };
+type StackProps = { readonly source: RecipeSource; readonly stack: TechStack };
 
 /** The blocks that a stack needs, without any control but their own. */
-export function RecipeCode({ reference, stack, tools }: StackProps & { readonly tools?: ReactNode }) {
-  const { main, note } = getStackRecipe(reference, stack);
+export function RecipeCode({ source, stack, tools }: StackProps & { readonly tools?: ReactNode }) {
+  const { main, note } = getRecipe(source, stack);
   return (
     <div className={styles.recipe}>
       {main.length === 0 && <p>{describeMissingCode(stack)}</p>}
       {main.map((block) => (
-        <CodeBlock key={block.label} {...{ reference, block, tools }} />
+        <CodeBlock key={block.label} reference={getReference(source)} block={block} tools={tools} />
       ))}
       {note && <p>{renderInlineCode(note)}</p>}
     </div>
@@ -70,20 +79,20 @@ export function RecipeCode({ reference, stack, tools }: StackProps & { readonly 
 }
 
 /** Other ways to do it, ranges and sources, and the recipes that the traps mention. */
-function Extras({ reference, stack }: StackProps) {
-  const { main, more, related = [] } = getStackRecipe(reference, stack);
+function Extras({ source, stack }: StackProps) {
+  const { main, more, related = [] } = getRecipe(source, stack);
   const details = [...main, ...more].flatMap((block) => block.details ?? []);
   const others = related.filter((id) => getStackRecipe(id, stack).main.length > 0);
   return (
     <div className={styles.extras}>
       {more.map((block) => (
         <Fold key={block.label} summary={renderInlineCode(block.label)}>
-          <CodeBlock reference={reference} block={block} />
+          <CodeBlock reference={getReference(source)} block={block} />
         </Fold>
       ))}
       {others.map((id) => (
         <Fold key={id} summary={`See also: ${getRecipeTitle(id)}`}>
-          <RecipeCode reference={id} stack={stack} />
+          <RecipeCode source={{ topic: id }} stack={stack} />
         </Fold>
       ))}
       {details.length > 0 && (

@@ -56,7 +56,7 @@ export function Results({ subject, jobs, obstacle }: ResultsProps) {
 }
 
 function FindingCard({ finding }: { readonly finding: ConfigFinding }) {
-  const { id, title, threshold, explanation, failure, recipe, fixes, standIns } = finding;
+  const { id, title, threshold, explanation, failure, fixes, standIns } = finding;
   const card = useRef<HTMLElement>(null);
   useEffect(() => {
     if (useReplayOrigin.getState().returnsTo !== id) return;
@@ -87,13 +87,13 @@ function FindingCard({ finding }: { readonly finding: ConfigFinding }) {
         <div key={fix.text} className={styles.fix}>
           <p>{fix.text}</p>
           <ReplayLink scenario={fix.scenario} findingId={id} label="Play the fix" subject={fix.key} />
+          {fix.code && (
+            <div className={styles.recipe}>
+              <LazyRecipe source={fix.code} opens="onPress" />
+            </div>
+          )}
         </div>
       ))}
-      {recipe && (
-        <div className={styles.recipe}>
-          <LazyRecipe reference={recipe} opens="onPress" />
-        </div>
-      )}
     </section>
   );
 }

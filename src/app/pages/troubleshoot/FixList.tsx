@@ -16,7 +16,7 @@ export function FixList({ fixes }: { readonly fixes: readonly FixText[] }) {
 }
 
 function FixItem({ fix }: { readonly fix: FixText }) {
-  const { name, steps, price, canLoseData, recipe } = fix;
+  const { name, steps, price, canLoseData } = fix;
   const priceText = (
     <>
       <b>The price:</b> {renderInlineCode(price)}
@@ -33,10 +33,10 @@ function FixItem({ fix }: { readonly fix: FixText }) {
       )}
       {steps && <Steps lines={steps.split('\n')} />}
       {!canLoseData && <p className={styles.price}>{priceText}</p>}
-      {recipe && (
+      {fix.recipe && (
         <div className={styles.code}>
           <Fold summary="Show the code">
-            <RecipeView reference={recipe} />
+            <RecipeView source={fix} />
           </Fold>
         </div>
       )}

@@ -161,7 +161,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
               {offeredTask.label}
             </Button>
           )}
-          {step.recipe && <PanelRecipe reference={step.recipe} isFolded={isExercise} />}
+          {step.recipe && <PanelRecipe source={{ topic: step.recipe }} isFolded={isExercise} />}
           <div className={styles.links}>
             {(answer === undefined || showsAnswer) && <DetourLinks placed={placed} moves={moves} />}
           </div>

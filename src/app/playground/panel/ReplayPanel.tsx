@@ -95,7 +95,7 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
         {hasFailed && <QuestionLinks />}
         <KeepPlayingLink />
       </div>
-      {!hasFailed && <PanelRecipe reference={verdict.recipe} isFolded />}
+      {!hasFailed && verdict.code && <PanelRecipe source={verdict.code} isFolded />}
     </>
   );
 }

@@ -99,7 +99,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
           {onTryFix && <PanelLink onPress={onTryFix}>Try the fix</PanelLink>}
         </p>
       )}
-      {recipe && showsRecipe && <PanelRecipe reference={recipe} />}
+      {recipe && showsRecipe && <PanelRecipe source={{ topic: recipe }} />}
     </>
   );
 }

@@ -34,7 +34,7 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
       <Section heading={getFixesHeading(stack)}>
         {sections.map((section) => (
           <Fixes key={section.title + section.recipe} section={section}>
-            {section.recipe && stack && <RecipeCode reference={section.recipe} stack={stack} />}
+            {section.recipe && stack && <RecipeCode source={{ topic: section.recipe }} stack={stack} />}
           </Fixes>
         ))}
       </Section>
@@ -60,7 +60,7 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
           <Fixes key={section.title + section.recipe} section={section}>
             {section.recipe && (
               <Fold summary="The code for your stack">
-                <RecipeView reference={section.recipe} />
+                <RecipeView source={{ topic: section.recipe }} />
               </Fold>
             )}
           </Fixes>

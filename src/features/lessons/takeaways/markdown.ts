@@ -1,4 +1,4 @@
-import { formatRecipe } from '../../../recipes/markdown.ts';
+import { formatFixCode } from '../../../recipes/markdown.ts';
 import { TECH_STACK_NAMES, type TechStack } from '../../../recipes/techStack.ts';
 import { escapeMarkdown, toFencedBlock } from '../../../utils/markdown.ts';
 import type { FixSection, Mistake, Note, Takeaways } from './collect.ts';
@@ -21,7 +21,7 @@ const toSection = (heading: string, paragraphs: readonly string[]): readonly str
 const formatFixes = ({ title, fixes, recipe }: FixSection, stack: TechStack | undefined): readonly string[] => [
   `### ${escapeMarkdown(title)}`,
   toList(fixes.map(({ say, price }) => `${say} The price: ${price}`)),
-  ...(recipe && stack ? formatRecipe(recipe, stack) : []),
+  ...(recipe && stack ? formatFixCode({ recipe, shows: [''] }, stack) : []),
 ];
 
 const formatMistake = ({ question, wrong, right }: Mistake): readonly string[] => [

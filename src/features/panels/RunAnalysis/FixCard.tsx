@@ -14,7 +14,7 @@ export type FixCardProps = {
 
 /** One fix: its settings, its effect in the replay, its price, and what real systems call it. */
 export function FixCard({ fix, buttonLabel = 'Try it', onPress, children }: FixCardProps) {
-  const { title, description, outcome, effect, price, recipe, vendorKeys } = fix;
+  const { title, description, outcome, effect, price, code, vendorKeys } = fix;
   const titleId = useId();
   return (
     <div className={cx(styles.card, styles[outcome])}>
@@ -32,7 +32,7 @@ export function FixCard({ fix, buttonLabel = 'Try it', onPress, children }: FixC
         </p>
       )}
       {vendorKeys.length > 0 && <VendorKeys keys={vendorKeys} />}
-      {recipe && <LazyRecipe reference={recipe} opens="onPress" />}
+      {code && <LazyRecipe source={code} opens="onPress" />}
     </div>
   );
 }

@@ -1,0 +1,13 @@
+import type { FixCode } from '../recipes/fixCode.ts';
+import { fixTexts as streams } from '../worlds/streams/failures/fixTexts.ts';
+import { fixTexts as workQueue } from '../worlds/work-queue/failures/fixTexts.ts';
+
+/** The code of the catalogue's fixes that the check proposes too. */
+export const FIX_CODES = {
+  smallerBatch: streams['smaller-batch'],
+  longerPollInterval: streams['longer-poll-interval'],
+  commitAfter: streams['commit-after'],
+  deadLetterQueue: workQueue['dead-letter-queue'],
+  partialBatchResponse: workQueue['partial-batch-response'],
+  longerGracePeriod: workQueue['longer-grace-period'],
+} satisfies { readonly [name: string]: FixCode };

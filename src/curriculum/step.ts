@@ -1,8 +1,10 @@
+import type { PageId } from '../failures/failureTexts.ts';
 import type { RecipeRef } from '../recipes/index.ts';
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { StageView } from '../simulation/scenarios/stageView.ts';
 import type { Choice } from './choice.ts';
 import type { Goal } from './goal.ts';
+import type { TaughtFix } from './verdict.ts';
 
 /** The run beside a step. */
 export type StepRun = {
@@ -53,8 +55,16 @@ type StillStep = StepBase & {
   readonly atMs?: number;
   /** No run shows what the text is about, so the text takes the stage's room. */
   readonly hidesRun?: true;
-  /** Folded below the step's content. */
+  /** Folded below the step's content, as a topic of its own. */
   readonly recipe?: RecipeRef;
+};
+
+/** Sets a fix apart on a workshop's last page, because its code is for those who operate a product. */
+export type OperatorSection = {
+  readonly fixId: string;
+  readonly title: string;
+  /** The failure that they should read about. */
+  readonly page: { readonly id: PageId; readonly title: string };
 };
 
 export type ReadStep = StillStep & {
@@ -64,6 +74,10 @@ export type ReadStep = StillStep & {
   readonly isContinuation?: true;
   /** A figure or table below the text. `hundred` tests the settings chosen with the sliders, and `takeaways` ends a workshop. */
   readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'hundred' | 'takeaways';
+  /** For `takeaways`: fixes to list although the main path doesn't play them. */
+  readonly moreFixes?: readonly TaughtFix[];
+  /** For `takeaways`. */
+  readonly operatorSection?: OperatorSection;
 };
 
 /** A question for the learner to think about, or for the room to discuss. */

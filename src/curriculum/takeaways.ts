@@ -1,31 +1,30 @@
-import type { RecipeRef } from '../recipes/index.ts';
 import { getLessonPath } from './lessonPath.ts';
 import { isPlayed } from './step.ts';
-import type { Fix } from './verdict.ts';
+import type { TaughtFix, Verdicts } from './verdict.ts';
 import type { WorkshopContent } from './workshop.ts';
 
-/** A fix that a workshop teaches. Its placeholders refer to `preset`. */
-type TaughtFix = Pick<Fix, 'say' | 'price' | 'preset'>;
+/** A fix on a workshop's last page. Its placeholders refer to `preset`. */
+export type ListedFix = TaughtFix & { readonly preset: string };
 
-/** The fixes that share a recipe, or one fix that has none. */
-export type FixGroup = { readonly recipe: RecipeRef | undefined; readonly fixes: readonly TaughtFix[] };
+/** The fix that a preset shows. A run that needs a further fix shows none. */
+function findShownFix(verdicts: Verdicts, preset: string, played: readonly string[]): ListedFix | undefined {
+  const { ownFix, fix: nextFix } = verdicts[preset] ?? {};
+  if (ownFix !== undefined) return { ...ownFix, preset };
+  if (nextFix !== undefined) return undefined;
+  // A problem on the main path comes first, because the learner has read its words.
+  const problem = [...played, ...Object.keys(verdicts)].find((other) => verdicts[other]?.fix?.preset === preset);
+  return problem === undefined ? undefined : { ...verdicts[problem]!.fix!, preset: problem };
+}
 
-/** The fixes that run on a workshop's main path, in its order. */
-export function getFixGroups(content: WorkshopContent): readonly FixGroup[] {
-  const { verdicts } = content;
-  const played = getLessonPath(content).main.flatMap(({ step }) => (isPlayed(step) ? step.preset : []));
-  const findProblem = (presets: readonly string[], fixed: string) =>
-    presets.find((preset) => verdicts[preset]?.fix?.preset === fixed);
-  const groups: { recipe: RecipeRef | undefined; fixes: TaughtFix[] }[] = [];
-  for (const preset of new Set(played)) {
-    const { recipe, ownFix, fix: nextFix } = verdicts[preset] ?? {};
-    const group = groups.find((other) => recipe !== undefined && other.recipe === recipe);
-    // A problem outside the main path only lends its words to a recipe that has none yet.
-    const problem = findProblem(played, preset) ?? (group ? undefined : findProblem(Object.keys(verdicts), preset));
-    const fix = ownFix ? { ...ownFix, preset } : problem && !nextFix && { ...verdicts[problem]!.fix!, preset: problem };
-    if (!fix) continue;
-    if (group) group.fixes.push(fix);
-    else groups.push({ recipe, fixes: [fix] });
-  }
-  return groups;
+/** The fixes that run on a workshop's main path, in its order, and then those that its last page adds. */
+export function getTaughtFixes(content: WorkshopContent): readonly ListedFix[] {
+  const steps = getLessonPath(content).main.map(({ step }) => step);
+  const played = steps.filter(isPlayed).map(({ preset }) => preset);
+  const shown = played.flatMap((preset) => findShownFix(content.verdicts, preset, played) ?? []);
+  const added = steps.flatMap((step) =>
+    step.kind === 'read' ? (step.moreFixes ?? []).map((fix) => ({ ...fix, preset: step.preset })) : [],
+  );
+  const fixes = [...shown, ...added];
+  const getKey = ({ id, say }: TaughtFix) => id ?? say;
+  return fixes.filter((fix, index) => fixes.findIndex((other) => getKey(other) === getKey(fix)) === index);
 }

@@ -22,5 +22,13 @@ export const names = (source: string): BlockCheck => ({
 /** For a block whose sources have no recorded version. */
 export const NOT_RUN: BlockCheck = { mark: 'none', text: 'Not run' };
 
+/** Notes to take home are `brief`: they only warn of code that was not run. */
+export type CheckDetail = 'full' | 'brief';
+
+export function describeCheck({ mark, text }: BlockCheck, detail: CheckDetail): string | undefined {
+  if (detail === 'full') return `${text}.`;
+  return mark === 'run' ? undefined : 'Not run.';
+}
+
 export const POSTGRESQL = run('PostgreSQL 15');
 export const EF_CORE = run('EF Core 10 with PostgreSQL 15, not SQL Server');

@@ -6,6 +6,7 @@ import { BREAK_MINUTES } from '../../src/curriculum/schedule.ts';
 import { getStages } from '../../src/curriculum/stages.ts';
 import { getStepIds, getTextFields, isPlayed, type Step } from '../../src/curriculum/step.ts';
 import { getSections } from '../../src/curriculum/stepSections.ts';
+import { getVerdictCode } from '../../src/curriculum/verdict.ts';
 import { getSettingsTable } from '../../src/curriculum/verdictSettings.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { isOnCall } from '../../src/simulation/scenarios/onCall.ts';
@@ -209,7 +210,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     });
 
     it('says what a real system calls it', () => {
-      expect(verdict.settings ?? verdict.code ?? verdict.recipe).toBeDefined();
+      expect(verdict.settings ?? verdict.code ?? getVerdictCode(verdict)).toBeDefined();
       if (verdict.settings === undefined) return;
       const scenario = getPreset(preset);
       const sides = scenario.compare

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { getVerdictCode } from '../../src/curriculum/verdict.ts';
 import { getStackRecipe } from '../../src/recipes/index.ts';
 import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
 import { verdicts as distributionVerdicts } from '../../src/worlds/distribution/outcome.ts';
 import { getExplanations } from '../../src/worlds/explanations.ts';
-import { verdicts as streamsVerdicts } from '../../src/worlds/streams/outcome.ts';
 import { loadCase } from '../support/fixes.ts';
 import { play } from '../support/play.ts';
 
@@ -62,9 +62,8 @@ describe('no code is shown where the nearest recipe does the opposite', () => {
     expect(getExplanations(world).fixTexts[fixId]!.recipe).toBeUndefined();
   });
 
-  const verdicts = { ...distributionVerdicts, ...streamsVerdicts };
-  test.each(['no-ready-worker', 'busy-or-dead', 'gmail-2009', 'defaults-event-hubs'])('the verdict of %s', (preset) => {
-    expect(verdicts[preset]!.recipe).toBeUndefined();
+  test.each(['no-ready-worker', 'busy-or-dead', 'gmail-2009'])('the verdict of %s', (preset) => {
+    expect(getVerdictCode(distributionVerdicts[preset]!)).toBeUndefined();
   });
 });
 

@@ -193,6 +193,16 @@ export function checkSingleImporters(files: ReadonlyMap<string, string>, layers:
   );
 }
 
+/** The files that `entry` imports, directly or through others. Type imports count, too. */
+export function findDependencies(entry: string, files: ReadonlyMap<string, string>): readonly string[] {
+  const found = new Set([entry]);
+  // The loop also visits the files that it adds.
+  for (const file of found)
+    for (const { name } of findImports(parse(file, files.get(file) ?? '')))
+      if (name?.startsWith('.')) found.add(resolveImport(file, name));
+  return [...found];
+}
+
 /** Every import cycle, as the paths along it. Type imports and dynamic imports count, too. */
 export function findCycles(files: ReadonlyMap<string, string>): readonly string[] {
   const cycles: string[] = [];

@@ -1,4 +1,5 @@
 import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
+import { type CheckDetail, describeCheck } from '../../recipes/checks.ts';
 import { getRecipeId, RECIPES } from '../../recipes/index.ts';
 import type { Block } from '../../recipes/recipe.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
@@ -9,6 +10,7 @@ import { tokensByRecipe } from './tokens.prepared.ts';
 type CodeBlockProps = {
   readonly reference: string;
   readonly block: Block;
+  readonly checks: CheckDetail;
   /** Beside the copy button. */
   readonly tools?: ReactNode;
 };
@@ -17,8 +19,9 @@ type CodeBlockProps = {
 const keepArrowKeys = (event: KeyboardEvent) => event.key.startsWith('Arrow') && event.stopPropagation();
 
 /** One block of a recipe, with its trap and how it was checked. */
-export function CodeBlock({ reference, block, tools }: CodeBlockProps) {
+export function CodeBlock({ reference, block, checks, tools }: CodeBlockProps) {
   const { label, check, code, note, trap } = block;
+  const checkText = describeCheck(check, checks);
   const id = getRecipeId(reference);
   const tokens = tokensByRecipe[id]![RECIPES[id]!.blocks.indexOf(block)]!;
   return (
@@ -48,7 +51,7 @@ export function CodeBlock({ reference, block, tools }: CodeBlockProps) {
           <strong className={styles.trap}>The trap:</strong> {renderInlineCode(trap)}
         </p>
       )}
-      <p className={styles.muted}>{renderInlineCode(`${check.text}.`)}</p>
+      {checkText && <p className={styles.muted}>{renderInlineCode(checkText)}</p>}
     </div>
   );
 }

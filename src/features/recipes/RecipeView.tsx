@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { CheckDetail } from '../../recipes/checks.ts';
 import { type FixCode, getFixRecipe } from '../../recipes/fixCode.ts';
 import { getRecipeTitle, getStackRecipe } from '../../recipes/index.ts';
 import { describeMissingCode } from '../../recipes/markdown.ts';
@@ -23,6 +24,7 @@ type RecipeViewProps = {
   readonly source: RecipeSource;
   /** The stacks to offer, if not all. Until the user has chosen one of them, it shows the first. */
   readonly offered?: readonly TechStack[];
+  readonly checks?: CheckDetail;
   readonly hasTitle?: boolean;
   /** It is in the side panel, and offers to open in a dialog. */
   readonly isNarrow?: boolean;
@@ -32,7 +34,7 @@ type RecipeViewProps = {
 
 /** A recipe for the user's stack, with the switch for that. */
 export function RecipeView(props: RecipeViewProps) {
-  const { source, offered, hasTitle = false, isNarrow = false, scrollsIntoView = false } = props;
+  const { source, offered, checks = 'full', hasTitle = false, isNarrow = false, scrollsIntoView = false } = props;
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (scrollsIntoView) root.current!.scrollIntoView?.({ block: 'nearest' });
@@ -47,8 +49,8 @@ export function RecipeView(props: RecipeViewProps) {
     <div ref={root} className={styles.recipe}>
       {hasTitle && <p className={styles.title}>{getRecipeTitle(getReference(source))}</p>}
       <StackSwitch stack={stack} offered={offered} />
-      {stack && <RecipeCode source={source} stack={stack} tools={enlarge} />}
-      {stack && <Extras source={source} stack={stack} />}
+      {stack && <RecipeCode source={source} stack={stack} checks={checks} tools={enlarge} />}
+      {stack && <Extras source={source} stack={stack} checks={checks} />}
       {isEnlarged && <RecipeDialog source={source} onClose={() => setEnlarged(false)} />}
     </div>
   );
@@ -62,16 +64,16 @@ export function RecipeDialog({ source, onClose }: { readonly source: RecipeSourc
   );
 }
 
-type StackProps = { readonly source: RecipeSource; readonly stack: TechStack };
+type StackProps = { readonly source: RecipeSource; readonly stack: TechStack; readonly checks: CheckDetail };
 
 /** The blocks that a stack needs, without any control but their own. */
-export function RecipeCode({ source, stack, tools }: StackProps & { readonly tools?: ReactNode }) {
+export function RecipeCode({ source, stack, checks, tools }: StackProps & { readonly tools?: ReactNode }) {
   const { main, note } = getRecipe(source, stack);
   return (
     <div className={styles.recipe}>
       {main.length === 0 && <p>{describeMissingCode(stack)}</p>}
       {main.map((block) => (
-        <CodeBlock key={block.label} reference={getReference(source)} block={block} tools={tools} />
+        <CodeBlock key={block.label} reference={getReference(source)} block={block} checks={checks} tools={tools} />
       ))}
       {note && <p>{renderInlineCode(note)}</p>}
     </div>
@@ -79,7 +81,7 @@ export function RecipeCode({ source, stack, tools }: StackProps & { readonly too
 }
 
 /** Other ways to do it, ranges and sources, and the recipes that the traps mention. */
-function Extras({ source, stack }: StackProps) {
+function Extras({ source, stack, checks }: StackProps) {
   const { main, more, related = [] } = getRecipe(source, stack);
   const details = [...main, ...more].flatMap((block) => block.details ?? []);
   const others = related.filter((id) => getStackRecipe(id, stack).main.length > 0);
@@ -87,12 +89,12 @@ function Extras({ source, stack }: StackProps) {
     <div className={styles.extras}>
       {more.map((block) => (
         <Fold key={block.label} summary={renderInlineCode(block.label)}>
-          <CodeBlock reference={getReference(source)} block={block} />
+          <CodeBlock reference={getReference(source)} block={block} checks={checks} />
         </Fold>
       ))}
       {others.map((id) => (
         <Fold key={id} summary={`See also: ${getRecipeTitle(id)}`}>
-          <RecipeCode source={{ topic: id }} stack={stack} />
+          <RecipeCode source={{ topic: id }} stack={stack} checks={checks} />
         </Fold>
       ))}
       {details.length > 0 && (

@@ -198,7 +198,7 @@ describe('the verdict', () => {
     expect(inRun).toHaveTextContent('6 s');
     expect(byDefault).toHaveTextContent('45 s');
     expect(getPanel()).toHaveTextContent(
-      'The fix: Make the write idempotent. The price: each record needs a stable id',
+      'The fix: Make the write idempotent. The price: Each record needs a stable id',
     );
 
     await pressPrimary('Try the fix');

@@ -54,7 +54,8 @@ describe('a workshop’s last page', () => {
     reload();
     const mistakes = (await panel().findByRole('region', { name: 'Where you were wrong' })).textContent;
     expect(mistakes).toContain('You: The worker, with its last message.Answer: Nobody.');
-    expect(mistakes).toContain('You: Give each job twice as many attemptsAnswer: Wait longer after each failure');
+    expect(mistakes).toContain('You: Give each job twice as many attempts Without a delay, even 10 attempts');
+    expect(mistakes).toContain('Answer: Wait longer after each failure');
     expect((await getSection('Your notes')).getByRole('blockquote').textContent).toBe(NOTE);
     expect(screen.queryByRole('img', { name: '' })).toBeNull();
     expect(getPrimary()).toHaveTextContent('Next: Workshop 2');
@@ -84,7 +85,7 @@ describe('a workshop’s last page', () => {
     await press('Copy as Markdown');
     const markdown = await navigator.clipboard.readText();
     expect(markdown).toContain('### Exponential backoff with jitter');
-    expect(markdown).toMatch(/The price: .*\n\nSQS, in CloudFormation\. Names checked .*\n\n```yaml\nJobs:/);
+    expect(markdown).toMatch(/The price: .*\n\nSQS, in CloudFormation\. Not run\.\n\n```yaml\nJobs:/);
     expect(markdown).not.toMatch(/ServiceBus|Where you were wrong|\{\w+\}(?!["`])/);
     expect(markdown.endsWith(`\n\n\`\`\`\`text\n${NOTE}\n\`\`\`\`\n`)).toBe(true);
   });

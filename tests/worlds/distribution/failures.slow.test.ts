@@ -48,7 +48,6 @@ testFailures('distribution', {
     's=broken-worker&set=breakerFailures:3,breakerOpenMs:100':
       'A break of 30 s is shorter than the time between two jobs.',
   },
-  verdictExceptions: { 'slow-spell': 'Its verdict is about the second side, whose first fix is the retry budget.' },
   knownMisses: {
     'reports/h3-probe-only-replica-5449':
       'The failure is named, but no replay confirms its fix: without a worker in rotation, jobs wait instead of failing.',

@@ -41,11 +41,6 @@ testFailures('leader-election', {
     'defaults-kubernetes': FLOOR,
     'defaults-zookeeper': FLOOR,
   },
-  verdictExceptions: {
-    drift: 'Fencing holds at any drift, so it comes before the longer lease that the lesson tries next.',
-    'herd-of-watchers': 'The gap without a leader is the worse harm. The herd effect follows as the second failure.',
-    'paused-zombie': 'The lesson first tries a check before each write, to show that it fails.',
-  },
 });
 
 const SECOND_MS = 1_000;

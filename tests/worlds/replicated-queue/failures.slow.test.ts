@@ -36,9 +36,6 @@ testFailures('replicated-queue', {
     'three-continents': FIXED_DISTANCES,
     's=three-continents&do=transfer:server-3@799': FIXED_DISTANCES,
   },
-  verdictExceptions: {
-    'at-most-once': 'The lesson first retries without an idempotency key, to show the duplicates that follow.',
-  },
 });
 
 const getOfferedFixes = (id: string) =>

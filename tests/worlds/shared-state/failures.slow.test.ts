@@ -10,10 +10,6 @@ testFailures('shared-state', {
     apps: ['backlog', 'hot-row'],
   },
   stretchExceptions: 'The links, the rests between lines and the limit for overdue jobs have fixed durations.',
-  verdictExceptions: {
-    'lose-a-like': 'The learner steps this run by hand, so it does no harm without them.',
-    'two-claim-one': 'The lesson shows the conditional write first, and then its flaw: the claim never expires.',
-  },
 });
 
 const getDiagnosis = (id: string) => diagnose(loadCase(id))[0]!;

@@ -21,10 +21,6 @@ testFailures('streams', {
     retentionMs: ['offset-out-of-range', 'Disk space is not modelled.'],
   },
   stretchExceptions: 'A stretched link outlasts the fixed request timeout. The test below stretches the rest.',
-  verdictExceptions: {
-    'poison-record':
-      'The lesson leads on to the retry topic. A record that always fails belongs in the dead-letter topic.',
-  },
 });
 
 const FACTOR = 60;

@@ -5,9 +5,6 @@ import { testFailures } from '../../support/testFailures.ts';
 
 const BEYOND_SQS = 'Twice the job is then more than the 12 hours that SQS allows, so only the heartbeat is left.';
 const BEYOND_GRACE = 'The job then needs a grace period of more than an hour, which is not offered.';
-const WITH_BACKOFF = 'The lesson requeues at once, and adds backoff later. The catalogue’s fix includes the backoff.';
-const TEACHES_IDEMPOTENCY = 'The lesson teaches idempotency. The catalogue first stops the repeated work.';
-const TEACHES_HEARTBEATS = 'The lesson teaches heartbeats. The catalogue first offers the fix that needs no code.';
 
 testFailures('work-queue', {
   extremes: {
@@ -49,16 +46,6 @@ testFailures('work-queue', {
   },
   movedFaultExceptions: {
     'delete-after': 'The overload lasts for only 20 jobs. In a long run, the slowest jobs are those with many retries.',
-  },
-  verdictExceptions: {
-    naive: WITH_BACKOFF,
-    'ack-first': WITH_BACKOFF,
-    'race-large-photo': TEACHES_IDEMPOTENCY,
-    'visibility-too-short': TEACHES_IDEMPOTENCY,
-    'twilio-2013': TEACHES_IDEMPOTENCY,
-    'defaults-sqs': TEACHES_HEARTBEATS,
-    'defaults-pub-sub': TEACHES_HEARTBEATS,
-    poison: 'The script adds the dead-letter queue, so the verdict’s fix belongs to the second failure.',
   },
 });
 

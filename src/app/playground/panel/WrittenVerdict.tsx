@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { RunVerdict, Verdicts } from '../../../curriculum/verdict.ts';
+import { getVerdictCode, type RunVerdict, type Verdicts } from '../../../curriculum/verdict.ts';
 import { getSettingsTable } from '../../../curriculum/verdictSettings.ts';
 import { InlineCode } from '../../../features/lessons/parts/InlineCode.tsx';
 import { InlineMarkup, LessonMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
@@ -44,7 +44,8 @@ type WrittenVerdictProps = {
 export function WrittenVerdict(props: WrittenVerdictProps) {
   const { verdict, verdicts, scenario, moment, badge, betResult, after, children, links, hidesFix, onTryFix } = props;
   const { world, frame, opened } = useSessionStore().getState();
-  const { tone, result, concept, say, settings, code, fix, recipe, evidence } = verdict;
+  const { tone, result, concept, say, settings, code, fix, evidence } = verdict;
+  const fixCode = getVerdictCode(verdict);
   // In a lesson, the code comes with the fix's own verdict, so that it gives no answer away.
   const isInLesson = usePositionStore(({ shown }) => Boolean(shown?.lesson));
   const showsRecipe = !hidesFix && !(isInLesson && fix);
@@ -99,7 +100,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
           {onTryFix && <PanelLink onPress={onTryFix}>Try the fix</PanelLink>}
         </p>
       )}
-      {recipe && showsRecipe && <PanelRecipe source={{ topic: recipe }} />}
+      {fixCode && showsRecipe && <PanelRecipe source={fixCode} />}
     </>
   );
 }

@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
+import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
+import { useLiveSession } from '../../../state/liveSession.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Button, DownloadIcon } from '../../../ui/index.ts';
 import { Fold } from '../../recipes/Fold.tsx';
 import { RecipeCode, RecipeView } from '../../recipes/RecipeView.tsx';
 import { StackSwitch } from '../../recipes/StackSwitch.tsx';
 import { useTechStack } from '../../recipes/techStackStore.ts';
-import { collectTakeaways, type FixSection, type Takeaways, type TakeawaysSource } from './collect.ts';
-import { getFixesHeading, HEADINGS, toMarkdown } from './markdown.ts';
+import { collectTakeaways, type FixSection, type Mistake, type Takeaways, type TakeawaysSource } from './collect.ts';
+import { getFixesHeading, HEADINGS, LINK_LABEL, toMarkdown } from './markdown.ts';
 import styles from './Takeaways.module.css';
 
 type TakeawaysPageProps = TakeawaysSource & {
@@ -18,6 +20,7 @@ type TakeawaysPageProps = TakeawaysSource & {
 /** The rest of a workshop's last page, below its checklist. */
 export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPageProps) {
   const stack = useTechStack();
+  const siteUrl = getPermanentUrl('', useLiveSession());
   const takeaways = collectTakeaways(source, isPrivate);
   const { title, checklist, sections } = takeaways;
   // The playground fills one screen and scrolls inside, so the printer gets a plain copy instead.
@@ -33,8 +36,8 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
       </Section>
       <Section heading={getFixesHeading(stack)}>
         {sections.map((section) => (
-          <Fixes key={section.title + section.recipe} section={section}>
-            {section.recipe && stack && <RecipeCode source={{ topic: section.recipe }} stack={stack} />}
+          <Fixes key={section.title} section={section} siteUrl={siteUrl}>
+            {section.code && stack && <RecipeCode source={section.code} stack={stack} checks="brief" />}
           </Fixes>
         ))}
       </Section>
@@ -49,7 +52,7 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
           <Button size="small" icon={<DownloadIcon />} onClick={() => window.print()}>
             Save or print
           </Button>
-          <CopyButton size="small" text={toMarkdown(takeaways, stack)}>
+          <CopyButton size="small" text={toMarkdown(takeaways, { stack, siteUrl })}>
             Copy as Markdown
           </CopyButton>
         </div>
@@ -57,10 +60,10 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
       </div>
       <Section heading={HEADINGS.fixes}>
         {sections.map((section) => (
-          <Fixes key={section.title + section.recipe} section={section}>
-            {section.recipe && (
+          <Fixes key={section.title} section={section}>
+            {section.code && (
               <Fold summary="The code for your stack">
-                <RecipeView source={{ topic: section.recipe }} />
+                <RecipeView source={section.code} checks="brief" />
               </Fold>
             )}
           </Fixes>
@@ -81,17 +84,35 @@ function Section({ heading, children }: { readonly heading: string; readonly chi
   );
 }
 
-function Fixes({ section, children }: { readonly section: FixSection; readonly children: ReactNode }) {
+type FixesProps = {
+  readonly section: FixSection;
+  /** Set on paper, where a link needs its whole URL. */
+  readonly siteUrl?: string;
+  readonly children: ReactNode;
+};
+
+function Fixes({ section: { title, fixes, link }, siteUrl = '', children }: FixesProps) {
   return (
     <div className={styles.item}>
-      {section.fixes.map(({ say, price }) => (
+      {link && <h4>{title}</h4>}
+      {fixes.map(({ say, price }) => (
         <p key={say}>
           <strong>{say}</strong> <span className={styles.muted}>{`The price: ${price}`}</span>
         </p>
       ))}
       {children}
+      {link && (
+        <p>
+          {LINK_LABEL} <a href={siteUrl + link.address}>{link.title}</a>
+          {siteUrl ? `: ${siteUrl}${link.address}` : '.'}
+        </p>
+      )}
     </div>
   );
+}
+
+function Reason({ because }: Mistake['right']) {
+  return because && <span className={styles.reason}>{` ${because}`}</span>;
 }
 
 function PersonalSections({ mistakes, notes }: Takeaways) {
@@ -104,13 +125,15 @@ function PersonalSections({ mistakes, notes }: Takeaways) {
               <p>
                 <strong>{question}</strong>
               </p>
-              {wrong.map((text) => (
-                <p key={text}>
-                  <span className={styles.wrong}>You:</span> {text}
+              {wrong.map((answer) => (
+                <p key={answer.text}>
+                  <span className={styles.wrong}>You:</span> {answer.text}
+                  <Reason {...answer} />
                 </p>
               ))}
               <p>
-                <span className={styles.right}>Answer:</span> {right}
+                <span className={styles.right}>Answer:</span> {right.text}
+                <Reason {...right} />
               </p>
             </div>
           ))}

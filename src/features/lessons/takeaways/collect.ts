@@ -1,23 +1,31 @@
-import { getOptions } from '../../../curriculum/choice.ts';
+import { getOptions, type WrongFix } from '../../../curriculum/choice.ts';
 import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import { markupToPlainText, parseMarkup } from '../../../curriculum/markup.ts';
 import { fillPlaceholder } from '../../../curriculum/placeholders.ts';
 import { getReplacedRuns, getTextFields, isPlayed, type ReadStep, type Step } from '../../../curriculum/step.ts';
-import { getFixGroups } from '../../../curriculum/takeaways.ts';
+import { getTaughtFixes, type ListedFix } from '../../../curriculum/takeaways.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import { getRecipeTitle, type RecipeRef } from '../../../recipes/index.ts';
+import { getPageAddress } from '../../../failures/pageId.ts';
+import { type FixCode, getStacksWithCode } from '../../../recipes/fixCode.ts';
+import { getRecipeTitle } from '../../../recipes/index.ts';
+import type { Parameters, Scenario } from '../../../simulation/scenarios/types.ts';
 import { readBet } from '../../../state/bets.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { readChoice } from '../../../state/choices.ts';
 import { readGuess } from '../parts/Guess.tsx';
 
-export type Mistake = { readonly question: string; readonly wrong: readonly string[]; readonly right: string };
+type Answer = { readonly text: string; readonly because?: string | undefined };
+
+export type Mistake = { readonly question: string; readonly wrong: readonly Answer[]; readonly right: Answer };
 export type Note = { readonly question: string; readonly text: string };
 
 export type FixSection = {
   readonly title: string;
   readonly fixes: readonly { readonly say: string; readonly price: string }[];
-  readonly recipe: RecipeRef | undefined;
+  /** It does each of the fixes. */
+  readonly code: FixCode | undefined;
+  /** Set in a section for the operators of a product. `address` is a fragment. */
+  readonly link?: { readonly title: string; readonly address: string };
 };
 
 /** What a learner takes home from a workshop. All text is plain. */
@@ -30,37 +38,63 @@ export type Takeaways = {
 };
 
 /** Each paragraph and each list item, without its markup. */
-function toPlainLines(markup: string, preset: string): readonly string[] {
-  const source = { scenario: getLoadedPreset(preset), getPreset: getLoadedPreset };
+function toPlainLines(markup: string, scenario: Scenario | undefined): readonly string[] {
+  const source = { scenario, getPreset: getLoadedPreset };
   return parseMarkup(markup)
     .flatMap((block) => (block.is === 'list' ? block.items : [block.pieces]))
     .map((pieces) => markupToPlainText(pieces, (reference, typed) => fillPlaceholder(reference, source) ?? typed));
 }
 
-const toPlainText = (markup: string, preset: string): string => toPlainLines(markup, preset).join(' ');
+const toPlainText = (markup: string, preset: string): string => toPlainLines(markup, getLoadedPreset(preset)).join(' ');
 
-const getSections = (content: WorkshopContent): readonly FixSection[] =>
-  getFixGroups(content).map(({ recipe, fixes }) => {
-    const plain = fixes.map(({ say, price, preset }) => ({
-      say: toPlainText(say, preset),
-      price: toPlainText(price, preset),
-    }));
-    return { title: recipe ? getRecipeTitle(recipe) : plain[0]!.say.replace(/\.$/, ''), fixes: plain, recipe };
-  });
+/** Fixes share a section if every stack gets the same code for them. */
+const getSectionKey = ({ code, say }: ListedFix): string =>
+  code ? [code.recipe, ...getStacksWithCode(code)].join(' ') : say;
+
+function toSection(group: readonly ListedFix[], { operatorSection }: ReadStep): FixSection {
+  const { code } = group[0]!;
+  const fixes = group.map(({ say, price, fullPrice = price, preset }) => ({
+    say: toPlainText(say, preset),
+    price: toPlainText(fullPrice, preset),
+  }));
+  if (operatorSection && group.some(({ id }) => id === operatorSection.fixId)) {
+    const { title, page } = operatorSection;
+    return { title, fixes, code, link: { title: page.title, address: getPageAddress(page.id) } };
+  }
+  // A recipe's title covers its whole topic, so a single fix has a better one.
+  const title = code && fixes.length > 1 ? getRecipeTitle(code.recipe) : fixes[0]!.say.replace(/\.$/, '');
+  return { title, fixes, code };
+}
+
+function getSections(content: WorkshopContent, step: ReadStep): readonly FixSection[] {
+  const fixes = getTaughtFixes(content);
+  const keys = [...new Set(fixes.map(getSectionKey))];
+  const groups = keys.map((key) => fixes.filter((fix) => getSectionKey(fix) === key));
+  return groups.map((group) => toSection(group, step));
+}
 
 function findWrongBet(preset: string): readonly Mistake[] {
   const scenario = getLoadedPreset(preset);
   const { question, answers = [] } = scenario ?? {};
   const chosen = scenario && answers[readBet(scenario) ?? -1];
   const right = answers.find((answer) => answer.right);
-  return question && chosen && right && !chosen.right ? [{ question, wrong: [chosen.text], right: right.text }] : [];
+  return question && chosen && right && !chosen.right ? [{ question, wrong: [chosen], right }] : [];
+}
+
+/** Its placeholders refer to its own run, which is the step's preset with other settings. */
+function explainWrongFix({ say, set, because }: WrongFix, preset: string): Answer {
+  const base = getLoadedPreset(preset);
+  const scenario = base && { ...base, parameters: { ...base.parameters, ...set } as Parameters };
+  return { text: say, because: toPlainLines(because, scenario).join(' ') };
 }
 
 function findWrongChoice(step: Step): readonly Mistake[] {
   if (!isPlayed(step) || step.choice === undefined) return [];
-  const options = getOptions(step.choice);
-  const wrong = readChoice(step.preset).flatMap((index) => options[index]?.wrong?.say ?? []);
-  return wrong.length === 0 ? [] : [{ question: step.choice.question, wrong, right: step.choice.say }];
+  const { choice, preset } = step;
+  const options = getOptions(choice);
+  const tried = readChoice(preset).flatMap((index) => options[index]?.wrong ?? []);
+  const wrong = tried.map((fix) => explainWrongFix(fix, preset));
+  return wrong.length === 0 ? [] : [{ question: choice.question, wrong, right: { text: choice.say } }];
 }
 
 /** A step that is now a goal or a choice, or has been merged, may have a bet from an earlier version. */
@@ -87,8 +121,8 @@ export function collectTakeaways({ title, step, content }: TakeawaysSource, isPr
   const steps = isPrivate ? [...getLessonPath(content).all.values()].map((placed) => placed.step) : [];
   return {
     title,
-    checklist: toPlainLines(step.say, step.preset),
-    sections: getSections(content),
+    checklist: toPlainLines(step.say, getLoadedPreset(step.preset)),
+    sections: getSections(content, step),
     mistakes: getMistakes(steps),
     notes: getNotes(steps),
   };

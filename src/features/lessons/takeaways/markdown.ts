@@ -18,15 +18,31 @@ const toList = (items: readonly string[]): string => items.map((item) => `- ${es
 const toSection = (heading: string, paragraphs: readonly string[]): readonly string[] =>
   paragraphs.length === 0 ? [] : [`## ${heading}`, ...paragraphs];
 
-const formatFixes = ({ title, fixes, recipe }: FixSection, stack: TechStack | undefined): readonly string[] => [
-  `### ${escapeMarkdown(title)}`,
-  toList(fixes.map(({ say, price }) => `${say} The price: ${price}`)),
-  ...(recipe && stack ? formatFixCode({ recipe, shows: [''] }, stack) : []),
-];
+type MarkdownOptions = {
+  readonly stack: TechStack | undefined;
+  /** The notes are read elsewhere, so their links start with the site's URL. */
+  readonly siteUrl: string;
+};
+
+export const LINK_LABEL = 'In an incident, see';
+
+function formatFixes({ title, fixes, code, link }: FixSection, { stack, siteUrl }: MarkdownOptions): readonly string[] {
+  const lines = fixes.map(({ say, price }) =>
+    say === `${title}.` ? `The price: ${price}` : `${say} The price: ${price}`,
+  );
+  return [
+    `### ${escapeMarkdown(title)}`,
+    toList(lines),
+    ...(code && stack ? formatFixCode(code, stack, 'brief') : []),
+    ...(link ? [`${LINK_LABEL} [${escapeMarkdown(link.title)}](<${siteUrl}${link.address}>).`] : []),
+  ];
+}
+
+const formatAnswer = ({ text, because }: Mistake['right']): string => (because ? `${text} (${because})` : text);
 
 const formatMistake = ({ question, wrong, right }: Mistake): readonly string[] => [
   `**${escapeMarkdown(question)}**`,
-  toList([...wrong.map((text) => `You: ${text}`), `Answer: ${right}`]),
+  toList([...wrong.map((answer) => `You: ${formatAnswer(answer)}`), `Answer: ${formatAnswer(right)}`]),
 ];
 
 /** Only a code block keeps every character from becoming a link, an image or HTML. */
@@ -35,14 +51,14 @@ const formatNote = ({ question, text }: Note): readonly string[] => [
   toFencedBlock(text, 'text'),
 ];
 
-export function toMarkdown(takeaways: Takeaways, stack: TechStack | undefined): string {
+export function toMarkdown(takeaways: Takeaways, options: MarkdownOptions): string {
   const { title, checklist, sections, mistakes, notes } = takeaways;
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
     ...toSection(HEADINGS.checklist, [toList(checklist)]),
     ...toSection(
-      getFixesHeading(stack),
-      sections.flatMap((section) => formatFixes(section, stack)),
+      getFixesHeading(options.stack),
+      sections.flatMap((section) => formatFixes(section, options)),
     ),
     ...toSection(HEADINGS.mistakes, mistakes.flatMap(formatMistake)),
     ...toSection(HEADINGS.notes, notes.flatMap(formatNote)),

@@ -1,5 +1,9 @@
-import { type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { createFixLookup, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { fixTexts } from '../failures/fixTexts.ts';
+import { procedures } from '../failures/procedures.ts';
 import { evidenceByPreset } from './evidence.ts';
+
+const { getFix, getCode } = createFixLookup({ ...procedures, ...fixTexts });
 
 /** Most presets compare two sides, and the second side is the fix. So few verdicts need another run for it. */
 const texts: Verdicts = {
@@ -8,7 +12,7 @@ const texts: Verdicts = {
     tone: 'neutral',
     concept: 'Load balancing policy',
     say: 'You were the **load balancer**, and your way of picking workers was its **policy**. A real one decides for every request, without knowing how long it will take.',
-    recipe: 'least-requests',
+    fixCode: getCode('least-outstanding'),
   },
   'one-slow-worker': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -16,11 +20,7 @@ const texts: Verdicts = {
     concept: 'Least outstanding requests',
     say: 'Round robin kept feeding the slow worker, so a job waited {metric.longestWaitMs} while other workers were idle. Counting unfinished jobs sent it about half as many.',
     settings: { stack: 'alb', names: ['dispatchPolicy'] },
-    ownFix: {
-      say: 'Send each job to the worker with the fewest outstanding requests.',
-      price: 'a worker that fails fast looks idle, and attracts jobs.',
-    },
-    recipe: 'least-requests',
+    ownFix: getFix('least-outstanding'),
   },
   'one-die-or-two': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -28,7 +28,6 @@ const texts: Verdicts = {
     concept: 'Power of two choices',
     say: 'With one random pick, a job waited {metric.longestWaitMs}. With two, both picks have to be bad. That is nearly as good as comparing all workers, and much cheaper.',
     settings: { stack: 'yarp', names: ['dispatchPolicy'] },
-    recipe: 'least-requests',
   },
   'every-fourth-a-video': {
     result: '{metric.second.steals as job} stolen',
@@ -38,7 +37,7 @@ const texts: Verdicts = {
     code: { vendor: '.NET', say: 'Idle threads of the `ThreadPool` steal tasks from other threads’ queues' },
     ownFix: {
       say: 'Let idle workers steal waiting jobs.',
-      price: 'workers must be able to reach each other’s queues.',
+      price: 'Workers must be able to reach each other’s queues.',
     },
   },
   'pending-pod': {
@@ -47,15 +46,14 @@ const texts: Verdicts = {
     concept: 'Bin packing',
     say: 'The scheduler **filters** nodes by requests, then **scores** them. Spreading left only small gaps. Packing kept a node free, but one crash then takes more pods.',
     settings: { stack: 'kube-scheduler', names: ['nodeScoring'] },
-    ownFix: { say: 'Pack pods, so that whole nodes stay free.', price: 'one crash takes more pods.' },
-    recipe: 'bin-packing',
+    ownFix: getFix('pack-nodes'),
   },
   'hung-worker': {
     result: '{metric.openJobs} vs {metric.second.openJobs} unfinished',
     tone: 'good',
     concept: 'Liveness probe',
     say: 'A **readiness probe** only keeps new jobs away. A **liveness probe** restarts the worker, so its jobs fail and are retried, and its capacity returns.',
-    recipe: 'liveness-probe',
+    fixCode: getCode('liveness-probe'),
   },
   'liveness-kills-busy': {
     result: '{metric.restarts} vs {metric.second.restarts} restarts',
@@ -68,7 +66,7 @@ const texts: Verdicts = {
       vendor: 'Kubernetes',
       say: 'A worker that finishes its work after SIGTERM gets `30 s` for that by default',
     },
-    recipe: 'liveness-probe',
+    fixCode: getCode('tolerant-liveness-probe'),
   },
   'no-ready-worker': {
     result: '{metric.refused} vs {metric.second.refused} rejected',
@@ -86,7 +84,7 @@ const texts: Verdicts = {
     tone: 'good',
     concept: 'Connection-level load balancing',
     say: 'A Kubernetes Service balances connections, not requests, and gRPC keeps its connection open. With a maximum age, clients reconnect and find the new workers.',
-    recipe: 'connection-age',
+    fixCode: getCode('connection-max-age'),
   },
   'broken-worker': {
     result: '{metric.failures} vs {metric.second.failures} failed',
@@ -95,12 +93,7 @@ const texts: Verdicts = {
     subject: { kind: 'run', harmId: 'failures' },
     say: 'A worker that fails fast has no outstanding requests, so it attracts even more. That number says how busy a worker is, not whether its jobs succeed.',
     settings: { stack: 'yarp', names: ['dispatchPolicy'] },
-    fix: {
-      preset: 'breaker',
-      say: 'Give each worker a circuit breaker.',
-      price: 'the other workers get more jobs, so waits grow.',
-    },
-    recipe: 'circuit-breaker',
+    fix: { preset: 'breaker', ...getFix('circuit-breaker') },
   },
   breaker: {
     result: '{metric.failures} vs {metric.second.failures} failed',
@@ -112,7 +105,7 @@ const texts: Verdicts = {
       vendor: 'Envoy',
       say: 'Also raise `max_ejection_percent`: its default ejects none of four hosts',
     },
-    recipe: 'circuit-breaker',
+    fixCode: getCode('circuit-breaker'),
   },
   'dead-worker': {
     result: '{metric.lost} vs {metric.second.lost} lost',
@@ -120,11 +113,7 @@ const texts: Verdicts = {
     concept: 'Health checks',
     say: 'Detection takes about interval × threshold, and jobs sent until then are lost. With the defaults of a Kubernetes **readiness probe**, that is up to half a minute.',
     settings: { stack: 'kubernetes-service', names: ['healthCheckMs', 'unhealthyAfter'] },
-    ownFix: {
-      say: 'Take a silent worker out with health checks.',
-      price: 'a strict check also takes out workers that are only busy.',
-    },
-    recipe: 'health-check',
+    ownFix: getFix('health-checks', { say: 'Take a silent worker out with health checks.' }),
   },
   'busy-or-dead': {
     result: '{metric.takenOut as worker} taken out',
@@ -139,8 +128,7 @@ const texts: Verdicts = {
     tone: 'good',
     concept: 'Load shedding',
     say: 'Without a limit, the workers stay busy with jobs whose clients have left. With one, some jobs get an immediate “not now”, and more of the others finish in time.',
-    ownFix: { say: 'Reject what you can’t finish in time.', price: 'some clients get an error, and must try later.' },
-    recipe: 'load-shedding',
+    ownFix: getFix('shed-load'),
   },
   'full-house': {
     result: '{metric.refused} vs {metric.second.refused} rejected',
@@ -150,9 +138,9 @@ const texts: Verdicts = {
     say: '[Backpressure](backpressure) rejects nothing, but only moves the queue to the sender. Use it if the sender can slow down, as a batch job can. If it can’t, shed load.',
     ownFix: {
       say: 'Make the sender wait while you are full.',
-      price: 'the queue moves to the sender, which must be able to slow down.',
+      price: 'The queue moves to the sender, which must be able to slow down.',
+      code: { recipe: 'load-shedding/backpressure', shows: ['Writer.WriteAsync'] },
     },
-    recipe: 'load-shedding/backpressure',
   },
   'one-queue-or-four': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -160,7 +148,7 @@ const texts: Verdicts = {
     concept: 'Head-of-line blocking',
     say: 'The shortest queue can hide the longest job: a photo waited {metric.longestWaitMs} behind a video. In a shared queue, the next free worker takes the oldest job.',
     code: { vendor: 'HAProxy', say: 'A low `maxconn` on each server keeps the queue in the load balancer' },
-    ownFix: { say: 'Keep the waiting jobs in one shared queue.', price: 'every job passes through that one queue.' },
+    ownFix: getFix('shared-queue'),
   },
   'client-timeout': {
     result: '{metric.inTime} vs {metric.second.inTime} in time',
@@ -175,19 +163,14 @@ const texts: Verdicts = {
     concept: 'Metastable failure',
     say: 'The workers are fast again, but timeouts cause retries, and retries cause timeouts. This **retry storm** keeps itself going. Grey jobs are copies that nobody waits for.',
     code: { vendor: '.NET', say: '`AddStandardResilienceHandler()` sets Polly’s `MaxRetryAttempts = 3`' },
-    fix: {
-      preset: 'storm-cures',
-      say: 'Ration the retries with a retry budget.',
-      price: 'a client may give up although one more try would have worked.',
-    },
-    recipe: 'retry-budget',
+    fix: { preset: 'storm-cures', ...getFix('retry-budget') },
   },
   'storm-cures': {
     result: '{metric.inTime} vs {metric.second.inTime} in time',
     tone: 'good',
     concept: 'Retry budget',
     say: 'A [retry budget](retry-budgets) allows few retries while few jobs succeed, so the load falls and the queues drain. Backoff only postpones them. Keep it, and add the budget.',
-    recipe: 'retry-budget',
+    fixCode: getCode('retry-budget'),
   },
   'short-rush': {
     result: 'A job waited {metric.longestWaitMs}',
@@ -202,11 +185,7 @@ const texts: Verdicts = {
     concept: 'Connection draining',
     say: 'Jobs still went to workers that had stopped accepting them: HTTP 502. With the hook, a worker serves until the load balancer knows, and then [drains](connection-draining).',
     settings: { stack: 'kubernetes-service', names: ['preStopMs'] },
-    ownFix: {
-      say: 'Keep serving until the load balancer knows of the stop.',
-      price: 'each stop takes longer, so a deploy does too.',
-    },
-    recipe: 'graceful-shutdown',
+    ownFix: getFix('prestop-wait'),
   },
   'scale-in': {
     result: '{metric.failures} vs {metric.second.failures} failed',
@@ -214,14 +193,14 @@ const texts: Verdicts = {
     concept: 'Graceful shutdown',
     say: 'The autoscaler didn’t ask which worker was busy. A [graceful shutdown](graceful-shutdown) needs a grace period that is longer than the remaining work, or the worker is killed.',
     settings: { stack: 'kubernetes', names: ['gracePeriodMs'] },
-    recipe: 'graceful-shutdown',
+    fixCode: getCode('longer-grace-period'),
   },
   'aws-2015': {
     result: '{metric.calls as call} for {metric.arrivals as job}',
     tone: 'bad',
     concept: 'Retry storm',
     say: 'The network is back, but retries keep the service overloaded: a metastable failure. AWS had to pause the requests before it could add capacity.',
-    recipe: 'retry-budget',
+    fixCode: getCode('retry-budget'),
   },
   'gmail-2009': {
     result: '{metric.takenOut as ejection}, no crash',

@@ -1,16 +1,23 @@
-import { type Fix, type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import {
+  createFixLookup,
+  type Fix,
+  type RunVerdict,
+  type Verdicts,
+  withEvidence,
+} from '../../../curriculum/verdict.ts';
+import { fixTexts } from '../failures/fixTexts.ts';
 import { evidenceByPreset } from './evidence.ts';
+
+const { getFix, getCode } = createFixLookup(fixTexts);
 
 const leaseFix: Fix = {
   preset: 'cut-off-with-lease',
-  say: 'Let a lock service grant a lease.',
-  price: 'one more service that everything depends on.',
+  ...getFix('lease', { say: 'Let a lock service grant a lease.', price: 'Everything depends on one more service.' }),
 };
 
 const fencingFix: Fix = {
   preset: 'paused-zombie-fenced',
-  say: 'Make storage check a fencing token.',
-  price: 'every write carries a token, and storage must remember the highest.',
+  ...getFix('fencing-token', { price: 'Every write carries a token, and storage must remember the highest.' }),
 };
 
 const leaseMargin = { stack: 'client-go', names: ['leaseDurationMs', 'renewDeadlineMs'] } as const;
@@ -34,7 +41,6 @@ const failover: RunVerdict = {
   concept: 'Failover time',
   say: 'A crashed leader can’t tell anyone. The standbys only see that the renewals have stopped, so they wait out the whole lease. Jobs are late, but none is lost.',
   settings: leaseWait,
-  recipe: 'lease',
 };
 
 const texts: Verdicts = {
@@ -45,19 +51,14 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'Single point of failure',
     say: 'The workers are healthy, but nobody assigns jobs. A leader makes decisions simple, and everything depends on it.',
-    fix: {
-      preset: 'kill-the-coordinator-scripted',
-      say: 'Add standbys, and elect the leader.',
-      price: 'idle replicas, and a lock service to run.',
-    },
-    recipe: 'lease',
+    fix: { preset: 'kill-the-coordinator-scripted', ...getFix('elected-standby') },
   },
   'different-views': {
     result: '{metric.jobsAssignedTwice as job} assigned twice',
     tone: 'bad',
     concept: 'Stale view',
     say: 'A list shows only what its owner has heard so far. While a message is on its way, the lists differ. Keeping them equal is a question of [consistency](consistency).',
-    recipe: 'lease',
+    fixCode: getCode('lease'),
   },
   'naive-heartbeat': {
     result: '{metric.jobsAssignedTwice as job} assigned twice',
@@ -66,7 +67,6 @@ const texts: Verdicts = {
     say: 'A standby took silence for a crash. The old leader noticed nothing. In a [split brain](split-brain) both sides act reasonably, and both assign the same jobs.',
     code: { vendor: 'keepalived', say: 'A VRRP backup takes over after about three missed advertisements.' },
     fix: leaseFix,
-    recipe: 'lease',
   },
   'cut-off-with-lease': {
     result: 'Never two leaders',
@@ -74,7 +74,7 @@ const texts: Verdicts = {
     concept: 'Lease',
     say: 'A lock service grants a [lease](leases) for {leaseDurationMs}. The leader couldn’t renew it, so it stepped down before a standby took over. That needs steady clocks, and no long pause.',
     settings: leaseMargin,
-    recipe: 'lease',
+    fixCode: getCode('lease'),
   },
   'timeout-too-short': {
     result: '{metric.failovers} needless failovers',
@@ -82,7 +82,6 @@ const texts: Verdicts = {
     concept: 'Leader flapping',
     say: 'Nobody crashed. To a [failure detector](failure-detection), a late heartbeat looks like a missing one, so each delay replaced a healthy leader.',
     settings: failureTimeout,
-    recipe: 'lease',
   },
   'timeout-too-long': {
     result: LEADERLESS,
@@ -90,7 +89,6 @@ const texts: Verdicts = {
     concept: 'The timeout trade-off',
     say: 'A short timeout replaces healthy leaders. A long one keeps jobs waiting after a crash. There is no right number. There is a choice between two mistakes.',
     settings: failureTimeout,
-    recipe: 'lease',
   },
   'one-way-cut': {
     result: LEADERLESS,
@@ -98,7 +96,7 @@ const texts: Verdicts = {
     concept: 'Renew deadline',
     say: 'The leader still reaches storage, but can’t renew, so it steps down. The next one starts only when the whole lease has expired. The gap is there on purpose.',
     settings: leaseMargin,
-    recipe: 'lease',
+    fixCode: getCode('step-down'),
   },
   'one-way-cut-back': {
     result: 'No leader for {metric.leaderlessNowMs}',
@@ -129,10 +127,8 @@ const texts: Verdicts = {
     settings: leaseMargin,
     fix: {
       preset: 'drift-long-lease',
-      say: 'Lengthen the lease, but not the deadline.',
-      price: 'a slower failover after every crash.',
+      ...getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }),
     },
-    recipe: 'lease',
   },
   'drift-long-lease': {
     result: 'Never two leaders',
@@ -140,7 +136,6 @@ const texts: Verdicts = {
     concept: 'Clock drift tolerance',
     say: 'Clock speeds may differ by the ratio of lease to renew deadline. A larger drift, a pause or a write that is still on its way can defeat any margin.',
     settings: leaseMargin,
-    recipe: 'lease',
   },
   'paused-zombie': {
     result: STALE_ACCEPTED,
@@ -153,9 +148,8 @@ const texts: Verdicts = {
     fix: {
       preset: 'check-before-write',
       say: 'Check the lease before each write.',
-      price: 'a round trip for each write. But is it enough?',
+      price: 'A round trip for each write. But is it enough?',
     },
-    recipe: 'fencing',
   },
   'check-before-write': {
     result: STALE_ACCEPTED,
@@ -165,14 +159,13 @@ const texts: Verdicts = {
     say: 'The check passed, and then came the pause. One fits between any check and its write, so only the receiver can close this [race](race-conditions).',
     code: { vendor: 'C#', say: '`if (await IsLeaderAsync()) await SaveAsync();` has this race.' },
     fix: fencingFix,
-    recipe: 'fencing',
   },
   'paused-zombie-fenced': {
     result: STALE_REFUSED,
     tone: 'good',
     concept: 'Fencing token',
     say: 'Each lease comes with a higher number, the [fencing token](fencing-tokens), and each write carries it. Storage refuses any below the highest. That needs no clock, so no pause is too long.',
-    recipe: 'fencing',
+    fixCode: getCode('fencing-token'),
   },
   'fence-forgotten': {
     result: STALE_ACCEPTED,
@@ -183,29 +176,22 @@ const texts: Verdicts = {
     code: { vendor: 'C#', say: 'A `static long highestToken` in your API is gone after each restart.' },
     fix: {
       preset: 'fence-remembered',
-      say: 'Keep the highest fencing token on disk.',
-      price: 'the token must be saved in the same transaction as the data.',
+      ...getFix('durable-rising-token', { say: 'Keep the highest fencing token on disk.' }),
     },
-    recipe: 'fencing',
   },
   'fence-remembered': {
     result: STALE_REFUSED,
     tone: 'good',
     concept: 'Durable fencing token',
     say: 'Storage reads the highest fencing token from its disk before it accepts a write, so a restart opens no gap.',
-    recipe: 'fencing',
+    fixCode: getCode('fencing-token'),
   },
   'two-leaders': {
     result: '{metric.jobsAssignedTwice as job} assigned twice',
     tone: 'bad',
     concept: 'Split brain',
     say: 'The lease expired, but its holder carried on, and storage checks nothing. The harm begins with the first duplicate write, not with the second crown.',
-    fix: {
-      preset: 'cut-off-with-lease',
-      say: 'Step down at the renew deadline.',
-      price: 'no work gets done while the lock service is unreachable.',
-    },
-    recipe: 'lease',
+    fix: { preset: 'cut-off-with-lease', ...getFix('step-down') },
   },
   bully: {
     result: TWO_LEADERS,
@@ -223,11 +209,7 @@ const texts: Verdicts = {
     subject: { kind: 'run', harmId: 'watchesFired' },
     say: 'Every standby watches the leader, so all of them are notified and query the lock service at once. Only the next one needed to know.',
     code: { vendor: 'ZooKeeper', say: 'Every client watches the lowest znode, then calls `getChildren`.' },
-    fix: {
-      preset: 'herd-cured',
-      say: 'Watch only your predecessor.',
-      price: 'a standby must move its watch when its predecessor leaves.',
-    },
+    fix: { preset: 'herd-cured', ...getFix('watch-predecessor') },
   },
   'herd-cured': {
     result: '{metric.watchesFired as standby} notified',
@@ -256,8 +238,7 @@ const texts: Verdicts = {
     concept: 'Lease release',
     say: 'After the release, a standby took over at its next try. After the crash, nobody led for {metric.leaderlessLastMs}. A deploy without a release costs as much as a crash.',
     settings: { stack: 'client-go', names: ['releasesOnStop'] },
-    ownFix: { say: 'Release the lease when you stop.', price: 'the work must really have ended before the release.' },
-    recipe: 'release',
+    ownFix: getFix('release-on-stop'),
   },
   'defaults-kubernetes': {
     result: LEADERLESS,
@@ -265,7 +246,7 @@ const texts: Verdicts = {
     concept: 'Kubernetes Lease',
     say: 'A standby waits until it has seen no renewal for a whole lease, by its own clock. It looks only every few seconds, which adds to the wait.',
     settings: leaseWait,
-    recipe: 'lease',
+    fixCode: getCode('lease'),
   },
   'defaults-consul': {
     result: LEADERLESS,
@@ -295,7 +276,6 @@ const texts: Verdicts = {
     say: 'It takes a fault at just the wrong moment. With most seeds no stale write gets in, which is why this bug survives testing and waits for production.',
     code: noFencing,
     fix: { ...fencingFix, preset: 'fencing-on-chaos' },
-    recipe: 'fencing',
   },
   'fencing-on-chaos': {
     result: STALE_REFUSED,
@@ -306,7 +286,7 @@ const texts: Verdicts = {
       vendor: 'Azure Blob Storage',
       say: 'Write with `BlobRequestConditions.LeaseId`. It guards only the leased blob.',
     },
-    recipe: 'fencing',
+    fixCode: getCode('fencing-token'),
   },
   'github-2018': {
     result: TWO_LEADERS,
@@ -323,7 +303,6 @@ const texts: Verdicts = {
     subject: { kind: 'run', harmId: 'staleWritesAccepted' },
     say: 'The check was right when it was made, and outdated when the write arrived. At AWS, a delayed process replaced a newer DNS plan with an old one in this way.',
     fix: fencingFix,
-    recipe: 'fencing',
   },
 };
 

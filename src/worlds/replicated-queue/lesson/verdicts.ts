@@ -1,5 +1,8 @@
-import { type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { createFixLookup, type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { fixTexts } from '../failures/fixTexts.ts';
 import { evidenceByPreset } from './evidence.ts';
+
+const { getFix, getCode } = createFixLookup(fixTexts);
 
 const failover: RunVerdict = {
   result: 'No leader for {metric.leaderlessLastMs}',
@@ -8,18 +11,15 @@ const failover: RunVerdict = {
   say: 'The heartbeats stopped, so a follower timed out, raised the **term** and won the [election](leader-election) with a majority. Servers refuse messages from older terms.',
   settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
   code: { vendor: 'Consul', say: '`raft_multiplier` scales the timeouts (default `5`)' },
-  recipe: 'etcd',
 };
 
-const idempotencyKey = {
-  say: 'Retry with an idempotency key.',
-  price: 'every server stores keys and replies for as long as a retry can arrive.',
-};
+const idempotencyKey = getFix('idempotency-key', {
+  price: 'Every server stores keys and replies for as long as a retry can arrive.',
+});
 
 const readIndexFix = {
   preset: 'stale-read-index',
-  say: 'Confirm each read with a quorum.',
-  price: 'a round trip for each read, or for each batch of reads.',
+  ...getFix('read-index', { price: 'Each read, or each batch of reads, costs a round trip.' }),
 };
 
 const dotNetRetries = { vendor: '.NET', say: '`AddStandardResilienceHandler()` retries `POST` too, by default' };
@@ -27,6 +27,7 @@ const dynamoDbToken = { vendor: 'DynamoDB', say: '`ClientRequestToken` deduplica
 const leaseReads = { vendor: 'etcd’s Raft library', say: '`ReadOnlyLeaseBased`; the default is `ReadOnlySafe`' };
 const commitRule = { vendor: 'Raft', say: '`commitIndex` moves to `N` only if `log[N].term == currentTerm`' };
 const memberChanges = { vendor: 'etcd', say: '`etcdctl member add --learner`, one member at a time' };
+const noLeaderAlert = { vendor: 'etcd', say: 'Alert when `etcd_server_has_leader` is `0`' };
 const fsyncMetric = { vendor: 'etcd', say: 'Alert on `etcd_disk_wal_fsync_duration_seconds`' };
 
 const elections: Verdicts = {
@@ -46,7 +47,6 @@ const elections: Verdicts = {
     concept: 'Split vote',
     say: 'The followers time out together and vote for themselves, so no candidate gets a majority. Raft breaks such ties with [jitter](jitter): random timeouts.',
     code: { vendor: 'etcd', say: 'Waits a random time between `--election-timeout` and twice that' },
-    recipe: 'etcd',
   },
   'two-elections': {
     result: 'Server {metric.leader} wins instead',
@@ -60,11 +60,8 @@ const elections: Verdicts = {
     tone: 'bad',
     concept: 'Election storm',
     say: 'The timeout was shorter than a round trip, so each election interrupted the one before. Raft stayed safe, but not available. Longer timeouts detect a crash later.',
-    ownFix: {
-      say: 'Make the election timeout at least ten round trips.',
-      price: 'a longer timeout notices a crash later.',
-    },
-    recipe: 'etcd',
+    ownFix: getFix('longer-election-timeout', { say: 'Make the election timeout at least ten round trips.' }),
+    settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
   },
   disruptive: {
     result: 'Healthy leader steps down',
@@ -72,12 +69,7 @@ const elections: Verdicts = {
     concept: 'Disruptive server',
     say: 'While it was isolated, server 5 kept starting elections, each in a higher term. A leader that sees a higher term steps down, even if it is healthy.',
     settings: { stack: 'etcd', names: ['preVote'] },
-    fix: {
-      preset: 'disruptive-with-pre-vote',
-      say: 'Turn on pre-vote.',
-      price: 'one more round trip in every election.',
-    },
-    recipe: 'etcd',
+    fix: { preset: 'disruptive-with-pre-vote', ...getFix('pre-vote') },
   },
   'disruptive-with-pre-vote': {
     result: 'Still term {metric.term}',
@@ -85,6 +77,7 @@ const elections: Verdicts = {
     concept: 'Pre-vote',
     say: 'A server raises its term only after a majority says that it would vote for it. Server 5 never got that far, so it rejoins as a follower.',
     settings: { stack: 'etcd', names: ['preVote'] },
+    fixCode: getCode('pre-vote'),
   },
   'cloudflare-2020': {
     result: 'Healthy leader steps down',
@@ -109,15 +102,14 @@ const replication: Verdicts = {
     tone: 'bad',
     concept: 'Majority rule',
     say: 'If each side continued alone, you would have [split brain](split-brain). So a commit needs more than half: here, both servers. That tolerates no failure at all.',
-    recipe: 'etcd',
+    code: noLeaderAlert,
   },
   'kill-two-kill-three': {
     result: '{metric.serversUp} of {servers} up: no commits',
     tone: 'neutral',
     concept: 'Quorum',
     say: 'Three of five are a [quorum](quorums), so the third crash stops all commits. Any two quorums share a server, so no committed entry is forgotten.',
-    code: { vendor: 'etcd', say: 'Alert when `etcd_server_has_leader` is `0`' },
-    recipe: 'etcd',
+    code: noLeaderAlert,
   },
   'service-fabric-failover': {
     result: 'No quorum after a removal',
@@ -136,7 +128,6 @@ const replication: Verdicts = {
       vendor: 'etcd’s Raft library',
       say: '`CheckQuorum` (off here) makes an isolated leader step down by itself',
     },
-    recipe: 'etcd',
   },
   'minority-writes': {
     result: 'Client 1 never gets an OK',
@@ -145,7 +136,6 @@ const replication: Verdicts = {
     subject: { kind: 'run', harmId: 'operationsUnknown' },
     say: 'The write never reached a quorum, so S1 and S5 truncated it to match the new leader. That is safe, because a client gets its OK only after the commit.',
     code: { vendor: 'etcd', say: '`etcd_server_proposals_pending` counts writes that await their commit' },
-    recipe: 'etcd',
   },
   'figure-7': {
     result: '{metric.discardedEntries} entries truncated',
@@ -164,7 +154,7 @@ const replication: Verdicts = {
     fix: {
       preset: 'figure-8-with-the-rule',
       say: 'Count copies only in the current term.',
-      price: 'older entries wait, so a new leader first commits a no-op entry.',
+      price: 'Older entries wait, so a new leader first commits a no-op entry.',
     },
   },
   'figure-8-with-the-rule': {
@@ -191,7 +181,7 @@ const replication: Verdicts = {
     fix: {
       preset: 'membership-safe',
       say: 'Commit in the new term before any change.',
-      price: 'after an election, a membership change waits for a round trip.',
+      price: 'After an election, a membership change waits for a round trip.',
     },
   },
   'membership-safe': {
@@ -208,11 +198,7 @@ const replication: Verdicts = {
     subject: { kind: 'address', id: 'client-1' },
     say: 'The leader can’t write, but its [heartbeats](heartbeats) continue, so no follower replaces it. A heartbeat shows that a process runs, not that it makes progress.',
     code: { vendor: 'HashiCorp Raft', say: 'Sends heartbeats without waiting for the disk' },
-    fix: {
-      preset: 'disk-hangs-no-heartbeats',
-      say: 'Make heartbeats wait for the disk.',
-      price: 'a disk that is merely slow can cause elections too.',
-    },
+    fix: { preset: 'disk-hangs-no-heartbeats', ...getFix('heartbeats-wait-for-disk') },
   },
   'disk-hangs-no-heartbeats': {
     result: 'Server {metric.leader} takes over',
@@ -229,11 +215,7 @@ const replication: Verdicts = {
     say: '[Heartbeats](heartbeats) and votes wait for `fsync`, so a slow disk looks like a failed server. A longer election timeout stops the elections, but writes stay slow.',
     settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
     code: fsyncMetric,
-    fix: {
-      preset: 'slow-disk-dedicated',
-      say: 'Give the log a disk of its own.',
-      price: 'one more fast disk for each server.',
-    },
+    fix: { preset: 'slow-disk-dedicated', ...getFix('dedicated-disk') },
   },
   'slow-disk-dedicated': {
     result: 'One leader throughout',
@@ -248,7 +230,6 @@ const replication: Verdicts = {
     concept: 'Quorum latency',
     say: 'Nothing is broken. A commit takes a round trip from the leader to its nearest quorum. On top of that, the client waits for its own round trip to the leader.',
     settings: { stack: 'etcd', names: ['heartbeatIntervalMs', 'electionTimeoutMinMs'] },
-    recipe: 'etcd',
   },
   'chaos-raft': {
     result: 'No committed entry lost',
@@ -270,9 +251,8 @@ const retries: Verdicts = {
     fix: {
       preset: 'at-least-once',
       say: 'Retry after a timeout.',
-      price: 'the client also resends requests that did arrive.',
+      price: 'The client also resends requests that did arrive.',
     },
-    recipe: 'idempotency-key',
   },
   'at-least-once': {
     result: '{metric.jobsDoneTwice as duplicate}',
@@ -281,7 +261,6 @@ const retries: Verdicts = {
     say: 'A request had arrived, and only its reply was lost. The retry queued that job again. Raft replicated both copies faithfully.',
     code: dotNetRetries,
     fix: { preset: 'exactly-once', ...idempotencyKey },
-    recipe: 'idempotency-key',
   },
   'exactly-once': {
     result: '{metric.jobsDone} done, {metric.jobsDoneTwice as duplicate}',
@@ -289,7 +268,7 @@ const retries: Verdicts = {
     concept: 'Deduplicated retries',
     say: 'The queue recognises the key and repeats its reply. That is all that [exactly-once](exactly-once) means: at-least-once delivery, plus deduplication.',
     code: dynamoDbToken,
-    recipe: 'idempotency-key',
+    fixCode: getCode('idempotency-key'),
   },
   'lost-reply': {
     result: '{metric.jobsDoneTwice as duplicate}',
@@ -298,7 +277,6 @@ const retries: Verdicts = {
     say: '[Consensus](consensus) keeps every command that it gets. It can’t know that two requests were meant as one.',
     code: dotNetRetries,
     fix: { preset: 'lost-reply-with-sessions', ...idempotencyKey },
-    recipe: 'idempotency-key',
   },
   'lost-reply-with-sessions': {
     result: '{metric.jobsDoneTwice as duplicate}',
@@ -306,7 +284,7 @@ const retries: Verdicts = {
     concept: 'Client sessions',
     say: 'The key is the client’s [session](client-sessions) plus a sequence number. Keys and replies are replicated state, so the next leader recognises a retry too.',
     code: dynamoDbToken,
-    recipe: 'idempotency-key',
+    fixCode: getCode('idempotency-key'),
   },
 };
 
@@ -318,7 +296,6 @@ const reads: Verdicts = {
     say: 'The old leader doesn’t know that it was replaced. A [linearizable](linearizability) read sees every write confirmed before it began.',
     code: { vendor: 'Consul', say: 'The `default` mode allows this briefly, around a leader change' },
     fix: readIndexFix,
-    recipe: 'etcd',
   },
   'stale-read-index': {
     result: 'No stale read',
@@ -326,7 +303,7 @@ const reads: Verdicts = {
     concept: 'ReadIndex',
     say: 'The leader notes its commit index, and answers once a quorum confirms that it still leads. Without a quorum, the read waits.',
     code: { vendor: 'etcd', say: '`--consistency=l` (linearizable), the default. In Consul, `?consistent`' },
-    recipe: 'etcd',
+    fixCode: getCode('read-index'),
   },
   'stale-read-lease': {
     result: '{metric.operationsFailed as read} refused',
@@ -357,7 +334,7 @@ const reads: Verdicts = {
     concept: 'CAP: choosing availability',
     say: 'You don’t choose network partitions. The real [CAP](cap) choice is whether the minority side refuses, or answers with old data. You can choose for each read.',
     code: { vendor: 'etcd', say: '`--consistency=s` (serializable). In Consul, `?stale`' },
-    recipe: 'etcd',
+    fixCode: { recipe: 'etcd', shows: ['--consistency=s'] },
   },
   'cap-wait': {
     result: 'No answer for {metric.smallSideUnavailableMs}',

@@ -1,5 +1,8 @@
-import { type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { createFixLookup, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { fixTexts } from '../failures/fixTexts.ts';
 import { evidenceByPreset } from './evidence.ts';
+
+const { getFix, getCode } = createFixLookup(fixTexts);
 
 const LIKES_LOST = '{metric.lostUpdates as like} lost';
 const LIKES_COUNTED = '{metric.likesCounted as like} counted, {metric.lostUpdates} lost';
@@ -16,38 +19,28 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'Lost update',
     say: 'Both apps read the same count, and both wrote that count plus one. A transaction alone doesn’t prevent this [lost update](lost-update).',
-    fix: {
-      preset: 'version-check',
-      say: 'Write only if the version is unchanged.',
-      price: 'after a conflict, the app must retry.',
-    },
-    recipe: 'version-check',
+    fix: { preset: 'version-check', ...getFix('version-check', { price: 'After a conflict, the app must retry.' }) },
   },
   'version-check': {
     result: LIKES_COUNTED,
     tone: 'good',
     concept: 'Optimistic concurrency',
     say: 'Each update [checks the version](optimistic-concurrency) that its app read, and raises it. If another app has written in between, no row matches, and the app reads again.',
-    recipe: 'version-check',
+    fixCode: getCode('version-check'),
   },
   'lose-a-like-scripted': {
     result: LIKES_LOST,
     tone: 'bad',
     concept: 'Read-modify-write race',
     say: 'The second app waited for the [row lock](row-locks), then wrote a sum from its old read. The lock orders the writes, but a plain read takes none.',
-    fix: {
-      preset: 'atomic-update',
-      say: 'Let the database add one.',
-      price: 'the change must fit into one statement.',
-    },
-    recipe: 'atomic-update',
+    fix: { preset: 'atomic-update', ...getFix('atomic-update') },
   },
   'atomic-update': {
     result: LIKES_COUNTED,
     tone: 'good',
     concept: 'Atomic update',
     say: 'One statement reads and writes under the row lock. The second update waited, then added to the new count. In read committed, it needs no retry.',
-    recipe: 'atomic-update',
+    fixCode: getCode('atomic-update'),
   },
   'repeatable-read': {
     result: '{metric.rollbacks as rollback}, {metric.lostUpdates as like} lost',
@@ -58,11 +51,7 @@ const texts: Verdicts = {
       vendor: 'SQL Server',
       say: 'This is `SNAPSHOT`. Its repeatable read takes locks, and ends in a deadlock',
     },
-    ownFix: {
-      say: 'Let the isolation level find the conflict.',
-      price: 'the loser must repeat its whole transaction.',
-    },
-    recipe: 'snapshot',
+    ownFix: getFix('repeatable-read'),
   },
   'two-claim-one': {
     result: DUPLICATES,
@@ -71,31 +60,29 @@ const texts: Verdicts = {
     say: 'Both apps read “new” before either wrote “taken”. The update doesn’t check again, so [both succeeded](race-conditions).',
     fix: {
       preset: 'conditional-claim',
-      say: 'Mark the job only if it is still new.',
-      price: 'if the app then crashes, its job stays taken forever.',
+      ...getFix('conditional-claim', { say: 'Mark the job only if it is still new.' }),
     },
-    recipe: 'claim',
   },
   'conditional-claim': {
     result: DONE_ONCE,
     tone: 'good',
     concept: 'Conditional write',
     say: 'The second update matched no row, so its app left the job alone. But nothing releases the claim of an app that crashes: that takes a [lease](leases).',
-    recipe: 'claim',
+    fixCode: getCode('conditional-claim'),
   },
   'orphaned-claim': {
     result: '{metric.forgotten} vs {metric.second.forgotten} never done',
     tone: 'good',
     concept: 'Claim with a timeout',
     say: 'With a timeout, a claim is a [lease](leases): it ends by itself, and another app takes the job. The first app may have done it already, so keep it idempotent.',
-    recipe: 'claim/expiring',
+    fixCode: getCode('expiring-claim'),
   },
   'claim-too-short': {
     result: '{metric.duplicates} vs {metric.second.duplicates} duplicates',
     tone: 'bad',
     concept: 'Lock without renewal',
     say: 'The database can’t tell a slow app from a crashed one. A Redis lock with an expiry fails the same way. Make the timeout outlast the job, or renew it.',
-    recipe: 'claim/expiring',
+    fixCode: getCode('longer-claim'),
   },
   'lock-convoy': {
     result: DONE_IN,
@@ -104,52 +91,41 @@ const texts: Verdicts = {
     say: 'Every app asks for the first new row, and waits for its [lock](row-locks). So only one works at a time, although other rows are free.',
     fix: {
       preset: 'skip-locked',
-      say: 'Skip the locked rows.',
-      price: 'jobs can finish out of order, and a crash can still repeat one.',
+      ...getFix('skip-locked', { price: 'Jobs can finish out of order, and a crash can still repeat one.' }),
     },
-    recipe: 'claim/expiring',
+    code: { vendor: 'PostgreSQL', say: '`SELECT … FOR UPDATE` waits for a locked row' },
   },
   'skip-locked': {
     result: DONE_IN,
     tone: 'good',
     concept: 'Competing consumers',
     say: 'With `SKIP LOCKED`, each app locks a different row. A crashed app’s transaction is rolled back, so its job isn’t lost. But the work may be done twice.',
-    recipe: 'claim/expiring',
+    code: { vendor: 'PostgreSQL', say: '`SELECT … FOR UPDATE SKIP LOCKED`, in the job’s transaction' },
   },
   'cron-times-three': {
     result: DUPLICATES,
     tone: 'bad',
     concept: 'Check-then-insert race',
     say: 'All apps checked before the first one inserted. A row lock can’t help, because there is no row to lock yet.',
-    fix: {
-      preset: 'unique-key',
-      say: 'Make the time slot a unique key.',
-      price: 'if the winner crashes, no other app runs that job.',
-    },
-    recipe: 'schedule-slot',
+    fix: { preset: 'unique-key', ...getFix('unique-key') },
   },
   'unique-key': {
     result: DONE_ONCE,
     tone: 'good',
     concept: 'Unique constraint',
     say: 'The insert is the check: only one app adds the row, and only that app works. If it crashes before it finishes, that slot’s job is never done.',
-    recipe: 'schedule-slot',
+    fixCode: getCode('unique-key'),
   },
   'job-before-commit': {
     result: '{metric.missingRows as job} dropped',
     tone: 'bad',
     concept: 'Enqueue before commit',
     say: 'The queue is outside the transaction, so the job overtook the commit. The worker couldn’t see the row yet, and dropped the job.',
-    fix: {
-      preset: 'send-after-commit',
-      say: 'Commit first, then send.',
-      price: 'a crash between the two loses the job.',
-    },
+    fix: { preset: 'send-after-commit', ...getFix('send-after-commit') },
     code: {
       vendor: 'SQL Server',
       say: 'The read waits instead, unless `READ_COMMITTED_SNAPSHOT` is on, as in Azure SQL',
     },
-    recipe: 'outbox',
   },
   'send-after-commit': {
     result: NONE_FORGOTTEN,
@@ -157,26 +133,20 @@ const texts: Verdicts = {
     concept: 'Enqueue after commit',
     say: 'The job is sent only once its row is visible, however slow the commit is. But these are still two writes to two systems, and a crash can come between them.',
     code: { vendor: 'Celery', say: '`task.delay_on_commit()`, with Django' },
-    recipe: 'outbox',
   },
   'dual-write': {
     result: FORGOTTEN,
     tone: 'bad',
     concept: 'Dual write',
     say: 'The row was committed, but its job was never sent. No transaction covers [both systems](dual-write).',
-    fix: {
-      preset: 'outbox',
-      say: 'Commit the job too, in an outbox table.',
-      price: 'one more table, and a relay that you must run and monitor.',
-    },
-    recipe: 'outbox',
+    fix: { preset: 'outbox', ...getFix('outbox') },
   },
   outbox: {
     result: NONE_FORGOTTEN,
     tone: 'good',
     concept: 'Transactional outbox',
     say: 'One commit saved the row, and its job in an [outbox](outbox) table. A separate process, the **relay**, sends the jobs from there. It needs nothing from the web app.',
-    recipe: 'outbox',
+    fixCode: getCode('outbox'),
   },
   'relay-crashes': {
     result: DUPLICATES,
@@ -185,17 +155,15 @@ const texts: Verdicts = {
     say: 'The relay crashed between sending and deleting, so it sent the job again. An outbox delivers [at least once](at-least-once).',
     fix: {
       preset: 'inbox',
-      say: 'Record each job’s id in an inbox table.',
-      price: 'a worker’s crash can still repeat work outside the database.',
+      ...getFix('inbox', { price: 'A worker’s crash can still repeat work outside the database.' }),
     },
-    recipe: 'inbox',
   },
   inbox: {
     result: '{metric.duplicatesSkipped as repeat} skipped',
     tone: 'good',
     concept: 'Inbox: idempotent consumer',
     say: 'The [inbox](inbox) already had the job’s id. But the album is outside the transaction: a worker that crashes before its commit still repeats the work.',
-    recipe: 'inbox',
+    fixCode: getCode('inbox'),
   },
 };
 

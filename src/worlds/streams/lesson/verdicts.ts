@@ -1,10 +1,12 @@
-import { type Fix, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { createFixLookup, type Fix, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import { fixTexts } from '../failures/fixTexts.ts';
 import { evidenceByPreset } from './evidence.ts';
+
+const { getFix, getCode } = createFixLookup(fixTexts);
 
 const makeIdempotent: Fix = {
   preset: 'idempotent-consumer',
-  say: 'Make the write idempotent.',
-  price: 'each record needs a stable id, and the database must remember it.',
+  ...getFix('idempotent', { price: 'Each record needs a stable id, and the database must remember it.' }),
 };
 
 const texts: Verdicts = {
@@ -13,7 +15,7 @@ const texts: Verdicts = {
     tone: 'neutral',
     concept: 'Replay from an offset',
     say: 'A queue deletes a finished job. Reading a log deletes nothing: it only moves the group’s committed offset. Move that back, and every record comes again.',
-    recipe: 'partitions/commands',
+    fixCode: { recipe: 'partitions/commands', shows: ['--reset-offsets'] },
   },
   'crash-before-commit': {
     result: '{metric.duplicates as duplicate}',
@@ -22,7 +24,6 @@ const texts: Verdicts = {
     say: 'After {sessionTimeoutMs} without a [heartbeat](heartbeats), the group [rebalanced](rebalances). The new owner started at the committed offsets, and repeated all work since then.',
     settings: { stack: 'kafka-java', names: ['autoCommitMs', 'sessionTimeoutMs'] },
     fix: makeIdempotent,
-    recipe: 'inbox',
   },
   'defaults-event-hubs': {
     result: 'Wait cut to {metric.second.longestWaitMs}',
@@ -30,21 +31,21 @@ const texts: Verdicts = {
     concept: 'Lease expiry',
     say: 'A crashed processor keeps its leases until they expire. Another takes them in its next cycle. A shorter expiry recovers sooner, but a pause then costs the leases too.',
     settings: { stack: 'event-hubs', names: ['sessionTimeoutMs', 'heartbeatMs'] },
+    fixCode: getCode('shorter-lease'),
   },
   'lease-stolen': {
     result: '{metric.duplicates} vs {metric.second.duplicates} duplicates',
     tone: 'bad',
     concept: 'Lease stealing',
     say: 'Kafka’s consumers commit before they give up a partition. In `KCL 2`, a newcomer just takes the lease, so each scale-out repeats records. `KCL 3` hands over gracefully.',
-    recipe: 'inbox',
+    fixCode: getCode('idempotent'),
   },
   'commit-first': {
     result: '{metric.lost as record} lost',
     tone: 'bad',
     concept: 'At-most-once delivery',
     say: 'The next owner starts at the committed offset, so it skips what the crash left unprocessed. Neither an error nor the lag tells you.',
-    fix: { preset: 'commit-after', say: 'Commit after processing.', price: 'a crash can cause duplicates again.' },
-    recipe: 'commit-after',
+    fix: { preset: 'commit-after', ...getFix('commit-after', { say: 'Commit after processing.' }) },
   },
   'commit-after': {
     result: '{metric.duplicates as duplicate}, {metric.lost} lost',
@@ -52,32 +53,27 @@ const texts: Verdicts = {
     concept: 'At-least-once delivery',
     say: 'The next owner repeats the uncommitted batch. Processing and committing are separate steps, so a crash can always come between them.',
     fix: makeIdempotent,
-    recipe: 'commit-after',
   },
   'idempotent-consumer': {
     result: '{metric.duplicatesIgnored as repeat} ignored',
     tone: 'good',
     concept: 'Idempotent consumer',
     say: 'Delivery is still [at least once](at-least-once), but the write is [idempotent](idempotency): a repeat changes nothing. This is the right choice for most consumers.',
-    recipe: 'inbox',
+    fixCode: getCode('idempotent'),
   },
   'one-transaction': {
     result: '{metric.duplicatesIgnored as repeat} ignored',
     tone: 'good',
     concept: 'Exactly-once processing',
     say: 'One database saves result and offset together, so each record takes effect [exactly once](exactly-once). That covers only this database, not an email or an API call.',
-    recipe: 'offsets-in-storage',
+    fixCode: getCode('offset-with-result'),
   },
   'dotnet-auto-commit': {
     result: '{metric.lost as record} lost',
     tone: 'bad',
     concept: 'Background auto-commit',
     say: 'The client stores an offset as soon as `Consume` returns the record, and a timer commits it. So the defaults don’t give you at-least-once delivery.',
-    ownFix: {
-      say: 'Commit an offset only after its record is processed.',
-      price: 'a crash repeats records, so the work must be idempotent.',
-    },
-    recipe: 'commit-after',
+    ownFix: getFix('commit-after', { say: 'Commit an offset only after its record is processed.' }),
   },
   'six-consumers': {
     result: 'Lag of {metric.lag}, and rising',
@@ -85,11 +81,7 @@ const texts: Verdicts = {
     concept: 'Partitions limit parallelism',
     subject: { kind: 'run', harmId: 'lag' },
     say: 'A group shares out partitions, not records. With {partitions} partitions, only {partitions} consumers work. The others are standbys: they take over when an owner fails.',
-    ownFix: {
-      say: 'Add partitions before you add consumers.',
-      price: 'keys move to other partitions, and you can’t remove one.',
-    },
-    recipe: 'partitions/commands',
+    ownFix: getFix('more-partitions', { say: 'Add partitions before you add consumers.' }),
   },
   'hot-key': {
     result: 'Lag of {metric.lag}, and rising',
@@ -99,17 +91,15 @@ const texts: Verdicts = {
     code: { vendor: 'Kafka', say: '`kafka-consumer-groups.sh --describe` shows each partition’s lag' },
     fix: {
       preset: 'finer-key',
-      say: 'Use a finer key: the photo id.',
-      price: 'changing the key changes which records stay in order.',
+      ...getFix('finer-key', { price: 'Changing the key changes which records stay in order.' }),
     },
-    recipe: 'partitions',
   },
   'finer-key': {
     result: 'Low lag, but out of order',
     tone: 'neutral',
     concept: 'Per-partition ordering',
     say: 'All consumers share Ada’s records, so they overtake each other. Choose as your key the smallest thing whose records must stay in order.',
-    recipe: 'partitions',
+    fixCode: getCode('finer-key'),
   },
   'poison-record': {
     result: 'Partition 1 is blocked',
@@ -119,17 +109,15 @@ const texts: Verdicts = {
     code: { vendor: 'Kafka', say: 'No setting: your code or framework must limit the attempts' },
     fix: {
       preset: 'retry-topic',
-      say: 'Move failed records to a retry topic.',
-      price: 'more topics to run, and a retried record arrives late.',
+      ...getFix('retry-topic', { price: 'There are more topics to run, and a retried record arrives late.' }),
     },
-    recipe: 'retry-topic',
   },
   'retry-topic': {
     result: 'Progress, but out of order',
     tone: 'neutral',
     concept: 'Non-blocking retry',
     say: 'Ben’s later record overtook the one in the [retry topic](retry-topics). That is harmless for photos, but not for “open the account” and “close the account”.',
-    recipe: 'retry-topic',
+    fixCode: getCode('retry-topic'),
   },
   'one-more-joins': {
     result: '{metric.revocations as partition} stopped',
@@ -138,17 +126,15 @@ const texts: Verdicts = {
     say: 'Every consumer gave up all its partitions, although only one had to move. Then the group waited until the last consumer had finished its batch.',
     fix: {
       preset: 'cooperative-rebalance',
-      say: 'Use the cooperative sticky assignor.',
-      price: 'the newcomer waits longer for its first partition.',
+      ...getFix('cooperative-assignor', { price: 'The newcomer waits longer for its first partition.' }),
     },
-    recipe: 'static-membership',
   },
   'cooperative-rebalance': {
     result: '{metric.revocations as partition} stopped',
     tone: 'good',
     concept: 'Cooperative rebalance',
     say: 'In a [cooperative](cooperative-rebalancing) rebalance, a partition stops only if it has to move. So a good assignor moves as few as it can.',
-    recipe: 'static-membership',
+    fixCode: getCode('cooperative-assignor'),
   },
   'rebalance-loop': {
     result: '{metric.refusedCommits as commit} refused',
@@ -157,12 +143,7 @@ const texts: Verdicts = {
     subject: { kind: 'run', entryKind: 'commitRefused' },
     say: 'A full batch outlasts the max poll interval. The consumer leaves the group, its commit is refused, and [the same batch starts again](rebalance-loops).',
     settings: { stack: 'kafka-java', names: ['maxPollRecords', 'maxPollIntervalMs'] },
-    fix: {
-      preset: 'smaller-batches',
-      say: 'Poll for smaller batches.',
-      price: 'more polls and commits for the same records.',
-    },
-    recipe: 'max-poll',
+    fix: { preset: 'smaller-batches', ...getFix('smaller-batch') },
   },
   'smaller-batches': {
     result: 'Lag down to {metric.lag}',
@@ -171,7 +152,7 @@ const texts: Verdicts = {
     say: 'Every commit was accepted, and spare capacity worked off the backlog. Keep **batch size × slowest record** well below the max poll interval.',
     settings: { stack: 'kafka-java', names: ['maxPollRecords'] },
     code: { vendor: '.NET', say: '`Consume` has no batch. Raise `MaxPollIntervalMs` instead' },
-    recipe: 'max-poll',
+    fixCode: getCode('smaller-batch'),
   },
   zombie: {
     result: '{metric.duplicates as duplicate}',
@@ -181,17 +162,15 @@ const texts: Verdicts = {
     settings: { stack: 'kafka-java', names: ['sessionTimeoutMs'] },
     fix: {
       preset: 'storage-checks-offsets',
-      say: 'Let the storage check each offset.',
-      price: 'it must save the offset in the same transaction as the result.',
+      ...getFix('offset-with-result', { say: 'Let the storage check each offset.' }),
     },
-    recipe: 'offsets-in-storage',
   },
   'storage-checks-offsets': {
     result: '{metric.duplicatesIgnored} second write ignored',
     tone: 'good',
     concept: 'Fencing at the storage',
     say: 'You can’t stop a zombie from working, so two consumers wrote the same record. But the album saves each offset, and ignores one that it has passed. Only one write counts.',
-    recipe: 'offsets-in-storage',
+    fixCode: getCode('offset-with-result'),
   },
   'rolling-deploy': {
     result: '{metric.rebalances as rebalance}',
@@ -199,12 +178,7 @@ const texts: Verdicts = {
     concept: 'Rebalances in a rolling deploy',
     say: 'Each consumer causes one rebalance when it leaves, and another when it joins as a new member. With the range assignor, each one stops all partitions.',
     settings: { stack: 'kafka-java', names: ['assignor'] },
-    fix: {
-      preset: 'static-members',
-      say: 'Give each consumer a fixed instance id.',
-      price: 'stable names, and a long session timeout, so crashes are noticed late.',
-    },
-    recipe: 'static-membership',
+    fix: { preset: 'static-members', ...getFix('static-members', { say: 'Give each consumer a fixed instance id.' }) },
   },
   'static-members': {
     result: '{metric.rebalances as rebalance}',
@@ -212,7 +186,7 @@ const texts: Verdicts = {
     concept: 'Static membership',
     say: 'A [static member](static-membership) keeps its partitions if it is back within the session timeout. Meanwhile nobody reads them: a record waited up to {metric.longestWaitMs}.',
     settings: { stack: 'kafka-java', names: ['staticMembers', 'sessionTimeoutMs'] },
-    recipe: 'static-membership',
+    fixCode: getCode('static-members'),
   },
   overtaken: {
     result: '{metric.lost as record} lost',

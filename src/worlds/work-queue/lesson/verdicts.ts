@@ -1,22 +1,29 @@
-import { type Fix, type RunVerdict, type Verdicts, withEvidence } from '../../../curriculum/verdict.ts';
+import {
+  createFixLookup,
+  type Fix,
+  type RunVerdict,
+  type Verdicts,
+  withEvidence,
+} from '../../../curriculum/verdict.ts';
+import { fixTexts } from '../failures/fixTexts.ts';
+import { procedures } from '../failures/procedures.ts';
 import { evidenceByPreset } from './evidence.ts';
 
-const backoff: Fix = {
-  preset: 'exponential',
-  say: 'Wait longer after each failure.',
-  price: 'a job may still be waiting when the store is already back.',
-};
+const { getFix, getCode } = createFixLookup({ ...procedures, ...fixTexts });
+
+const backoff: Fix = { preset: 'exponential', ...getFix('backoff', { say: 'Wait longer after each failure.' }) };
 
 const idempotency: Fix = {
   preset: 'idempotent',
-  say: 'Store each result under the job’s key.',
-  price: 'every effect needs a key, and a store that checks it.',
+  ...getFix('idempotent', {
+    say: 'Store each result under the job’s key.',
+    price: 'Every effect needs a key, and a store that checks it.',
+  }),
 };
 
 const heartbeats: Fix = {
   preset: 'heartbeat-extends',
-  say: 'Renew the timeout during the work.',
-  price: 'more calls, and a stuck worker that still renews keeps its job.',
+  ...getFix('heartbeat', { say: 'Keep renewing the visibility timeout.' }),
 };
 
 const visibilityTimeout: RunVerdict['settings'] = { stack: 'sqs-lambda', names: ['visibilityTimeoutMs'] };
@@ -27,19 +34,14 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'At-most-once delivery',
     say: 'The worker deletes each job first, so a failed job exists nowhere. No alarm goes off: an empty queue looks healthy.',
-    fix: {
-      preset: 'delete-after',
-      say: 'Delete a job only after its work.',
-      price: 'a job can be delivered more than once.',
-    },
-    recipe: 'ack-after-work',
+    fix: { preset: 'delete-after', ...getFix('ack-after-work', { price: 'A job can be delivered more than once.' }) },
   },
   'delete-after': {
     result: '{metric.deliveries} deliveries, {metric.lost} lost',
     tone: 'good',
     concept: 'At-least-once delivery',
     say: 'Deleting is the acknowledgement, or *ack*. Until then the queue keeps the job, and delivers it again after a failure: [at least once](at-least-once).',
-    recipe: 'ack-after-work',
+    fixCode: getCode('ack-after-work'),
   },
   'one-is-not-enough': {
     result: '{metric.ready as job} waiting',
@@ -58,9 +60,8 @@ const texts: Verdicts = {
     fix: {
       preset: 'race',
       say: 'Hide a delivered job for a while.',
-      price: 'you have to guess how long the work takes.',
+      price: 'You have to guess how long the work takes.',
     },
-    recipe: 'ack-after-work',
   },
   race: {
     result: 'Done once, this time',
@@ -68,7 +69,6 @@ const texts: Verdicts = {
     concept: 'Visibility timeout',
     say: 'The queue hides a delivered job until its [visibility timeout](visibility-timeouts), the ring, runs out. This small photo was done in time. A large one would be delivered again.',
     settings: visibilityTimeout,
-    recipe: 'ack-after-work',
   },
   'race-large-photo': {
     result: '{metric.duplicates as duplicate}',
@@ -77,7 +77,6 @@ const texts: Verdicts = {
     say: 'The timeout ended during the work, and nobody told the worker. A test with a small photo would have passed.',
     settings: visibilityTimeout,
     fix: idempotency,
-    recipe: 'inbox',
   },
   'retry-at-once': {
     result: '{metric.lost as job} lost',
@@ -85,7 +84,6 @@ const texts: Verdicts = {
     concept: 'Retry storm',
     say: 'Attempts without a pause are used up while the store is still down. And the store, already in trouble, got {metric.calls as call} for {metric.arrivals as job}.',
     fix: backoff,
-    recipe: 'backoff',
   },
   requeue: {
     result: '{metric.lost as job} lost',
@@ -94,14 +92,13 @@ const texts: Verdicts = {
     say: 'Every worker calls the same store, so another worker doesn’t help. Only the time spent in the queue saves some jobs.',
     code: { vendor: 'Service Bus', say: '`AbandonMessageAsync` makes a message available again at once' },
     fix: backoff,
-    recipe: 'delayed-redelivery',
   },
   exponential: {
     result: '{metric.completions} done, {metric.lost} lost',
     tone: 'good',
     concept: 'Exponential backoff',
     say: 'With [backoff](exponential-backoff), the same {maxAttempts} attempts outlast the outage. A failed job waits for its retry, each time twice as long as before, up to a cap of {backoffCapMs}.',
-    recipe: 'backoff',
+    fixCode: getCode('backoff'),
   },
   herd: {
     result: 'p99 latency {metric.timeInSystemP99Ms}',
@@ -109,19 +106,14 @@ const texts: Verdicts = {
     concept: 'Thundering herd',
     say: 'Jobs that fail together wait equally long and return together. The store serves {dependencyConcurrency}, refuses the rest, and is idle until the next wave.',
     code: { vendor: 'Polly', say: 'By default, every caller waits exactly as long as the others' },
-    fix: {
-      preset: 'herd-with-jitter',
-      say: 'Make each wait random.',
-      price: 'unlucky jobs use up their attempts sooner.',
-    },
-    recipe: 'backoff',
+    fix: { preset: 'herd-with-jitter', ...getFix('jitter', { say: 'Make each wait random.' }) },
   },
   'herd-with-jitter': {
     result: 'p99 latency {metric.timeInSystemP99Ms}',
     tone: 'good',
     concept: 'Jitter',
     say: 'With full [jitter](jitter), each job waits between zero and its backoff delay, so the calls spread out. The average wait halves, so allow more attempts.',
-    recipe: 'backoff',
+    fixCode: getCode('jitter'),
   },
   poison: {
     result: '{metric.ready as job} blocked',
@@ -131,10 +123,11 @@ const texts: Verdicts = {
     code: { vendor: 'SQS FIFO', say: 'It blocks its `MessageGroupId`. There is no limit without a `RedrivePolicy`' },
     fix: {
       preset: 'poison-with-limit',
-      say: 'Set a job aside after {poison-with-limit.maxReceiveCount} deliveries.',
-      price: 'a long outage sets healthy jobs aside too.',
+      ...getFix('dead-letter-queue', {
+        say: 'Set a job aside after a few deliveries.',
+        price: 'A long outage sets healthy jobs aside too.',
+      }),
     },
-    recipe: 'dead-letter',
   },
   'poison-with-limit': {
     result: '{metric.deadLetters} dead letter',
@@ -142,18 +135,14 @@ const texts: Verdicts = {
     concept: 'Dead-letter queue',
     say: 'The other jobs move again. Job 3 waits in the [dead-letter queue](dead-letter-queues) with its reason: safe, but not done. Someone needs an alarm for it.',
     settings: { stack: 'service-bus', names: ['maxReceiveCount'] },
-    recipe: 'dead-letter',
+    fixCode: getCode('dead-letter-queue'),
   },
   'dead-letters': {
     result: 'All {metric.completions} done',
     tone: 'good',
     concept: 'Redrive',
     say: 'A redrive before the fix changes nothing: the jobs fail again. And the fix alone moves no dead letter. Read the reasons, fix the cause, and then redrive slowly.',
-    ownFix: {
-      say: 'Fix the cause, then redrive slowly.',
-      price: 'someone has to read the dead letters, and to deploy first.',
-    },
-    recipe: 'redrive',
+    ownFix: getFix('redrive'),
   },
   'worker-dies': {
     result: 'Delivered again, {metric.lost} lost',
@@ -165,7 +154,7 @@ const texts: Verdicts = {
       vendor: 'RabbitMQ',
       say: 'Requeues when the connection closes, or after `consumer_timeout` if it applies',
     },
-    recipe: 'ack-after-work',
+    fixCode: getCode('ack-after-work'),
   },
   'ack-first': {
     result: '{metric.lost as job} lost',
@@ -175,10 +164,8 @@ const texts: Verdicts = {
     code: { vendor: 'RabbitMQ', say: '`autoAck: true` when you start a consumer' },
     fix: {
       preset: 'worker-dies',
-      say: 'Delete a job only after its work.',
-      price: 'a crash between the result and the delete causes a duplicate.',
+      ...getFix('ack-after-work', { price: 'A crash between the result and the delete causes a duplicate.' }),
     },
-    recipe: 'ack-after-work',
   },
   'visibility-too-short': {
     result: '{metric.duplicates as duplicate}',
@@ -187,21 +174,20 @@ const texts: Verdicts = {
     say: 'The queue can’t tell a slow worker from a crashed one. A longer timeout makes duplicates rarer, but delays recovery, and never rules them out.',
     settings: visibilityTimeout,
     fix: idempotency,
-    recipe: 'inbox',
   },
   idempotent: {
     result: '{metric.recognised as duplicate} ignored',
     tone: 'good',
     concept: 'Idempotency',
     say: 'A second worker still does the job, but the album knows its key and ignores the result. [Idempotency](idempotency) doesn’t prevent duplicates. It makes them harmless.',
-    recipe: 'inbox',
+    fixCode: getCode('idempotent'),
   },
   'heartbeat-extends': {
     result: '{metric.duplicates as duplicate}',
     tone: 'good',
     concept: 'Heartbeat',
     say: 'Each [heartbeat](heartbeats) restarts the timeout; the times don’t add up. A crash ends them, so the job soon returns. A paused worker can still cause a duplicate.',
-    recipe: 'renew-lock',
+    fixCode: getCode('heartbeat'),
   },
   'several-at-once': {
     result: '{metric.duplicates as duplicate}',
@@ -209,7 +195,7 @@ const texts: Verdicts = {
     concept: 'Timeout during a batch',
     say: 'The timeout of all {fetchCount} jobs starts at the fetch, so the last ones expire while they wait. Fetch fewer, or set a timeout that covers the whole batch.',
     settings: { stack: 'sqs-lambda', names: ['fetchCount', 'visibilityTimeoutMs'] },
-    recipe: 'renew-lock',
+    fixCode: getCode('smaller-batch'),
   },
   'whole-batch': {
     result: '{metric.deadLetters} dead letters',
@@ -218,7 +204,7 @@ const texts: Verdicts = {
     subject: { kind: 'run', entryKind: 'itemDeadLettered' },
     say: 'Nothing was deleted, so the good jobs returned with the poison message until all reached the delivery limit. Report [each job’s result](partial-batch-failures) by itself.',
     settings: { stack: 'sqs-lambda', names: ['batchFailure', 'maxReceiveCount'] },
-    recipe: 'partial-batch',
+    fixCode: getCode('partial-batch-response'),
   },
   'deploy-mid-job': {
     result: '{metric.wastedWorkMs} of work lost',
@@ -226,7 +212,7 @@ const texts: Verdicts = {
     concept: 'Grace period',
     say: 'The worker tried to finish, and was killed. For the queue that is a crash: the job waits for its timeout and starts again. Allow more time than your longest job.',
     settings: { stack: 'kubernetes', names: ['gracePeriodMs'] },
-    recipe: 'graceful-shutdown',
+    fixCode: getCode('longer-grace-period'),
   },
   'signal-ignored': {
     result: 'Killed during a job',
@@ -234,7 +220,6 @@ const texts: Verdicts = {
     concept: 'Swallowed SIGTERM',
     say: 'The worker never got the signal, so it kept fetching jobs until it was killed. A longer grace period only moves that moment.',
     code: { vendor: 'Docker', say: 'The exec form, `ENTRYPOINT ["./worker"]`, or `exec` in the script' },
-    recipe: 'graceful-shutdown',
   },
   'cloud-tasks-rate': {
     result: '{metric.lost} vs {metric.second.lost} lost',
@@ -242,14 +227,14 @@ const texts: Verdicts = {
     concept: 'Rate limiting',
     say: 'A **token bucket** makes jobs wait instead of failing. But real Cloud Tasks queues this slow have a burst of `10`. Set that: eight refusals remain, and no job is lost.',
     settings: { stack: 'cloud-tasks', names: ['dispatchRatePerSecond'] },
-    recipe: 'rate-limit',
+    fixCode: getCode('dispatch-rate'),
   },
   'noisy-tenant': {
     result: 'Wait cut to {metric.second.quietWaitMs}',
     tone: 'good',
     concept: 'Fair queuing',
     say: 'A **fair queue** delivers the jobs of quiet tenants first, and the import gets every worker that is left. SQS must first notice the noisy tenant, which takes time.',
-    recipe: 'fair-queue',
+    fixCode: getCode('fair-queue'),
   },
   'defaults-sqs': {
     result: 'Job 1 delivered again',
@@ -259,7 +244,6 @@ const texts: Verdicts = {
     say: 'The work outlasts the default of {visibilityTimeoutMs}. And the poison message keeps returning, because there is no dead-letter queue until you set one up.',
     settings: { stack: 'sqs-lambda', names: ['visibilityTimeoutMs', 'maxReceiveCount'] },
     fix: heartbeats,
-    recipe: 'renew-lock',
   },
   'defaults-service-bus': {
     result: 'Job 1 delivered once',
@@ -267,7 +251,6 @@ const texts: Verdicts = {
     concept: 'Message lock',
     say: 'The default lock of {visibilityTimeoutMs} outlasts this job. After {maxReceiveCount} deliveries, the poison message moves to the dead-letter queue without any setup.',
     settings: { stack: 'service-bus', names: ['visibilityTimeoutMs', 'maxReceiveCount'] },
-    recipe: 'renew-lock',
   },
   'defaults-pub-sub': {
     result: 'Job 1 delivered again',
@@ -292,7 +275,6 @@ const texts: Verdicts = {
     concept: 'Retry storm',
     say: 'The store was only slow, but retries without a pause flooded it and ran out within seconds. More attempts are no substitute for backoff.',
     fix: backoff,
-    recipe: 'backoff',
   },
   'github-2018-webhooks': {
     result: '{metric.lost as job} expired',
@@ -308,7 +290,6 @@ const texts: Verdicts = {
     say: 'The work succeeded, but was never recorded as done, so it ran again. At Twilio, each repeat charged a customer’s credit card.',
     code: { vendor: 'Stripe', say: 'Send the same `Idempotency-Key` header with each retry of a charge' },
     fix: idempotency,
-    recipe: 'idempotency-key',
   },
 };
 

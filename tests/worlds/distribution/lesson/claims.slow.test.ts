@@ -64,7 +64,7 @@ describe('what Workshop 2 says about variants of its runs', () => {
 
   it.for([
     { side: 'first', words: /delay|backoff|wait/i, recovers: false },
-    { side: 'second', words: /retry budget/i, recovers: true },
+    { side: 'second', words: /retries with a budget/i, recovers: true },
   ] as const)('advises $words against a retry storm only if the service recovers: $recovers', (remedy) => {
     const { preset, say } = verdicts['slow-spell']!.fix!;
     const countInTime = (untilMs: number) => Number(measure(preset, remedy.side, untilMs).inTime);

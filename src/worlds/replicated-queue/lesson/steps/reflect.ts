@@ -76,6 +76,11 @@ Round trips: Europe–America ${formatRoundTrip('america europe')}, America–As
     minutes: 1,
     hidesRun: true,
     part: 'takeaways',
+    operatorSection: {
+      fixId: 'read-index',
+      title: 'If you run etcd',
+      page: { id: 'replicated-queue/no-quorum', title: 'Quorum loss' },
+    },
     say: `- **Quorum:** do commits survive losing a zone?
 - **Terms, split votes:** do you monitor leader changes?
 - **Exactly-once:** do retries carry an idempotency key?

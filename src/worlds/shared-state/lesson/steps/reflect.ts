@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { fixTexts } from '../../failures/fixTexts.ts';
 
 const BOTH_COUNTED = { preset: 'repeatable-read', atMs: 6_000 };
 
@@ -53,6 +55,8 @@ export const reflect: readonly Step[] = [
     ...BOTH_COUNTED,
     hidesRun: true,
     part: 'takeaways',
+    // The prices of the conditional write and of SKIP LOCKED both point to it.
+    moreFixes: [createFixLookup(fixTexts).getFix('expiring-claim')],
     say: `- **Lost update:** add atomically, or check a version.
 - **Conditional write:** check the row count.
 - **Lock convoy:** use \`SKIP LOCKED\`.

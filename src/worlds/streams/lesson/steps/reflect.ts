@@ -1,4 +1,6 @@
 import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { fixTexts } from '../../failures/fixTexts.ts';
 import { deployWithoutRebalances } from '../choices.ts';
 
 /** A group that keeps up, after its deploy. */
@@ -155,6 +157,8 @@ export const reflect: readonly Step[] = [
     ...HEALTHY,
     hidesRun: true,
     part: 'takeaways',
+    // A .NET consumer has no batch to shrink.
+    moreFixes: [createFixLookup(fixTexts).getFix('longer-poll-interval')],
     say: `- **At-least-once:** commit after processing.
 - **Idempotent consumer:** make repeats harmless.
 - **Hot partition:** monitor lag per partition.

@@ -1,4 +1,6 @@
 import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { fixTexts } from '../../failures/fixTexts.ts';
 import { rescueDeadLetters } from '../goals.ts';
 
 const cloudDefaults: Detour = {
@@ -188,6 +190,7 @@ export const reflect: readonly Step[] = [
     minutes: 2,
     hidesRun: true,
     part: 'takeaways',
+    moreFixes: [createFixLookup(fixTexts).getFix('heartbeat')],
     say: `- **At-least-once**, not **at-most-once**: delete after the work.
 - A **visibility timeout** that outlasts the work.
 - Retries with **backoff** and **jitter**.

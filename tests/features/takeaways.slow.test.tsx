@@ -1,0 +1,69 @@
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
+import type { ReadStep } from '../../src/curriculum/step.ts';
+import { collectTakeaways } from '../../src/features/lessons/takeaways/collect.ts';
+import { toMarkdown } from '../../src/features/lessons/takeaways/markdown.ts';
+import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
+import { loadCatalogue } from '../../src/state/catalogues.ts';
+import { failureNames } from '../../src/worlds/failureNames.prepared.ts';
+import { getLoaders } from '../../src/worlds/loaders.ts';
+import { WORLD_IDS } from '../../src/worlds/order.ts';
+
+beforeAll(() => Promise.all(WORLD_IDS.map(loadCatalogue)));
+afterEach(() => localStorage.clear());
+
+async function getNotes(world: string, stack: TechStack): Promise<string> {
+  const content = (await getLoaders(world).workshop()).workshop;
+  const steps = getLessonPath(content).main.map(({ step }) => step);
+  const step = steps.find((other): other is ReadStep => other.kind === 'read' && other.part === 'takeaways')!;
+  const takeaways = collectTakeaways({ title: 'Notes', step, content }, true);
+  return toMarkdown(takeaways, { stack, siteUrl: 'https://example.org/lockstep/' });
+}
+
+describe.each(WORLD_IDS)('the notes of %s', (world) => {
+  test.each(TECH_STACKS)('repeat no heading, and don’t say how the code was checked, for %s', async (stack) => {
+    const notes = (await getNotes(world, stack)).split('\n## The fixes')[1]!;
+    const headings = [...notes.matchAll(/^### (.*)$/gm)].map(([, heading]) => heading);
+    expect(headings).toEqual([...new Set(headings)]);
+    expect(headings.filter((heading) => notes.includes(`\n- ${heading}.`))).toEqual([]);
+    expect(notes).not.toMatch(/Run against|Accepted by|Names checked|not observed/);
+  });
+});
+
+test('only code that was not run is marked', async () => {
+  const notes = await getNotes('work-queue', 'azure');
+  expect(notes).toContain('\nService Bus. Not run.\n');
+  expect(notes).toContain('\nPolly.\n');
+});
+
+test('the first workshop has the heartbeat, and names no delivery limit that its code contradicts', async () => {
+  const notes = await getNotes('work-queue', 'azure');
+  expect(notes).toMatch(/### Renew the visibility timeout with a heartbeat\n[^#]*MaxAutoLockRenewalDuration/);
+  expect(notes).toContain('### Set a job aside after a few deliveries\n');
+});
+
+test('Java gets no bulkhead as backpressure', async () => {
+  expect(await getNotes('distribution', 'java')).toMatch(
+    /### Make the sender wait while you are full\n\n- The price: .*\n\nWe have no code for Java on AWS here\.\n\n###/,
+  );
+});
+
+test('each stack gets the fix for a rebalance loop that its consumer has', async () => {
+  expect(await getNotes('streams', 'java')).toMatch(/### Fetch smaller batches\n\n.*\n\nSpring Kafka\./);
+  expect(await getNotes('streams', 'aws')).toMatch(/### Raise the max poll interval\n\n.*\n\nConfluent\.Kafka\./);
+});
+
+test('etcd’s flags are set apart, with a link to the page about a lost quorum', async () => {
+  const notes = await getNotes('replicated-queue', 'azure');
+  const { name, pageId } = failureNames['replicated-queue']!['no-quorum']!;
+  expect(notes).toMatch(/### If you run etcd\n\n- Confirm each read with a quorum/);
+  expect(notes).toContain(`[${name}](<https://example.org/lockstep/#/failures/${pageId}>)`);
+});
+
+test('a wrong bet and a wrong choice come with their reasons', async () => {
+  localStorage.setItem('lockstep.bet.naive', '0');
+  localStorage.setItem('lockstep.choice.exponential', '[0, 1]');
+  const notes = await getNotes('work-queue', 'azure');
+  expect(notes).toContain('Answer: About 14, and nobody knows which. (A worker deletes each job from the queue before');
+  expect(notes).toContain('You: Give each job twice as many attempts (Without a delay, even 10 attempts are over');
+});

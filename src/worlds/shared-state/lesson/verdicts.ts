@@ -51,7 +51,7 @@ const texts: Verdicts = {
       vendor: 'SQL Server',
       say: 'This is `SNAPSHOT`. Its repeatable read takes locks, and ends in a deadlock',
     },
-    ownFix: getFix('repeatable-read'),
+    ownFix: getFix('repeatable-read', { price: 'The loser must repeat its whole transaction.' }),
   },
   'two-claim-one': {
     result: DUPLICATES,

@@ -60,7 +60,7 @@ type StillStep = StepBase & {
 };
 
 /** Sets a fix apart on a workshop's last page, because its code is for those who operate a product. */
-export type OperatorSection = {
+type OperatorSection = {
   readonly fixId: string;
   readonly title: string;
   /** The failure that they should read about. */

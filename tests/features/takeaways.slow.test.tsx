@@ -67,3 +67,11 @@ test('a wrong bet and a wrong choice come with their reasons', async () => {
   expect(notes).toContain('Answer: About 14, and nobody knows which. (A worker deletes each job from the queue before');
   expect(notes).toContain('You: Give each job twice as many attempts (Without a delay, even 10 attempts are over');
 });
+
+test.each(WORLD_IDS)('the reasons for the wrong choices of %s have no unfilled placeholder', async (world) => {
+  for (const { step } of getLessonPath((await getLoaders(world).workshop()).workshop).all.values())
+    localStorage.setItem(`lockstep.choice.${step.preset}`, '[0, 1, 2]');
+  const mistakes = (await getNotes(world, 'azure')).split('\n## Where you were wrong')[1];
+  expect(mistakes).toMatch(/^- You: .* \(.*\)$/m);
+  expect(mistakes).not.toContain('{');
+});

@@ -62,7 +62,7 @@ export type FailureText<W extends WorldTypes = WorldTypes> = {
   readonly example: string | FailureCase<W>;
 } & (Published<W> | { readonly page?: undefined });
 
-export type UnsimulatedFailure = Recognition & {
+type UnsimulatedFailure = Recognition & {
   readonly name: string;
   readonly page: FailurePage;
   /** The id of the library scenario that comes nearest. */

@@ -24,6 +24,7 @@ test('prints the violation, the failure, and each fix with its effect, price and
     expect.stringMatching(/^ {5}No lost jobs \(was 22\).* retries \(was 0\)/),
     expect.stringMatching(/^ {5}The price: /),
     '     SQS/Lambda: maxReceiveCount · Service Bus: MaxDeliveryCount',
+    '  How to confirm and fix it in your own system: #/failures/work-queue/ack-before-work',
     '',
     '--recipes azure|aws|java prints the code.',
   ]);

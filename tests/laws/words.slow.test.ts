@@ -47,8 +47,12 @@ const findMatches = (phrase: RegExp, candidates: readonly SourceText[]) =>
     return match === null ? [] : [`${where}: ${match[0]}`];
   });
 
+/** The failures' pages speak of real products in their words, such as SQL Server's "sleeping" or Vault's dead servers. */
+const isAboutRealSystems = ({ where }: SourceText) => /failures\/(?:texts\/|unsimulated\/|procedures\.ts)/.test(where);
+const simulationTexts = texts.filter((text) => !isAboutRealSystems(text));
+
 test.each(glossary)('user-facing text uses no synonym of "$term"', ({ not }) => {
-  expect(findMatches(new RegExp(`\\b(?:${not.join('|')})\\b`, 'i'), texts)).toEqual([]);
+  expect(findMatches(new RegExp(`\\b(?:${not.join('|')})\\b`, 'i'), simulationTexts)).toEqual([]);
 });
 
 test.each(AWKWARD_PHRASES)('user-facing text is in plain English: %s', (_, phrase) => {
@@ -95,7 +99,7 @@ const NAME_RULES: readonly NameRule[] = [
 
 describe('each thing has one name', () => {
   // READMEs in `src` are for developers, and use the code's terms.
-  const pageTexts = texts.filter(({ where }) => !where.includes('README.md'));
+  const pageTexts = simulationTexts.filter(({ where }) => !where.includes('README.md'));
 
   test.each(NAME_RULES)('say: $say', ({ not, except = [] }) => {
     const matches = findMatches(not, pageTexts);

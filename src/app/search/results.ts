@@ -70,13 +70,11 @@ function getCertainty(isExact: boolean, lists: readonly ResultList[]): Results['
   return lists.length > 0 ? 'possible' : 'none';
 }
 
-const getFirstSentence = (text: string): string => text.split(/(?<=\.) /)[0]!;
-
 const toFailureResult = ({ page, quote }: FailureHit): Result => ({
   href: getPageAddress(page.id),
   title: page.title,
   kind: GROUP_TITLES[page.group],
-  about: getFirstSentence(page.cause),
+  about: page.cause,
   sign: page.confirm[0],
   quote,
 });

@@ -3,19 +3,19 @@ import { sortedJson } from '../../simulation/scenarios/json.ts';
 import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
 import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
 import { POLICY_COMPARISON_TITLE } from '../game/round.ts';
+import { exampleTitles } from './exampleTitles.prepared.ts';
 import { ladderTitles } from './ladderTitles.prepared.ts';
 
 /** The preset of imported logs, whose title may be the file's name. */
 const LOG_PRESET = 'your-queue';
 
-/** Whether the app generated the title: for a rule's run, a comparison after a round, or a row of the ladder table. */
+/** Whether the app generated the title: for a rule's run, a comparison after a round, a failure's example, or a row of the ladder table. */
 function hasGeneratedTitle({ preset, title, rule, code, world }: Scenario, builtIn: Scenario | undefined): boolean {
   if ((rule ?? code) !== undefined || preset === LOG_PRESET || title === builtIn?.title) return true;
   if (builtIn === undefined) {
+    if (title === POLICY_COMPARISON_TITLE || exampleTitles.includes(title)) return true;
     // Shrinking a run drops its preset but keeps its title.
-    return (
-      title === POLICY_COMPARISON_TITLE || getCatalogue(world).presets.some((candidate) => candidate.title === title)
-    );
+    return getCatalogue(world).presets.some((candidate) => candidate.title === title);
   }
   const ladderSuffixes = ['your rule', ...ladderTitles.titles];
   return (

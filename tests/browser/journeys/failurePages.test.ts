@@ -7,7 +7,8 @@ import {
   LAPTOP,
   PHONE,
   panel,
-  stepToVerdict,
+  play,
+  speedUpPlayback,
   test,
   waitForPlayground,
 } from '../../support/journey.ts';
@@ -33,9 +34,10 @@ test.for([
   const { page } = await open(`#/failures/${id}`, LAPTOP);
   await page.getByRole('link', { name: 'See it happen' }).click();
   await waitForPlayground(page);
-  await stepToVerdict(page);
+  await play(page);
+  await speedUpPlayback(page);
   await panel(page).getByRole('button', { name: 'Keep playing' }).click();
-  await page.waitForURL(/p=desk/);
+  await page.getByRole('heading', { name: 'Break it' }).waitFor();
 });
 
 test.for([

@@ -58,12 +58,12 @@ function Row({ href, title, kind, about, sign, quote, isFirst }: Result & { read
         </a>
         {kind && <span>{kind}</span>}
       </div>
-      <p>{renderInlineCode(about)}</p>
       {sign && (
         <p className={styles.sign}>
           <b>Sign:</b> {renderInlineCode(sign)}
         </p>
       )}
+      <p>{renderInlineCode(about)}</p>
       {quote && (
         <p className={styles.quote}>
           <code translate="no">{quote.text}</code> {quote.isAmbiguous && 'Other causes give this text too.'}

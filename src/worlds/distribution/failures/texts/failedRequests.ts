@@ -16,6 +16,7 @@ export const failedRequests = {
       {
         text: 'connect() failed (111: Connection refused) while connecting to upstream',
         source: 'https://github.com/nginx/docker-nginx/issues/283',
+        isAmbiguous: true,
       },
     ],
     settings: ['preStopMs'],
@@ -151,7 +152,11 @@ export const failedRequests = {
         source: 'https://github.com/kubernetes/kubernetes/issues/115469',
         isAmbiguous: true,
       },
-      { text: 'failed_to_pick_backend', source: 'https://github.com/datacommonsorg/website/pull/6624' },
+      {
+        text: 'failed_to_pick_backend',
+        source: 'https://github.com/datacommonsorg/website/pull/6624',
+        isAmbiguous: true,
+      },
       {
         text: 'no live upstreams while connecting to upstream',
         source:
@@ -177,7 +182,13 @@ export const failedRequests = {
       'The Kubernetes Service has no endpoints, although the pod is running',
       'Requests are refused for some seconds after one slow request',
     ],
-    errorTexts: [{ text: 'No server is available to handle this request', source: 'HAProxy, its page for status 503' }],
+    errorTexts: [
+      {
+        text: 'No server is available to handle this request',
+        source: 'HAProxy, its page for status 503',
+        isAmbiguous: true,
+      },
+    ],
     page: 'distribution/probe-cascade',
     example: 'no-ready-worker',
   },
@@ -229,19 +240,23 @@ export const failedRequests = {
         text: 'TimeoutRejectedException',
         source:
           'https://github.com/App-vNext/Polly/blob/0454d0ba0d8e330fa63534f9bebdc4d7010b0130/src/Polly.Core/Timeout/TimeoutResilienceStrategy.cs',
+        isAmbiguous: true,
       },
       {
         text: 'The delegate executed asynchronously through TimeoutPolicy did not complete within the timeout',
         source: 'https://github.com/dodopizza/httpclient-resilience-policies/issues/70',
+        isAmbiguous: true,
       },
       {
         text: "The operation didn't complete within the allowed timeout",
         source:
           'https://github.com/App-vNext/Polly/blob/0454d0ba0d8e330fa63534f9bebdc4d7010b0130/src/Polly.Core/Timeout/TimeoutResilienceStrategy.cs',
+        isAmbiguous: true,
       },
       {
         text: 'The request was canceled due to the configured HttpClient.Timeout',
         source: 'https://github.com/microsoft/CromwellOnAzure/issues/452',
+        isAmbiguous: true,
       },
     ],
     page: {

@@ -153,6 +153,7 @@ export const leadership = {
         text: 'There is already a lease present',
         source:
           'https://github.com/Azure/Azurite/blob/0041333d123680bf04a52647dba5dd0768ca75df/src/blob/errors/StorageErrorFactory.ts',
+        isAmbiguous: true,
       },
     ],
     settings: ['releasesOnStop'],

@@ -211,6 +211,7 @@ export const leadership = {
       {
         text: 'Heartbeat timeout reached, starting election',
         source: 'https://github.com/hashicorp/consul/issues/993',
+        isAmbiguous: true,
       },
     ],
     page: 'replicated-queue/election-storm',

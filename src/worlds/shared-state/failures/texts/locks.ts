@@ -43,8 +43,16 @@ export const locks = {
         text: 'Snapshot isolation transaction aborted due to update conflict',
         source: 'https://github.com/dotnet/efcore/issues/24395',
       },
-      { text: 'ConditionalCheckFailedException', source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332' },
-      { text: 'The conditional request failed', source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332' },
+      {
+        text: 'ConditionalCheckFailedException',
+        source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332',
+        isAmbiguous: true,
+      },
+      {
+        text: 'The conditional request failed',
+        source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332',
+        isAmbiguous: true,
+      },
       {
         text: 'Row was already updated or deleted by another transaction',
         source: 'Hibernate 7, `StaleObjectStateException.java`',
@@ -131,8 +139,13 @@ export const locks = {
       {
         text: 'Lock wait timeout exceeded; try restarting transaction',
         source: 'https://github.com/beego/beego/issues/4238',
+        isAmbiguous: true,
       },
-      { text: 'canceling statement due to lock timeout', source: 'https://github.com/kitokoh/leopardo-hr/pull/7684' },
+      {
+        text: 'canceling statement due to lock timeout',
+        source: 'https://github.com/kitokoh/leopardo-hr/pull/7684',
+        isAmbiguous: true,
+      },
     ],
     settings: ['idleTimeoutMs'],
     page: {

@@ -141,7 +141,7 @@ export const duplicates = {
       group: 'twice',
       title: 'Partition lease moves to another consumer',
       cause:
-        'Event Hubs processors and the KCL balance the load by moving leases between instances, and a lease also expires during a pause. The new owner starts at the last checkpoint, and the old one may still be processing.',
+        'Event Hubs processors and the KCL balance the load by moving leases between instances, and a lease also expires during a pause. The new owner starts at the last checkpoint, and the old owner may still be processing.',
       confirm: [
         'The duplicates follow a scale-out, a deploy or a pause, and the old owner logs that it lost the partition.',
       ],

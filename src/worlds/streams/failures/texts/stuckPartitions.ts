@@ -17,7 +17,11 @@ export const stuckPartitions = {
         source:
           'https://github.com/spring-projects/spring-kafka/blob/9fa16caf09e07ddee96897aeeeb245e22ab239b8/spring-kafka/src/main/java/org/springframework/kafka/listener/SeekUtils.java',
       },
-      { text: 'SerializationException', source: 'https://github.com/spring-cloud/spring-cloud-stream/issues/2256' },
+      {
+        text: 'SerializationException',
+        source: 'https://github.com/spring-cloud/spring-cloud-stream/issues/2256',
+        isAmbiguous: true,
+      },
       {
         text: 'Seek to current after exception',
         source:

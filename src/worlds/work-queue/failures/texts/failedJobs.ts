@@ -156,7 +156,7 @@ export const failedJobs = {
       'Cloud Tasks sends a burst of requests that overwhelms the target',
       'Retries make the rate limit errors worse',
     ],
-    errorTexts: [{ text: '429 Too Many Requests', source: 'RFC 6585, section 4' }],
+    errorTexts: [{ text: '429 Too Many Requests', source: 'RFC 6585, section 4', isAmbiguous: true }],
     settings: ['dispatchRatePerSecond', 'dispatchBurst'],
     page: {
       group: 'failing',
@@ -182,6 +182,7 @@ export const failedJobs = {
       {
         text: 'TooManyRequestsException',
         source: 'https://github.com/alexcasalboni/aws-lambda-power-tuning/issues/133',
+        isAmbiguous: true,
       },
     ],
     page: {

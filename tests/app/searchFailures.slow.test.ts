@@ -186,6 +186,8 @@ describe('an exact answer', () => {
     ['a part of a longer name', 'NotOOMKilled'],
     ['a class name’s words in a sentence', 'relation "users" does not exist'],
     ['parts in the wrong order', 'with higher epoch, said the new receiver'],
+    ['parts from two log lines', 'Liveness probe failed: statuscode: 503 Readiness probe failed: connection refused'],
+    ['a text that a missing permission gives too', 'Failed to update lock: leases "x" is forbidden'],
     ['parts that are far apart', `New receiver ${'qqq '.repeat(50)} with higher epoch`],
   ])('is not given for %s', (_, query) => {
     expect(isExact(query)).toBe(false);

@@ -6,6 +6,7 @@ import { formatFixCode } from '../../src/recipes/markdown.ts';
 import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
 import { failureTextsByWorld } from '../../src/worlds/failureTexts.ts';
 import { getForWorld } from '../../src/worlds/order.ts';
+import { fixTexts as streamsFixes } from '../../src/worlds/streams/failures/fixTexts.ts';
 
 /** Each fix that named a recipe in 1.4.0, with the stacks whose code does that fix. */
 const EXPECTED_STACKS = {
@@ -181,4 +182,15 @@ test('a stack without a block keeps the note that says what to do instead', () =
 test('the page of a liveness probe that kills busy instances shows a liveness probe', () => {
   const { main } = getFixRecipe(getCode('distribution', 'tolerant-liveness-probe'), 'azure');
   expect(main.map(({ code }) => code)).toEqual([expect.stringContaining('livenessProbe:')]);
+});
+
+test.each([
+  ['static-members', /Cooperative/],
+  ['cooperative-assignor', /instance\.?id/i],
+  ['renew-sooner', /Expiration/],
+  ['more-partitions', /--reset-offsets/],
+] as const)('the code of %s makes no other change', (id, otherChange) => {
+  const code = TECH_STACKS.flatMap((stack) => getFixRecipe(streamsFixes[id], stack).main).map((block) => block.code);
+  expect(code).not.toEqual([]);
+  expect(code.join('\n')).not.toMatch(otherChange);
 });

@@ -3,7 +3,7 @@ import { tokenize } from './query.ts';
 
 /* Finds an error text of the catalogue in a query. */
 
-/** How many characters an ellipsis stands for at most: enough for a URL and an address, but not for another log line. */
+/** How many characters an ellipsis stands for at most: enough for a URL and an address. */
 const MAX_GAP_LENGTH = 150;
 const ALPHANUMERIC = /[\p{L}\d]/u;
 

@@ -47,12 +47,16 @@ export function findMatches(query: Phrases): readonly Match[] {
 
 /** Whether the query identifies this page: it has a distinctive match, and no other page's match casts doubt on it. */
 export function isCertain(match: Match, matches: readonly Match[]): boolean {
+  // Another text in the place of an ellipsis means that the parts around it come from different log lines.
+  const isOwnPart = (other: Match) => isInside(other, match) && getLetters(match).includes(getLetters(other));
   const isRival = (other: Match) =>
-    other.strength > STRENGTH.ambiguous || (overlaps(other, match) && !isInside(other, match));
+    other.strength > STRENGTH.ambiguous || (overlaps(other, match) && !isOwnPart(other));
   return (
     match.strength === STRENGTH.distinctive && !matches.some((other) => other.page !== match.page && isRival(other))
   );
 }
+
+const getLetters = ({ quote, page }: Match): string => normalize(quote?.text ?? page.title);
 
 const getWholeSpan = ({ text }: Phrases): Span => ({ start: 0, end: text.length });
 

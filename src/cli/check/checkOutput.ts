@@ -20,7 +20,7 @@ export type CheckResult = {
   getLink(scenario: Scenario | undefined): string | null;
 };
 
-export function toJson({ checked, refusals, notes, notChecked, getLink }: CheckResult): object {
+export function toJson({ checked, refusals, notes, notChecked, getLink, base }: CheckResult): object {
   const withLink = <T extends Replayed>({ scenario, standIns, ...rest }: T) => ({
     ...rest,
     link: getLink(scenario),
@@ -33,7 +33,7 @@ export function toJson({ checked, refusals, notes, notChecked, getLink }: CheckR
         id,
         subject: subject.name,
         ...withLink(finding),
-        failure: failure ? toFailureJson(failure) : null,
+        failure: failure ? toFailureJson(failure, base) : null,
         recipe: fixes.find(({ code }) => code !== undefined)?.code?.recipe ?? null,
         fixes: fixes.map(({ code, ...fix }) => withLink(fix)),
       })),
@@ -191,4 +191,7 @@ export function formatAdvice({ checked, refusals }: CheckResult, hasFinding: boo
   return toLines([...new Set(sentences), ...hint]);
 }
 
-const toFailureJson = ({ pageId, ...failure }: FailureRef) => ({ ...failure, page: getPageAddress(pageId) });
+const toFailureJson = ({ pageId, ...failure }: FailureRef, base: string) => ({
+  ...failure,
+  page: base + getPageAddress(pageId),
+});

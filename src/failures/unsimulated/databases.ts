@@ -160,6 +160,7 @@ export const databases: UnsimulatedFailures = {
         text: 'Connection is not available, request timed out after',
         source:
           'https://github.com/brettwooldridge/HikariCP/blob/604d7d58/src/main/java/com/zaxxer/hikari/pool/HikariPool.java#L705',
+        isAmbiguous: true,
       },
       {
         text: 'QueuePool limit of size … overflow … reached',

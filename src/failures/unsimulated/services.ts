@@ -154,7 +154,7 @@ export const services: UnsimulatedFailures = {
     ],
     page: {
       group: 'restarts',
-      names: ['out of memory', 'OOM', 'memory limit', 'memory leak'],
+      names: ['out of memory', 'OOM', 'CrashLoopBackOff', 'memory limit', 'memory leak'],
       cause:
         'The container used more memory than its limit, and the kernel killed a process in it. There is no SIGTERM, so no handler runs. If one job needs that much, each of its deliveries kills another worker.',
       confirm: [

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { lazyExport, lazyModule } from '../../ui/index.ts';
 import styles from './Fold.module.css';
 import { Fold } from './Fold.tsx';
@@ -14,14 +14,17 @@ type LazyRecipeProps = {
   readonly source: RecipeSource;
   /** `dialog` is for the wall, whose panel is too narrow for code that a room can read. */
   readonly opens: 'atOnce' | 'onPress' | 'dialog';
+  /** Stands above the code. */
+  readonly children?: ReactNode;
 };
 
 /** A recipe in the side panel. The recipes load when the first one opens. */
-export function LazyRecipe({ source, opens }: LazyRecipeProps) {
+export function LazyRecipe({ source, opens, children }: LazyRecipeProps) {
   const [isDialogOpen, setDialogOpen] = useState(false);
   if (opens !== 'dialog')
     return (
       <Fold summary={SUMMARY} startsOpen={opens === 'atOnce'}>
+        {children}
         <RecipeView source={source} hasTitle isNarrow scrollsIntoView={opens === 'onPress'} />
       </Fold>
     );

@@ -67,7 +67,7 @@ spring.kafka.consumer.properties.max.poll.interval.ms=300000`,
     ],
   },
   'static-membership': {
-    title: 'Restart without a rebalance',
+    title: 'Keep rebalances rare and short',
     blocks: [
       {
         stacks: DOTNET,
@@ -76,10 +76,9 @@ spring.kafka.consumer.properties.max.poll.interval.ms=300000`,
         language: 'csharp',
         code: `\
 config.GroupInstanceId = Environment.MachineName; // a StatefulSet's pod keeps its name
-config.SessionTimeoutMs = 60_000;                 // longer than a restart
-config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;`,
-        note: 'With `group.protocol=consumer`, the broker sets the timeout and the assignor.',
-        trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout. You can’t list the cooperative assignor together with the others, so a running group can’t change to it one consumer at a time.',
+config.SessionTimeoutMs = 60_000;                 // longer than a restart`,
+        note: 'With `group.protocol=consumer`, the broker sets the timeout.',
+        trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout.',
       },
       {
         stacks: ['java'],
@@ -88,10 +87,29 @@ config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeStic
         language: 'properties',
         code: `\
 spring.kafka.consumer.properties.group.instance.id=\${HOSTNAME}
-spring.kafka.consumer.properties.session.timeout.ms=60000
-spring.kafka.consumer.properties.partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor`,
-        note: 'With `group.protocol=consumer`, the broker sets the timeout and the assignor.',
+spring.kafka.consumer.properties.session.timeout.ms=60000`,
+        note: 'With `group.protocol=consumer`, the broker sets the timeout.',
         trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout.',
+      },
+      {
+        id: 'cooperative',
+        stacks: DOTNET,
+        label: 'The cooperative assignor, with Confluent.Kafka',
+        check: validated('Confluent.Kafka 2.15'),
+        language: 'csharp',
+        code: 'config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;',
+        note: 'With `group.protocol=consumer`, the broker sets the assignor.',
+        trap: 'You can’t list the cooperative assignor together with the others, so a running group can’t change to it one consumer at a time.',
+      },
+      {
+        id: 'cooperative',
+        stacks: ['java'],
+        label: 'The cooperative assignor, with Spring Kafka',
+        check: names('Spring Kafka and Spring Boot'),
+        language: 'properties',
+        code: 'spring.kafka.consumer.properties.partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+        note: 'With `group.protocol=consumer`, the broker sets the assignor.',
+        trap: 'In a running group, first deploy it beside the old assignor, and remove the old one in the next deploy.',
       },
     ],
   },
@@ -113,6 +131,19 @@ var processor = new EventProcessorClient(checkpointContainer, consumerGroup, hub
         PartitionOwnershipExpirationInterval = TimeSpan.FromSeconds(30),
     });`,
         trap: 'Keep the expiry at three cycles or more, or partitions move between healthy processors. Await `StopProcessingAsync` at shutdown: it releases the leases. Each processor needs its own `Identifier`, and a Deployment’s pods get new names, so use a StatefulSet.',
+      },
+      {
+        id: 'renew',
+        stacks: ['azure'],
+        label: 'More renewals in the same lease',
+        check: names('the Event Hubs SDK'),
+        language: 'csharp',
+        code: `\
+var options = new EventProcessorClientOptions
+{
+    LoadBalancingUpdateInterval = TimeSpan.FromSeconds(10), // the default is 30 s, in a lease of 2 min
+};`,
+        trap: 'Leave the expiry as it is. With a shorter one, a pause costs a processor its partitions sooner.',
       },
       {
         stacks: ['java'],
@@ -183,16 +214,23 @@ await producer.ProduceAsync("photos", new() { Key = photoId, Value = json });`,
       {
         id: 'commands',
         stacks: TECH_STACKS,
-        label: 'Kafka’s commands',
+        label: 'More partitions for an existing topic',
+        check: names('Kafka’s source'),
+        language: 'sh',
+        code: 'kafka-topics.sh --bootstrap-server "$SERVERS" --alter --topic photos --partitions 6',
+        trap: 'First set `auto.offset.reset=earliest` in every group, or it can miss the first records of a new partition. Adding partitions moves keys, and you can’t remove any. `num.partitions` is only the broker’s default for new topics.',
+      },
+      {
+        id: 'replay',
+        stacks: TECH_STACKS,
+        label: 'Read a topic again',
         check: names('Kafka’s source'),
         language: 'sh',
         code: `\
-# More partitions for an existing topic:
-kafka-topics.sh --bootstrap-server "$SERVERS" --alter --topic photos --partitions 6
-# Replay: stop the group's consumers, check this plan, then replace --dry-run with --execute.
+# Stop the group's consumers, check this plan, then replace --dry-run with --execute.
 kafka-consumer-groups.sh --bootstrap-server "$SERVERS" --group thumbnails --topic photos \\
   --reset-offsets --to-earliest --dry-run`,
-        trap: 'Adding partitions moves keys, and you can’t remove any. `num.partitions` is only the broker’s default for new topics.',
+        trap: 'The group processes every retained record again, so make its writes idempotent first.',
       },
     ],
   },

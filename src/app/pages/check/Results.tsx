@@ -89,7 +89,9 @@ function FindingCard({ finding }: { readonly finding: ConfigFinding }) {
           <ReplayLink scenario={fix.scenario} findingId={id} label="Play the fix" subject={fix.key} />
           {fix.code && (
             <div className={styles.recipe}>
-              <LazyRecipe source={fix.code} opens="onPress" />
+              <LazyRecipe source={fix.code} opens="onPress">
+                <p className={styles.hint}>Its numbers are examples. Use the values above instead.</p>
+              </LazyRecipe>
             </div>
           )}
         </div>

@@ -9,7 +9,7 @@ export const fixTexts = {
     steps:
       'Add a preStop hook that waits until the load balancer has removed the instance. The deploy that adds the hook still stops the old pods without it, so choose a quiet time.',
     price:
-      'Each stop takes that much longer. The hook counts against the grace period, and a real routing delay varies, so measure it.',
+      'Each stop takes longer, by the wait in the preStop hook. The hook counts against the grace period, and a real routing delay varies, so measure it.',
     recipe: 'graceful-shutdown',
     shows: ['preStop:'],
   },

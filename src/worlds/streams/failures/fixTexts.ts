@@ -102,7 +102,7 @@ export const fixTexts = {
   'renew-sooner': {
     name: 'Renew the leases three times within their expiry',
     price: 'The lease store gets more requests.',
-    recipe: 'partition-leases',
+    recipe: 'partition-leases/renew',
     shows: ['LoadBalancingUpdateInterval'],
   },
   'commit-more-often': {
@@ -130,7 +130,7 @@ export const fixTexts = {
       'In Java, list it beside the old assignor in one deploy, and remove the old one in the next. Confluent’s .NET client refuses such a list, so stop all consumers of the group, and then start them with the new setting.',
     price:
       'A move takes two rebalances, and commits can fail during them. With Kafka’s Java client, a batch must fit into the session timeout. All members must support the assignor before the group switches.',
-    recipe: 'static-membership',
+    recipe: 'static-membership/cooperative',
     shows: ['CooperativeSticky'],
   },
   'key-by-entity': {

@@ -15,7 +15,7 @@ const texts: Verdicts = {
     tone: 'neutral',
     concept: 'Replay from an offset',
     say: 'A queue deletes a finished job. Reading a log deletes nothing: it only moves the group’s committed offset. Move that back, and every record comes again.',
-    fixCode: { recipe: 'partitions/commands', shows: ['--reset-offsets'] },
+    fixCode: { recipe: 'partitions/replay', shows: ['--reset-offsets'] },
   },
   'crash-before-commit': {
     result: '{metric.duplicates as duplicate}',

@@ -78,6 +78,7 @@ export const instances = {
     settings: ['unhealthyAfter', 'healthTimeoutMs'],
     page: {
       group: 'restarts',
+      names: ['CrashLoopBackOff'],
       cause:
         'The liveness probe is answered by the same threads or CPU as the real work, so it times out when the instance is busy. After several misses in a row, the kubelet restarts a container that was healthy. Its requests and their retries move to the other instances, which can then miss their probes too.',
       confirm: [

@@ -178,11 +178,13 @@ export const lostLeases = {
       {
         text: 'Failed to update lease',
         source: 'https://github.com/kubernetes/client-go/blob/32ce75a7d/tools/leaderelection/leaderelection.go#L509',
+        isAmbiguous: true,
       },
       {
         text: 'Failed to update lock',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
+        isAmbiguous: true,
       },
       {
         text: 'Error retrieving lease lock',

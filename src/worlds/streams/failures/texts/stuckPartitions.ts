@@ -72,7 +72,11 @@ export const stuckPartitions = {
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
       },
-      { text: 'Local: Broker transport failure', source: 'https://github.com/confluentinc/librdkafka/issues/3253' },
+      {
+        text: 'Local: Broker transport failure',
+        source: 'https://github.com/confluentinc/librdkafka/issues/3253',
+        isAmbiguous: true,
+      },
     ],
     page: {
       group: 'stuck',

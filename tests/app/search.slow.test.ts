@@ -335,7 +335,8 @@ describe('the results', () => {
       quote: { text: 'The receipt handle has expired', isAmbiguous: false },
     });
     expect(findFirst('noisy tenant')).toMatchObject({
-      about: 'One tenant fills a shared queue, which delivers in order of arrival.',
+      about:
+        'One tenant fills a shared queue, which delivers in order of arrival. Every other tenant’s jobs wait behind that backlog.',
       sign: 'Most of the waiting jobs belong to one tenant.',
     });
     expect(findFirst('read ECONNRESET')?.quote).toEqual({ text: 'ECONNRESET', isAmbiguous: true });

@@ -4,6 +4,7 @@ import { isPlayed } from '../../src/curriculum/step.ts';
 import { getTaughtFixes } from '../../src/curriculum/takeaways.ts';
 import { createFixLookup, getVerdictCode } from '../../src/curriculum/verdict.ts';
 import { getStacksWithCode } from '../../src/recipes/fixCode.ts';
+import { getRecipeId } from '../../src/recipes/index.ts';
 import { getLoaders } from '../../src/worlds/loaders.ts';
 import { WORLD_IDS } from '../../src/worlds/order.ts';
 
@@ -63,6 +64,7 @@ test('the main paths list each of their recipes on the last page', () => {
       const verdict = isPlayed(step) ? content.verdicts[step.preset] : undefined;
       return verdict === undefined || verdict.fix !== undefined ? [] : (getVerdictCode(verdict)?.recipe ?? []);
     });
-    expect(getTaughtFixes(content).map(({ code }) => code?.recipe)).toEqual(expect.arrayContaining(shown));
+    const listed = getTaughtFixes(content).flatMap(({ code }) => code?.recipe ?? []);
+    expect(listed.map(getRecipeId)).toEqual(expect.arrayContaining(shown.map(getRecipeId)));
   }
 });

@@ -50,7 +50,7 @@ test.for([
   expect(await getStageBox(page)).toEqual(sideBox);
 });
 
-test('a failure’s name opens the scenario that teaches it, and Back returns to the user’s run', async ({ open }) => {
+test('a failure’s name opens its page, and Back returns to the user’s run', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=12000', LAPTOP);
   await waitForPlayground(page);
   await action(page, '\\+.Consumer').click();
@@ -58,10 +58,9 @@ test('a failure’s name opens the scenario that teaches it, and Back returns to
   await scrubTo(page, 40_000);
   await getHarm(page).getByRole('button', { name: 'What would have saved it?' }).click();
   await getFixes(page).getByRole('link', { name: 'Max poll interval exceeded' }).click();
-  await panel(page).getByText('When is the backlog gone?').waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Max poll interval exceeded' }).waitFor();
   await page.goBack();
   await page.locator('[data-address="consumer-4"]').first().waitFor({ state: 'attached' });
-  await getFixes(page).waitFor();
   await expect.poll(() => getPositionMicros(page)).toBe(40_000_000);
 });
 

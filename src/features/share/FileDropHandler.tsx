@@ -2,13 +2,15 @@ import { useEffect, useState } from 'react';
 import { isLog } from '../../log-parser/isLog.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
+import { LOAD_FAILED_NOTICE } from '../../state/catalogues.ts';
 import type { LogFile } from '../../state/logFile.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { isTyping } from '../../ui/index.ts';
+import { isTyping, lazyModule } from '../../ui/index.ts';
 import { fixRequest } from '../log-import/fixRequest.ts';
 import { LogImportDialog } from '../log-import/lazyLogImport.ts';
 import { useSessionStore } from '../panels/useSession.ts';
-import { openFile, readLogFile } from './openFile.ts';
+
+const fileOpener = lazyModule(() => import('./openFile.ts'));
 
 /** A log has at least a header row and a data row, unless it is JSON on one line. */
 const mayBeFile = (text: string): boolean => /\n.*\S/.test(text.trim()) || isLog('', new TextEncoder().encode(text));
@@ -25,9 +27,11 @@ export function FileDropHandler() {
       if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
     };
     const importFile = async (file: File) => {
-      const logFile = await readLogFile(file);
+      const opener = await fileOpener.load().catch(() => undefined);
+      if (opener === undefined) return session.setState({ notice: LOAD_FAILED_NOTICE });
+      const logFile = await opener.readLogFile(file);
       if (logFile !== undefined) return setLog(logFile);
-      const error = await openFile(file);
+      const error = await opener.openFile(file);
       if (error !== undefined) session.setState({ notice: asSentence(error) });
     };
     const onDrop = (event: DragEvent) => {

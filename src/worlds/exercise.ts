@@ -78,7 +78,8 @@ export type Exercise<W extends WorldTypes = WorldTypes> = {
   /** Plausible but incorrect versions. */
   readonly wrong: readonly RuleVersion[];
   /**
-   * Ids of the four versions that participants choose from, in the order A to D. Only the solution passes every check.
+   * Ids of the four versions that participants choose from, in the order A to D. Only the solution passes every check,
+   * and it is not the longest.
    */
   readonly multipleChoiceIds: readonly [string, string, string, string];
   readonly testCases: readonly ExerciseTestCase<W>[];
@@ -127,6 +128,16 @@ export const getRuleVersions = ({ starter, solution, wrong }: Exercise): readonl
   ...wrong,
   solution,
 ];
+
+/** The function body, without comments, which would give the answer away. */
+export const getFunctionBody = (code: string): string =>
+  code
+    .trim()
+    .split('\n')
+    .slice(1, -1)
+    .map((line) => line.replace(/^ {2}/, '').replace(/\s*\/\/.*$/, ''))
+    .filter((line) => line !== '')
+    .join('\n');
 
 /** Builds the scenario of a test case, without a rule. */
 export function createTestCaseScenario(

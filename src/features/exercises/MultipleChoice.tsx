@@ -4,7 +4,13 @@ import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, StatusIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { type Exercise, getRuleVersions, type RuleVersion, withStopAtFailure } from '../../worlds/exercise.ts';
+import {
+  type Exercise,
+  getFunctionBody,
+  getRuleVersions,
+  type RuleVersion,
+  withStopAtFailure,
+} from '../../worlds/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { RUN_CHECKS_LABEL, useStepTask } from '../lessons/stepTask.ts';
 import { gradeInWorker } from './gradeInWorker.ts';
@@ -41,7 +47,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const saved = useSavedRule(exercise);
   const { code } = saved;
 
-  const hasOwnCode = code !== undefined && versions.every((one) => one.code !== code);
+  const hasOwnCode = code !== undefined && getRuleVersions(exercise).every((one) => one.code !== code);
   /** Saves the choice for the stress test, unless that would overwrite the learner's own code. */
   const save = (version: string) => {
     if (!hasOwnCode) saveRuleCode(exercise, versions.find(({ id }) => id === version)!.code, code);
@@ -204,16 +210,6 @@ function getCheckRows(testCases: readonly GradedTestCase[]) {
     return results.find(({ fault }) => fault !== undefined) ?? results[0]!;
   });
 }
-
-/** The function body, without comments, which would give the answer away. */
-const getFunctionBody = (code: string): string =>
-  code
-    .trim()
-    .split('\n')
-    .slice(1, -1)
-    .map((line) => line.replace(/^ {2}/, '').replace(/\s*\/\/.*$/, ''))
-    .filter((line) => line !== '')
-    .join('\n');
 
 /** The bare identifier of an API entry: `worker.waiting` → `waiting`, `retryAfter(ms)` → `retryAfter`. */
 const getIdentifier = (signature: string): string => signature.replace(/\(.*/, '').replace(/.*\./, '');

@@ -12,6 +12,7 @@ testExercise(admit, distribution, catalogue.presets, {
   solution: [],
   'up-to-hundred': ['many-in-time', 'none-for-nothing'],
   'without-room': ['many-in-time', 'none-for-nothing'],
+  'starts-in-time': ['many-in-time', 'none-for-nothing'],
   'only-without-queue': ['many-in-time', 'calm'],
 });
 

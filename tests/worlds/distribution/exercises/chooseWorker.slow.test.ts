@@ -16,6 +16,7 @@ testExercise(
     solution: [],
     'shortest-queue': ['few-failures'],
     'at-random': ['short-waits', 'few-failures'],
+    'healthy-at-random': ['short-waits'],
     'first-idle': [],
   },
   { looksRight: ['first-idle'] },

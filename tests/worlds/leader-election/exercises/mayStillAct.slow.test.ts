@@ -7,6 +7,7 @@ testExercise(mayStillAct, leaderElection, catalogue.presets, {
   starter: ['link-down', 'late-answers', 'wrong-clock'],
   solution: [],
   'from-answer': ['late-answers', 'wrong-clock'],
+  'margin-from-answer': ['late-answers'],
   'no-margin': ['wrong-clock'],
   'other-clock': ['wrong-clock'],
   'too-careful': ['calm'],

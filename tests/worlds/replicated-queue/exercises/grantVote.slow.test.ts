@@ -9,5 +9,6 @@ testExercise(grantVote, replicatedQueue, catalogue.presets, {
   'any-log': ['survives-a-return', 'survives-a-long-old-log'],
   'forgets-its-vote': ['one-leader'],
   'longer-log': ['survives-a-long-old-log'],
+  'length-first': ['survives-a-long-old-log'],
   'newer-log-only': ['survives-a-return'],
 });

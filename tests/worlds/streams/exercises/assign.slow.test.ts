@@ -22,6 +22,7 @@ testExercise(assign, streams, catalogue.presets, {
   'keep-all': ['even-counts'],
   'equal-shares': ['one-owner', 'fewest-moves'],
   'rounded-up': ['even-counts'],
+  'sorted-shares': ['fewest-moves'],
   'first-get-more': ['fewest-moves'],
 });
 

@@ -27,6 +27,7 @@ testExercise(
     solution: [],
     'without-end': ['sets-the-broken-file-aside'],
     'without-random': ['does-not-come-back-together'],
+    'short-waits': ['survives-the-outage', 'does-not-come-back-together'],
     'too-few-attempts': [],
     'fifty-at-once': ['sets-the-broken-file-aside', 'does-not-come-back-together'],
   },

@@ -91,7 +91,7 @@ export const admit: Exercise<Distribution> = {
   task: 'For thirty seconds, twice as many customers come as you can serve. Nobody waits longer than five seconds. Do you accept every job?',
   lesson: 'By shedding load, you serve three times as many customers in time.',
   ...parseRuleVersions(versions, text, ADMIT.name, '\n'),
-  multipleChoiceIds: ['solution', 'up-to-hundred', 'only-without-queue', 'starter'],
+  multipleChoiceIds: ['solution', 'up-to-hundred', 'only-without-queue', 'starts-in-time'],
   testCases: [{ ...rush, id: 'rush', label: 'Twice as many customers as you can serve' }],
   checks: [
     {

@@ -25,3 +25,8 @@ export function withoutRoom(job: Job, queue: Queue): boolean {
 export function onlyWithoutQueue(job: Job, queue: Queue): boolean {
   return queue.waiting === 0;
 }
+
+export function startsInTime(job: Job, queue: Queue): boolean {
+  const wait = (queue.waiting / queue.workers + 1) * queue.jobTakes;
+  return wait - queue.jobTakes < job.customerWaits;
+}

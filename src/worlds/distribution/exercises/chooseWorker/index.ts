@@ -71,7 +71,7 @@ export const chooseWorker: Exercise<Distribution> = {
   task: 'You are the load balancer. One day a worker is slow, another day a worker fails every job. Round robin is fair to the workers. Is it fair to the customers?',
   lesson: 'A worker with a short queue may be fast, or it may fail every job.',
   ...parseRuleVersions(versions, text, CHOOSE_WORKER.name, '\n'),
-  multipleChoiceIds: ['starter', 'shortest-queue', 'solution', 'at-random'],
+  multipleChoiceIds: ['starter', 'shortest-queue', 'solution', 'healthy-at-random'],
   testCases: [
     {
       id: 'slow-worker',

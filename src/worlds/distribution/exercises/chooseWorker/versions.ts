@@ -27,3 +27,9 @@ export function firstIdle(job: Job, workers: Worker[]): Worker {
   const idle = healthy.find((worker) => worker.waiting === 0);
   return idle ?? healthy[0] ?? workers[0]!;
 }
+
+export function healthyAtRandom(job: Job, workers: Worker[]): Worker {
+  const healthy = workers.filter((worker) => worker.failed <= 5);
+  const candidates = healthy.length > 0 ? healthy : workers;
+  return candidates[Math.floor(job.random * candidates.length)]!;
+}

@@ -55,7 +55,7 @@ export const accept: Exercise<LeaderElection> = {
   question: 'Whose write do you accept?',
   task: 'The old leader was paused in the middle of a write. Now it resumes, and doesn’t know that it was replaced. You are the storage. You see only writes, one after another.',
   ...parseRuleVersions(versions, text, ACCEPT.name),
-  multipleChoiceIds: ['solution', 'only-higher', 'starter', 'by-time'],
+  multipleChoiceIds: ['solution', 'only-higher', 'same-writer', 'by-time'],
   testCases: [
     {
       id: 'paused',

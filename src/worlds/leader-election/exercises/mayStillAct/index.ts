@@ -97,7 +97,7 @@ export const mayStillAct: Exercise<LeaderElection> = {
   question: 'Am I still the leader?',
   task: 'You hold a lease, and renew it every 0.8 s. Now the lock service doesn’t answer any more. Your rule is asked ten times a second: may I still act?',
   ...parseRuleVersions(versions, text, MAY_STILL_ACT.name),
-  multipleChoiceIds: ['other-clock', 'starter', 'solution', 'from-answer'],
+  multipleChoiceIds: ['other-clock', 'margin-from-answer', 'solution', 'from-answer'],
   testCases: [
     createTestCase({ id: 'link-down', label: 'The link is cut', untilMs: 15_000, script: [linkDown] }),
     createTestCase({

@@ -25,3 +25,7 @@ export function otherClock(now: number, lease: Lease): boolean {
 export function tooCareful(now: number, lease: Lease): boolean {
   return now < lease.askedAt + 900;
 }
+
+export function marginFromAnswer(now: number, lease: Lease): boolean {
+  return now < lease.answeredAt + lease.length * 0.75;
+}

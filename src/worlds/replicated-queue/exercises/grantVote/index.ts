@@ -68,7 +68,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
   question: 'Who gets your vote?',
   task: 'A server wants to lead, and asks you for your vote. If you say yes to everybody, two servers soon have a majority. There is a second way to go wrong, and it loses data.',
   ...parseRuleVersions(versions, text, GRANT_VOTE.name),
-  multipleChoiceIds: ['longer-log', 'starter', 'any-log', 'solution'],
+  multipleChoiceIds: ['longer-log', 'length-first', 'any-log', 'solution'],
   testCases: [
     {
       id: 'two-candidates',

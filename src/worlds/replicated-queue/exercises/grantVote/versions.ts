@@ -34,3 +34,9 @@ export function newerLogOnly(candidate: Candidate, me: Voter): boolean {
   if (candidate.lastTerm !== me.lastTerm) return candidate.lastTerm > me.lastTerm;
   return candidate.lastIndex > me.lastIndex;
 }
+
+export function lengthFirst(candidate: Candidate, me: Voter): boolean {
+  if (me.votedFor !== null && me.votedFor !== candidate.name) return false;
+  if (candidate.lastIndex !== me.lastIndex) return candidate.lastIndex > me.lastIndex;
+  return candidate.lastTerm >= me.lastTerm;
+}

@@ -42,7 +42,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
   question: 'When is an entry safe?',
   task: 'You are the leader. An entry is on three of five servers, and three are a majority. Do you tell the client that it is done?',
   ...parseRuleVersions(versions, text, IS_COMMITTED.name),
-  multipleChoiceIds: ['two-copies', 'solution', 'all-servers', 'starter'],
+  multipleChoiceIds: ['half-rounded-down', 'solution', 'all-servers', 'starter'],
   testCases: [
     { id: 'old-entry', label: 'An entry of an old term', preset: 'figure-8', untilMs: 650 },
     {

@@ -27,7 +27,7 @@ export const assign: Exercise<Streams> = {
   task: 'You are the assignor. A consumer has joined or left, and you return a list of partitions for each member. A partition that you take from its owner stops. You are then asked again, with that partition free.',
   lesson: 'Start from what each member has, and move only what evens out the counts.',
   ...parseRuleVersions(versions, text, ASSIGN.name),
-  multipleChoiceIds: ['starter', 'solution', 'keep-all', 'equal-shares'],
+  multipleChoiceIds: ['sorted-shares', 'solution', 'keep-all', 'equal-shares'],
   testCases: [
     {
       id: 'joins',

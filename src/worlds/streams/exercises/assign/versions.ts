@@ -51,3 +51,14 @@ export function firstGetMore(partitions: number[], members: string[], before: As
   for (const [index, list] of lists.entries()) list.push(...free.splice(0, share(index) - list.length));
   return Object.fromEntries(members.map((member, index) => [member, lists[index]!]));
 }
+
+/** Evens the shares out, and then sorts them, which gives them to other members. */
+export function sortedShares(partitions: number[], members: string[], before: Assignment): Assignment {
+  const lists = members.map((member) => [...before[member]!]);
+  const shortest = () => lists.reduce((a, b) => (b.length < a.length ? b : a));
+  const longest = () => lists.reduce((a, b) => (b.length > a.length ? b : a));
+  for (const partition of partitions) if (!lists.flat().includes(partition)) shortest().push(partition);
+  while (longest().length > shortest().length + 1) shortest().push(longest().pop()!);
+  lists.sort((a, b) => a.length - b.length);
+  return Object.fromEntries(members.map((member, index) => [member, lists[index]!]));
+}

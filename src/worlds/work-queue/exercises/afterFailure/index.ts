@@ -109,7 +109,7 @@ export const afterFailure: Exercise<WorkQueue> = {
   task: 'Your rule meets three situations: the photo store is down for six seconds, one job is a poison message, and twelve jobs fail together. It can’t tell them apart: all it sees is a failed attempt. Decide what happens next: `retryNow()`, `retryAfter(ms)` or `giveUp()`.',
   ...parseRuleVersions(versions, text, AFTER_FAILURE.name, '\n'),
   generateFromSettings: generateRule,
-  multipleChoiceIds: ['without-random', 'solution', 'starter', 'without-end'],
+  multipleChoiceIds: ['without-random', 'solution', 'short-waits', 'without-end'],
   testCases: [
     {
       id: 'outage',

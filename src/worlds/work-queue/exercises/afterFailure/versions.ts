@@ -40,3 +40,9 @@ export function fiftyAtOnce(failed: Failed): Decision {
   if (failed.attempt >= 50) return giveUp();
   return retryNow();
 }
+
+export function shortWaits(failed: Failed): Decision {
+  if (failed.attempt >= 5) return giveUp();
+  const wait = Math.min(400, 50 * 2 ** failed.attempt);
+  return retryAfter(wait + wait * failed.random);
+}

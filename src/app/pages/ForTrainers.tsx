@@ -14,8 +14,8 @@ export function ForTrainers() {
         For trainers
       </h2>
       <p className={page.paragraph}>
-        Each workshop above has a run sheet of three pages to print. It says what to show, what to ask, and what to
-        leave out when time is short.
+        Each workshop above has a run sheet, which prints on at most four A4 pages. It says what to show, what to ask,
+        and what to leave out when time is short.
       </p>
       <h3 className={page.subheading}>In the room</h3>
       <p className={page.paragraph}>

@@ -159,6 +159,7 @@ function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: Sched
         <StepLink lesson={lesson} placed={row} />
       </td>
       <td data-head={key || step.notes || step.slack ? 'Notes' : undefined}>
+        {step.kind === 'run' && step.goal && <StepMarkup step={step}>{step.say}</StepMarkup>}
         {key && (
           <p>
             <strong>{key.question}</strong>

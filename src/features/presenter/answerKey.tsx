@@ -2,6 +2,7 @@ import { type ReactNode, useMemo } from 'react';
 import type { Choice } from '../../curriculum/choice.ts';
 import { isPlayed, type Step } from '../../curriculum/step.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { getFunctionBody } from '../../worlds/exercise.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { getOptionRuns } from '../lessons/choiceRuns.ts';
 import { OptionText } from '../lessons/parts/OptionText.tsx';
@@ -50,9 +51,14 @@ function getExerciseKey(id: string): AnswerKey | undefined {
   if (exercise === undefined) return undefined;
   const letter = 'ABCD'[exercise.multipleChoiceIds.indexOf(exercise.solution.id)];
   const answer = (
-    <p>
-      <strong>{`Version ${letter} passes every check.`}</strong> {exercise.lesson}
-    </p>
+    <>
+      <p>
+        <strong>{`Version ${letter} passes every check.`}</strong> {exercise.lesson}
+      </p>
+      <pre className={styles.code} translate="no">
+        {getFunctionBody(exercise.solution.code)}
+      </pre>
+    </>
   );
   return { question: exercise.question, label: 'Solution', answer };
 }

@@ -2,7 +2,9 @@ import { lessonDefaults } from '../../../src/worlds/lessonDefaults.prepared.ts';
 import { expect, test } from '../../support/journey.ts';
 
 for (const { id } of lessonDefaults)
-  test(`the run sheet of ${id} lists the steps, and prints on two sheets of paper`, async ({ open }) => {
+  test(`the run sheet of ${id} lists the steps, and prints on at most four A4 pages, as the site says`, async ({
+    open,
+  }) => {
     const { page } = await open(`#/run-sheet/${id}`);
     await page.getByRole('heading', { name: 'When this happens' }).waitFor();
     expect(await page.getByRole('rowheader').last().innerText()).toMatch(/–(?:[89]\d|100)$/);
@@ -11,3 +13,12 @@ for (const { id } of lessonDefaults)
     const pdf = await page.pdf({ format: 'A4', margin: { top: margin, bottom: margin, left: margin, right: margin } });
     expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)!.length).toBeLessThanOrEqual(4);
   });
+
+test('a run sheet has each goal’s set-up, and the exercise’s solution', async ({ open }) => {
+  const { page } = await open('#/run-sheet/01-work-queues');
+  await page
+    .getByRole('row', { name: /Get all \d+ jobs done/ })
+    .getByText('You are on call.')
+    .waitFor();
+  await page.getByText('return retryAfter(wait * failed.random);').waitFor();
+});

@@ -10,8 +10,6 @@ export type LessonStage = {
   readonly steps: readonly PlacedStep[];
   /** The planned duration in a workshop. */
   readonly minutes: number;
-  /** The preset that a link to the stage shows, unless it names a scenario. */
-  readonly opens: string;
 };
 
 /** The stages that have steps: all six of a workshop, and one of a custom lesson. */
@@ -20,5 +18,5 @@ export const getStages = ({ main }: LessonPath): readonly LessonStage[] =>
     const steps = main.filter(({ stage }) => stage === id);
     if (steps.length === 0) return [];
     const minutes = sumBy(steps, ({ step }) => step.minutes);
-    return { id, title: capitalize(id), steps, minutes, opens: steps[0]!.step.preset };
+    return { id, title: capitalize(id), steps, minutes };
   });

@@ -1,5 +1,5 @@
 import { getLessonPath } from './lessonPath.ts';
-import { isPlayed } from './step.ts';
+import { getReplacedRuns, isPlayed } from './step.ts';
 import type { TaughtFix, Verdicts } from './verdict.ts';
 import type { WorkshopContent } from './workshop.ts';
 
@@ -19,7 +19,9 @@ function findShownFix(verdicts: Verdicts, preset: string, played: readonly strin
 /** The fixes that run on a workshop's main path, in its order, and then those that its last page adds. */
 export function getTaughtFixes(content: WorkshopContent): readonly ListedFix[] {
   const steps = getLessonPath(content).main.map(({ step }) => step);
-  const played = steps.filter(isPlayed).map(({ preset }) => preset);
+  // A problem that a step has absorbed keeps its fix on the last page.
+  const runs = steps.flatMap((step) => [...getReplacedRuns(step), step]);
+  const played = runs.filter(isPlayed).map(({ preset }) => preset);
   const shown = played.flatMap((preset) => findShownFix(content.verdicts, preset, played) ?? []);
   const added = steps.flatMap((step) =>
     step.kind === 'read' ? (step.moreFixes ?? []).map((fix) => ({ ...fix, preset: step.preset })) : [],

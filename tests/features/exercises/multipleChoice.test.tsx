@@ -40,15 +40,16 @@ const runChecks = () => screen.getByRole('button', { name: 'Run checks' });
 it('grades the selected version, and offers its failing run from shortly before the failure', async () => {
   const { exercise, opened, versions } = renderExercise('accept');
   const getVersion = ({ id }: { readonly id: string }) => versions[exercise.multipleChoiceIds.indexOf(id)]!;
+  const wrong = exercise.wrong.find(({ id }) => id === 'by-time')!;
   expect(runChecks()).toBeDisabled();
-  await userEvent.click(getVersion(exercise.starter));
+  await userEvent.click(getVersion(wrong));
   await userEvent.click(runChecks());
-  const card = within(getVersion(exercise.starter).closest('li')!);
+  const card = within(getVersion(wrong).closest('li')!);
   const [watch] = await card.findAllByRole('button', { name: 'See it happen' });
   expect(opened).toEqual([]);
   await userEvent.click(watch!);
   const [run] = opened;
-  expect(run).toMatchObject({ rule: { name: exercise.rule }, code: exercise.starter.code });
+  expect(run).toMatchObject({ rule: { name: exercise.rule }, code: wrong.code });
   expect(run!.opensAtMs).toBeGreaterThan(0);
 
   await userEvent.click(getVersion(exercise.solution));

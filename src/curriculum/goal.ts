@@ -13,6 +13,12 @@ export type Goal = {
    * these. A run with other changes doesn't count.
    */
   readonly commands: readonly ({ readonly do: string } & JsonObject)[];
+  /** By action: the values that its control offers, as a row of buttons. Every slider of a goal needs them. */
+  readonly values?: { readonly [action: string]: readonly number[] };
+  /** The controls set parameters before the run, and are locked during it. `when` is judged only at the run's end. */
+  readonly isTuned?: true;
+  /** After each press, the run plays for this long, and then stands still. */
+  readonly playsForMs?: number;
   /** The goal is met when all of these hold at once. */
   readonly when: readonly RunCondition[];
   /** Ends an attempt before its run ends, as a run by hand needs. */

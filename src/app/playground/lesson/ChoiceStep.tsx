@@ -18,7 +18,9 @@ import { useFollowing, useParticipant, usePresenter, useRoomVotes } from '../../
 import { useShownPoll } from '../../../state/pollStore.ts';
 import { PlayIcon, VisuallyHidden } from '../../../ui/index.ts';
 import { PanelLink } from '../panel/PanelLink.tsx';
+import { ShortVerdict } from '../panel/ShortVerdict.tsx';
 import styles from '../panel/text.module.css';
+import { useIsVerdictShort } from '../panel/useIsVerdictShort.ts';
 import { usePlaybackAction } from '../panel/usePlaybackAction.tsx';
 import { useRunKey } from '../panel/useRunKey.ts';
 import { useRunPhase } from '../panel/useRunPhase.ts';
@@ -148,6 +150,7 @@ function Option(props: PartProps & { readonly open: number }) {
   const ownVote = getPollAnswer?.(props.poll);
   const presenter = usePresenter();
   const { isReturn, isAtVerdict } = useStepState() ?? {};
+  const isShort = useIsVerdictShort();
   const run = useRunPhase('bet', rule);
   const phase = run.phase === 'verdict' ? 'verdict' : 'run';
   const reportPhase = useEffectEvent(onPhase);
@@ -181,7 +184,7 @@ function Option(props: PartProps & { readonly open: number }) {
 
   const playback = usePlaybackAction(rule);
   const picker = useOptionPicker({ ...props, tried }, open);
-  // On a phone, the other options are below the explanation, out of view.
+  // On a phone, the other options are under *More*.
   const tryAnother: PanelAction = { label: 'Try another fix', onPress: () => moves.goTo(step.id, { tried }) };
   const afterVerdict = picker.primary.isDisabled ? tryAnother : picker.primary;
   const primary = phase === 'run' ? playback.action : showsTimeline ? showVerdict : afterVerdict;
@@ -202,8 +205,8 @@ function Option(props: PartProps & { readonly open: number }) {
           {presenter && picker.list}
         </div>
       );
-    if (wrong)
-      return (
+    if (wrong) {
+      const explanation = (
         <>
           <VerdictTitle badge={<Badge tone="bad">{wrong.rightWhen ? 'Not enough here' : 'Doesn’t fix it'}</Badge>}>
             {wrong.concept ?? wrong.say}
@@ -216,9 +219,16 @@ function Option(props: PartProps & { readonly open: number }) {
               />
             </span>
           </p>
+        </>
+      );
+      const full = (
+        <>
+          {explanation}
           {picker.list}
         </>
       );
+      return isShort ? <ShortVerdict full={full}>{explanation}</ShortVerdict> : full;
+    }
     if (!loaded || !verdict) return picker.list;
     const price = findFix(loaded.verdicts, choice.problem, step.preset)?.price;
     return (
@@ -228,14 +238,11 @@ function Option(props: PartProps & { readonly open: number }) {
         scenario={run.finished?.scenario ?? scenario}
         after={step.after && <StepText step={step} scenario={scenario} text={step.after} />}
         hidesFix={moves.isChoiceNext}
+        isFixNext={moves.isFixNext}
         onTryFix={isFollowing ? undefined : moves.tryFix}
         links={<DetourLinks placed={placed} moves={moves} />}
+        price={price && <InlineMarkup run={getLoadedPreset(choice.problem)}>{price}</InlineMarkup>}
       >
-        {price && (
-          <p className={styles.price}>
-            <strong>The price:</strong> <InlineMarkup run={getLoadedPreset(choice.problem)}>{price}</InlineMarkup>
-          </p>
-        )}
         {picker.list}
       </loaded.WrittenVerdict>
     );

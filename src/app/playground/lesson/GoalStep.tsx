@@ -209,6 +209,7 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
         scenario={finished?.scenario ?? scenario}
         after={step.after && <StepText step={step} scenario={scenario} text={step.after} />}
         hidesFix={moves.isChoiceNext}
+        isFixNext={moves.isFixNext}
         onTryFix={isFollowing ? undefined : moves.tryFix}
         links={
           <>

@@ -54,6 +54,7 @@ export function PlayedStep({ step, placed, scenario, moves, links, onPhase }: Pl
       }
       getExits={() => ({ next: moves.next, onTryFix: moves.tryFix })}
       hidesFix={moves.isChoiceNext}
+      isFixNext={moves.isFixNext}
       getBack={(phase) => (phase === firstPhase ? moves.back : moves.restart)}
       opensAtBet={isPastText}
       opensAtVerdict={isReturn}

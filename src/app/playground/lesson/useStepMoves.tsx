@@ -31,6 +31,8 @@ export type StepMoves = {
   readonly tryFix: (() => void) | undefined;
   /** The next step is a choice of fixes, which this step's verdict must not give away. */
   readonly isChoiceNext: boolean;
+  /** The primary button after the verdict is *Try the fix*. */
+  readonly isFixNext: boolean;
 };
 
 export const BACK_TO_STEP = 'Back to the step';
@@ -81,10 +83,11 @@ export function useStepMoves(
   const leaveDetour = detour && (() => returnTo(detour.from));
   const nextStep = next === undefined ? undefined : path.all.get(next)?.step;
   const isChoiceNext = nextStep !== undefined && isPlayed(nextStep) && nextStep.choice !== undefined;
+  const isFixNext = next !== undefined && next === fix && !isChoiceNext;
 
   function getNext(): PanelAction {
     if (next === undefined) return leaveDetour ? { label: BACK_TO_STEP, onPress: leaveDetour } : finish;
-    const label = isChoiceNext ? 'Choose a fix' : next === fix ? FIX_LABEL : 'Next';
+    const label = isChoiceNext ? 'Choose a fix' : isFixNext ? FIX_LABEL : 'Next';
     return { label, leadsOn: true, onPress: () => goTo(next) };
   }
   const goBack = previous === undefined ? leaveDetour : () => goTo(previous);
@@ -98,5 +101,6 @@ export function useStepMoves(
     restart: { label: 'Restart this step', icon: <RestartIcon size={20} />, onPress: () => goTo(step.id) },
     tryFix: fix === undefined || fix === next ? undefined : () => goTo(fix),
     isChoiceNext,
+    isFixNext,
   };
 }

@@ -3,7 +3,7 @@ import { CheckIcon, CrossIcon, VisuallyHidden } from '../../../ui/index.ts';
 import styles from './BetResult.module.css';
 import textStyles from './text.module.css';
 
-type BetResultProps = {
+export type BetResultProps = {
   readonly scenario: Scenario;
   /** The answer that the user bet on. */
   readonly bet: AnswerOption | undefined;

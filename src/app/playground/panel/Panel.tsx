@@ -3,6 +3,7 @@ import { getPanelButton, usePanelStore } from '../../../features/lessons/panelSt
 import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
 import { Button, ChevronDownIcon, ChevronLeftIcon, ChevronRightIcon, cx, IconButton } from '../../../ui/index.ts';
 import styles from './Panel.module.css';
+import { usePanelDetails } from './panelDetailsStore.ts';
 import { useOverflowMark } from './useOverflowMark.ts';
 import { useScrollReset } from './useScrollReset.ts';
 
@@ -24,6 +25,8 @@ export type PanelProps = {
   readonly tools: ReactNode;
 };
 
+const setDetailsSlot = (slot: HTMLElement | null) => usePanelDetails.setState({ slot });
+
 /** The one panel for a lesson's text, the bet and the verdict, with the page's one primary button at its foot. */
 export function Panel(props: PanelProps) {
   const { isPhone, isHidden, children, cover, isCovered, onUncover, hasPrimary, controls, tools } = props;
@@ -34,6 +37,9 @@ export function Panel(props: PanelProps) {
     return () => usePanelStore.setState({ uncover: undefined });
   }, [isCovered]);
   const state = usePanelStore();
+  const details = usePanelDetails();
+  const showsDetails = details.isOpen && !isCovered;
+  const showsCover = isCovered || showsDetails;
   const [action, back] = [getPanelButton('primary', state), getPanelButton('back', state)];
   const [body, content] = [useScrollReset(), useScrollReset()];
   const coverElement = useRef<HTMLDivElement>(null);
@@ -55,12 +61,13 @@ export function Panel(props: PanelProps) {
       data-layout={isCovered ? 'text' : state.layout}
     >
       <div ref={body} className={styles.body}>
-        <div ref={content} className={styles.content} hidden={isCovered} tabIndex={-1} data-panel-content="">
+        <div ref={content} className={styles.content} hidden={showsCover} tabIndex={-1} data-panel-content="">
           <PanelBoundary name="the guide">{children}</PanelBoundary>
         </div>
         {more}
-        <div ref={coverElement} className={styles.cover} hidden={!isCovered} tabIndex={-1} data-panel-content="">
+        <div ref={coverElement} className={styles.cover} hidden={!showsCover} tabIndex={-1} data-panel-content="">
           {cover}
+          <div ref={setDetailsSlot} className={styles.details} hidden={!showsDetails} />
         </div>
         {more}
         {controls}
@@ -75,6 +82,16 @@ export function Panel(props: PanelProps) {
             icon={back.icon ?? <ChevronLeftIcon size={20} />}
             onClick={back.onPress}
           />
+        )}
+        {details.isOffered && !isCovered && (
+          <Button
+            kind="quiet"
+            className={styles.toggle}
+            aria-expanded={details.isOpen}
+            onClick={() => usePanelDetails.setState({ isOpen: !details.isOpen })}
+          >
+            {details.isOpen ? 'Less' : 'More'}
+          </Button>
         )}
         {action && hasPrimary && (
           <Button

@@ -13,7 +13,6 @@ import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { Bet } from './Bet.tsx';
-import { BetResult } from './BetResult.tsx';
 import { CurrentHarmRow, CurrentHarms } from './CurrentHarms.tsx';
 import { PanelLink } from './PanelLink.tsx';
 import { PlainVerdict } from './PlainVerdict.tsx';
@@ -40,6 +39,8 @@ export type RunPanelProps = {
   };
   /** The learner chooses the fix in the next step. */
   readonly hidesFix?: boolean;
+  /** A lesson's primary button leads from the verdict to its fix. */
+  readonly isFixNext?: boolean;
   readonly getBack: (phase: Phase) => PanelAction | undefined;
   /** The primary button during a run that has no bet. */
   readonly leave?: PanelAction;
@@ -186,8 +187,9 @@ export function RunPanel(props: RunPanelProps) {
             verdicts={loaded.verdicts}
             scenario={finished.scenario}
             moment={moment}
-            betResult={wasAsked && !isOnCall(opened) && <BetResult scenario={opened} bet={judgedBet} />}
+            bet={wasAsked && !isOnCall(opened) ? { scenario: opened, bet: judgedBet } : undefined}
             hidesFix={props.hidesFix}
+            isFixNext={props.isFixNext}
             onTryFix={isFollowing ? undefined : exits.onTryFix}
           />
         ) : (

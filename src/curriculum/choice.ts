@@ -16,7 +16,7 @@ export type WrongFix = {
   /** The industry's name for what this change stands for: "At-most-once delivery". */
   readonly concept?: string;
   readonly because: string;
-  /** For a standard fix of another problem: the sentence that says when it is right. */
+  /** For a standard fix of another problem: a sentence that begins “This change helps when”. */
   readonly rightWhen?: string;
   /** Without it, the run ends on the picture. */
   readonly evidence?: Evidence;

@@ -62,6 +62,7 @@ describe.each(choices)('the choice of $name', ({ step, before, choice, verdicts 
         expect(render(text, source)).not.toMatch(/\{|NaN|undefined/);
         expect(render(text, source).length, text).toBeLessThanOrEqual(MAX_LENGTHS[name]);
       }
+      if (fix.rightWhen) expect(fix.rightWhen).toMatch(/^This change helps when /);
     });
   });
 });

@@ -415,6 +415,9 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       current: 'x is 2. A partitioned leader has a lease and a slow clock. What does client 1 read?',
     },
   ],
+  'lockstep.bet.storage-checks-offsets': [
+    { released: 'It finishes its record, in vain.', current: 'It finishes its record, and writes it.' },
+  ],
   'lockstep.bet.storm-cures': [
     {
       released: 'Retries keep the workers overloaded. What ends it: longer pauses, or fewer retries?',
@@ -431,7 +434,13 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
     },
     { released: 'Handing over.', current: 'The transfer.' },
   ],
-  'lockstep.bet.version-check': [{ released: 'No, in no order.', current: 'No, never.' }],
+  'lockstep.bet.version-check': [
+    {
+      released: 'You step two updates that check the version they read. Can you lose a like?',
+      current: 'Each update checks the version that its app read. Can you still lose a like?',
+    },
+    { released: 'No, in no order.', current: 'No, never.' },
+  ],
   'lockstep.bet.visibility-too-short': [
     {
       released: 'A job takes 3 seconds. The queue hides it for 2. What happens then?',

@@ -18,7 +18,7 @@ export const avoidABrokenWorker: Choice = {
       result: failed,
       concept: 'Shallow health check',
       because: 'Worker 2 is up, so it passes every check. Only its jobs fail, and this check never runs one.',
-      rightWhen: 'A check that exercises the broken path does work.',
+      rightWhen: 'This change helps when the check exercises the broken path.',
       evidence: showFailures('The checks pass, and the failures go on.'),
     },
     {
@@ -28,7 +28,7 @@ export const avoidABrokenWorker: Choice = {
       result: failed,
       because:
         'This policy also prefers an idle worker. Whenever worker 2 is one of the two, it looks like the better one.',
-      rightWhen: 'It is right when workers differ in speed.',
+      rightWhen: 'This change helps when workers differ in speed.',
       evidence: showFailures('The failures go on.'),
     },
   ],
@@ -51,7 +51,7 @@ export const endARetryStorm: Choice = {
       concept: 'Backoff with jitter',
       because:
         'Backoff only postpones a retry. Each job still comes {maxAttempts} times, and that is more than the workers can do.',
-      rightWhen: 'It does help against short outages and herds, so keep it.',
+      rightWhen: 'This change helps when outages are short, so keep it.',
       evidence: showAnswers('The timeouts go on.'),
     },
     {
@@ -60,7 +60,7 @@ export const endARetryStorm: Choice = {
       failsWhen: stillDown,
       result: 'Still down',
       because: 'The retries have multiplied the load by {maxAttempts}. One more worker is not enough for that.',
-      rightWhen: 'Capacity does end a storm, if it covers all the retries too.',
+      rightWhen: 'This change helps when the capacity covers all the retries too.',
       evidence: showAnswers('The timeouts go on.'),
     },
   ],

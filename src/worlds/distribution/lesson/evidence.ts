@@ -34,7 +34,6 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'one-slow-worker': showQueues('Only round robin lets the slow worker’s queue grow.'),
   'one-die-or-two': showQueues('A second pick keeps every queue short.'),
   'every-fourth-a-video': showWorkers('longestWait', 'Who worked on the videos?', ['work', 'video']),
-  'pending-pod': showWorkers('longestWait', 'Spread out, no node ever has 4 CPUs free.', ['usedCpus', 'pending']),
   'hung-worker': showWorkers('longestWait', 'Only a restart brings worker 2 back.', ['pause', 'work', 'restart']),
   'liveness-kills-busy': showWorkers('restartCount', 'Each attempt at the video gets its worker restarted.', [
     'video',
@@ -46,7 +45,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'ejection',
   ]),
   'sticky-connections': showQueues('Only new connections relieve the old workers.'),
-  'broken-worker': showFailures('The cleverer policy fails more jobs.'),
+  'broken-worker': showFailures('The broken worker looks idle, so it gets more jobs.'),
   breaker: showFailures('While the breaker is open, only a test job fails.'),
   'dead-worker': showWorkers('lostJob', 'A crashed worker gets jobs until it is taken out.', [
     'crash',
@@ -62,8 +61,8 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'wait',
   ]),
   'client-timeout': showAnswers('With the short timeout, no slow job is answered.'),
-  'slow-spell': showAnswers('With retries, the timeouts outlast their cause.'),
-  'storm-cures': showAnswers('Only with a budget do the answers come back.'),
+  'slow-spell': showAnswers('The workers are fast again, but the timeouts go on.'),
+  'storm-cures': showAnswers('With a budget, the answers come back.'),
   'errors-at-deploy': showWorkers('failedCount', 'Without the hook, each stop fails jobs.', [
     'down',
     'work',

@@ -1,5 +1,5 @@
 import type { Choice } from '../../../curriculum/choice.ts';
-import { duplicates, overlap, staleWrite } from './evidence.ts';
+import { duplicates, leaseOverlap, staleWrite } from './evidence.ts';
 
 const twoLeadersFor = 'Two led for {metric.splitBrainMs}';
 const jobsAssignedTwice = { figure: 'jobsAssignedTwice', min: 3 } as const;
@@ -18,7 +18,7 @@ export const keepOneLeader: Choice = {
       result: 'Two leaders, later',
       because:
         'The links stay cut for longer than any timeout. The standby takes over later, and the old leader still doesn’t know.',
-      rightWhen: 'It is right when heartbeats are only late.',
+      rightWhen: 'This change helps when heartbeats are only late.',
       evidence: duplicates,
     },
     {
@@ -27,7 +27,7 @@ export const keepOneLeader: Choice = {
       failsWhen: jobsAssignedTwice,
       result: 'Two leaders',
       because: 'No heartbeat crosses a broken link, however many the leader sends. Nothing makes the old leader stop.',
-      rightWhen: 'It is right when single heartbeats get lost.',
+      rightWhen: 'This change helps when single heartbeats get lost.',
       evidence: duplicates,
     },
   ],
@@ -49,8 +49,8 @@ export const tolerateASlowClock: Choice = {
       failsWhen: afterOverlap,
       result: twoLeadersFor,
       because: 'No renewal gets through, however many the leader sends. It still counts its deadline by a slow clock.',
-      rightWhen: 'It is right when single renewals get lost.',
-      evidence: overlap,
+      rightWhen: 'This change helps when single renewals get lost.',
+      evidence: leaseOverlap,
     },
     {
       say: 'Double the lease and the deadline',
@@ -59,8 +59,8 @@ export const tolerateASlowClock: Choice = {
       result: twoLeadersFor,
       because:
         'The margin is the ratio of the two, and that is the same. The slow clock now has twice as long to fall behind.',
-      rightWhen: 'It is right when a slow lock service costs healthy leaders their lease.',
-      evidence: overlap,
+      rightWhen: 'This change helps when a slow lock service costs healthy leaders their lease.',
+      evidence: leaseOverlap,
     },
   ],
 };
@@ -91,7 +91,7 @@ export const refuseStaleWrites: Choice = {
       result: 'Write accepted',
       because:
         'A paused process can’t step down, because it doesn’t run. It resumes in the middle of its write, and sees its deadline only afterwards.',
-      rightWhen: 'It is right against a slow clock.',
+      rightWhen: 'This change helps when a leader’s clock is slow.',
       evidence: staleWrite,
     },
   ],

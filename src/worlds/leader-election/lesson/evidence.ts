@@ -15,8 +15,15 @@ const showTokens = (point: string, title: string): Evidence => show(point, title
 const failover = show('leaderless', 'Somebody always led.', ['leader', 'stepDown', 'renewal', 'expiry', 'lockDelay']);
 const gap = show('leaderless', 'Somebody always led.', ['leader', 'stepDown', 'wrongClock']);
 const refusedToken = showTokens('refusedToken', 'Storage had no write to refuse.');
+const overlap = show('twoLeaders', 'There were never two leaders.', ['leader', 'stepDown', 'wrongClock']);
 
-export const overlap = show('twoLeaders', 'There were never two leaders.', ['leader', 'stepDown', 'wrongClock']);
+export const leaseOverlap = show('twoLeaders', 'There were never two leaders.', [
+  'leader',
+  'stepDown',
+  'wrongClock',
+  'renewal',
+  'expiry',
+]);
 export const duplicates = show('secondAssignment', 'No job was assigned twice.', [
   'leader',
   'assignment',
@@ -30,7 +37,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'kill-the-coordinator-scripted': failover,
   'different-views': duplicates,
   'naive-heartbeat': duplicates,
-  'cut-off-with-lease': gap,
+  'cut-off-with-lease': failover,
   'timeout-too-short': show('falseAlarm', 'Each late heartbeat replaced a healthy leader.', [
     'leader',
     'heartbeat',
@@ -41,7 +48,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'one-way-cut-back': failover,
   'drift-offset': gap,
   'drift-safe': gap,
-  drift: overlap,
+  drift: leaseOverlap,
   'drift-long-lease': { ...show('leaderless', 'Somebody always led.', ['leader', 'twoLeaders']), before: 'drift' },
   'paused-zombie': staleWrite,
   'check-before-write': staleWrite,

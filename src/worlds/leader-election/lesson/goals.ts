@@ -16,6 +16,6 @@ export const landAStaleWrite: Goal = {
   commands: [{ do: 'crash' }, { do: 'pause' }],
   when: [{ figure: 'staleWritesAccepted', min: 1 }],
   missed: 'No replaced leader wrote to storage.',
-  hint: 'The leader must come back. Interrupt it while it holds a job’s card, and wait.',
-  solution: 'Press *Freeze the leader* while it holds a job’s card, and wait until it resumes.',
+  hint: 'The leader must come back. Interrupt it while it holds a job, and wait.',
+  solution: 'Press *Freeze the leader* while it holds a job, and wait until it resumes.',
 };

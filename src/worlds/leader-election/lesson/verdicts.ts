@@ -134,7 +134,7 @@ const texts: Verdicts = {
     result: 'Never two leaders',
     tone: 'good',
     concept: 'Clock drift tolerance',
-    say: 'Clock speeds may differ by the ratio of lease to renew deadline. A larger drift, a pause or a write that is still on its way can defeat any margin.',
+    say: 'The lease now outlasts the slow leader’s deadline. A larger drift, a pause or a write that is still on its way can defeat any margin.',
     settings: leaseMargin,
   },
   'paused-zombie': {

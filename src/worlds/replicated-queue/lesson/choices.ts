@@ -16,7 +16,7 @@ export const doEachJobOnce: Choice = {
       result: '{metric.effects} of {metric.jobsSubmitted} done',
       concept: 'At-most-once delivery',
       because: 'No job is done twice, but each lost request is a lost job. Raft protects only what reaches it.',
-      rightWhen: 'It is right when the server can’t recognise a retry, and a duplicate is worse than a loss.',
+      rightWhen: 'This change helps when the server can’t recognise a retry, and a duplicate is worse than a loss.',
       evidence: lostJobs,
     },
     {
@@ -26,7 +26,7 @@ export const doEachJobOnce: Choice = {
       result: '{metric.jobsDoneTwice as duplicate}',
       because:
         'A lost reply never arrives, however long the client waits. The retry comes later, and still queues the job again.',
-      rightWhen: 'It is right when replies are slow, not lost.',
+      rightWhen: 'This change helps when replies are slow, not lost.',
       evidence: duplicateJobs,
     },
   ],
@@ -49,7 +49,7 @@ export const preventStaleReads: Choice = {
       concept: 'CAP: choosing availability',
       because:
         'No server on the minority side has the new value. In [CAP](cap) terms, this keeps reads available and gives up consistency.',
-      rightWhen: 'It is right when an old answer is better than none, as on a dashboard.',
+      rightWhen: 'This change helps when an old answer is better than none, as on a dashboard.',
       evidence: staleReads,
     },
     {
@@ -59,7 +59,7 @@ export const preventStaleReads: Choice = {
       result: 'Reads {metric.lastRead}, not {metric.lastWrite}',
       because:
         'No heartbeat crosses the network partition, however many the leader sends. The old leader still hears of no newer term, and answers from memory.',
-      rightWhen: 'It is right when a few lost heartbeats cause needless elections.',
+      rightWhen: 'This change helps when a few lost heartbeats cause needless elections.',
       evidence: staleReads,
     },
   ],

@@ -18,7 +18,7 @@ export const runEachSlotOnce: Choice = {
       result: duplicates,
       because:
         'Repeatable read notices two writes to the *same* row. Here each app inserts a row of its own, so nothing conflicts.',
-      rightWhen: 'In PostgreSQL, `SERIALIZABLE` does notice it, if you retry the failed transactions.',
+      rightWhen: 'This change helps when you go up to `SERIALIZABLE`, and retry failed transactions.',
       evidence,
     },
     {
@@ -54,7 +54,7 @@ export const keepRowAndJobTogether: Choice = {
       failsWhen: { figure: 'forgotten', min: 1 },
       result: 'A row without its job',
       because: 'This job never reaches the worker, so no check there can help. The gap is in the web app.',
-      rightWhen: 'It is right against jobs that arrive twice.',
+      rightWhen: 'This change helps when jobs arrive twice.',
       evidence: unsentJob,
     },
   ],

@@ -39,7 +39,7 @@ const texts: Verdicts = {
     result: LIKES_COUNTED,
     tone: 'good',
     concept: 'Atomic update',
-    say: 'One statement reads and writes under the row lock. The second update waited, then added to the new count. In read committed, it needs no retry.',
+    say: 'One statement reads and writes under the row lock. The second update waited, then added to the new count. It needs no retry at PostgreSQL’s default isolation level.',
     fixCode: getCode('atomic-update'),
   },
   'repeatable-read': {
@@ -98,8 +98,8 @@ const texts: Verdicts = {
   'skip-locked': {
     result: DONE_IN,
     tone: 'good',
-    concept: 'Competing consumers',
-    say: 'With `SKIP LOCKED`, each app locks a different row. A crashed app’s transaction is rolled back, so its job isn’t lost. But the work may be done twice.',
+    concept: 'SKIP LOCKED',
+    say: 'Each app skips the locked rows and takes the next one, so all work at once. After a crash, the job is free again, and may be done twice.',
     code: { vendor: 'PostgreSQL', say: '`SELECT … FOR UPDATE SKIP LOCKED`, in the job’s transaction' },
   },
   'cron-times-three': {
@@ -113,7 +113,7 @@ const texts: Verdicts = {
     result: DONE_ONCE,
     tone: 'good',
     concept: 'Unique constraint',
-    say: 'The insert is the check: only one app adds the row, and only that app works. If it crashes before it finishes, that slot’s job is never done.',
+    say: 'The insert is the check: only one app adds the row, and only that app works.',
     fixCode: getCode('unique-key'),
   },
   'job-before-commit': {
@@ -162,7 +162,7 @@ const texts: Verdicts = {
     result: '{metric.duplicatesSkipped as repeat} skipped',
     tone: 'good',
     concept: 'Inbox: idempotent consumer',
-    say: 'The [inbox](inbox) already had the job’s id. But the album is outside the transaction: a worker that crashes before its commit still repeats the work.',
+    say: 'The [inbox](inbox) already had the job’s id, so the worker skipped it. Work outside the transaction can still be repeated after a crash.',
     fixCode: getCode('inbox'),
   },
 };

@@ -44,7 +44,7 @@ export const versionCheck = sharedStateScenario('version-check', {
   watch: 'Watch the second update, after both apps have read.',
   parameters: { ...TWO_LIKES, byHand: true, counting: 'version' },
   shownWhen: { after: 'step', figure: 'completions', min: 2 },
-  question: 'You step two updates that check the version they read. Can you lose a like?',
+  question: 'Each update checks the version that its app read. Can you still lose a like?',
   answers: [
     {
       text: 'No, never.',

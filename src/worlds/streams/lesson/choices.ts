@@ -16,7 +16,7 @@ export const loseAndRepeatNothing: Choice = {
       concept: 'At-least-once delivery',
       because:
         'Nothing is lost now. But processing and committing are separate steps, so the next owner repeats the uncommitted batch.',
-      rightWhen: 'It is the standard first half of the fix.',
+      rightWhen: 'This change helps when processing a record twice does no harm.',
       evidence: repeats,
     },
     {
@@ -27,7 +27,7 @@ export const loseAndRepeatNothing: Choice = {
       concept: 'At-most-once delivery',
       because:
         'The next owner starts sooner, but at the same committed offset. That is already past the unprocessed records.',
-      rightWhen: 'It is right when a loss matters less than a duplicate, as for metrics.',
+      rightWhen: 'This change helps when a loss matters less than a duplicate, as for metrics.',
       evidence: losses,
     },
   ],
@@ -51,7 +51,7 @@ export const spreadAHotKey: Choice = {
       result: lag,
       because:
         'One key is always in one partition, and one partition has one owner. The new consumers get none of Ada’s records.',
-      rightWhen: 'It is right when several busy keys merely share a partition.',
+      rightWhen: 'This change helps when several busy keys merely share a partition.',
       evidence: stillHot,
     },
     {
@@ -60,7 +60,7 @@ export const spreadAHotKey: Choice = {
       failsWhen: lagGrows,
       result: lag,
       because: 'The owner still processes one record at a time. Larger batches only save a few polls and commits.',
-      rightWhen: 'It is right when the round trips take longer than the work.',
+      rightWhen: 'This change helps when the round trips take longer than the work.',
       evidence: stillHot,
     },
   ],
@@ -82,7 +82,7 @@ export const endARebalanceLoop: Choice = {
       result: refused,
       because:
         'Heartbeats come from a thread of their own, and never stopped. The limit that a batch breaks is the time between two polls.',
-      rightWhen: 'It is right when short pauses or restarts cause rebalances.',
+      rightWhen: 'This change helps when short pauses or restarts cause rebalances.',
       evidence: refusedCommits,
     },
     {
@@ -114,7 +114,7 @@ export const deployWithoutRebalances: Choice = {
       result: rebalances,
       because:
         'A consumer that stops cleanly leaves the group at once, and returns as a stranger. Nobody waits for a timeout.',
-      rightWhen: 'It is right together with fixed ids, if a restart takes long.',
+      rightWhen: 'This change helps when consumers have fixed ids, and a restart takes long.',
       evidence: stillRebalancing,
     },
     {
@@ -125,7 +125,7 @@ export const deployWithoutRebalances: Choice = {
       concept: 'Cooperative rebalancing',
       because:
         'The group still rebalances at each stop and each return. But the partitions that don’t move keep working meanwhile.',
-      rightWhen: 'It is a real fix for the pauses, and also helps when you scale.',
+      rightWhen: 'This change helps when the pauses are the problem, or when you scale.',
       evidence: stillRebalancing,
     },
   ],

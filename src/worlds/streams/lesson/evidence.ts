@@ -60,7 +60,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     point: 'skip',
     title: 'No record was lost.',
   },
-  'hot-key': showLag('One partition falls behind, and the others keep up.'),
+  'hot-key': showLag('Ada’s partition falls behind, and the others keep up.'),
   'finer-key': { ...showLag('Every partition keeps up.'), before: 'hot-key' },
   'retry-topic': { form: 'ledger', kinds: ['order'], point: 'overtaken', title: 'No record has overtaken another.' },
   'rebalance-loop': refusedCommits,

@@ -29,7 +29,7 @@ export const loseARecord: Goal = {
 
 export const wakeAZombie: Goal = {
   say: 'Get a record processed twice, without a crash.',
-  start: { script: [], untilMs, actions: ['pause-consumer'] },
+  start: { script: [], opensAtMs: 4_000, untilMs, actions: ['pause-consumer'] },
   commands: [{ do: 'pause' }],
   when: [
     { figure: 'duplicates', min: 1 },

@@ -40,10 +40,10 @@ export const storageChecksOffsets = streamsScenario('storage-checks-offsets', {
   answers: [
     { text: 'Nothing: it notices that it was replaced.' },
     {
-      text: 'It finishes its record, in vain.',
+      text: 'It finishes its record, and writes it.',
       right: true,
       because:
-        'The consumer doesn’t know that it was replaced, so it finishes record 8. The album has passed that offset, and ignores the write.',
+        'The consumer doesn’t know that it was replaced. Both consumers write record 8, and the album keeps only the first write.',
     },
     { text: 'It moves the committed offset back.' },
   ],

@@ -18,7 +18,7 @@ export const outlastAnOutage: Choice = {
       result: jobsLost,
       because:
         'Without a delay, even {maxAttempts} attempts are over before the outage is. And each of them adds to the load of a store in trouble.',
-      rightWhen: 'It is right when failures are rare, and independent of each other.',
+      rightWhen: 'This change helps when failures are rare, and independent of each other.',
       evidence: lostJobs,
     },
     {
@@ -27,7 +27,7 @@ export const outlastAnOutage: Choice = {
       failsWhen: lostInOutage,
       result: jobsLost,
       because: 'Every worker calls the same store. Each job still uses up its attempts long before the outage ends.',
-      rightWhen: 'It is right when healthy jobs wait for a free worker.',
+      rightWhen: 'This change helps when healthy jobs wait for a free worker.',
       evidence: lostJobs,
     },
   ],
@@ -49,7 +49,7 @@ export const breakUpAHerd: Choice = {
       result: 'Slower waves',
       because:
         'The jobs still wait equally long, so they still return together. The store only stays idle for longer between the waves.',
-      rightWhen: 'It is right when the attempts run out before an outage ends.',
+      rightWhen: 'This change helps when the attempts run out before an outage ends.',
       evidence: { ...showCalls('The waves are the same, only further apart.'), before: 'herd' },
     },
     {
@@ -59,7 +59,7 @@ export const breakUpAHerd: Choice = {
       result: 'The same waves',
       because:
         'No job waited for a worker. The limit is the store, which serves {dependencyConcurrency} calls of each wave and refuses the rest.',
-      rightWhen: 'It is right when the workers are the bottleneck.',
+      rightWhen: 'This change helps when the workers are the bottleneck.',
       evidence: { ...showCalls('Nothing has changed.'), before: 'herd' },
     },
   ],
@@ -83,7 +83,7 @@ export const storeEachResultOnce: Choice = {
       concept: 'Deduplication in the queue',
       because:
         'SQS FIFO and Service Bus drop a second *submission*. This job was submitted once, and *delivered* twice.',
-      rightWhen: 'It is right when a producer retries its send.',
+      rightWhen: 'This change helps when a producer retries its send.',
       evidence: secondResult,
     },
     {
@@ -93,7 +93,7 @@ export const storeEachResultOnce: Choice = {
       result: duplicates,
       because:
         'A FIFO queue holds back the *next* job. When the visibility timeout ends, it delivers this one again, like any other queue.',
-      rightWhen: 'It is right when jobs must run in order.',
+      rightWhen: 'This change helps when jobs must run in order.',
       evidence: secondResult,
     },
   ],

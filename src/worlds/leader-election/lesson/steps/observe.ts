@@ -126,7 +126,7 @@ Compare the rings.`,
     preset: 'paused-zombie',
     minutes: 5,
     sections: ['paused-zombie'],
-    say: 'Storage is an ordinary database. Each second, the leader takes a job’s card, prepares its write for {prepareMs}, and sends it.\n\nA pause stands for a long garbage collection.',
+    say: 'Storage is an ordinary database. Each second, the leader takes a job, prepares its write for {prepareMs}, and sends it.\n\nA pause stands for a long garbage collection.',
     goal: landAStaleWrite,
     notes:
       'This step and the next matter most. A moved virtual machine, a closed laptop or a throttled container has the same effect, and the process notices nothing. After the verdict, collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the pause have to come to defeat it?”',

@@ -58,7 +58,7 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   await wall.getByText('2 of 2 have bet').waitFor();
   await click('Run it');
   await speedUpPlayback(wall);
-  for (const phone of phones) await phone.getByText(/Your bet was (right|wrong)/).waitFor();
+  for (const phone of phones) await phone.getByText(/^(Right|Wrong)$/).waitFor();
   await expectSameRun(wall, phones);
 
   await openStep('your-consumer');
@@ -122,6 +122,7 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await click('Run it');
   await click('Skip to the result');
   await expectOnWall('2 votes');
+  for (const phone of phones) await panel(phone).getByRole('button', { name: 'More', exact: true }).tap();
   for (const page of [wall, ...phones])
     await expect
       .poll(() => answers(page).allTextContents())

@@ -1,4 +1,7 @@
 import type { Page } from 'playwright';
+import { isPlayed } from '../../../src/curriculum/step.ts';
+import { getPreset } from '../../curriculum/support/library.ts';
+import { workshops } from '../../curriculum/support/workshops.ts';
 import { CORE_IDEAS } from '../../support/coreIdeas.ts';
 import {
   betAndRun,
@@ -23,14 +26,17 @@ const findLayoutFaults = (page: Page): Promise<string[]> =>
     const primaries = [...document.querySelectorAll('button, a')].filter(
       (control) => control.checkVisibility() && /primary/.test(control.className),
     );
-    const isCutOff = (box: Element) =>
-      box.scrollHeight > box.clientHeight + 1 && getComputedStyle(box).overflowY !== 'auto';
-    // A verdict may scroll, but a question's answers must all be in view.
+    const boxes = [content, content.parentElement!];
+    const overflows = (box: Element) => box.scrollHeight > box.clientHeight + 1;
+    const isCutOff = (box: Element) => overflows(box) && getComputedStyle(box).overflowY !== 'auto';
+    const isLessonVerdict = content.querySelector('[data-short-verdict]') !== null;
+    // A library run's verdict may scroll, but a question's answers must all be in view.
     const lastAnswer = content.querySelector('[data-verdict]')
       ? undefined
       : content.querySelector('[data-answers] > :last-child');
     const faults = [
-      [content, content.parentElement!].some(isCutOff) && 'the text is cut off',
+      boxes.some(isCutOff) && 'the text is cut off',
+      isLessonVerdict && boxes.some(overflows) && 'the verdict scrolls',
       (lastAnswer?.getBoundingClientRect().bottom ?? 0) > y && 'an answer is out of view',
       content.scrollWidth > content.clientWidth + 1 && 'the text is too wide',
       bottom > innerHeight && 'the button is out of view',
@@ -80,7 +86,25 @@ async function playGame(page: Page): Promise<void> {
     })
     .toBe(true);
   await button(page, 'Show the verdict').tap();
-  await panel(page).getByRole('button', { name: 'Back to the score' }).waitFor();
+  await panel(page).locator('[data-verdict]').waitFor();
+}
+
+/** The whole verdict, which for a choice has the wrong options' concepts. */
+async function readFullVerdict(page: Page): Promise<string> {
+  await panel(page).getByRole('button', { name: 'More', exact: true }).tap();
+  const less = panel(page).getByRole('button', { name: 'Less', exact: true });
+  await less.waitFor();
+  const text = await panel(page).innerText();
+  await less.tap();
+  return text;
+}
+
+/** The text of the right answer to a step's bet or choice. A lesson's first step has no id in its link. */
+function getRightAnswer(lessonId: string, stepId: string): string {
+  const { path } = workshops.find(({ lesson }) => lesson.id === lessonId)!;
+  const { step } = path.all.get(stepId) ?? path.main[0]!;
+  if (isPlayed(step) && step.choice) return step.choice.say;
+  return getPreset(step.preset).answers!.find(({ right }) => right)!.text;
 }
 
 /** The primary buttons of a run that plays. Its verdict can replace them at any moment. */
@@ -94,7 +118,7 @@ async function pressIfStill(page: Page, label: string): Promise<void> {
   await expect.poll(async () => (await readScreen(page)).label).not.toBe(label);
 }
 
-const MAX_PRESSES = 250;
+const MAX_PRESSES = 300;
 
 test.for(Object.entries(CORE_IDEAS))(
   'on a phone, the primary button leads through %s and meets all its ideas',
@@ -114,7 +138,9 @@ test.for(Object.entries(CORE_IDEAS))(
       expect(presses, `stuck at “${label}” in ${page.url()}`).toBeLessThan(MAX_PRESSES);
       labels.push(label);
       stages.add(/stage=(\w+)/.exec(page.url())?.[1] ?? 'context');
-      faults.push(...(await findLayoutFaults(page)).map((fault) => `${step}, at “${label}”: ${fault}`));
+      const recordFaults = async () =>
+        faults.push(...(await findLayoutFaults(page)).map((fault) => `${step}, at “${label}”: ${fault}`));
+      await recordFaults();
       if (/^(Next: Workshop|All scenarios)/.test(label)) break;
 
       if (label === 'Pause') await expect.poll(async () => (await readScreen(page)).label).not.toBe('Pause');
@@ -126,7 +152,11 @@ test.for(Object.entries(CORE_IDEAS))(
       else if (label === 'Play the game') await playGame(page);
       else if (/^(Next|Try the fix|Choose a fix|Try another fix)$/.test(label)) {
         if (hasRun) await panel(page).locator('[data-verdict]').waitFor();
-        if (await panel(page).locator('[data-verdict]').isVisible()) verdicts.push(await panel(page).innerText());
+        if (await panel(page).locator('[data-verdict]').isVisible()) {
+          // The verdict may have loaded after the check above.
+          await recordFaults();
+          verdicts.push(await readFullVerdict(page));
+        }
         hasRun = false;
         await pressPrimary(page);
       } else if (label === 'Try again') await panel(page).getByRole('button', { name: 'Show me' }).tap();
@@ -136,7 +166,9 @@ test.for(Object.entries(CORE_IDEAS))(
         const count = await answers.count();
         if (count > 0) {
           expect(await primaryButton(page).getAttribute('aria-disabled'), step).toBe('true');
-          await answers.nth(presses % count).tap();
+          // Wrong answers come first: a wrong bet has the longer verdict, and each wrong option has its own.
+          const wrong = answers.filter({ hasNot: page.getByText(getRightAnswer(lesson, step), { exact: true }) });
+          await ((await wrong.count()) > 0 ? wrong : answers).first().tap();
         }
         await pressPrimary(page);
       }

@@ -175,7 +175,7 @@ const texts: Verdicts = {
   'rolling-deploy': {
     result: '{metric.rebalances as rebalance}',
     tone: 'bad',
-    concept: 'Rebalances in a rolling deploy',
+    concept: 'Rebalances in a deploy',
     say: 'Each consumer causes one rebalance when it leaves, and another when it joins as a new member. With the range assignor, each one stops all partitions.',
     settings: { stack: 'kafka-java', names: ['assignor'] },
     fix: { preset: 'static-members', ...getFix('static-members', { say: 'Give each consumer a fixed instance id.' }) },

@@ -98,7 +98,7 @@ const texts: Verdicts = {
     result: 'Low lag, but out of order',
     tone: 'neutral',
     concept: 'Per-partition ordering',
-    say: 'Ada’s records now spread over all partitions, so the lag stays low. But they can overtake each other. Choose as your key the smallest thing whose records must stay in order.',
+    say: 'Ada’s records spread over all partitions, so the lag stays low. But they can overtake each other. Choose as your key the smallest thing whose records must stay in order.',
     fixCode: getCode('finer-key'),
   },
   'poison-record': {

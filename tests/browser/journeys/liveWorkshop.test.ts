@@ -59,6 +59,14 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   await click('Run it');
   await speedUpPlayback(wall);
   for (const phone of phones) await phone.getByText(/^(Right|Wrong)$/).waitFor();
+  for (const phone of phones) {
+    await expectInView(phone.locator('[data-short-verdict] > :last-child'));
+    // The two buttons share a row, so that the verdict has as much room as on a phone that leads itself.
+    const [more, leave] = await Promise.all(
+      [/^More$/, /^On my own$/].map((name) => phone.getByRole('button', { name }).boundingBox()),
+    );
+    expect(more!.y).toBeCloseTo(leave!.y, -1);
+  }
   await expectSameRun(wall, phones);
 
   await openStep('your-consumer');

@@ -41,6 +41,9 @@ export function Panel(props: PanelProps) {
   const showsDetails = details.isOpen && !isCovered;
   const showsCover = isCovered || showsDetails;
   const [action, back] = [getPanelButton('primary', state), getPanelButton('back', state)];
+  const hasToggle = details.isOffered && !isCovered;
+  // A phone that follows the wall has no other button, and a second row would push the verdict's end out of view.
+  const areControlsInFoot = hasToggle && action === undefined && back === undefined;
   const [body, content] = [useScrollReset(), useScrollReset()];
   const coverElement = useRef<HTMLDivElement>(null);
   useOverflowMark(body, isPhone);
@@ -70,7 +73,7 @@ export function Panel(props: PanelProps) {
           <div ref={setDetailsSlot} className={styles.details} hidden={!showsDetails} />
         </div>
         {more}
-        {controls}
+        {!areControlsInFoot && controls}
         {more}
       </div>
       <div className={styles.foot}>
@@ -83,7 +86,7 @@ export function Panel(props: PanelProps) {
             onClick={back.onPress}
           />
         )}
-        {details.isOffered && !isCovered && (
+        {hasToggle && (
           <Button
             kind="quiet"
             className={styles.toggle}
@@ -93,6 +96,7 @@ export function Panel(props: PanelProps) {
             {details.isOpen ? 'Less' : 'More'}
           </Button>
         )}
+        {areControlsInFoot && <div className={styles.controls}>{controls}</div>}
         {action && hasPrimary && (
           <Button
             kind={action.isQuiet ? 'quiet' : 'primary'}

@@ -42,7 +42,7 @@ test('editing a rule passes the first check, shows the thundering herd, then pas
 
 test('on a phone, one of four rules is chosen and checked, and its parameters can be changed', async ({ open }) => {
   const { page } = await open(IMPLEMENT, PHONE);
-  await page.getByRole('button', { name: /^C.*retryNow/s }).tap();
+  await page.getByRole('button', { name: /^C.*Math\.min\(400/s }).tap();
   await button(page, 'Run checks').tap();
   await page
     .getByText(/gave up on job \d+ after 5 attempts/)

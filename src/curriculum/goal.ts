@@ -1,11 +1,21 @@
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { RunCondition, Scenario } from '../simulation/scenarios/types.ts';
 
+/** The words of a tuned goal's line about a failed attempt: "Every 3 s, 5 failures  ✕ 9 lost  ✓ 0.6 s wait". */
+export type AttemptText = {
+  /** Takes the controls' values, in the order of `actions`. */
+  readonly formatValues: (...values: number[]) => string;
+  /** For each figure of `when`. `absent` is for a run in which it has no value: "no leader". */
+  readonly figures: {
+    readonly [figure: string]: { readonly format: (value: number) => string; readonly absent?: string };
+  };
+};
+
 /** The learner causes the fault that the preset's script would. The goal replaces the bet. */
 export type Goal = {
   /** An instruction: "Get two leaders at the same time." */
   readonly say: string;
-  /** Differences from the preset, in the scenario format. They remove the scripted fault, and name one or two `actions`. */
+  /** Differences from the preset, in the scenario format. They remove the scripted fault, and name the controls: `actions`. */
   readonly start: JsonObject;
   /**
    * What those actions add to the script, each by the fields that identify it: `{ do: 'crash' }`, or
@@ -15,8 +25,12 @@ export type Goal = {
   readonly commands: readonly ({ readonly do: string } & JsonObject)[];
   /** By action: the values that its control offers, as a row of buttons. Every slider of a goal needs them. */
   readonly values?: { readonly [action: string]: readonly number[] };
+  /** Names the row of the goal's buttons, which then show their short labels: "Stand for election", S2 to S5. */
+  readonly buttonsLabel?: string;
   /** The controls set parameters before the run, and are locked during it. `when` is judged only at the run's end. */
   readonly isTuned?: true;
+  /** Every tuned goal needs it. */
+  readonly attemptText?: AttemptText;
   /** After each press, the run plays for this long, and then stands still. */
   readonly playsForMs?: number;
   /** The goal is met when all of these hold at once. */

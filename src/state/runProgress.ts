@@ -28,10 +28,12 @@ export type VerdictRule = {
   readonly missedWhen?: RunCondition;
   /** The run's end decides nothing, because the next step by hand extends it. */
   readonly isUntimed?: boolean;
+  /** `when` counts only at the run's end. */
+  readonly isJudgedAtEnd?: boolean;
 };
 
-export const isRuleMet = ({ when }: VerdictRule, run: ViewedRun): boolean =>
-  when.every((condition) => isRunConditionMet(condition, run));
+export const isRuleMet = ({ when, isJudgedAtEnd }: VerdictRule, run: ViewedRun): boolean =>
+  (!isJudgedAtEnd || run.viewMicros >= run.untilMicros) && when.every((condition) => isRunConditionMet(condition, run));
 
 export const isRuleMissed = ({ missedWhen }: VerdictRule, run: ViewedRun): boolean =>
   missedWhen !== undefined && isRunConditionMet(missedWhen, run);

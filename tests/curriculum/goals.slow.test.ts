@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
+import type { Goal } from '../../src/curriculum/goal.ts';
+import { getGoalRule, isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
 import { getGoalScenario } from '../../src/features/lessons/stepRun.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { isFault } from '../../src/playback/takeover.ts';
 import type { Command } from '../../src/simulation/kernel/types.ts';
-import { getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
 import { exportScenario, isSameScenario } from '../../src/simulation/scenarios/scenario.ts';
 import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
 import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
-import type { Scenario, StageAction, World } from '../../src/simulation/scenarios/types.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { createLink } from '../../src/state/links.ts';
 import { openLink } from '../../src/state/openLink.ts';
@@ -23,8 +23,6 @@ import { getProse, getVerdictTexts, render, workshops } from './support/workshop
 const RANDOM_ATTEMPTS = 12;
 /** Two lines on a phone, where the hint stands between the goal and its controls. */
 const MAX_HINT_LENGTH = 100;
-/** The smallest cluster that has a "Partition" slider can cut off this many. */
-const MAX_CUT_OFF = 2;
 
 const goals = workshops.flatMap(({ lesson, content, steps }) =>
   steps.flatMap((step) =>
@@ -34,20 +32,21 @@ const goals = workshops.flatMap(({ lesson, content, steps }) =>
   ),
 );
 
-function arbitraryValue(world: World, action: StageAction): fc.Arbitrary<number> {
-  const parameter = world.parameters.find(({ name }) => action.kind === 'parameter' && name === action.parameter);
-  if (parameter?.kind !== 'number') return fc.integer({ min: 0, max: MAX_CUT_OFF });
-  return fc.constantFrom(parameter.min, parameter.default, getSliderMax(parameter));
-}
-
-/** Up to eight presses, of any control at any moment. */
-function arbitraryPresses(world: World, start: Scenario): fc.Arbitrary<Press[]> {
-  const atMs = fc.integer({ min: start.opensAtMs ?? 0, max: start.untilMs - 1 });
+/** Up to eight presses, of any control at any moment at which the page allows one. */
+function arbitraryPresses(world: World, goal: Goal, start: Scenario): fc.Arbitrary<Press[]> {
+  const { opensAtMs = 0, untilMs } = start;
+  const { playsForMs = 1 } = goal;
+  const lastTurn = goal.isTuned ? 0 : Math.floor((untilMs - 1 - opensAtMs) / playsForMs);
+  const atMs = fc.integer({ min: 0, max: lastTurn }).map((turn) => opensAtMs + turn * playsForMs);
   const presses = getStageActions(world, start).map((action) =>
-    fc.tuple(atMs, fc.constant(action.id), arbitraryValue(world, action)),
+    fc.tuple(atMs, fc.constant(action.id), fc.constantFrom(...(goal.values?.[action.id] ?? [0]))),
   );
   return fc
-    .uniqueArray(fc.oneof(...presses), { minLength: 1, maxLength: 8, selector: ([time]) => time })
+    .uniqueArray(fc.oneof(...presses), {
+      minLength: 1,
+      maxLength: 8,
+      selector: ([time, id]) => (goal.isTuned ? id : time),
+    })
     .map((all) => all.toSorted(([a], [b]) => a - b));
 }
 
@@ -66,10 +65,29 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
     start = getGoalScenario(preset, goal);
   });
 
-  it('has one or two controls, and a solution', () => {
-    expect([1, 2]).toContain(start.actions?.length);
+  it('has one or two controls, or up to four buttons, and a solution', () => {
+    const areButtons = getStageActions(world, start).every(({ kind }) => kind === 'press');
+    expect(areButtons ? [1, 2, 3, 4] : [1, 2]).toContain(start.actions?.length);
     expect(solutions).not.toEqual({});
   });
+
+  it('has values for every slider, which include the starting one', () => {
+    const sliders = getStageActions(world, start).filter(({ kind }) => kind !== 'press');
+    expect(Object.keys(goal.values ?? {})).toEqual(sliders.map(({ id }) => id));
+    for (const slider of sliders)
+      expect(goal.values?.[slider.id]).toContain(slider.kind === 'parameter' ? start.parameters[slider.parameter] : 0);
+  });
+
+  it('doesn’t count its preset as an attempt', () => {
+    expect(isGoalAttempt(goal, start, preset)).toBe(false);
+  });
+
+  if (goal.isTuned)
+    it('is tuned with parameters from the run’s beginning, and has words for each figure', () => {
+      expect(getStageActions(world, start).filter(({ kind }) => kind !== 'parameter')).toEqual([]);
+      expect(start.opensAtMs ?? 0).toBe(0);
+      expect(Object.keys(goal.attemptText?.figures ?? {})).toEqual(goal.when.map(({ figure }) => figure));
+    });
 
   it('has no scripted fault if its controls cause one, so that taking over could change nothing', () => {
     const hasFault = (commands: readonly Command[]) => commands.some((command) => isFault(command, world));
@@ -98,7 +116,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
 
   it('is met by its preset, which stops at that moment', () => {
     const shown = playToVerdict(world, preset);
-    const met = playToVerdict(world, shown.scenario, { when: goal.when });
+    const met = playToVerdict(world, shown.scenario, getGoalRule(world, goal));
     expect(met.isRevealed).toBe(true);
     expect(met.atMicros).toBeLessThanOrEqual(shown.atMicros);
     // In wall time, so that "Show me" doesn't play on past its point.
@@ -106,7 +124,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
   });
 
   it('allows whatever its controls add, and an enabled control always has an effect', () => {
-    const property = fc.property(arbitraryPresses(world, start), (presses) => {
+    const property = fc.property(arbitraryPresses(world, goal, start), (presses) => {
       const { scenario, missed } = play(presses);
       expect(isGoalAttempt(goal, start, scenario)).toBe(true);
       expect(missed).toEqual([]);

@@ -18,9 +18,10 @@ export type PanelAction = {
 
 /**
  * How a phone shares its screen. `text`: the picture above the panel's text. `run`: a large picture above the timeline.
+ * `goal`: that picture and its caption above a goal's controls, without the timeline.
  * `full`: the panel alone, for an editor or a table. `page`: the panel alone on every screen.
  */
-type PanelLayout = 'text' | 'run' | 'full' | 'page';
+type PanelLayout = 'text' | 'run' | 'goal' | 'full' | 'page';
 
 /** The buttons at the foot of the panel. They outlive its content, so they keep their place and the focus. */
 export type PanelControls = {

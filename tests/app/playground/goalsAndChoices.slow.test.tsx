@@ -50,7 +50,9 @@ describe('a goal', () => {
     const controls = screen.getByRole('group', { name: 'What you can do' });
     expect(getPanel()).toContainElement(controls);
     within(controls).getByRole('button', { name: /^Kill the leader/ });
-    within(controls).getByRole('slider', { name: /^Network partition/ });
+    const partition = within(controls).getByRole('group', { name: 'Network partition' });
+    within(partition).getByRole('button', { name: '0 of 5', pressed: true });
+    expect(within(partition).getAllByRole('button')).toHaveLength(5);
     expect(getPanel().querySelector('[data-answers]')).toBeNull();
     expect(document.body).not.toHaveTextContent(/\(changed\)|Not written by|Three servers here/);
   });

@@ -1,4 +1,4 @@
-/** The use of a stage action. A slider has a value. */
+/** The use of a stage action. A row of values has one. A tuned goal's presses are at 0. */
 export type Press = readonly [atMs: number, action: string, value?: number];
 
 type Attempts = { readonly [name: string]: readonly Press[] };
@@ -42,11 +42,11 @@ export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Att
   },
   '02-sharing-work/overload': {
     solutions: {
-      'a limit of 2': [[6_000, 'limit', 2]],
-      'a limit of 6': [[6_000, 'limit', 6]],
-      'a limit of 10': [[1_000, 'limit', 10]],
+      'a limit of 4': [[6_000, 'limit', 4]],
+      'a limit of 8': [[6_000, 'limit', 8]],
+      'a late limit of 8': [[15_000, 'limit', 8]],
     },
-    misses: { 'a limit of 1': [[6_000, 'limit', 1]], 'a limit of 12': [[6_000, 'limit', 12]] },
+    misses: { 'a limit of 1': [[6_000, 'limit', 1]], 'a limit of 16': [[6_000, 'limit', 16]] },
   },
   '03-leader-election/cut-off': {
     solutions: {

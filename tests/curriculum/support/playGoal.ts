@@ -19,6 +19,7 @@ export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) 
     const [atMs, id, value = 0] = press;
     const action = getStageActions(world, start).find((candidate) => candidate.id === id);
     if (action === undefined) throw new Error(`The goal has no control ${id}`);
+    if (action.kind !== 'press' && !goal.values?.[id]?.includes(value)) throw new Error(`${id} doesn’t offer ${value}`);
     session.getState().seek(msToMicros(atMs));
     const { frame, perform, setParameter } = session.getState();
     if (action.kind === 'parameter') {

@@ -6,8 +6,9 @@ import { type PanelAction, usePanelControls } from '../../../features/lessons/pa
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
 import { GOAL_MET, getGoalPoll } from '../../../features/lessons/polls.ts';
 import { getGoalScenario } from '../../../features/lessons/stepRun.ts';
+import { judgeAttempt, type TunedAttempt } from '../../../features/lessons/tunedAttempt.ts';
 import { useStepEvidence } from '../../../features/panels/evidenceStore.ts';
-import { useSession } from '../../../features/panels/useSession.ts';
+import { useIsPlaying, useSession } from '../../../features/panels/useSession.ts';
 import type { Poll } from '../../../live-protocol/messages.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
@@ -15,8 +16,7 @@ import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { useShownPoll } from '../../../state/pollStore.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
-import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
-import { ActionRow } from '../overlay/ActionRow.tsx';
+import { PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { PanelLink } from '../panel/PanelLink.tsx';
 import textStyles from '../panel/text.module.css';
 import { usePlaybackAction } from '../panel/usePlaybackAction.tsx';
@@ -26,11 +26,15 @@ import { useVerdictStage } from '../panel/useVerdictStage.ts';
 import { useVerdicts } from '../panel/useVerdicts.ts';
 import { Badge, VerdictTitle } from '../panel/verdictParts.tsx';
 import { useIsProjected } from '../useIsProjected.ts';
+import { FailedAttempts } from './FailedAttempts.tsx';
+import { GoalControls } from './GoalControls.tsx';
 import styles from './GoalStep.module.css';
 import { OtherRun } from './OtherRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { getPlainRun } from './stepOpening.ts';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
+import { useStandstill } from './useStandstill.ts';
+import { useTuning } from './useTuning.ts';
 
 type GoalStepProps = StepProps<RunStep> & { readonly goal: Goal; readonly scenario: Scenario };
 
@@ -38,6 +42,9 @@ const OFF_GOAL = {
   title: 'Your changed run',
   text: 'You changed more than the goal’s controls do, so this run doesn’t count for the goal.',
 };
+
+/** A tuned goal gives its hint after this many failed attempts. */
+const MISSES_BEFORE_HINT = 2;
 
 /** A step in which the learner causes the fault. The open run decides what it shows: an attempt, or the preset. */
 export function GoalStep(props: GoalStepProps) {
@@ -50,6 +57,7 @@ export function GoalStep(props: GoalStepProps) {
   const key = useRunKey();
   // A hint stays for further attempts.
   const [hasHint, setHasHint] = useState(false);
+  const [misses, setMisses] = useState<ReadonlyMap<number, TunedAttempt>>(new Map());
   const returnCount = useReturnCount();
   const skipsBet = isSolution || isReturn;
   const poll = useMemo(() => getGoalPoll(step, goal), [step, goal]);
@@ -57,7 +65,15 @@ export function GoalStep(props: GoalStepProps) {
 
   if (isAttempt)
     return (
-      <Attempt key={`${key} ${returnCount}`} {...props} {...{ start, poll, hasHint }} onHint={() => setHasHint(true)} />
+      <Attempt
+        key={`${key} ${returnCount}`}
+        {...props}
+        {...{ start, poll }}
+        hasHint={hasHint || misses.size >= MISSES_BEFORE_HINT}
+        onHint={() => setHasHint(true)}
+        misses={[...misses.values()]}
+        onMiss={(attempt) => setMisses((earlier) => new Map(earlier).set(key, attempt))}
+      />
     );
   if (run.preset === preset.preset && run.question === undefined)
     return <OtherRun key={key} intro={OFF_GOAL} onLeave={moves.restart.onPress} onPhase={onPhase} />;
@@ -83,10 +99,14 @@ type AttemptProps = GoalStepProps & {
   readonly start: Scenario;
   readonly hasHint: boolean;
   readonly onHint: () => void;
+  /** The failed attempts at a tuned goal, one for each run, oldest first. */
+  readonly misses: readonly TunedAttempt[];
+  readonly onMiss: (attempt: TunedAttempt) => void;
 };
 
 /** One attempt at the goal. It must be remounted for each run. */
-function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, hasHint, onHint, onPhase }: AttemptProps) {
+function Attempt(props: AttemptProps) {
+  const { step, placed, goal, scenario: preset, start, poll, moves, hasHint, onHint, misses, onMiss, onPhase } = props;
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.scenario);
   const showsResult = useSession((state) => getShownView(state) === 'result');
@@ -116,6 +136,14 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
   }, [verdict, isMissed, goal]);
   useStepEvidence(evidence, moment?.atMicros);
 
+  const reportMiss = useEffectEvent(() => goal.isTuned && moment && onMiss(judgeAttempt(world, goal, moment)));
+  useEffect(() => void (isMissed && reportMiss()), [isMissed]);
+  const tuning = useTuning(phase, (tuned) => moves.play(getPlainRun(step, tuned), {}));
+  const isPressPlaying = useStandstill(goal, start);
+  const isPlaying = useIsPlaying();
+  /** A tuned goal keeps its controls after a miss. */
+  const canTune = goal.isTuned === true && phase !== 'run' && !isMet;
+
   const playback = usePlaybackAction(rule);
   const showSolution = () => moves.play(getPlainRun(step, preset), { isSolution: true });
   function tryAgain(): void {
@@ -124,8 +152,11 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
   }
   const hasActed = differsFromBaseline(start, scenario);
   const help: PanelAction = hasHint ? { label: 'Show me', onPress: showSolution } : { label: 'Hint', onPress: onHint };
-  const canSkip = hasActed && !rule.isUntimed;
+  const canSkip = goal.isTuned ? phase === 'run' : hasActed && !rule.isUntimed;
   function getPrimary(): PanelAction | undefined {
+    const hasNewValues = phase === 'read' ? hasActed : tuning.hasChanges;
+    if (canTune && (hasNewValues || !isProjected))
+      return { label: 'Run it', icon: <PlayIcon size={18} />, onPress: isMissed ? tuning.runAgain : playback.toggle };
     // A clicker can't press the goal's controls.
     if (isProjected && (phase === 'run' ? !canSkip : !isMet && !showsTimeline))
       return { label: 'Show a solution', onPress: showSolution };
@@ -137,16 +168,23 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
     // A run by hand starts with its first step.
     if (phase === 'read' && !rule.isUntimed)
       return { label: 'Start', icon: <PlayIcon size={18} />, onPress: playback.toggle };
-    return canSkip ? playback.action : { ...help, isQuiet: true, isEnterOnly: true };
+    // A phone has no transport here.
+    const isInterrupted = !isPlaying && (isPressPlaying || (isPhone && !rule.isUntimed));
+    return canSkip || isInterrupted ? playback.action : { ...help, isQuiet: true, isEnterOnly: true };
   }
   function getBack(): PanelAction | undefined {
     const isRestartUseful = phase !== 'read' && (!isMissed || isProjected);
     if (isRestartUseful) return moves.restart;
     return isRoomTrying ? undefined : moves.back;
   }
-  const showsVerdict = phase === 'verdict' && !showsTimeline;
+  const showsVerdict = phase === 'verdict' && !showsTimeline && !canTune;
+  /** On a phone, the run's caption takes the place of the step's text. A run that waits for each press needs none. */
+  const showsCaption = showsTimeline && goal.playsForMs === undefined;
+  const showsMisses = misses.length > 0 && !showsCaption;
+  const showsText = !showsCaption && !showsMisses && !(hasHint && isPhone);
+  const hasHelpLink = isProjected ? !hasHint : canSkip;
   usePanelControls({
-    layout: showsTimeline ? 'run' : 'text',
+    layout: showsCaption ? 'goal' : 'text',
     hasActions: !showsVerdict,
     isStepVariant: true,
     primary: !isFollowing || isRoomTrying ? getPrimary() : undefined,
@@ -161,16 +199,17 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
   function getContent(): ReactNode {
     if (!showsVerdict)
       return (
-        <div className={cx(textStyles.step, showsTimeline && textStyles.overTimeline)}>
-          <div className={cx(styles.card, showsTimeline && hasHint && styles.compact)}>
+        <div className={styles.attempt}>
+          <div className={styles.card}>
             <h2 className={styles.goal}>
               <span className={styles.label}>Your goal</span> {goal.say}
             </h2>
             <p className={styles.hint} role="status">
-              {hasHint && hint}
+              {hasHint && !(goal.isTuned && showsCaption) && hint}
             </p>
           </div>
-          {!showsTimeline && !(hasHint && isPhone) && (
+          {showsMisses && <FailedAttempts goal={goal} attempts={misses.slice(hasHint ? -1 : -2)} />}
+          {showsText && (
             <div className={textStyles.prose}>
               {live?.role === 'presenter' && phase === 'read' ? (
                 <p>Try it on your phone.</p>
@@ -180,8 +219,14 @@ function Attempt({ step, placed, goal, scenario: preset, start, poll, moves, has
             </div>
           )}
           {live?.role === 'presenter' && <live.GoalCount />}
-          {(canAct || isRoomTrying) && <ActionRow place="goal" />}
-          {(isProjected ? !hasHint : canSkip) && !isPhone && !isFollowing && (
+          {(canAct || isRoomTrying) && (
+            <GoalControls
+              goal={goal}
+              tuning={goal.isTuned && tuning}
+              isLocked={goal.isTuned ? !canTune : isPressPlaying}
+            />
+          )}
+          {hasHelpLink && !isPhone && !isFollowing && (
             <div className={textStyles.links}>
               <PanelLink onPress={help.onPress}>{help.label}</PanelLink>
             </div>

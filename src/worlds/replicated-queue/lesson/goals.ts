@@ -20,10 +20,11 @@ export const electTwoLeaders: Goal = {
   say: 'Get two leaders at the same time.',
   start: { script: [server1Leads], untilMs: 2_600, actions: ['kill-leader', 'cut-off'] },
   commands: [{ do: 'crash' }, { do: 'partition' }, { do: 'heal' }],
+  values: { 'cut-off': [0, 1, 2, 3, 4] },
   when: [{ figure: 'leadersNow', min: 2 }],
   missed: 'There were never two leaders at once.',
   hint: 'The leader must stay up, while a majority can’t hear it.',
-  solution: 'Move *Network partition* to 1 or 2 of 5, and wait for the election. Killing the leader only replaces it.',
+  solution: 'Set *Network partition* to 1 or 2 of 5, and wait for the election. Killing the leader only replaces it.',
 };
 
 export const duplicateAJob: Goal = {

@@ -24,10 +24,11 @@ export const duplicateWithoutACrash: Goal = {
   say: 'Get a job done twice, without a crash.',
   start: { parameters: { processingMs: 1_000 }, untilMs: 30_000, actions: ['job-time'] },
   commands: [{ do: 'set', parameter: 'processingMs' }],
+  values: { 'job-time': [1_000, 1_200, 1_500, 2_500] },
   when: [{ figure: 'duplicates', min: 1 }],
   missed: 'No job was done twice.',
   hint: 'The queue can’t tell a slow worker from a crashed one. Let the ring run out during the work.',
-  solution: 'Move *Job time* to two seconds or more. A little less works too, because messages take time.',
+  solution: 'Set *Job time* to 2.5 s. 1.5 s works too, because messages take time.',
 };
 
 export const rescueDeadLetters: Goal = {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Goal } from '../../src/curriculum/goal.ts';
-import { getGoalRule, isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
+import { isGoalAttempt } from '../../src/features/lessons/goalAttempt.ts';
 import { getGoalScenario } from '../../src/features/lessons/stepRun.ts';
 import { playToVerdict } from '../../src/features/panels/playToVerdict.ts';
 import { isFault } from '../../src/playback/takeover.ts';
@@ -116,7 +116,8 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
 
   it('is met by its preset, which stops at that moment', () => {
     const shown = playToVerdict(world, preset);
-    const met = playToVerdict(world, shown.scenario, getGoalRule(world, goal));
+    // A preset may show a mistake first, so `missedWhen` doesn't apply.
+    const met = playToVerdict(world, shown.scenario, { when: goal.when, isJudgedAtEnd: goal.isTuned === true });
     expect(met.isRevealed).toBe(true);
     expect(met.atMicros).toBeLessThanOrEqual(shown.atMicros);
     // In wall time, so that "Show me" doesn't play on past its point.

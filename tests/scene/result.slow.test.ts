@@ -12,7 +12,7 @@ import { playGoal } from '../curriculum/support/playGoal.ts';
 import { workshops } from '../curriculum/support/workshops.ts';
 import { drawLegibly, getTexts, getWords, STAGES } from '../support/legibleResult.ts';
 import '../support/propertySeed.ts';
-import { addPresses, getStill, loadStillSources, readRuns, type Still } from '../support/stills.ts';
+import { addPresses, getStill, loadStillSources, readRuns, type Still, tuneByPresses } from '../support/stills.ts';
 
 const hasHighlight = ({ marks }: ResultDrawing) => marks.some(({ attributes }) => attributes.className === 'highlight');
 
@@ -58,8 +58,11 @@ for (const worldId of Object.keys(worldLoaders)) {
         if (source.evidence?.point) for (const drawing of drawings) expectPoint(still, drawing);
       };
       const presses = fc.array(press, { minLength: 1, maxLength: 8, size: 'max' });
+      const { scenario: start, goal } = source;
       fc.assert(
-        fc.property(presses, (some) => checkRun(addPresses(source.scenario, some))),
+        fc.property(presses, (some) =>
+          checkRun(goal.isTuned ? tuneByPresses(start, goal, some) : addPresses(start, some)),
+        ),
         { numRuns: 7 },
       );
       // Random presses need not win, so the goal's recorded solution is played too.

@@ -86,4 +86,12 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
       return { do: 'cut', from: 'leader', to: 'other-coordinators' };
     },
   },
+  {
+    id: 'timeout',
+    kind: 'parameter',
+    label: 'Timeout',
+    icon: 'pause',
+    sentence: 'How long a standby waits for a heartbeat before it takes over.',
+    parameter: 'failureTimeoutMs',
+  },
 ];

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { readChoice } from '../../../src/state/choices.ts';
+import { tuneTheTimeout } from '../../../src/worlds/leader-election/lesson/goals.ts';
 import { doEachJobOnce } from '../../../src/worlds/replicated-queue/lesson/choices.ts';
 import { duplicateAJob, electTwoLeaders } from '../../../src/worlds/replicated-queue/lesson/goals.ts';
 import { preset } from '../../features/panels/testSession.tsx';
@@ -26,7 +27,11 @@ import {
 } from './player.tsx';
 
 beforeAll(() =>
-  Promise.all([loadCatalogue('replicated-queue'), import('../../../src/app/playground/lessonComponents.ts')]),
+  Promise.all([
+    loadCatalogue('replicated-queue'),
+    loadCatalogue('leader-election'),
+    import('../../../src/app/playground/lessonComponents.ts'),
+  ]),
 );
 setUpPlayer();
 
@@ -119,6 +124,80 @@ describe('a goal', () => {
     openStep('partition', keys);
     await heading(preset('partition-3-2').question!);
     expect(getRun().scenario.script).toEqual(preset('partition-3-2').script);
+  });
+});
+
+describe('a row of values', () => {
+  it('acts on the run, starts it, and marks the current value', async () => {
+    openStep('partition');
+    await press('2 of 5');
+    expect(getRun().playing).toBe(true);
+    await panel().findByRole('button', { name: '2 of 5', pressed: true });
+    await skipToResult();
+    await panel().findByText('Goal met');
+  });
+});
+
+describe('a tuned goal', () => {
+  const value = (seconds: number) => panel().getByRole('button', { name: new RegExp(`^${seconds}\\ss$`) });
+  const getAttempts = () =>
+    within(panel().getByRole('table', { name: 'Latest attempts' }))
+      .getAllByRole('row')
+      .map((row) => [...row.children].map((cell) => cell.textContent.replace(/\s/g, ' ')));
+
+  async function openTuned(): Promise<void> {
+    open('lesson=03-leader-election&step=tune-timeout');
+    await findGoal(tuneTheTimeout.say);
+  }
+
+  async function tryValue(seconds: number): Promise<void> {
+    await userEvent.click(value(seconds));
+    await pressPrimary('Run it');
+    await skipToResult();
+  }
+
+  it('waits for *Run it*, locks its values during the run, and is judged only at its end', async () => {
+    await openTuned();
+    await userEvent.click(value(2.5));
+    expect(getRun().playing).toBe(false);
+    await pressPrimary('Run it');
+    // Both conditions hold from the failover on.
+    await playOn(() => getRun().viewMicros >= 22_000_000);
+    await userEvent.click(value(4));
+    expect(value(2.5)).toHaveAttribute('aria-pressed', 'true');
+    expect(getRun().playing).toBe(true);
+    await skipToResult();
+    await panel().findByText('Goal met');
+    await heading('The timeout trade-off');
+  });
+
+  it('keeps its values after a miss, lists the last two attempts, and helps after the second', async () => {
+    await openTuned();
+    await tryValue(1.5);
+    await waitFor(() => expect(getAttempts()).toEqual([['1.5 s', 'Missed: 3 false alarms', 'Met: 1.3 s failover']]));
+    expect(value(1.5)).toHaveAttribute('aria-pressed', 'true');
+    expect(getPanel()).not.toHaveTextContent(/Hint:|plain heartbeats/);
+    await tryValue(4);
+    await expectPrimary('Show me');
+    expect(getPanel()).toHaveTextContent(tuneTheTimeout.hint);
+    await tryValue(2);
+    await expectPrimary('Show me');
+    expect(getAttempts()).toEqual([
+      ['4 s', 'Met: 0 false alarms', 'Missed: 3.7 s failover'],
+      ['2 s', 'Missed: 1 false alarm', 'Met: 1.9 s failover'],
+    ]);
+    await tryValue(2.5);
+    await panel().findByText('Goal met');
+    reload();
+    await panel().findByText('Goal met');
+  });
+
+  it('doesn’t count a value that is set during the run', async () => {
+    await openTuned();
+    await pressPrimary('Run it');
+    await playOn(() => getRun().viewMicros >= 14_000_000);
+    act(() => getRun().setParameter('failureTimeoutMs', 1_500));
+    await heading('Your changed run');
   });
 });
 

@@ -58,3 +58,21 @@ test('on a phone, a learner misses a goal, meets it, picks a wrong fix and then 
   await primaryButton(page).getByText('Next').waitFor();
   expect(await getHorizontalOverflow(page)).toBe(0);
 });
+
+test('on a phone, a tuned goal’s values stay in their place from the text to the hint', async ({ open }) => {
+  const { page } = await open('#/learn/03-leader-election?step=tune-timeout', PHONE);
+  const value = panel(page).getByRole('button', { name: /^3\ss$/ });
+  await value.tap();
+  const box = await value.boundingBox();
+  expect(Math.min(box!.width, box!.height)).toBeGreaterThanOrEqual(44);
+  for (const next of ['Run it', 'Show me']) {
+    await tapPrimary(page, 'Run it');
+    await primaryButton(page).getByText('Skip to the result').waitFor();
+    expect(await value.boundingBox()).toEqual(box);
+    expect(await page.getByRole('slider').count()).toBe(0);
+    await tapPrimary(page, 'Skip to the result');
+    await primaryButton(page).getByText(next).waitFor();
+    expect(await value.boundingBox()).toEqual(box);
+  }
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+});

@@ -87,6 +87,32 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   expect(kept.match(/1 bet on it/g)).toHaveLength(2);
 });
 
+test('each phone tunes a goal in its own runs, and follows the wall’s solution', async ({ room }) => {
+  const { wall, phones, openStep, click } = await openRoom(room);
+  const [first, second] = phones;
+  async function tryValue(phone: typeof first, name?: RegExp): Promise<void> {
+    if (name) await panel(phone).getByRole('button', { name }).tap();
+    await primaryButton(phone).getByText('Run it').tap();
+    await primaryButton(phone).getByText('Skip to the result').tap();
+  }
+  await openStep('tune-timeout', '03-leader-election');
+  await panel(wall).getByText('0 of 2 have done it').waitFor();
+  await tryValue(second);
+  await panel(second)
+    .getByText(/5\.7\ss failover/)
+    .waitFor();
+  await tryValue(first, /^2\ss$/);
+  await panel(first).getByText('1 false alarm').waitFor();
+  await tryValue(first, /^2\.5\ss$/);
+  await panel(wall).getByText('1 of 2 has done it').waitFor();
+
+  await click('Show a solution');
+  await click('Skip to the result');
+  for (const page of [wall, ...phones])
+    await panel(page).getByRole('heading', { name: 'The timeout trade-off' }).waitFor();
+  await expectSameRun(wall, phones);
+});
+
 test('each phone tries a goal, and the wall runs a choice’s options by their votes', async ({ room }) => {
   const { wall, phones, openStep, click } = await openRoom(room);
   const [first, second] = phones;

@@ -6,7 +6,7 @@ type Attempts = { readonly [name: string]: readonly Press[] };
 /** By `<workshop>/<step>`. Every goal needs a solution. `misses` are the decoys and near misses. */
 export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Attempts; readonly misses: Attempts } } = {
   '01-work-queues/worker-dies': {
-    solutions: { 'killing a busy worker': [[5_000, 'kill-worker']] },
+    solutions: { 'killing a busy worker': [[5_000, 'kill-worker']], 'a late kill': [[24_000, 'kill-worker']] },
     misses: {},
   },
   '01-work-queues/retry-at-once': {
@@ -38,13 +38,24 @@ export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Att
         [12_000, 'redrive'],
       ],
     },
-    misses: { 'a redrive alone': [[10_000, 'redrive']], 'the fix alone': [[10_000, 'deploy-fix']] },
+    misses: {
+      'a redrive alone': [[10_000, 'redrive']],
+      'the fix alone': [[10_000, 'deploy-fix']],
+      'a redrive, then the fix': [
+        [10_000, 'redrive'],
+        [12_000, 'deploy-fix'],
+      ],
+      'a fix just after the redrive': [
+        [10_000, 'redrive'],
+        [10_800, 'deploy-fix'],
+      ],
+    },
   },
   '02-sharing-work/overload': {
     solutions: {
       'a limit of 4': [[6_000, 'limit', 4]],
       'a limit of 8': [[6_000, 'limit', 8]],
-      'a late limit of 8': [[15_000, 'limit', 8]],
+      'a late limit of 8': [[10_000, 'limit', 8]],
     },
     misses: { 'a limit of 1': [[6_000, 'limit', 1]], 'a limit of 16': [[6_000, 'limit', 16]] },
   },
@@ -57,6 +68,15 @@ export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Att
       ],
     },
     misses: { 'a kill': [[3_000, 'kill-leader']] },
+  },
+  '03-leader-election/tune-timeout': {
+    solutions: { '2.5 s': [[0, 'timeout', 2_500]] },
+    misses: {
+      '1.5 s': [[0, 'timeout', 1_500]],
+      '2 s': [[0, 'timeout', 2_000]],
+      '3 s': [[0, 'timeout', 3_000]],
+      '4 s': [[0, 'timeout', 4_000]],
+    },
   },
   '03-leader-election/pause': {
     solutions: {

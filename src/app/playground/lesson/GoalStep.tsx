@@ -155,6 +155,8 @@ function Attempt(props: AttemptProps) {
   const canSkip = goal.isTuned ? phase === 'run' : hasActed && !rule.isUntimed;
   function getPrimary(): PanelAction | undefined {
     const hasNewValues = phase === 'read' ? hasActed : tuning.hasChanges;
+    // The same values would only miss again.
+    if (canTune && isMissed && hasHint && !hasNewValues && !isProjected) return { ...help, isQuiet: true };
     if (canTune && (hasNewValues || !isProjected))
       return { label: 'Run it', icon: <PlayIcon size={18} />, onPress: isMissed ? tuning.runAgain : playback.toggle };
     // A clicker can't press the goal's controls.
@@ -179,9 +181,11 @@ function Attempt(props: AttemptProps) {
   }
   const showsVerdict = phase === 'verdict' && !showsTimeline && !canTune;
   /** On a phone, the run's caption takes the place of the step's text. A run that waits for each press needs none. */
-  const showsCaption = showsTimeline && goal.playsForMs === undefined;
+  const showsCaption = showsTimeline && !canTune && goal.playsForMs === undefined;
   const showsMisses = misses.length > 0 && !showsCaption;
   const showsText = !showsCaption && !showsMisses && !(hasHint && isPhone);
+  const canChooseValues = canTune && (!isFollowing || isRoomTrying);
+  const isLocked = goal.isTuned ? !canChooseValues : isPressPlaying;
   const hasHelpLink = isProjected ? !hasHint : canSkip;
   usePanelControls({
     layout: showsCaption ? 'goal' : 'text',
@@ -208,7 +212,7 @@ function Attempt(props: AttemptProps) {
               {hasHint && !(goal.isTuned && showsCaption) && hint}
             </p>
           </div>
-          {showsMisses && <FailedAttempts goal={goal} attempts={misses.slice(hasHint ? -1 : -2)} />}
+          {showsMisses && <FailedAttempts goal={goal} attempts={misses.slice(-2)} />}
           {showsText && (
             <div className={textStyles.prose}>
               {live?.role === 'presenter' && phase === 'read' ? (
@@ -219,13 +223,7 @@ function Attempt(props: AttemptProps) {
             </div>
           )}
           {live?.role === 'presenter' && <live.GoalCount />}
-          {(canAct || isRoomTrying) && (
-            <GoalControls
-              goal={goal}
-              tuning={goal.isTuned && tuning}
-              isLocked={goal.isTuned ? !canTune : isPressPlaying}
-            />
-          )}
+          {(canAct || isRoomTrying) && <GoalControls goal={goal} tuning={goal.isTuned && tuning} isLocked={isLocked} />}
           {hasHelpLink && !isPhone && !isFollowing && (
             <div className={textStyles.links}>
               <PanelLink onPress={help.onPress}>{help.label}</PanelLink>

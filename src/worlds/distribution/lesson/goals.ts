@@ -8,5 +8,5 @@ export const answerInTime: Goal = {
   when: [{ figure: 'inTime', min: 30 }],
   missed: 'Fewer than 30 jobs were answered in time.',
   hint: 'Accept only as many jobs as the workers can finish before the clients time out. Act early.',
-  solution: 'Set *Concurrency limit* to 4 or 8, within the first 15 seconds.',
+  solution: 'Set *Concurrency limit* to 4 or 8, within the first 10 seconds.',
 };

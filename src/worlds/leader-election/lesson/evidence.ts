@@ -44,6 +44,12 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'lateHeartbeat',
   ]),
   'timeout-too-long': show('leaderless', 'Somebody always led.', ['leader', 'heartbeat', 'silence']),
+  'tune-timeout-scripted': {
+    form: 'lanes',
+    rows: 'process',
+    kinds: [...FAULTS, 'leader', 'heartbeat', 'lateHeartbeat', 'falseAlarm', 'silence'],
+    title: 'Only the crashed leader was replaced.',
+  },
   'one-way-cut': failover,
   'one-way-cut-back': failover,
   'drift-offset': gap,

@@ -1,4 +1,5 @@
 import type { Goal } from '../../../curriculum/goal.ts';
+import { formatCounted, formatLongDurationMs } from '../../../format/format.ts';
 
 export const assignJobsTwice: Goal = {
   say: 'Get the same jobs assigned twice.',
@@ -8,6 +9,29 @@ export const assignJobsTwice: Goal = {
   missed: 'No two leaders assigned the same jobs for long.',
   hint: 'It takes two leaders. A standby must take over while the old one still works.',
   solution: 'Press *Cut its links to the standbys*, and wait. Killing the leader only replaces it.',
+};
+
+export const tuneTheTimeout: Goal = {
+  // A limit in seconds would name the winning button.
+  say: 'Find the shortest timeout that never replaces a healthy leader.',
+  start: { parameters: { failureTimeoutMs: 6_000 }, actions: ['timeout'] },
+  commands: [{ do: 'set', parameter: 'failureTimeoutMs' }],
+  values: { timeout: [1_500, 2_000, 2_500, 3_000, 4_000, 6_000] },
+  isTuned: true,
+  attemptText: {
+    formatValues: formatLongDurationMs,
+    figures: {
+      falseSuspicions: { format: (count) => formatCounted(count, 'false alarm') },
+      leaderlessLastMs: { format: (ms) => `${formatLongDurationMs(ms)} failover`, absent: 'no leader' },
+    },
+  },
+  when: [
+    { figure: 'falseSuspicions', max: 0 },
+    { figure: 'leaderlessLastMs', max: 2_500 },
+  ],
+  missed: 'A healthy leader was replaced, or the failover was too slow.',
+  hint: 'Find the longest silence of the healthy leader.',
+  solution: 'Set *Timeout* to 2.5 s, and press *Run it*. The healthy leader’s longest silence is just below that.',
 };
 
 export const landAStaleWrite: Goal = {

@@ -90,6 +90,13 @@ const texts: Verdicts = {
     say: 'A short timeout replaces healthy leaders. A long one keeps jobs waiting after a crash. There is no right number. There is a choice between two mistakes.',
     settings: failureTimeout,
   },
+  'tune-timeout-scripted': {
+    result: LEADERLESS,
+    tone: 'good',
+    concept: 'The timeout trade-off',
+    say: 'A short timeout replaces healthy leaders, and a long one keeps jobs waiting. This one fits today’s delays. One longer delay would still fool the [failure detector](failure-detection).',
+    settings: failureTimeout,
+  },
   'one-way-cut': {
     result: LEADERLESS,
     tone: 'good',

@@ -14,21 +14,19 @@ const longMs = 9_000;
 const delayedAtMs = [4_000, 8_000, 12_000];
 const delayMs = 1_200;
 
-const delays = delayedAtMs.map(
-  (atMs): ScenarioEntry<LeaderElection> => ({
-    atMs,
-    do: 'delay',
-    kind: 'heartbeat' satisfies ElectionMessage['kind'],
-    from: 'leader',
-    byMs: delayMs,
-  }),
-);
+const delayHeartbeat = (atMs: number, byMs: number): ScenarioEntry<LeaderElection> => ({
+  atMs,
+  do: 'delay',
+  kind: 'heartbeat' satisfies ElectionMessage['kind'],
+  from: 'leader',
+  byMs,
+});
 
 export const timeoutTooShort = leaderElectionScenario('timeout-too-short', {
   title: 'A short timeout',
   watch: 'Watch the late heartbeats.',
   parameters: { ...twoCoordinators, failureTimeoutMs: shortMs },
-  script: delays,
+  script: delayedAtMs.map((atMs) => delayHeartbeat(atMs, delayMs)),
   headline: 'suspicions',
   panels: ['leadership', 'charts', 'promises', 'log'],
   shownWhen: { figure: 'failovers', min: 3 },
@@ -72,5 +70,36 @@ export const timeoutTooLong = leaderElectionScenario('timeout-too-long', {
     { figure: 'leaderlessLastMs', atMs: 18_000, min: 8_000, max: 10_000 },
     { figure: 'falseSuspicions', atMs: 18_000, max: 0 },
     { figure: 'failovers', atMs: 18_000, min: 1, max: 1 },
+  ],
+});
+
+/** The solution of a goal, which chooses the timeout before the run begins. */
+export const tuneTimeoutScripted = leaderElectionScenario('tune-timeout-scripted', {
+  title: 'How long to wait',
+  watch: 'Watch the standby’s ring.',
+  parameters: { ...twoCoordinators, failureTimeoutMs: 2_500 },
+  script: [
+    delayHeartbeat(4_000, 600),
+    delayHeartbeat(8_000, 1_400),
+    delayHeartbeat(12_000, 900),
+    { atMs: 16_500, do: 'crash', target: 'leader' },
+  ],
+  opensAtMs: 0,
+  untilMs: 24_000,
+  speed: 2,
+  panels: ['leadership', 'charts', 'log'],
+  question: 'Three heartbeats come late, and then the leader crashes. When does the standby take over?',
+  answers: [
+    { text: 'At the first late heartbeat.' },
+    {
+      text: 'Only after the crash.',
+      right: true,
+      because: 'The timeout is just longer than the healthy leader’s longest silence.',
+    },
+    { text: 'At the third late heartbeat.' },
+  ],
+  expects: [
+    { figure: 'falseSuspicions', atMs: 24_000, max: 0 },
+    { figure: 'leaderlessLastMs', atMs: 24_000, min: 2_100, max: 2_300 },
   ],
 });

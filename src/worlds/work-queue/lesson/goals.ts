@@ -2,10 +2,14 @@ import type { Goal } from '../../../curriculum/goal.ts';
 
 export const deliverAJobTwice: Goal = {
   say: 'Get one job delivered twice.',
-  start: { script: [], untilMs: 30_000, actions: ['kill-worker'] },
+  start: { script: [], opensAtMs: 5_000, untilMs: 30_000, actions: ['kill-worker'] },
   commands: [{ do: 'crash' }],
-  when: [{ figure: 'retries', min: 1 }],
-  missed: 'No job was delivered a second time.',
+  // A job that is sent to a crashed idle worker is delivered again too, but the verdict is about a busy one.
+  when: [
+    { figure: 'interrupted', min: 1 },
+    { figure: 'retries', min: 1 },
+  ],
+  missed: 'No interrupted job was delivered a second time.',
   hint: 'Kill a worker while it has a job, and leave another one alive. Then watch that job’s ring.',
   solution: 'Press *Kill a worker* while one is busy, and wait for the visibility timeout.',
 };
@@ -36,7 +40,9 @@ export const rescueDeadLetters: Goal = {
   start: { script: [], opensAtMs: 8_500, actions: ['redrive', 'deploy-fix'] },
   commands: [{ do: 'redrive' }, { do: 'set', parameter: 'poisonMended' }],
   when: [{ figure: 'completions', min: 14 }],
-  missed: 'Some jobs were never done.',
+  // The two jobs have failed three times each when the run opens.
+  missedWhen: { figure: 'failures', min: 7 },
+  missed: 'The two jobs failed again, or were never sent back.',
   hint: 'A dead letter fails again for the same reason, and never returns by itself.',
   solution: 'Press *Deploy the fix*, and then *Redrive*. Neither works alone.',
 };

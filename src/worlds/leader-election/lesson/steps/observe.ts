@@ -1,6 +1,6 @@
 import type { RunStep, Step } from '../../../../curriculum/step.ts';
 import { refuseStaleWrites, tolerateASlowClock } from '../choices.ts';
-import { landAStaleWrite } from '../goals.ts';
+import { landAStaleWrite, tuneTheTimeout } from '../goals.ts';
 import { checkIsEnough, clocksDiffer, silence, twoCrowns, whyWait } from './questions.ts';
 
 const checkFirst: RunStep = {
@@ -12,6 +12,30 @@ const checkFirst: RunStep = {
   sections: ['check-before-write'],
   say: 'This leader asks the lock service before each write. Soon it is paused. Watch storage when it resumes.',
   notes: 'It is the race condition of Workshop 1 again, also known as time of check to time of use (TOCTOU).',
+};
+
+const shortTimeout: RunStep = {
+  kind: 'run',
+  id: 'short-timeout',
+  title: 'A short timeout',
+  preset: 'timeout-too-short',
+  minutes: 2.5,
+  sections: ['timeout-too-short'],
+  say: `Why not wait less? To see the timeout alone, go back to plain heartbeats, one a second. The standby takes over after only {failureTimeoutMs} of silence.
+
+Nobody crashes, but a few heartbeats are late.`,
+};
+
+const longTimeout: RunStep = {
+  kind: 'run',
+  id: 'long-timeout',
+  title: 'A long timeout',
+  preset: 'timeout-too-long',
+  minutes: 2.5,
+  sections: ['timeout-too-long'],
+  say: `So wait longer: with a timeout of {failureTimeoutMs}, those late heartbeats would change nothing.
+
+But this time the leader really crashes. Watch the workers.`,
 };
 
 export const observe: readonly Step[] = [
@@ -30,25 +54,13 @@ export const observe: readonly Step[] = [
   },
   {
     kind: 'run',
-    id: 'short-timeout',
-    title: 'A short timeout',
-    preset: 'timeout-too-short',
-    minutes: 2.5,
-    sections: ['timeout-too-short'],
-    say: `Why not wait less? To see the timeout alone, go back to plain heartbeats, one a second. The standby takes over after only {failureTimeoutMs} of silence.
-
-Nobody crashes, but a few heartbeats are late.`,
-  },
-  {
-    kind: 'run',
-    id: 'long-timeout',
-    title: 'A long timeout',
-    preset: 'timeout-too-long',
-    minutes: 2.5,
-    sections: ['timeout-too-long'],
-    say: `So wait longer: with a timeout of {failureTimeoutMs}, those late heartbeats would change nothing.
-
-But this time the leader really crashes. Watch the workers.`,
+    id: 'tune-timeout',
+    title: 'How long to wait',
+    preset: 'tune-timeout-scripted',
+    minutes: 5,
+    say: 'Back to plain heartbeats, one a second. Some will come late, and then the leader will crash. After how much silence should the standby take over?',
+    goal: tuneTheTimeout,
+    replaces: [shortTimeout, longTimeout],
     notes: 'A lease is such a timeout too. Ask which of the two mistakes costs more in their own system.',
     more: [
       {

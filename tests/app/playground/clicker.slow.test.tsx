@@ -9,10 +9,10 @@ import { expectPrimary, getRun, open, panel, press, setUpPlayer } from './player
 setUpPlayer();
 afterEach(() => document.documentElement.removeAttribute('data-theme'));
 
-async function openOnProjector(step: string): Promise<void> {
+async function openOnProjector(step: string, lesson = '04-consensus'): Promise<void> {
   document.documentElement.dataset.theme = 'projector';
   setLessonClock(NO_CLOCK);
-  open(`lesson=04-consensus&step=${step}&theme=projector`);
+  open(`lesson=${lesson}&step=${step}&theme=projector`);
   // The code that listens for the clicker loads on demand, and then also keeps the clock.
   await waitFor(() => expect(getLessonClock().step).toBe(step));
 }
@@ -41,4 +41,14 @@ test('Page Down leads on after the trainer has missed a goal', async () => {
   await panel().findByText('Not yet');
   await pageDown('Show a solution', SKIP);
   await expectPrimary('Choose a fix');
+});
+
+test('Page Down runs the value that the trainer has chosen for a tuned goal, and otherwise its solution', async () => {
+  await openOnProjector('tune-timeout', '03-leader-election');
+  await expectPrimary('Show a solution');
+  await press(/^2\ss$/);
+  await pageDown('Run it', SKIP);
+  await panel().findByText('1 false alarm');
+  await pageDown('Show a solution', SKIP);
+  await expectPrimary('Next');
 });

@@ -97,10 +97,13 @@ test('each phone tunes a goal in its own runs, and follows the wall’s solution
   }
   await openStep('tune-timeout', '03-leader-election');
   await panel(wall).getByText('0 of 2 have done it').waitFor();
+  const getControlsBox = () => panel(second).getByRole('group', { name: 'Timeout' }).boundingBox();
+  const boxWhileFollowing = await getControlsBox();
   await tryValue(second);
   await panel(second)
     .getByText(/5\.7\ss failover/)
     .waitFor();
+  expect(await getControlsBox()).toEqual(boxWhileFollowing);
   await tryValue(first, /^2\ss$/);
   await panel(first).getByText('1 false alarm').waitFor();
   await tryValue(first, /^2\.5\ss$/);

@@ -14,6 +14,7 @@ import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { createLink } from '../../src/state/links.ts';
 import { openLink } from '../../src/state/openLink.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+import { deliverAJobTwice } from '../../src/worlds/work-queue/lesson/goals.ts';
 import { GOAL_ATTEMPTS, type Press } from './support/goalAttempts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { playGoal } from './support/playGoal.ts';
@@ -52,6 +53,13 @@ function arbitraryPresses(world: World, goal: Goal, start: Scenario): fc.Arbitra
 
 it('has recorded attempts for exactly the goals that exist', () => {
   expect(goals.map(({ name }) => name).sort()).toEqual(Object.keys(GOAL_ATTEMPTS).sort());
+});
+
+it('doesn’t count the redelivery of a job that was sent to a crashed idle worker', () => {
+  const script = [{ atMs: 1_000, do: 'crash', target: 'idle-worker' }];
+  const run = { ...getPreset('worker-dies'), untilMs: 30_000, script };
+  const { isRevealed, metrics } = playToVerdict(getPresetWorld('worker-dies'), run, { when: deliverAJobTwice.when });
+  expect([isRevealed, metrics?.get('retries')?.value]).toEqual([false, 1]);
 });
 
 describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {

@@ -9,6 +9,8 @@ type Places = {
   readonly shown: LessonPlace | undefined;
   /** What the wall's panel shows, on a participant's page. */
   readonly presented: Position | undefined;
+  /** When the verdict in the panel appeared, by `performance.now()`. */
+  readonly verdictShownAtMs?: number | undefined;
 };
 
 export const usePositionStore = create<Places>(() => ({ shown: undefined, presented: undefined }));

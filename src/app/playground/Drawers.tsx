@@ -1,6 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import { useIsPlainWall } from '../../features/lessons/wallContext.ts';
 import type { DrawerId, OpenDrawer } from '../../features/panels/drawerStore.ts';
 import { type Drawer, EDITOR_DRAWER, getDrawers } from '../../features/panels/drawers.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
@@ -88,6 +89,7 @@ export function ExploreButton({
 export function Drawers({ isPhone, opened, onOpen, sessions, panelsHeader, slot }: DrawersProps) {
   const world = useSession((state) => state.world);
   const hasDesk = useSession((state) => state.hasDesk);
+  const isPlainWall = useIsPlainWall();
   const isViolated = useIsViolated(sessions);
   const sheet = useRef<HTMLDivElement>(null);
   const [isExpanded, setExpanded] = useState(false);
@@ -146,7 +148,7 @@ export function Drawers({ isPhone, opened, onOpen, sessions, panelsHeader, slot 
     <div
       ref={sheet}
       className={isPhone ? cx(styles.sheet, isExpanded && styles.expanded) : styles.sidebar}
-      hidden={(isPhone || hasDesk) && !current}
+      hidden={(isPhone || hasDesk || isPlainWall) && !current}
     >
       <nav ref={rail} className={styles.rail} aria-label="Drawers">
         {drawers.map(({ id, label, icon }) => {

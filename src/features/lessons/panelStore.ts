@@ -12,6 +12,8 @@ export type PanelAction = {
   readonly isEnterOnly?: boolean;
   /** Drawn as a secondary button, because the user should try something else first. */
   readonly isQuiet?: boolean;
+  /** It follows the last step. A clicker doesn't press it, so that one press too many can't end the workshop. */
+  readonly leavesLesson?: boolean;
   readonly isDisabled?: boolean;
   readonly onPress: () => void;
 };

@@ -18,7 +18,7 @@ export function GoalCount() {
   return (
     <div className={styles.goalCount}>
       <p role="status">
-        <strong>{met}</strong> {`of ${total} ${met === 1 ? 'has' : 'have'} done it`}
+        On your phone: <strong>{met}</strong> {`of ${total} ${met === 1 ? 'has' : 'have'} done it`}
       </p>
       {total <= MAX_DOTS && (
         <div className={styles.dots} aria-hidden="true">

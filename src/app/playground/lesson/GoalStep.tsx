@@ -215,11 +215,7 @@ function Attempt(props: AttemptProps) {
           {showsMisses && <FailedAttempts goal={goal} attempts={misses.slice(-2)} />}
           {showsText && (
             <div className={textStyles.prose}>
-              {live?.role === 'presenter' && phase === 'read' ? (
-                <p>Try it on your phone.</p>
-              ) : (
-                <StepText step={step} scenario={start} text={step.say} />
-              )}
+              <StepText step={step} scenario={start} text={step.say} />
             </div>
           )}
           {live?.role === 'presenter' && <live.GoalCount />}

@@ -86,7 +86,8 @@ export function useStepMoves(
   const isFixNext = next !== undefined && next === fix && !isChoiceNext;
 
   function getNext(): PanelAction {
-    if (next === undefined) return leaveDetour ? { label: BACK_TO_STEP, onPress: leaveDetour } : finish;
+    if (next === undefined)
+      return leaveDetour ? { label: BACK_TO_STEP, onPress: leaveDetour } : { ...finish, leavesLesson: true };
     const label = isChoiceNext ? 'Choose a fix' : isFixNext ? FIX_LABEL : 'Next';
     return { label, leadsOn: true, onPress: () => goTo(next) };
   }

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { getPanelButton, usePanelStore } from '../../../features/lessons/panelStore.ts';
+import { useIsPlainWall } from '../../../features/lessons/wallContext.ts';
 import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
 import { Button, ChevronDownIcon, ChevronLeftIcon, ChevronRightIcon, cx, IconButton } from '../../../ui/index.ts';
 import styles from './Panel.module.css';
@@ -23,6 +24,8 @@ export type PanelProps = {
   readonly controls: ReactNode;
   /** Further buttons, at the start of the row. */
   readonly tools: ReactNode;
+  /** Set on a wall, where *Tools* shows and hides the controls that the room doesn't need. */
+  readonly onToggleTools?: (() => void) | undefined;
 };
 
 const setDetailsSlot = (slot: HTMLElement | null) => usePanelDetails.setState({ slot });
@@ -36,6 +39,7 @@ export function Panel(props: PanelProps) {
     usePanelStore.setState({ uncover: { label: 'Back to the guide', onPress: () => uncover() } });
     return () => usePanelStore.setState({ uncover: undefined });
   }, [isCovered]);
+  const isPlainWall = useIsPlainWall();
   const state = usePanelStore();
   const details = usePanelDetails();
   const showsDetails = details.isOpen && !isCovered;
@@ -85,6 +89,11 @@ export function Panel(props: PanelProps) {
             icon={back.icon ?? <ChevronLeftIcon size={20} />}
             onClick={back.onPress}
           />
+        )}
+        {props.onToggleTools && (
+          <Button kind="quiet" aria-pressed={!isPlainWall} onClick={props.onToggleTools}>
+            Tools
+          </Button>
         )}
         {hasToggle && (
           <Button

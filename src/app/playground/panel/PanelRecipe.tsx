@@ -1,3 +1,4 @@
+import { useIsPlainWall } from '../../../features/lessons/wallContext.ts';
 import { LazyRecipe } from '../../../features/recipes/LazyRecipe.tsx';
 import type { RecipeSource } from '../../../features/recipes/RecipeView.tsx';
 import { useIsPhone } from '../../../ui/index.ts';
@@ -9,6 +10,7 @@ type PanelRecipeProps = { readonly source: RecipeSource; readonly isFolded?: boo
 export function PanelRecipe({ source, isFolded = false }: PanelRecipeProps) {
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
+  if (useIsPlainWall()) return null;
   const opens = isProjected ? 'dialog' : isPhone || isFolded ? 'onPress' : 'atOnce';
   return <LazyRecipe key={'topic' in source ? source.topic : source.recipe} source={source} opens={opens} />;
 }

@@ -1,11 +1,11 @@
+import { useIsPlainWall } from '../../../features/lessons/wallContext.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import { useIsProjected } from '../useIsProjected.ts';
 
 /** Whether a verdict shows only its essentials. A lesson's does on a phone and on the wall, where it must not scroll. */
 export function useIsVerdictShort(): boolean {
   const isInLesson = usePositionStore(({ shown }) => Boolean(shown?.lesson));
   const isPhone = useIsPhone();
-  const isProjected = useIsProjected();
-  return isInLesson && (isPhone || isProjected);
+  const isPlainWall = useIsPlainWall();
+  return isPlainWall || (isInLesson && isPhone);
 }

@@ -1,4 +1,4 @@
-import { useEffect, useReducer, useState } from 'react';
+import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { transition } from 'xstate';
 import type { Phase } from '../../../curriculum/step.ts';
 import { findAwaitedAction } from '../../../features/panels/actions.ts';
@@ -105,5 +105,12 @@ export function useRunPhase(firstPhase: 'read' | 'bet', rule?: VerdictRule): Run
     setLastFollowed(followedPhase);
     if (followedPhase === 'read' || followedPhase === 'bet') send({ type: 'restart', phase: followedPhase });
   }
-  return { phase: followedPhase ?? value, finished, openBet: () => send({ type: 'openBet' }) };
+  const phase = followedPhase ?? value;
+  // A layout effect, so that no key can arrive between the verdict's primary button and its timestamp.
+  useLayoutEffect(() => {
+    if (phase !== 'verdict') return;
+    usePositionStore.setState({ verdictShownAtMs: performance.now() });
+    return () => usePositionStore.setState({ verdictShownAtMs: undefined });
+  }, [phase]);
+  return { phase, finished, openBet: () => send({ type: 'openBet' }) };
 }

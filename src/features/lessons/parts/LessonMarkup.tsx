@@ -5,6 +5,7 @@ import { parseValueReference } from '../../../curriculum/scenarioValue.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { usePreset } from '../../../state/useCatalogue.ts';
 import { lazyComponent } from '../../../ui/index.ts';
+import { useIsPlainWall } from '../wallContext.ts';
 import { InlineCode } from './InlineCode.tsx';
 import styles from './parts.module.css';
 
@@ -100,6 +101,7 @@ function Placeholder({
 /** A glossary term that shows its definition in a popover, with a link to the full entry. */
 function Concept({ id, children }: { readonly id: string; readonly children: ReactNode }) {
   const [anchor, setAnchor] = useState<HTMLButtonElement>();
+  if (useIsPlainWall()) return <strong>{children}</strong>;
   return (
     <>
       <button

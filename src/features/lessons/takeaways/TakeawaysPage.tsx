@@ -1,13 +1,15 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
 import { createPortal } from 'react-dom';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Button, DownloadIcon } from '../../../ui/index.ts';
+import { LiveNotesContext } from '../../presenter/notesContext.ts';
 import { Fold } from '../../recipes/Fold.tsx';
 import { RecipeCode, RecipeView } from '../../recipes/RecipeView.tsx';
 import { StackSwitch } from '../../recipes/StackSwitch.tsx';
 import { useTechStack } from '../../recipes/techStackStore.ts';
+import { useIsPlainWall } from '../wallContext.ts';
 import { collectTakeaways, type FixSection, type Mistake, type Takeaways, type TakeawaysSource } from './collect.ts';
 import { getFixesHeading, HEADINGS, LINK_LABEL, toMarkdown } from './markdown.ts';
 import styles from './Takeaways.module.css';
@@ -21,6 +23,7 @@ type TakeawaysPageProps = TakeawaysSource & {
 export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPageProps) {
   const stack = useTechStack();
   const siteUrl = getPermanentUrl('', useLiveSession());
+  const isPlainWall = useIsPlainWall();
   const takeaways = collectTakeaways(source, isPrivate);
   const { title, checklist, sections } = takeaways;
   // The playground fills one screen and scrolls inside, so the printer gets a plain copy instead.
@@ -44,6 +47,22 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
       <PersonalSections {...takeaways} />
     </article>
   );
+  if (isPlainWall)
+    return (
+      <div className={styles.summary} data-second-column="">
+        <Section heading={HEADINGS.fixes}>
+          <ul>
+            {sections
+              .flatMap(({ fixes }) => fixes)
+              .map(({ say }) => (
+                <li key={say}>{say}</li>
+              ))}
+          </ul>
+        </Section>
+        <KeepWorkshopButton />
+        {createPortal(printout, document.body)}
+      </div>
+    );
   return (
     <div className={styles.page}>
       <div className={styles.tools}>
@@ -55,6 +74,7 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
           <CopyButton size="small" text={toMarkdown(takeaways, { stack, siteUrl })}>
             Copy as Markdown
           </CopyButton>
+          <KeepWorkshopButton size="small" />
         </div>
         {stack === undefined && <p className={styles.muted}>Choose a stack first, or your copy has no code.</p>}
       </div>
@@ -72,6 +92,17 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
       <PersonalSections {...takeaways} />
       {createPortal(printout, document.body)}
     </div>
+  );
+}
+
+/** Only the presenter of a live session has a record to save. */
+function KeepWorkshopButton({ size }: { readonly size?: 'small' }) {
+  const liveNotes = useContext(LiveNotesContext);
+  if (liveNotes === undefined) return null;
+  return (
+    <Button size={size} icon={<DownloadIcon />} onClick={() => liveNotes.execute({ do: 'keep' })}>
+      Keep this workshop
+    </Button>
   );
 }
 

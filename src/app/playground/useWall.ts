@@ -1,0 +1,35 @@
+import { useState } from 'react';
+import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
+import { useIsPlaying } from '../../features/panels/useSession.ts';
+import { useStepState } from '../../state/lessonPosition.ts';
+import { usePositionStore } from '../../state/positionStore.ts';
+
+type WallLayout = {
+  /** The page shows only what the room needs. */
+  readonly isPlain: boolean;
+  readonly hidesTransport: boolean;
+  readonly hidesCaption: boolean;
+  readonly toggleTools: () => void;
+};
+
+/** What a projected lesson hides. *Tools* shows everything until the next step, and so does an open drawer. */
+export function useWall(isWall: boolean, hasDrawer: boolean): WallLayout {
+  const step = usePositionStore(({ shown }) => isWall && `${shown?.lesson} ${shown?.step}`);
+  const phase = usePositionStore(({ shown }) => isWall && shown?.phase);
+  const isPlaying = useIsPlaying();
+  const isExerciseRun = useStepState()?.isOwnRun === true;
+  const [tools, setTools] = useState({ step, isShown: false });
+  if (tools.step !== step) setTools({ step, isShown: false });
+
+  const isPlain = isWall && !tools.isShown && !hasDrawer;
+  const isWatching = phase === 'run' || isPlaying || isExerciseRun;
+  return {
+    isPlain,
+    hidesTransport: isPlain && !isWatching,
+    hidesCaption: isPlain && !isWatching && phase === 'verdict',
+    toggleTools() {
+      setTools({ step, isShown: isPlain });
+      setOpenDrawer(undefined);
+    },
+  };
+}

@@ -185,6 +185,17 @@ export async function goToStep(page: Page, name: RegExp): Promise<void> {
   await page.getByRole('menuitemradio', { name }).click();
 }
 
+/** Shows the controls that a projected lesson hides, until its next step. */
+export const showTools = (wall: Page): Promise<void> =>
+  wall.getByRole('button', { name: 'Tools', exact: true, pressed: false }).click();
+
+/** Presses the clicker once the primary button has this label, and any verdict has stood for the second that it must. */
+export async function pressPageDown(wall: Page, label: string): Promise<void> {
+  await primaryButton(wall).getByText(label).waitFor();
+  if ((await wall.locator('[data-verdict]').count()) > 0) await wall.waitForTimeout(1_000);
+  await wall.keyboard.press('PageDown');
+}
+
 /** Selects a view from the menu in a phone's toolbar. */
 export async function tapView(page: Page, name: 'Picture' | 'Messages' | 'States'): Promise<void> {
   await button(page, 'The stage shows').tap();

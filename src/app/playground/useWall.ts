@@ -7,8 +7,8 @@ import { usePositionStore } from '../../state/positionStore.ts';
 type WallLayout = {
   /** The page shows only what the room needs. */
   readonly isPlain: boolean;
-  readonly hidesTransport: boolean;
-  readonly hidesCaption: boolean;
+  /** The caption and the transport are hidden, because nobody is watching a run. */
+  readonly hidesPlayback: boolean;
   readonly toggleTools: () => void;
 };
 
@@ -25,8 +25,7 @@ export function useWall(isWall: boolean, hasDrawer: boolean): WallLayout {
   const isWatching = phase === 'run' || isPlaying || isExerciseRun;
   return {
     isPlain,
-    hidesTransport: isPlain && !isWatching,
-    hidesCaption: isPlain && !isWatching && phase === 'verdict',
+    hidesPlayback: isPlain && !isWatching,
     toggleTools() {
       setTools({ step, isShown: isPlain });
       setOpenDrawer(undefined);

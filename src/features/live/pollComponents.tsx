@@ -7,27 +7,15 @@ import liveStyles from './Live.module.css';
 import styles from './Poll.module.css';
 import { useClient } from './presenterComponents.tsx';
 
-/** More dots would push the goal's controls out of the panel. */
-const MAX_DOTS = 30;
-
-/** “11 of 17 have done it”, with a dot for each participant. */
+/** “On your phone: 11 of 17 have done it”. */
 export function GoalCount() {
   const { totalCount, bets } = useStore(useClient().store);
   const met = bets[GOAL_MET] ?? 0;
   const total = Math.max(met, totalCount);
   return (
-    <div className={styles.goalCount}>
-      <p role="status">
-        On your phone: <strong>{met}</strong> {`of ${total} ${met === 1 ? 'has' : 'have'} done it`}
-      </p>
-      {total <= MAX_DOTS && (
-        <div className={styles.dots} aria-hidden="true">
-          {Array.from({ length: total }, (_, index) => (
-            <span key={index} className={index < met ? styles.met : undefined} />
-          ))}
-        </div>
-      )}
-    </div>
+    <p className={styles.goalCount} role="status">
+      On your phone: <strong>{met}</strong> {`of ${total} ${met === 1 ? 'has' : 'have'} done it`}
+    </p>
   );
 }
 

@@ -465,7 +465,9 @@ it('Escape closes one thing at a time: the QR code, then the drawer, and never t
   document.documentElement.dataset.theme = 'projector';
   onTestFinished(() => document.documentElement.removeAttribute('data-theme'));
   open('lesson=01-work-queues&stage=observe&s=naive');
-  await userEvent.click(await screen.findByRole('button', { name: /^Facilitator/ }));
+  const menu = await screen.findByRole('button', { name: /^Facilitator/ });
+  await userEvent.click(button('Tools'));
+  await userEvent.click(menu);
   await userEvent.click(screen.getByRole('menuitem', { name: 'QR code for the room' }));
   const dialog = await findByRole('dialog', 'Workshop 1');
   fireEvent.click(button('Events'));

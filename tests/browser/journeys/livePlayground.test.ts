@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, node, PROJECTOR, panel, pause, play } from '../../support/journey.ts';
+import { button, expect, node, PROJECTOR, panel, pause, play, showTools } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveSession.ts';
 
 const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
@@ -28,6 +28,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
 
   await open('#/learn/05-streams?step=dotnet&theme=projector');
   for (const label of ['Place your bet', 'Run it', 'Skip to the result']) await button(wall, label).click();
+  await showTools(wall);
   await button(wall, 'Keep playing').click();
   await controls(phone).waitFor();
   await button(wall, 'Facilitator').waitFor();

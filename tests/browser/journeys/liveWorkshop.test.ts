@@ -7,7 +7,9 @@ import {
   getPositionMicros,
   PROJECTOR,
   panel,
+  pressPageDown,
   primaryButton,
+  showTools,
   speedUpPlayback,
   stepToVerdict,
 } from '../../support/journey.ts';
@@ -24,11 +26,7 @@ async function openRoom(room: LiveSessionFixture) {
     await wall.evaluate((hash) => location.assign(hash), `#/learn/${lesson}?step=${step}`);
     await button(wall, 'Facilitator').waitFor();
   };
-  /** Presses the clicker once the primary button has this label. */
-  const click = async (label: string) => {
-    await primaryButton(wall).getByText(label).waitFor();
-    await wall.keyboard.press('PageDown');
-  };
+  const click = (label: string) => pressPageDown(wall, label);
   return { wall, phones, openStep, click };
 }
 
@@ -121,7 +119,8 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   const [first, second] = phones;
   const expectOnWall = (text: string | RegExp) => panel(wall).getByText(text).first().waitFor();
   await openStep('retries', '04-consensus');
-  await expectOnWall('0 of 2 have done it');
+  await expectOnWall('On your phone: 0 of 2 have done it');
+  await expectOnWall('Committed entries are safe');
   await action(second, 'Lose a request').tap();
   await primaryButton(second).getByText('Skip to the result').tap();
   await second.getByText('Not yet', { exact: true }).waitFor();
@@ -143,6 +142,7 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await expectOnWall('2 of 2 have voted');
   await click('Run the most popular');
   await click('Skip to the result');
+  await showTools(wall);
   await expectOnWall('2 votes');
   // The votes show during the run too, but only its verdict is something to lose.
   await expectOnWall('fails: 1 duplicate');
@@ -158,6 +158,7 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await expectOnWall('Not enough here');
   await click('Run it');
   await click('Skip to the result');
+  await showTools(wall);
   await expectOnWall('2 votes');
   for (const phone of phones) await panel(phone).getByRole('button', { name: 'More', exact: true }).tap();
   for (const page of [wall, ...phones])
@@ -243,4 +244,13 @@ test('the phones follow a run that the wall steps by hand', async ({ room }) => 
       .getByRole('heading', { name: /Optimistic concurrency/ })
       .waitFor();
   await expectSameRun(wall, phones);
+});
+
+test('the wall’s last page saves the room’s record', async ({ room }) => {
+  const { wall, openStep } = await openRoom(room);
+  await openStep('recap');
+  await expectInView(button(wall, 'Keep this workshop'));
+  const download = wall.waitForEvent('download');
+  await button(wall, 'Keep this workshop').click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('Workshop 5');
 });

@@ -6,6 +6,7 @@ import {
   PHONE,
   PROJECTOR,
   primaryButton,
+  showTools,
   test,
   waitForPlayground,
 } from '../../support/journey.ts';
@@ -56,6 +57,7 @@ test('the notes follow and control the projected page, across reloads of either'
   await waitForWallStep(other, 'Context · 1');
 
   // While a drawer covers the guide, the remote first uncovers it.
+  await showTools(page);
   await button(page, 'Events').click();
   await button(notes, 'Back to the guide').click();
   await waitForWallStep(page, 'Observe · 4');

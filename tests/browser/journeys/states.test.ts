@@ -15,6 +15,7 @@ import {
   PHONE_LANDSCAPE,
   PROJECTOR,
   scrubTo,
+  showTools,
   tapView,
   test,
   waitForPlayground,
@@ -209,11 +210,13 @@ liveTest('a step switches presenter and participants to States, and leaving it s
     await expectBothToShow((page) => state(page, 'Leader'));
   };
   // The verdict links to the step.
+  await showTools(presenter);
   await waitUntilPlayable(presenter);
   await scrubTo(presenter, 20_000);
   await lookInside();
   await button(presenter, 'Previous step').click();
   await expectBothToShow((page) => page.getByRole('region', { name: 'Result' }));
+  await showTools(presenter);
   await lookInside();
   await goToStep(presenter, /Context: /);
   await expectBothToShow(getStageRegion);

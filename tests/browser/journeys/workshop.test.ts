@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { button, expect, LAPTOP, PHONE, panel, primaryButton, waitForSeek } from '../../support/journey.ts';
+import { button, expect, LAPTOP, PHONE, panel, primaryButton, showTools, waitForSeek } from '../../support/journey.ts';
 import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveSession.ts';
 
 const ANSWER = 'In a table, and nobody would notice.';
@@ -73,6 +73,7 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
     .waitFor();
   const chosenRule = await second.locator('ol button[aria-pressed]').first().innerText();
   await notes.getByRole('button', { name: 'Put on the wall' }).click();
+  await showTools(presenter);
   await presenter.getByRole('button', { name: 'The rule of this run' }).waitFor();
   // The participant's rule takes the place of the trainer's, until the lesson goes on.
   const shownRule = await panel(presenter).locator('pre').innerText();

@@ -49,19 +49,23 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
   );
   if (isPlainWall)
     return (
-      <div className={styles.summary} data-second-column="">
-        <Section heading={HEADINGS.fixes}>
-          <ul>
-            {sections
-              .flatMap(({ fixes }) => fixes)
-              .map(({ say }) => (
-                <li key={say}>{say}</li>
-              ))}
-          </ul>
-        </Section>
-        <KeepWorkshopButton />
+      <>
+        <div className={styles.summary} data-second-column="">
+          <Section heading={HEADINGS.fixes}>
+            <ul>
+              {sections
+                .flatMap(({ fixes }) => fixes)
+                .map(({ say }) => (
+                  <li key={say}>{say}</li>
+                ))}
+            </ul>
+          </Section>
+        </div>
+        <div>
+          <KeepWorkshopButton />
+        </div>
         {createPortal(printout, document.body)}
-      </div>
+      </>
     );
   return (
     <div className={styles.page}>

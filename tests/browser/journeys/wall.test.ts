@@ -1,0 +1,87 @@
+import type { Page } from 'playwright';
+import { CORE_IDEAS } from '../../support/coreIdeas.ts';
+import {
+  button,
+  expect,
+  findAccessibilityViolations,
+  PROJECTOR,
+  panel,
+  primaryButton,
+  showTools,
+  test,
+} from '../../support/journey.ts';
+import { liveTest } from '../../support/liveSession.ts';
+
+/** What the panel shows. An editor or a table may scroll, so its overflow doesn't count. */
+const readScreen = (wall: Page) =>
+  wall.evaluate(() => {
+    const content = document.querySelector('[data-panel-content]')!;
+    return {
+      step: /step=([^&]+)/.exec(location.hash)?.[1] ?? 'the first step',
+      label: document.querySelector('[data-primary]')?.textContent ?? '',
+      text: content.querySelector('h2')?.textContent ?? '',
+      overflowPx: content.querySelector('[data-wide], [data-exercise]')
+        ? 0
+        : content.scrollHeight - content.clientHeight,
+    };
+  });
+
+/** Reads the label and clicks in one task, because a verdict can replace the button at any moment. */
+const pressIfStill = (wall: Page, label: string): Promise<void> =>
+  primaryButton(wall).evaluate((primary: HTMLElement, text) => {
+    if (primary.textContent === text) primary.click();
+  }, label);
+
+/** A run that plays on by itself, or is stepped by hand, may keep its primary button. */
+const MAY_REPEAT = /^(Pause|Step )/;
+const LEAVES_LESSON = /^(Next: Workshop|All scenarios)/;
+const MAX_PRESSES = 400;
+
+liveTest.for(Object.keys(CORE_IDEAS))('no step or verdict of %s scrolls on the wall', async (lesson, { room }) => {
+  const wall = await room.openPresenter({ ...PROJECTOR, reducedMotion: 'reduce' });
+  await wall.getByRole('dialog').waitFor();
+  await wall.keyboard.press('Escape');
+  await wall.evaluate((hash) => location.assign(hash), `#/learn/${lesson}`);
+  await button(wall, 'Facilitator').waitFor();
+  await panel(wall).getByRole('heading').first().waitFor();
+
+  const overflows = new Set<string>();
+  for (let presses = 0; ; presses++) {
+    const screen = await readScreen(wall);
+    const { step, label, overflowPx } = screen;
+    expect(presses, `stuck at “${label}” in ${step}`).toBeLessThan(MAX_PRESSES);
+    if (overflowPx > 0) overflows.add(`${step}, at “${label}”: ${overflowPx} px`);
+    if (LEAVES_LESSON.test(label)) break;
+    if (label !== 'Pause') await pressIfStill(wall, label);
+    if (MAY_REPEAT.test(label)) await wall.waitForTimeout(250);
+    else await expect.poll(() => readScreen(wall), { message: `“${label}” in ${step}` }).not.toEqual(screen);
+  }
+  await wall.evaluate((hash) => location.assign(hash), `#/learn/${lesson}?step=recap`);
+  await panel(wall).getByRole('region', { name: 'The fixes' }).waitFor();
+  expect((await readScreen(wall)).overflowPx, 'the fixes').toBe(0);
+  expect([...overflows]).toEqual([]);
+});
+
+test('a verdict on the wall has large type and six controls, and Tools brings back the others', async ({ open }) => {
+  const { page } = await open('#/learn/04-consensus?step=retries&theme=projector', PROJECTOR);
+  for (const label of ['Show a solution', 'Skip to the result']) await primaryButton(page).getByText(label).click();
+  await panel(page).locator('[data-short-verdict] p').first().waitFor();
+
+  const { width, height } = PROJECTOR.viewport;
+  const getFontPx = (selector: string) =>
+    panel(page)
+      .locator(selector)
+      .first()
+      .evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+  expect((await panel(page).boundingBox())!.width).toBeCloseTo(0.39 * width, 0);
+  expect(await getFontPx('h2')).toBeCloseTo(0.05 * height, 0);
+  expect(await getFontPx('[data-short-verdict] p')).toBeCloseTo(0.036 * height, 0);
+  const controls = page.locator(
+    ':is(header, nav, [aria-label="Guide"], [aria-label="Transport"]) :is(button, a, input):visible',
+  );
+  expect(await controls.count()).toBe(6);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+
+  await showTools(page);
+  for (const name of ['Share', 'Events', 'Play', 'Try it yourself']) await button(page, name).waitFor();
+});

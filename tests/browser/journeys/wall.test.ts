@@ -12,7 +12,7 @@ import {
 } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
 
-/** What the panel shows. An editor or a table may scroll, so its overflow doesn't count. */
+/** What the panel shows. An exercise or a table may scroll, so its overflow doesn't count. */
 const readScreen = (wall: Page) =>
   wall.evaluate(() => {
     const content = document.querySelector('[data-panel-content]')!;

@@ -128,7 +128,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
     <LessonHostContext value={host}>
       <StepTaskContext value={setTask}>
         {/* Hidden, not unmounted, so that the exercise keeps its state. */}
-        <div className={styles.step} hidden={showsRun}>
+        <div className={styles.step} hidden={showsRun} data-exercise={isExercise || undefined}>
           {!('isContinuation' in step) && <h2 className={styles.title}>{step.title}</h2>}
           <div className={styles.prose}>
             {!showsAnswer && text(step.say)}

@@ -252,5 +252,7 @@ test('the wall’s last page saves the room’s record', async ({ room }) => {
   await expectInView(button(wall, 'Keep this workshop'));
   const download = wall.waitForEvent('download');
   await button(wall, 'Keep this workshop').click();
-  expect(readFileSync(await (await download).path(), 'utf8')).toContain('<h1>Streams: who reads what, and how far?</h1>');
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain(
+    '<h1>Streams: who reads what, and how far?</h1>',
+  );
 });

@@ -18,6 +18,10 @@ export type StepRun = {
   readonly opensAtMs?: number;
   /** Defaults to the picture. */
   readonly view?: StageView;
+  /** Where Raft's ring and its logs don't both fit, the picture drops the ring instead of the logs. */
+  readonly showsLogs?: true;
+  /** As `showsLogs`, with each server's vote in the latest election beside its log. */
+  readonly showsVotes?: true;
 };
 
 /** Optional steps behind a link. After the last one, the lesson returns to the step that has the link. */

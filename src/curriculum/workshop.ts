@@ -1,3 +1,4 @@
+import type { SceneDescription } from '../scene/sceneDescription.ts';
 import type { Challenge } from './challenge.ts';
 import type { Contingency, NamePair, StageId } from './lesson.ts';
 import type { Step } from './step.ts';
@@ -12,6 +13,8 @@ export type WorkshopContent = {
   readonly challenge?: Challenge;
   /** Our terms beside those that people may already know; `beside` names their source. */
   readonly names?: { readonly beside: string; readonly pairs: readonly NamePair[] };
+  /** The pictures of the steps with `showsLogs` and `showsVotes`. They load with the lesson, not with its world. */
+  readonly pictures?: { readonly logs: SceneDescription; readonly votes: SceneDescription };
   /** In a custom lesson: the workshop of each imported step, by the step's id. It has that step's challenge and names. */
   readonly origins?: ReadonlyMap<string, WorkshopContent>;
   /** The ids of the steps to show in a talk or a team meeting of at most 20 minutes. */
@@ -19,3 +22,10 @@ export type WorkshopContent = {
   /** Specific to this workshop; `facilitating.ts` has the common ones. */
   readonly contingencies: readonly Contingency[];
 };
+
+/** The picture that a step shows instead of its world's own. */
+export function getStepPicture(content: WorkshopContent, step: Step): SceneDescription | undefined {
+  const { pictures } = content.origins?.get(step.id) ?? content;
+  if (step.showsVotes) return pictures?.votes;
+  return step.showsLogs ? pictures?.logs : undefined;
+}

@@ -62,6 +62,9 @@ export type SceneObject = {
   readonly isRecord: boolean;
 };
 
+/** A process in words, for screen readers. */
+export type DescribedProcess = Pick<SceneNode, 'address' | 'name' | 'state' | 'holds'>;
+
 /**
  * Something that keeps a process from working as usual. A `broken` one runs, but fails at its task. A `draining` one has
  * been told to stop, and a `stopped` one has done so in time.
@@ -188,6 +191,8 @@ export type Scene = {
   /** The fixtures: drawn objects that are not process nodes, such as the floor of lost jobs or the log grid. */
   readonly staticObjects: readonly SceneObject[];
   readonly nodes: readonly SceneNode[];
+  /** The processes that have a row in a shared shape instead of a node. */
+  readonly listedProcesses: readonly DescribedProcess[];
   readonly sprites: readonly Sprite[];
   readonly flows: readonly EdgeFlow[];
   /** Where no sprite or flow is drawn: over names, labels and discs. */

@@ -99,7 +99,7 @@ function findHidden(text: string, scene: Scene, addresses: readonly string[]): s
       return addresses.includes(address) && !name.test(getNodeText(scene, address));
     })
     .map(([, kind]) => `the name of a ${kind!.toLowerCase()}`);
-  const lacksIndexes = /\bentr(y|ies) \d/i.test(text) && !/\bentry\b|#\d/.test(getAllText(scene));
+  const lacksIndexes = /\bentr(y|ies) \d/i.test(text) && !/\bentry\b/.test(getAllText(scene));
   const lacksBacklog = /piling up/.test(text) && !/to assign|\d wait/.test(getAllText(scene));
   return [
     ...places,
@@ -131,10 +131,13 @@ it.each(['work-queue', 'distribution', 'leader-election', 'replicated-queue'])(
           const { run, draw } = runTo(side, 0);
           return getSentences({ ...side, untilMs }).flatMap(({ text, atMs }) => {
             run.runUntil(Math.round(atMs * 1_000));
+            const mentions = findMentions(text, getWorld(world)!);
             return Object.entries(SCREENS).flatMap(([screen, { single, compared }]) =>
-              findHidden(text, draw(isCompared ? compared : single, isCompared).scene, run.view.addresses()).map(
-                (what) => `${screen}, ${preset.preset}: ${what}`,
-              ),
+              findHidden(
+                text,
+                draw(isCompared ? compared : single, isCompared, { mentions }).scene,
+                run.view.addresses(),
+              ).map((what) => `${screen}, ${preset.preset}: ${what}`),
             );
           });
         });

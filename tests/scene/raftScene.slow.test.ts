@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { getTextBox } from '../../src/scene/faultMarks.ts';
+import { findMentions } from '../../src/scene/mentions.ts';
 import { Painter } from '../../src/scene/painter.ts';
 import { getCentre, type Point } from '../../src/scene/parts/box.ts';
 import type { Mark, Scene } from '../../src/scene/scene.ts';
 import { type LogRow, logs } from '../../src/scene/shapes/logs.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import { getWorld } from '../../src/worlds/index.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const getGridMarks = ({ staticObjects }: Scene): Mark[] => staticObjects.flatMap(({ marks }) => marks);
@@ -75,10 +77,30 @@ describe('the ring', () => {
     },
   );
 
-  it('numbers the last entry of each log in a comparison on a phone', () => {
-    const { nodes } = runTo(getPreset('kill-the-leader'), 1000).draw(SCREENS.phone.compared, true).scene;
+  it.each([
+    ['the term', 'Server 1 leads.', /^term 1$/],
+    ['the last entry, while a sentence names one', 'Server 1 commits entry 9.', /^entry \d+$/],
+  ])('labels each server with %s, in a comparison on a phone', (_, sentence, label) => {
+    const mentions = findMentions(sentence, getWorld('replicated-queue')!);
+    const { nodes } = runTo(getPreset('kill-the-leader'), 1000).draw(SCREENS.phone.compared, true, { mentions }).scene;
     const texts = getTexts(nodes.flatMap(({ marks }) => marks));
-    expect(texts.filter((text) => /(#|entry )\d+$/.test(text))).toHaveLength(5);
+    expect(texts.filter((text) => label.test(text))).toHaveLength(5);
+  });
+
+  it.each(['kill-the-leader', 'partition-3-2', 'three-continents'])('has a word for each number in %s', (preset) => {
+    const { draw } = runTo(getPreset(preset), 1100);
+    for (const { single } of Object.values(SCREENS))
+      expect(getTexts(draw(single).scene.nodes.flatMap(({ marks }) => marks)).join('\n')).not.toMatch(/[#T]\d/);
+  });
+
+  it('says what an append carries', () => {
+    const { run, draw } = runTo(getPreset('figure-7'), 0);
+    const labels = new Set<string | undefined>();
+    for (let ms = 40; ms < 120; ms += 5) {
+      run.runUntil(msToMicros(ms));
+      for (const { appearance } of draw(SCREENS.phone.single).scene.sprites) labels.add(appearance.label);
+    }
+    expect([...labels]).toEqual(expect.arrayContaining(['1 entry', '7 entries']));
   });
 });
 

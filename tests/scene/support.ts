@@ -1,5 +1,5 @@
 import { startRun } from '../../src/analysis/run.ts';
-import { buildScene, layoutScene, type SceneOptions } from '../../src/scene/buildScene.ts';
+import { buildScene, layoutScene, type SceneDescription, type SceneOptions } from '../../src/scene/buildScene.ts';
 import type { Mark, Viewport } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
@@ -20,11 +20,10 @@ export const EMBED = createViewport(388, 376, 52, 48);
 export const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 
 /** Runs a scenario up to a moment, and returns a function that draws it. */
-export function runTo(scenario: Scenario, atMs: number) {
+export function runTo(scenario: Scenario, atMs: number, stage: SceneDescription = stages[scenario.world]!) {
   const run = startRun(scenario, catalogue.worlds.find(({ id }) => id === scenario.world)!);
   run.runUntil(msToMicros(atMs));
   const draw = (viewport: Viewport, isCompared = false, more: Partial<SceneOptions> = {}) => {
-    const stage = stages[scenario.world]!;
     const options = {
       drops: [],
       fold: <State>(id: string): State => run.foldState(id) as State,

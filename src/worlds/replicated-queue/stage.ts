@@ -4,6 +4,7 @@ import type { MessageAppearance } from '../../scene/scene.ts';
 import {
   type Audience,
   group,
+  type LayoutGroup,
   type NodeDescription,
   type SceneContext,
   type SceneDescription,
@@ -36,21 +37,7 @@ export const stage: SceneDescription<ReplicatedQueue> = {
   id: 'replicated-queue',
   lostMessageVisibleMicros: 30_000,
 
-  bands({ view }) {
-    const servers = getServerAddresses(view);
-    const users = [...getAddressesOfKind(view, 'client'), ...getAddressesOfKind(view, 'worker')];
-    return [
-      {
-        groups: [
-          {
-            ...group(disc, servers, getServerProps, 'ring'),
-            ...(users.length > 0 && { guests: group(client, users, getClientProps) }),
-          },
-        ],
-      },
-      { dropOrder: 1, groups: [group(logs, servers, (_, { view }: Moment) => getLogsProps(view), 'one')] },
-    ];
-  },
+  bands: ({ view }) => [{ groups: [getRingGroup(view)] }, { dropOrder: 1, groups: [getLogsGroup(view)] }],
 
   links: () => [],
 
@@ -79,7 +66,11 @@ export const stage: SceneDescription<ReplicatedQueue> = {
       case 'appendEntries':
         return message.entries.length === 0
           ? { form: 'dot', hue: getTermHue(message.term), isMinor: true }
-          : { form: 'capsule', label: `+${message.entries.length}`, hue: getTermHue(message.term) };
+          : {
+              form: 'capsule',
+              label: formatCounted(message.entries.length, 'entry', 'entries'),
+              hue: getTermHue(message.term),
+            };
       case 'request':
         if (isBackgroundLoad(view)) return { form: 'dot' };
         return { form: 'capsule', label: formatRequestNumber(message.number) };
@@ -144,6 +135,17 @@ export const stage: SceneDescription<ReplicatedQueue> = {
   },
 };
 
+export function getRingGroup(view: RaftView): LayoutGroup<ReplicatedQueue> {
+  const users = [...getAddressesOfKind(view, 'client'), ...getAddressesOfKind(view, 'worker')];
+  return {
+    ...group(disc, getServerAddresses(view), getServerProps, 'ring'),
+    ...(users.length > 0 && { guests: group(client, users, getClientProps) }),
+  };
+}
+
+export const getLogsGroup = (view: RaftView): LayoutGroup<ReplicatedQueue> =>
+  group(logs, getServerAddresses(view), (_, context: Moment) => getLogsProps(context.view), 'one');
+
 /** A lone client that sends requests by itself. Their labels would distract from the servers. */
 const isBackgroundLoad = ({ parameters: { clients, workers, workload } }: RaftView): boolean =>
   clients + workers === 1 && workload !== 'nothing';
@@ -176,7 +178,7 @@ const getLocation = (address: Address, view: RaftView): string | undefined =>
   view.parameters.geography === 'threeContinents' ? CONTINENT_NAMES[getContinent(address)] : undefined;
 
 /** "S1", "C2", "W1". */
-const getShortName = (address: Address): string => `${address[0]!.toUpperCase()}${parseAddress(address).number}`;
+export const getShortName = (address: Address): string => `${address[0]!.toUpperCase()}${parseAddress(address).number}`;
 
 function getPartitionSides(view: RaftView): Address[][] {
   const servers = getServerAddresses(view);
@@ -185,7 +187,7 @@ function getPartitionSides(view: RaftView): Address[][] {
 }
 
 /** A server that crashed before it wrote anything has no disk. */
-function getDisk({ data, disk }: ServerProcess): Pick<RaftDisk, 'currentTerm' | 'log'> {
+export function getDisk({ data, disk }: ServerProcess): Pick<RaftDisk, 'currentTerm' | 'log'> {
   return data?.disk ?? disk ?? { currentTerm: 0, log: EMPTY_LOG };
 }
 
@@ -235,12 +237,14 @@ function getLogRow(process: ServerProcess, firstIndex: number): LogRow {
   return {
     name: getShortName(process.address),
     isDead,
+    isLeader: !isDead && process.state === 'leader',
     snapshotIndex: log.snapshotIndex,
     lastIndex: log.lastIndex,
     firstIndex: from,
     entries: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map((entry) => ({
       term: entry.term,
-      label: formatEntryLabel(entry),
+      // A no-op has no content but its term.
+      label: entry.kind === 'noOp' ? `T${entry.term}` : formatEntryLabel(entry),
     })),
     commitIndex: isDead ? 0 : (process.data?.commitIndex ?? 0),
   };
@@ -314,6 +318,17 @@ function getStatusLabel(process: ServerProcess, { hasDesk, isIntroduced }: Audie
   return leaderId === undefined || leaderId === address ? 'waits' : `follows ${getShortName(leaderId)}`;
 }
 
+/** Numbers the last cell of a log's tail. Without room for both, it replaces the term while a sentence names an entry. */
+function getLastEntryLabels(process: ServerProcess, { view, isCompared, sentence = '' }: Moment): readonly string[] {
+  const { currentTerm, log } = getDisk(process);
+  if (log.lastIndex === 0) return [];
+  const entry = `entry ${log.lastIndex}`;
+  // Half of a small stage, or one side of a partition, has no room for long labels.
+  const isTight = isCompared || getPartitionSides(view).length > 1;
+  const namesEntry = /\bentr(?:y|ies) \d/i.test(sentence);
+  return [...(isTight ? [] : [`term ${currentTerm} · ${entry}`]), ...(namesEntry ? [entry] : [])];
+}
+
 function getServerProps(address: Address, context: Moment): DiscProps {
   const { view } = context;
   const process = getServer(view, address);
@@ -325,13 +340,6 @@ function getServerProps(address: Address, context: Moment): DiscProps {
   const timer = isDead ? undefined : timers.find(({ name }) => name === 'election');
   const configuration = getConfiguration(context);
   const hasLogTail = !isDead && context.isPlaced?.(logs) === false;
-  const { lastIndex } = getDisk(process).log;
-  const isIndexShown = hasLogTail && lastIndex > 0;
-  // Half of a small stage, or one side of a partition, has no room for long labels.
-  const withIndex =
-    context.isCompared || getPartitionSides(view).length > 1
-      ? [`T${term} #${lastIndex}`]
-      : [`term ${term} · entry ${lastIndex}`, `term ${term} · #${lastIndex}`];
   const location = getLocation(address, view);
   const longest = msToMicros(view.parameters.electionTimeoutMaxMs);
   return {
@@ -351,10 +359,9 @@ function getServerProps(address: Address, context: Moment): DiscProps {
     label: isLeftOut(process, configuration) ? NOT_A_MEMBER : getStatusLabel(process, context),
     labelTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: [
-      ...(location === undefined ? [] : [`${location} · T${term}`, location]),
+      ...(location === undefined ? [] : [`${location} · term ${term}`, location]),
       ...(isDead && state === 'leader' ? [`led term ${term}`] : []),
-      // Without the grid, this numbers the last cell of the log's tail.
-      ...(isIndexShown ? withIndex : []),
+      ...(hasLogTail ? getLastEntryLabels(process, context) : []),
       `term ${term}`,
     ],
     numberHue: getTermHue(term),

@@ -1,12 +1,13 @@
-import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { isPlayed, type Phase } from '../../../curriculum/step.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { getStepPicture, type WorkshopContent } from '../../../curriculum/workshop.ts';
 import { type LessonHost, LessonHostContext } from '../../../features/lessons/lessonContext.ts';
 import type { PanelAction } from '../../../features/lessons/panelStore.ts';
 import { useStepScenario } from '../../../features/lessons/stepRun.ts';
+import { setStepPicture } from '../../../features/panels/stepPictureStore.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
 import { useInterlude } from '../../../features/presenter/interludes.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
@@ -74,6 +75,12 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   // Not a layout effect: the playground opens the link's default run in one.
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each step and each link to it, when its run has loaded.
   useEffect(() => scenario && enterStep(scenario), [step, scenario, lastBareLink]);
+
+  const picture = interlude ? undefined : getStepPicture(content, step);
+  useLayoutEffect(() => {
+    setStepPicture(picture);
+    return () => setStepPicture(undefined);
+  }, [picture]);
 
   useEffect(() => () => setShownPlace(undefined), []);
   const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase });

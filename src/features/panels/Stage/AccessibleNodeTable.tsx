@@ -1,5 +1,5 @@
 import { memo, useDeferredValue, useRef } from 'react';
-import type { SceneNode } from '../../../scene/scene.ts';
+import type { DescribedProcess } from '../../../scene/scene.ts';
 import { VisuallyHidden } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 
@@ -7,7 +7,7 @@ import { useSession } from '../useSession.ts';
 const UPDATE_INTERVAL_MS = 2_000;
 
 /** The stage as a visually hidden table, for screen readers. */
-export function AccessibleNodeTable({ nodes }: { readonly nodes: readonly SceneNode[] }) {
+export function AccessibleNodeTable({ nodes }: { readonly nodes: readonly DescribedProcess[] }) {
   const isPlaying = useSession((state) => state.playing);
   const throttled = useRef({ nodes, atMs: 0 });
   const nowMs = performance.now();
@@ -16,7 +16,7 @@ export function AccessibleNodeTable({ nodes }: { readonly nodes: readonly SceneN
   return <NodeRows nodes={useDeferredValue(throttled.current.nodes)} />;
 }
 
-const NodeRows = memo(function NodeRows({ nodes }: { readonly nodes: readonly SceneNode[] }) {
+const NodeRows = memo(function NodeRows({ nodes }: { readonly nodes: readonly DescribedProcess[] }) {
   return (
     <VisuallyHidden>
       <table>

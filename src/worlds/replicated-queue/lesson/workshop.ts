@@ -1,6 +1,7 @@
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { challenge } from './challenge.ts';
 import { names } from './names.ts';
+import { pictures } from './pictures.ts';
 import { context } from './steps/context.ts';
 import { discuss } from './steps/discuss.ts';
 import { implement } from './steps/implement.ts';
@@ -13,6 +14,7 @@ export const workshop: WorkshopContent = {
   stages: { context, observe, discuss, implement, test, reflect },
   verdicts,
   challenge,
+  pictures,
   names: { beside: 'Raft paper', pairs: names },
   shortPath: ['five-servers', 'kill-the-leader', 'split-vote', 'quorum', 'partition', 'recap'],
   contingencies: [

@@ -34,6 +34,7 @@ export const logRepair: Detour = {
       id: 'figure-7',
       title: 'Seven logs, one leader',
       preset: 'figure-7',
+      showsLogs: true,
       minutes: 3,
       say: 'These are the logs of Figure 7 in the [Raft paper](https://raft.github.io/raft.pdf), after many crashes. Some followers lack entries, some have entries that S1 has never seen, and some both. S1 is about to be elected.',
       notes: 'Two followers have more entries than the leader. See section 5.3 of the paper.',
@@ -44,6 +45,7 @@ export const logRepair: Detour = {
       id: 'figure-8',
       title: 'Three copies out of five',
       preset: 'figure-8',
+      showsLogs: true,
       minutes: 5,
       say: 'Figure 8 is the hardest run of the day. Here a leader commits any entry that a majority has. S1 appends `x = 1` in term 2, crashes, and copies it further in term 4. Watch the second column.',
       notes:
@@ -55,6 +57,7 @@ export const logRepair: Detour = {
       id: 'commit-rule',
       title: 'Count only the current term',
       preset: 'figure-8-with-the-rule',
+      showsLogs: true,
       minutes: 3,
       sections: ['figure-8-with-the-rule'],
     },

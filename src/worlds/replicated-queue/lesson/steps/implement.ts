@@ -22,6 +22,7 @@ export const implement: readonly Step[] = [
     title: 'Who gets your vote?',
     preset: 'two-elections',
     atMs: 30,
+    showsLogs: true,
     minutes: 16,
     exercise: 'grant-vote',
     sliders: `Find one set of settings for five situations:

@@ -20,6 +20,7 @@ export const observe: readonly Step[] = [
     id: 'quorum',
     title: 'How many may crash?',
     preset: 'kill-two-kill-three',
+    showsLogs: true,
     minutes: 4,
     say: 'Client 1 keeps writing to {servers} servers. Kill one at a time, and watch whether the newest cells in the logs still fill.',
     goal: stopTheCluster,
@@ -61,6 +62,7 @@ export const observe: readonly Step[] = [
     id: 'minority-write',
     title: 'A write on the minority side',
     preset: 'minority-writes',
+    showsLogs: true,
     minutes: 3,
     say: 'The leader and one follower are cut off. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
     notes:

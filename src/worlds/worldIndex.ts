@@ -6,12 +6,18 @@ export { worldIndex };
 /** The preset on which imported queue logs are replayed. */
 export const IMPORTED_LOG_PRESET = 'your-queue';
 
+/** The presets that make sense only in their workshop's step, such as a goal's solution. */
+const WORKSHOP_PRESETS = ['tune-elections', 'who-can-win', 'cap-two-sides'];
+
 /**
- * Whether the page lists a preset. It hides the sandboxes, the log import preset and the `-scripted` ones, in which a
- * script performs the user's actions for lessons, the CLI and tests.
+ * Whether the page lists a preset. It hides the sandboxes, the log import preset, the workshops' own and the `-scripted`
+ * ones, in which a script performs the user's actions for lessons, the CLI and tests.
  */
 export const isListed = (preset = ''): boolean =>
-  !preset.endsWith('-scripted') && preset !== IMPORTED_LOG_PRESET && !isSandboxPreset(preset);
+  !preset.endsWith('-scripted') &&
+  preset !== IMPORTED_LOG_PRESET &&
+  !WORKSHOP_PRESETS.includes(preset) &&
+  !isSandboxPreset(preset);
 
 /** Whether a preset models a real outage. */
 export const isOutage = (preset: string | undefined): boolean => outagePresets.some((id) => id === preset);

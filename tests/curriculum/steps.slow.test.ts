@@ -121,7 +121,9 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
   });
 
   it('stops at an exercise, and then tests the same rule', () => {
-    const [code, test] = ['code', 'test'].map((kind) => mainSteps.find((step) => step.kind === kind));
+    const code = mainSteps.find((step) => step.kind === 'code');
+    const linked = code?.more?.map(({ steps: [first] }) => first!) ?? [];
+    const test = [...mainSteps, ...linked].find((step) => step.kind === 'test');
     expect(code).toHaveProperty('exercise', (test as { exercise?: string }).exercise);
     for (const step of steps) if ('exercise' in step) expect(exercises.map(({ id }) => id)).toContain(step.exercise);
   });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Scene } from '../../src/scene/scene.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { pictures } from '../../src/worlds/replicated-queue/lesson/pictures.ts';
 import { findLayoutProblems } from './layoutProblems.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
@@ -36,5 +37,68 @@ describe('the picture of a step that shows the logs', () => {
   it('shows a no-op as its term', () => {
     const { scene } = runTo(getPreset('figure-7'), 0, pictures.logs).draw(SCREENS.phone.single);
     expect(getTexts(getMarks(scene).filter(({ key }) => key === 'entry 11'))).toEqual(['11', 'T6', 'T7', 'T3']);
+  });
+});
+
+describe('the picture of a step that shows the votes', () => {
+  const ELECTION_MS = 80;
+
+  /** The run after these servers have stood for election in turn. */
+  function elect(candidates: readonly number[], afterMs = ELECTION_MS) {
+    const script = [
+      { atMs: 0, do: 'crash', target: 'server-1' },
+      ...candidates.map((number, i) => ({ atMs: 20 + i * ELECTION_MS, do: 'elect', target: `server-${number}` })),
+    ];
+    const scenario: Scenario = { ...getPreset('who-can-win'), script };
+    return runTo(scenario, script.at(-1)!.atMs + afterMs, pictures.votes);
+  }
+
+  /** The last column of S2 to S5. */
+  function getVotes({ draw }: ReturnType<typeof elect>): string[] {
+    const rows = getMarks(draw(SCREENS.phone.single).scene).filter(({ key }) => key?.startsWith('row of'));
+    return rows.slice(1).map((row) =>
+      getTexts([row])
+        .filter((text) => !/^[ST]\d$/.test(text))
+        .join(': '),
+    );
+  }
+
+  it('has no votes before an election', () => {
+    expect(getVotes(elect([]))).toEqual(['', '', '', '']);
+  });
+
+  it('explains why the longest log loses, also after another election', () => {
+    for (const candidates of [[2], [5, 2]])
+      expect(getVotes(elect(candidates))).toEqual([
+        'votes for itself: has 2, needs 3',
+        'no: T3 is newer than T2',
+        'no: T3 is newer than T2',
+        'yes: T1 is older than T2',
+      ]);
+  });
+
+  it('compares lengths where the last terms are equal', () => {
+    expect(getVotes(elect([4], 33))).toEqual([
+      'yes: T2 is older than T3',
+      'no: same term, longer log',
+      'elected: has 3, needs 3',
+      'yes: T1 is older than T3',
+    ]);
+    expect(getVotes(elect([3], 33))[2]).toBe('yes: same term, shorter log');
+  });
+
+  it('gives no reason once the winner has overwritten the logs', () => {
+    expect(getVotes(elect([4], 200))).toEqual(['yes', 'no', 'elected: has 3, needs 3', 'yes']);
+  });
+
+  it('tells a screen reader each vote', () => {
+    const { listedProcesses } = elect([2]).draw(SCREENS.phone.single).scene;
+    expect(listedProcesses[2]!.state).toContain('Vote: no (T3 is newer than T2)');
+  });
+
+  it.each(Object.entries(SCREENS))('has no overlap on the %s', (_, { single }) => {
+    const { run, draw } = elect([4], 33);
+    const { scene, layout } = draw(single);
+    expect(findLayoutProblems(scene, layout, run.view, { ...single, leastPx: 12, discPx: 0 })).toEqual([]);
   });
 });

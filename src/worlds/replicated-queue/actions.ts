@@ -37,6 +37,22 @@ function isClientIdle(view: RaftView, address: Address): boolean {
   return client?.status === 'up' && client.data?.asker.open.length === 0;
 }
 
+function createCandidacyAction(number: number): StageAction<ReplicatedQueue> {
+  const target = `server-${number}`;
+  return {
+    id: `server-${number}-stands`,
+    kind: 'press',
+    label: `S${number} stands for election`,
+    shortLabel: `S${number}`,
+    icon: 'write',
+    sentence: `Server ${number} starts an election now.`,
+    command(view) {
+      const server = view.process(target);
+      return server?.status === 'up' && server.state !== 'leader' ? { do: 'elect', target } : undefined;
+    },
+  };
+}
+
 /** The user actions offered on this world's stage. */
 export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
   {
@@ -133,4 +149,21 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     sentence: 'Client 1 reads x from the server that it believes is the leader.',
     command: (view) => (isClientIdle(view, 'client-1') ? { do: 'read', client: 'client-1', key: KEY } : undefined),
   },
+  {
+    id: 'shortest-timeout',
+    kind: 'parameter',
+    label: 'Shortest',
+    icon: 'pause',
+    sentence: 'No election timeout is shorter than this.',
+    parameter: 'electionTimeoutMinMs',
+  },
+  {
+    id: 'longest-timeout',
+    kind: 'parameter',
+    label: 'Longest',
+    icon: 'pause',
+    sentence: 'No election timeout is longer than this.',
+    parameter: 'electionTimeoutMaxMs',
+  },
+  ...[2, 3, 4, 5].map(createCandidacyAction),
 ];

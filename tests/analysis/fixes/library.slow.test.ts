@@ -6,6 +6,7 @@ import { diagnose, loadCase, summarize } from '../../support/fixes.ts';
 /** By scenario: why no failure fits. The test fails once one does. */
 const EXCEPTIONS: { readonly [id: string]: string } = {
   'be-the-dispatcher': 'The user routes the jobs by hand, so they wait only because nobody plays.',
+  'who-can-win': 'The user starts the elections by hand, so there is no leader only until they pick a winner.',
 };
 
 const sides = library.flatMap(({ preset, compare }) => (compare ? [preset!, `${preset}@second`] : preset!));

@@ -175,7 +175,7 @@ test.for(Object.entries(CORE_IDEAS))(
     }
     expect(faults).toEqual([]);
     expect([...stages]).toEqual(['context', 'observe', 'discuss', 'implement', 'test', 'reflect']);
-    expect(labels).toEqual(expect.arrayContaining(['Run checks', 'Stress-test', 'Skip to the result']));
+    expect(labels).toEqual(expect.arrayContaining(['Run checks', 'Skip to the result']));
     const text = verdicts.join('\n').toLowerCase();
     expect(ideas.filter((idea) => !text.includes(idea.toLowerCase()))).toEqual([]);
     expect(text).not.toMatch(/[{}]/);

@@ -85,6 +85,40 @@ export const GOAL_ATTEMPTS: { readonly [step: string]: { readonly solutions: Att
     },
     misses: { 'a kill': [[4_400, 'kill-leader']], 'a pause between two writes': [[4_850, 'pause-leader']] },
   },
+  '04-consensus/tune-elections': {
+    solutions: {
+      '100 to 200 ms': [
+        [0, 'shortest-timeout', 100],
+        [0, 'longest-timeout', 200],
+      ],
+    },
+    misses: {
+      'equal timeouts': [[0, 'longest-timeout', 200]],
+      '200 to 400 ms': [[0, 'longest-timeout', 400]],
+      '100 to 800 ms': [[0, 'shortest-timeout', 100]],
+      '50 to 800 ms': [[0, 'shortest-timeout', 50]],
+      '25 to 800 ms': [[0, 'shortest-timeout', 25]],
+      'both lowest': [
+        [0, 'shortest-timeout', 25],
+        [0, 'longest-timeout', 200],
+      ],
+    },
+  },
+  '04-consensus/who-can-win': {
+    solutions: {
+      'the shortest log of the newest term': [[20, 'server-4-stands']],
+      'that log after two lost elections': [
+        [20, 'server-5-stands'],
+        [100, 'server-2-stands'],
+        [180, 'server-4-stands'],
+      ],
+    },
+    misses: {
+      'the shortest log': [[20, 'server-5-stands']],
+      'the longest log': [[20, 'server-2-stands']],
+      'the newest log': [[20, 'server-3-stands']],
+    },
+  },
   '04-consensus/quorum': {
     solutions: {
       'three followers': [

@@ -1,6 +1,9 @@
 import type { Evidence } from '../../../scene/result/evidence.ts';
 
 const ROLES = ['crash', 'down', 'pause', 'partition', 'linkFault', 'follower', 'candidate', 'leader'];
+const OPERATIONS = ['partition', 'heal', 'newLeader', 'write', 'read', 'staleRead', 'unansweredRead', 'truncation'];
+
+const STALE_MINORITY = 'The minority side reads old data, and can’t write.';
 
 const showRoles = (point: string, title: string, more: readonly string[] = [], lastMs?: number): Evidence => ({
   form: 'lanes',
@@ -21,7 +24,7 @@ const showJobs = (point: string, title: string): Evidence => ({
 
 const showOperations = (point: string, title: string): Evidence => ({
   form: 'ledger',
-  kinds: ['partition', 'heal', 'newLeader', 'write', 'read', 'staleRead', 'unansweredRead', 'truncation'],
+  kinds: OPERATIONS,
   point,
   title,
 });
@@ -56,6 +59,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   },
   'split-vote': showRoles('lostTerms', 'Each candidate gets only its own vote.', [], 600),
   'too-tight': showRoles('lostTerms', 'Short timeouts cause election after election.', ['timeoutChange']),
+  'tune-elections': showRoles('leaderless', 'The leader has not been replaced.'),
   disruptive: showRoles('stepDown', 'The leader has not stepped down.'),
   'disruptive-with-pre-vote': {
     ...showRoles('leader', 'S5 starts no new term, so S1 keeps leading.', ['timeout', 'stepDown']),
@@ -81,7 +85,6 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'stale-read-lease': showOperations('unansweredRead', 'S1’s lease has run out, so it refuses the read.'),
   'stale-read-lease-drift': staleReads,
   'cap-consistent': showAnswers('unavailable', 'Only the majority side gets answers.', ['available']),
-  'cap-stale': showAnswers('minorityStaleAnswer', 'The minority side reads old data, and can’t write.', [
-    'confirmedWrites',
-  ]),
+  'cap-stale': showAnswers('minorityStaleAnswer', STALE_MINORITY, ['confirmedWrites']),
+  'cap-two-sides': { form: 'ledger', kinds: OPERATIONS, title: STALE_MINORITY },
 };

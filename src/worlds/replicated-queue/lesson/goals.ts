@@ -1,6 +1,37 @@
 import type { Goal } from '../../../curriculum/goal.ts';
+import { formatCounted } from '../../../format/format.ts';
 
 const server1Leads = { atMs: 20, do: 'elect', target: 'server-1' };
+
+export const failOverInOneElection: Goal = {
+  say: 'Replace the leader within 200\u00a0ms, in one election.',
+  start: {
+    // No single press wins from here, and the most obvious one, the lowest *Longest*, causes a split vote.
+    parameters: { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 800 },
+    actions: ['shortest-timeout', 'longest-timeout'],
+  },
+  commands: [
+    { do: 'set', parameter: 'electionTimeoutMinMs' },
+    { do: 'set', parameter: 'electionTimeoutMaxMs' },
+  ],
+  values: { 'shortest-timeout': [25, 50, 100, 200], 'longest-timeout': [200, 400, 800] },
+  isTuned: true,
+  when: [
+    { figure: 'highestTerm', max: 2 },
+    { figure: 'leaderlessLastMs', max: 200 },
+  ],
+  attemptText: {
+    formatValues: (min, max) => `${min} to ${max} ms`,
+    figures: {
+      // The first leader's term is not an election that the learner caused.
+      highestTerm: { format: (term) => formatCounted(term - 1, 'election', 'elections') },
+      leaderlessLastMs: { format: (ms) => `${Math.round(ms)} ms`, absent: 'no leader' },
+    },
+  },
+  missed: 'It took more than one election, or too long.',
+  hint: 'The timeouts must differ, and the shortest must outlast a late heartbeat.',
+  solution: 'Set *Shortest* to 100 ms, and *Longest* to 200 ms.',
+};
 
 export const stopTheCluster: Goal = {
   say: 'Stop the cluster. How many kills does it take?',
@@ -42,6 +73,23 @@ export const duplicateAJob: Goal = {
   missed: 'No job was done twice.',
   hint: 'Make the client retry a job that the queue already has. Act before the last job is sent.',
   solution: 'Press *Lose a reply* before the last job is sent. After a lost request, the retry is the only copy.',
+};
+
+export const electTheShortestLog: Goal = {
+  say: 'Elect the server with the shortest log that can win.',
+  start: {
+    script: [{ atMs: 0, do: 'crash', target: 'server-1' }],
+    opensAtMs: 20,
+    actions: ['server-2-stands', 'server-3-stands', 'server-4-stands', 'server-5-stands'],
+  },
+  commands: [{ do: 'elect' }],
+  buttonsLabel: 'Stand for election',
+  playsForMs: 80,
+  when: [{ figure: 'leader', min: 4, max: 4 }],
+  missedWhen: { figure: 'leader', min: 3, max: 3 },
+  missed: 'The shortest log that can win was not elected.',
+  hint: 'Voters compare the term of the last entry first. Length only breaks a tie.',
+  solution: 'Press *S4*. S5 and S2 lose, and S3 wins with a longer log, which ends the attempt.',
 };
 
 export const readAnOldValue: Goal = {

@@ -10,10 +10,16 @@ import { VOTE_TABLE_COLUMNS, type VoteCell, type VoteTableProps, voteTable } fro
 
 type Picture = SceneDescription<ReplicatedQueue>;
 
+/** Either table shows the logs, so the discs don't repeat their ends. */
+function getRingBesideTable(view: RaftView): LayoutGroup<ReplicatedQueue> {
+  const ring = getRingGroup(view);
+  return { ...ring, getProps: (address, context) => ring.getProps(address, { ...context, isPlaced: () => true }) };
+}
+
 /** The Raft scene with a table that always stays. The ring gives way where both don't fit. */
 const withTable = (getTableGroup: (view: RaftView) => LayoutGroup<ReplicatedQueue>): Picture => ({
   ...stage,
-  bands: ({ view }) => [{ dropOrder: 1, groups: [getRingGroup(view)] }, { groups: [getTableGroup(view)] }],
+  bands: ({ view }) => [{ dropOrder: 1, groups: [getRingBesideTable(view)] }, { groups: [getTableGroup(view)] }],
 });
 
 function getVoteCell(

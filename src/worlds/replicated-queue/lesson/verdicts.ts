@@ -17,6 +17,10 @@ const idempotencyKey = getFix('idempotency-key', {
   price: 'Every server stores keys and replies for as long as a retry can arrive.',
 });
 
+const longerElectionTimeout = getFix('longer-election-timeout', {
+  say: 'Make the election timeout at least ten round trips.',
+});
+
 const readIndexFix = {
   preset: 'stale-read-index',
   ...getFix('read-index', { price: 'Each read, or each batch of reads, costs a round trip.' }),
@@ -25,6 +29,7 @@ const readIndexFix = {
 const dotNetRetries = { vendor: '.NET', say: '`AddStandardResilienceHandler()` retries `POST` too, by default' };
 const dynamoDbToken = { vendor: 'DynamoDB', say: '`ClientRequestToken` deduplicates a transaction for ten minutes' };
 const leaseReads = { vendor: 'etcd’s Raft library', say: '`ReadOnlyLeaseBased`; the default is `ReadOnlySafe`' };
+const voteRequest = { vendor: 'Raft', say: '`RequestVote` carries `lastLogTerm` and `lastLogIndex`' };
 const commitRule = { vendor: 'Raft', say: '`commitIndex` moves to `N` only if `log[N].term == currentTerm`' };
 const memberChanges = { vendor: 'etcd', say: '`etcdctl member add --learner`, one member at a time' };
 const noLeaderAlert = { vendor: 'etcd', say: 'Alert when `etcd_server_has_leader` is `0`' };
@@ -53,15 +58,30 @@ const elections: Verdicts = {
     tone: 'good',
     concept: 'Election restriction',
     say: 'A server refuses a candidate whose log is older than its own. A committed entry is on a majority, so a candidate that lacks it can’t win.',
-    code: { vendor: 'Raft', say: '`RequestVote` carries `lastLogTerm` and `lastLogIndex`' },
+    code: voteRequest,
   },
   'too-tight': {
     result: '{metric.termsWithoutLeader} of {metric.termsStarted as term} leaderless',
     tone: 'bad',
     concept: 'Election storm',
     say: 'The timeout was shorter than a round trip, so each election interrupted the one before. Raft stayed safe, but not available. Longer timeouts detect a crash later.',
-    ownFix: getFix('longer-election-timeout', { say: 'Make the election timeout at least ten round trips.' }),
+    ownFix: longerElectionTimeout,
     settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
+  },
+  'tune-elections': {
+    result: 'No leader for {metric.leaderlessLastMs}',
+    tone: 'good',
+    concept: 'Random election timeouts',
+    say: 'Equal timeouts cause a **split vote**, because all servers ask at once. Very short ones replace healthy leaders. With a random timeout, one server usually asks first.',
+    ownFix: longerElectionTimeout,
+    settings: { stack: 'etcd', names: ['electionTimeoutMinMs'] },
+  },
+  'who-can-win': {
+    result: 'Elected with three entries',
+    tone: 'good',
+    concept: 'The election restriction',
+    say: 'A server votes only for a log that is at least as up to date as its own. The later last term wins, and then the longer log. So the winner has every committed entry.',
+    code: voteRequest,
   },
   disruptive: {
     result: 'Healthy leader steps down',
@@ -134,7 +154,7 @@ const replication: Verdicts = {
     tone: 'neutral',
     concept: 'Appended is not committed',
     subject: { kind: 'run', harmId: 'operationsUnknown' },
-    say: 'The write never reached a quorum, so S1 and S5 truncated it to match the new leader. That is safe, because a client gets its OK only after the commit.',
+    say: 'The write never reached a quorum, so S1 and S5 deleted (*truncated*) it to match the new leader. That is safe, because a client gets its OK only after the commit.',
     code: { vendor: 'etcd', say: '`etcd_server_proposals_pending` counts writes that await their commit' },
   },
   'figure-7': {
@@ -288,6 +308,15 @@ const retries: Verdicts = {
   },
 };
 
+const staleReadsInPartition: RunVerdict = {
+  result: 'Stale reads, no writes',
+  tone: 'neutral',
+  concept: 'CAP: choosing availability',
+  say: 'You don’t choose network partitions. The real [CAP](cap) choice is whether the minority side refuses, or answers with old data. You can choose for each read.',
+  code: { vendor: 'etcd', say: '`--consistency=s` (serializable). In Consul, `?stale`' },
+  fixCode: { recipe: 'etcd', shows: ['--consistency=s'] },
+};
+
 const reads: Verdicts = {
   'stale-read': {
     result: 'Stale read: {metric.lastRead}, not {metric.lastWrite}',
@@ -301,7 +330,7 @@ const reads: Verdicts = {
     result: 'No stale read',
     tone: 'good',
     concept: 'ReadIndex',
-    say: 'The leader notes its commit index, and answers once a quorum confirms that it still leads. Without a quorum, the read waits.',
+    say: 'The leader notes its last committed entry (the *commit index*), and answers once a quorum confirms that it still leads. Without a quorum, the read waits.',
     code: { vendor: 'etcd', say: '`--consistency=l` (linearizable), the default. In Consul, `?consistent`' },
     fixCode: getCode('read-index'),
   },
@@ -328,14 +357,8 @@ const reads: Verdicts = {
     say: 'The minority side can’t know the latest value, so it doesn’t answer. The majority side lost only the time of one election.',
     code: { vendor: 'etcd', say: '`--consistency=l` (linearizable), the default. In Consul, `?consistent`' },
   },
-  'cap-stale': {
-    result: 'Stale reads, no writes',
-    tone: 'neutral',
-    concept: 'CAP: choosing availability',
-    say: 'You don’t choose network partitions. The real [CAP](cap) choice is whether the minority side refuses, or answers with old data. You can choose for each read.',
-    code: { vendor: 'etcd', say: '`--consistency=s` (serializable). In Consul, `?stale`' },
-    fixCode: { recipe: 'etcd', shows: ['--consistency=s'] },
-  },
+  'cap-stale': staleReadsInPartition,
+  'cap-two-sides': staleReadsInPartition,
   'cap-wait': {
     result: 'No answer for {metric.smallSideUnavailableMs}',
     tone: 'neutral',

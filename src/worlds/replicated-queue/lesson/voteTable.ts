@@ -33,6 +33,7 @@ export const VOTE_TABLE_COLUMNS = 6;
 const LONGEST_REASON = 'same term, shorter log';
 const LEGEND = ['T1, T2, …: the term in which an entry was written.', 'T1, T2, …: each entry’s term.'];
 const CELL_GAP = 3;
+const VOTE_GAP = 7;
 const MAX_COLUMN_WIDTH = 46;
 const MAX_ROW_HEIGHT = 54;
 
@@ -49,7 +50,7 @@ export const voteTable: Shape<VoteTableProps> = {
     const cellsWidth = box.width - NAME_WIDTH * unit - voteWidth;
     const columnWidth = Math.min(MAX_COLUMN_WIDTH * unit, cellsWidth / VOTE_TABLE_COLUMNS);
     const cellWidth = columnWidth - CELL_GAP * unit;
-    const voteX = left + VOTE_TABLE_COLUMNS * columnWidth + CELL_GAP * unit;
+    const voteX = left + VOTE_TABLE_COLUMNS * columnWidth + VOTE_GAP * unit;
     const rowHeight = Math.min(MAX_ROW_HEIGHT * unit, (box.height - 2 * lineHeight) / rows.length);
     const cellHeight = 0.76 * rowHeight;
 

@@ -16,7 +16,7 @@ export const workshop: WorkshopContent = {
   challenge,
   pictures,
   names: { beside: 'Raft paper', pairs: names },
-  shortPath: ['five-servers', 'kill-the-leader', 'split-vote', 'quorum', 'partition', 'recap'],
+  shortPath: ['five-servers', 'kill-the-leader', 'quorum', 'partition', 'recap'],
   contingencies: [
     { when: '“Two leaders! It’s broken.”', then: '“Read the two terms. Which of them can still get a quorum?”' },
     {

@@ -53,14 +53,7 @@ export const capConsistent = replicatedQueueScenario('cap-consistent', {
   ],
 });
 
-export const capStale = replicatedQueueScenario('cap-stale', {
-  ...shared,
-  title: 'Partition: answer anyway',
-  watch: 'Watch the clients on both sides.',
-  parameters: { ...parameters, readMode: 'stale' },
-  pair: ['cap-consistent'],
-  // By then the majority side has confirmed new values, and the network is still split.
-  shownWhen: { after: 'partition', figure: 'operationsUnknown', min: 9 },
+const staleReadsQuestion: Pick<RaftPreset, 'question' | 'answers'> = {
   question: 'In a partition, any server may answer from its own copy. What does the minority side get?',
   answers: [
     { text: 'The same values as everyone else.' },
@@ -72,10 +65,56 @@ export const capStale = replicatedQueueScenario('cap-stale', {
     },
     { text: 'No answers at all.' },
   ],
+};
+
+export const capStale = replicatedQueueScenario('cap-stale', {
+  ...shared,
+  title: 'Partition: answer anyway',
+  watch: 'Watch the clients on both sides.',
+  parameters: { ...parameters, readMode: 'stale' },
+  pair: ['cap-consistent'],
+  // By then the majority side has confirmed new values, and the network is still split.
+  shownWhen: { after: 'partition', figure: 'operationsUnknown', min: 9 },
+  ...staleReadsQuestion,
   expects: [
     { figure: 'smallSideUnavailableMs', atMs: healAtMs, max: 300 },
     { figure: 'operationsUnknown', atMs: healAtMs, min: 2 },
     { promise: 'linearizable', is: 'broken', byMs: 1_700 },
+  ],
+});
+
+/** As `cap-stale`, with one read and one write on each side, for a workshop. */
+export const capTwoSides = replicatedQueueScenario('cap-two-sides', {
+  title: 'Partition: both sides',
+  watch: 'Watch the clients on both sides.',
+  parameters: {
+    ...WIDE_ELECTION_TIMEOUTS,
+    clients: 2,
+    workload: 'nothing',
+    delivery: 'atMostOnce',
+    clientTimeoutMs: 250,
+    checkQuorum: false,
+    readMode: 'stale',
+  },
+  script: [
+    { atMs: 300, do: 'write', client: 'client-1', key: 'x', value: 1 },
+    { atMs: 650, do: 'partition', sides: [smallSide, ['rest']] },
+    { atMs: 650 + ELECTION_DELAY_MS, do: 'elect', target: 'server-2' },
+    { atMs: 900, do: 'write', client: 'client-2', key: 'x', value: 2 },
+    { atMs: 1_020, do: 'read', client: 'client-2', key: 'x', at: 'server-3' },
+    { atMs: 1_080, do: 'read', client: 'client-1', key: 'x', at: 'server-5' },
+    { atMs: 1_140, do: 'write', client: 'client-1', key: 'x', value: 3 },
+  ],
+  headline: 'reads',
+  panels: ['operations', 'promises'],
+  shownWhen: { figure: 'operationsUnknown', min: 1 },
+  ...staleReadsQuestion,
+  expects: [
+    { figure: 'lastRead', atMs: 1_075, min: 2, max: 2 },
+    { figure: 'lastRead', atMs: 1_600, min: 1, max: 1 },
+    { figure: 'lastWrite', atMs: 1_600, min: 2, max: 2 },
+    { figure: 'operationsUnknown', atMs: 1_600, min: 1, max: 1 },
+    { promise: 'linearizable', is: 'broken', byMs: 1_600 },
   ],
 });
 

@@ -84,17 +84,12 @@ export const limits: Detour = {
   ],
 };
 
-export const reading: Detour = {
-  label: 'What to read next, and C#',
-  steps: [
-    createPage(
-      'reading',
-      'What to read next',
-      `- [The Raft paper](https://raft.github.io/raft.pdf), Ongaro and Ousterhout
+export const reading = createPage(
+  'reading',
+  'What to read next',
+  `- [The Raft paper](https://raft.github.io/raft.pdf), Ongaro and Ousterhout
 - [Ongaro’s dissertation](https://github.com/ongardie/dissertation#readme): clients, reads, membership
 - [Designing Data-Intensive Applications](https://dataintensive.net/), on consistency and consensus
 - [Jepsen](https://jepsen.io/): what databases promised, and what they did
 - [Further reading](#/reading), and the exercises [in C#](#/csharp)`,
-    ),
-  ],
-};
+);

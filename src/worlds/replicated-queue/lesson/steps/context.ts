@@ -1,4 +1,6 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import { failOverInOneElection } from '../goals.ts';
+import { preVoteSteps } from './detours.ts';
 
 const serverStates: Step = {
   kind: 'run',
@@ -28,6 +30,46 @@ const twoServers: Step = {
   sections: ['one-machine', 'two-copies'],
 };
 
+const splitVote: RunStep = {
+  kind: 'run',
+  id: 'split-vote',
+  title: 'Equal timeouts',
+  preset: 'split-vote',
+  minutes: 3,
+  say: 'The rings had random lengths. Now every election timeout is exactly {electionTimeoutMinMs}, and the leader crashes.\n\nA server has one vote per term. Watch the votes and the terms.',
+  notes:
+    'Run longer: the timeouts become random, and one server comes first. Raft’s authors tried ranking the candidates, and chance worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It is the jitter of Workshop 1.',
+  sections: ['split-vote'],
+};
+
+const shortTimeouts: RunStep = {
+  kind: 'run',
+  id: 'short-timeouts',
+  title: 'A faster failover?',
+  preset: 'too-tight',
+  minutes: 3.5,
+  say: 'To detect a crash sooner, you cut the election timeout to between {electionTimeoutMinMs} and {electionTimeoutMaxMs}. The network is busy today. Later in the run, the timeout is set back.\n\nWatch the terms and the logs.',
+  notes:
+    'A round trip must be much shorter than the election timeout, and the timeout much shorter than the time between two crashes ([Raft paper, section 5.6](https://raft.github.io/raft.pdf)). Point out that even this storm never elected two leaders in one term: the voting rule sees to that.\n\netcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
+  sections: ['short-timeouts', 'designed'],
+};
+
+const whatIsATerm: Step = {
+  kind: 'ask',
+  id: 'what-is-a-term',
+  title: 'What is a term?',
+  preset: 'split-vote',
+  atMs: 1_150,
+  minutes: 3,
+  question: 'What is a term, if it is not a period of time?',
+  answer:
+    'It counts election attempts, and an attempt can fail. A server that sees a higher term knows that it is out of date, and it refuses messages with a lower one, as with a [fencing token](fencing-tokens).',
+  misconception: 'A term is a period of time, and every term has a leader.',
+  notes:
+    'Ask where they have met such a number: the fencing token of Workshop 3 (`paused-zombie-fenced`), a version column, an ETag.',
+  sections: ['split-vote'],
+};
+
 export const context: readonly Step[] = [
   {
     kind: 'read',
@@ -38,7 +80,7 @@ export const context: readonly Step[] = [
     minutes: 1.5,
     say: 'Workshop 1’s queue ran on one machine. Here {servers} servers replicate it with Raft, the [consensus](consensus) algorithm in etcd and Consul.\n\nThe crown marks the leader. Each ring is an election timeout; [heartbeats](heartbeats) reset it.',
     notes:
-      'Show the QR code, and wait until everyone is in. The number at each server is its term; the first run explains it. The runs are twenty times slower than real time.',
+      'Show the QR code, and wait until everyone is in. The next step explains the term at each server. The runs are twenty times slower than real time.',
     more: [
       {
         label: 'How was the first leader chosen?',
@@ -63,7 +105,7 @@ export const context: readonly Step[] = [
     title: 'Kill the leader',
     preset: 'kill-the-leader-no-pre-vote',
     minutes: 4,
-    say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nWatch the followers’ rings, and the **term** number at each server.',
+    say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nEach election starts a new **term**. Watch the rings, and the term at each server.',
     notes:
       'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfterwards press the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “The same run as a state chart” and kill the leader again in the States view.',
     slack: 'Leave out the States view.',
@@ -72,36 +114,17 @@ export const context: readonly Step[] = [
   },
   {
     kind: 'run',
-    id: 'split-vote',
-    title: 'Equal timeouts',
-    preset: 'split-vote',
-    minutes: 3,
-    say: 'The rings had random lengths. Now every election timeout is exactly {electionTimeoutMinMs}, and the leader crashes.\n\nA server has one vote per term. Watch the votes and the terms.',
+    id: 'tune-elections',
+    title: 'The length of the rings',
+    preset: 'tune-elections',
+    minutes: 6,
+    say: 'The leader will crash. Each server picks a random timeout between your two limits, and has one vote per term. Heartbeats come about every {heartbeatIntervalMs}.',
+    goal: failOverInOneElection,
     notes:
-      'Run longer: the timeouts become random, and one server comes first. Raft’s authors tried ranking the candidates, and chance worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It is the jitter of Workshop 1.',
-    more: [
-      {
-        label: 'What is a term?',
-        steps: [
-          {
-            kind: 'ask',
-            id: 'what-is-a-term',
-            title: 'What is a term?',
-            preset: 'split-vote',
-            atMs: 1_150,
-            minutes: 3,
-            question: 'What is a term, if it is not a period of time?',
-            answer:
-              'It counts election attempts, and an attempt can fail. A server that sees a higher term knows that it is out of date, and it refuses messages with a lower one, as with a [fencing token](fencing-tokens).',
-            misconception: 'A term is a period of time, and every term has a leader.',
-            notes:
-              'Ask where they have met such a number: the fencing token of Workshop 3 (`paused-zombie-fenced`), a version column, an ETag.',
-            sections: ['split-vote'],
-          },
-        ],
-      },
-    ],
-    sections: ['split-vote'],
+      'Everyone tries it on their own phone. Most lower *Longest* first, which makes all timeouts equal. Run that on the wall, and count the elections of the split vote aloud. Raft’s authors tried ranking the candidates, and chance worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It is the jitter of Workshop 1.\n\nA round trip must be much shorter than the election timeout (section 5.6). etcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
+    slack: 'Show the solution after two attempts.',
+    replaces: [splitVote, shortTimeouts, 'your-timeouts'],
+    more: [{ label: 'Terms, and needless elections', steps: [whatIsATerm, ...preVoteSteps] }],
   },
   {
     kind: 'read',

@@ -1,4 +1,4 @@
-import type { Detour, ReadStep } from '../../../../curriculum/step.ts';
+import type { Detour, ReadStep, Step } from '../../../../curriculum/step.ts';
 
 export const faultSweep: Detour = {
   label: 'Can any pause break Raft?',
@@ -64,30 +64,27 @@ export const logRepair: Detour = {
   ],
 };
 
-export const preVote: Detour = {
-  label: 'Another needless election',
-  steps: [
-    {
-      kind: 'run',
-      id: 'disruptive',
-      title: 'A server returns',
-      preset: 'disruptive',
-      minutes: 2,
-      say: 'S5 has been isolated for a while, and the other four have worked normally. Now its network recovers. Watch the terms.',
-      sections: ['disruptive'],
-    },
-    {
-      kind: 'fix',
-      id: 'pre-vote',
-      title: 'With pre-vote',
-      preset: 'disruptive-with-pre-vote',
-      minutes: 2,
-      notes:
-        'Servers that still hear from a leader refuse a pre-vote. See the [dissertation, section 9.6](https://github.com/ongardie/dissertation#readme). The scenario `cloudflare-2020` shows a real outage of this kind.',
-      sections: ['disruptive-with-pre-vote'],
-    },
-  ],
-};
+export const preVoteSteps: readonly Step[] = [
+  {
+    kind: 'run',
+    id: 'disruptive',
+    title: 'A server returns',
+    preset: 'disruptive',
+    minutes: 2,
+    say: 'S5 has been isolated for a while, and the other four have worked normally. Now its network recovers. Watch the terms.',
+    sections: ['disruptive'],
+  },
+  {
+    kind: 'fix',
+    id: 'pre-vote',
+    title: 'With pre-vote',
+    preset: 'disruptive-with-pre-vote',
+    minutes: 2,
+    notes:
+      'Servers that still hear from a leader refuse a pre-vote. See the [dissertation, section 9.6](https://github.com/ongardie/dissertation#readme). The scenario `cloudflare-2020` shows a real outage of this kind.',
+    sections: ['disruptive-with-pre-vote'],
+  },
+];
 
 export const secondExercise: Detour = {
   label: 'Second rule: when is an entry safe?',

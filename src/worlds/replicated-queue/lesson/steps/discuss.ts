@@ -16,27 +16,7 @@ const youAreTheServers: Step = {
   sections: ['you-are-the-servers'],
 };
 
-const clusterSizeQuestion = 'How many servers may fail in a cluster of six? And if a partition splits it in half?';
-
 export const discuss: readonly Step[] = [
-  {
-    kind: 'ask',
-    id: 'cluster-size',
-    title: 'Would a sixth server help?',
-    preset: 'partition-3-2',
-    atMs: 1_200,
-    minutes: 4,
-    say: 'Here three of five servers keep committing without the other two.',
-    question: clusterSizeQuestion,
-    removedFields: { 'cluster-size': clusterSizeQuestion },
-    answer:
-      'Still two, because a quorum of six is four. And an even split stops both halves. So run three or five servers, spread over three zones: with two zones, losing the larger one loses the quorum.',
-    misconception: 'One more server means that one more may crash.',
-    notes:
-      'Everyone shows a number with their fingers before anyone talks. Talk in pairs, then hear two or three without judging them. If nobody makes the common mistake, move on. The sixth server costs a copy and an acknowledgement, and gains nothing. Then ask for four servers: they tolerate a single failure.',
-    slack: 'Leave it out.',
-    sections: ['discuss'],
-  },
   {
     kind: 'ask',
     id: 'after-a-timeout',
@@ -51,7 +31,7 @@ export const discuss: readonly Step[] = [
       'A call has three outcomes: yes, no and **unknown**. The request was lost, or the leader crashed before or after the commit, or only the reply was lost. The caller can’t tell, so it may retry only [idempotent](idempotency) calls.',
     misconception: 'A timeout means no.',
     notes:
-      'Take three minutes for the question. etcd says plainly in its “API guarantees” that the outcome can be unknown. Ask what their HTTP client does today, and whether anybody decided that. If they disagree, let “One lost reply” decide.\n\nSpend the other five minutes on “You are the servers”: the phones cast the votes, which prepares the exercise.',
+      'Take three minutes for the question. etcd says plainly in its “API guarantees” that the outcome can be unknown. Ask what their HTTP client does today, and whether anybody decided that. If they disagree, let “One lost reply” decide.\n\nSpend the other five minutes on “You are the servers”: the phones cast the votes, which prepares the next step.',
     slack: 'Leave out “You are the servers”.',
     more: [
       { label: 'You are the servers: cast the votes', steps: [youAreTheServers] },

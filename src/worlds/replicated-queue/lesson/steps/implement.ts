@@ -1,20 +1,53 @@
 import type { Step } from '../../../../curriculum/step.ts';
-import { operations, preVote, secondExercise, sliderTips } from './detours.ts';
+import { electTheShortestLog } from '../goals.ts';
+import { operations, secondExercise, sliderTips } from './detours.ts';
+
+const stressTest: Step = {
+  kind: 'test',
+  id: 'stress-test',
+  title: 'A hundred runs',
+  preset: 'stale-read',
+  atMs: 600,
+  showsLogs: true,
+  minutes: 5,
+  exercise: 'grant-vote',
+  say: 'Now your rule meets a hundred runs with random delays, crashes and network partitions. Surviving *most* of them is the dangerous result: data is lost only on some days. If a run fails, watch which entry disappears.',
+  notes:
+    'Everyone first says how many runs their rule will survive. Watch one run that failed, and press the entry that disappeared.\n\n“A new leader is elected soon” is *liveness*: it depends on settings and on luck. “No acknowledged job is lost” is *safety*: with the rules of Raft it holds in **every** run, with any timeouts. Under *What if*, open *Rules of Raft* and let a pair switch one off: which guarantee is violated?',
+  more: [
+    {
+      label: 'If you used the sliders',
+      steps: [
+        {
+          kind: 'read',
+          id: 'stress-test-settings',
+          title: 'Your settings, a hundred times',
+          preset: 'stale-read',
+          atMs: 600,
+          minutes: 3,
+          say: 'Your settings meet each situation a hundred times, with more network jitter and slower disks.',
+          part: 'hundred',
+        },
+      ],
+    },
+  ],
+  sections: ['attack'],
+};
 
 export const implement: readonly Step[] = [
   {
     kind: 'run',
-    id: 'short-timeouts',
-    title: 'A faster failover?',
-    preset: 'too-tight',
-    minutes: 3.5,
-    say: 'To detect a crash sooner, you cut the election timeout to between {electionTimeoutMinMs} and {electionTimeoutMaxMs}. The network is busy today. Later in the run, the timeout is set back.\n\nWatch the terms and the logs.',
+    id: 'who-can-win',
+    title: 'Five different logs',
+    preset: 'who-can-win',
+    showsVotes: true,
+    minutes: 5,
+    say: 'The leader has crashed. A candidate needs three votes, and each voter compares the two logs. The cluster waits for you.',
+    goal: electTheShortestLog,
     notes:
-      'A round trip must be much shorter than the election timeout, and the timeout much shorter than the time between two crashes ([Raft paper, section 5.6](https://raft.github.io/raft.pdf)). Point out that even this storm never elected two leaders in one term: the voting rule sees to that, and they write it next.\n\netcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
-    slack: 'Leave it out.',
-    more: [preVote],
-    replaces: ['your-timeouts'],
-    sections: ['short-timeouts', 'designed'],
+      'Say that each cell shows the term in which its entry was written. Let everyone name a server before they press. Then let S2 stand on the wall, and read each voter’s reason aloud: the longest log loses. Ask why that is safe: entry 3 of term 3 is on a majority, so it may be committed, and S2 lacks it ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).',
+    slack: 'Play it only on the wall.',
+    more: [operations],
   },
   {
     kind: 'code',
@@ -25,6 +58,7 @@ export const implement: readonly Step[] = [
     showsLogs: true,
     minutes: 16,
     exercise: 'grant-vote',
+    say: 'Write the rule that the voters have just used.',
     sliders: `Find one set of settings for five situations:
 
 - **Slow network:** the leader stays, and writes commit.
@@ -32,17 +66,17 @@ export const implement: readonly Step[] = [
 - **Returning server:** no needless election.
 - **Lost messages:** every job done, no duplicates.
 - **Old leader:** no stale read.`,
-    notes: `Begin with a break of five minutes, and leave the task on the wall. Then work in pairs: one types, and before each change the other says which check will turn green. Swap after each green check. Call out the time after 5 and 10 minutes.
+    notes: `Work in pairs: one types, and before each change the other says which check will turn green. Swap after each green check. Call out the time after 5 and 10 minutes.
 
-The rule has two halves: one vote per term, and no vote for a server that lacks what you have. Most pairs find the first half alone. For the second, let them watch the run in which a server returns, and ask what it has missed. *The longer log wins* is the wrong answer that sounds right.
+The rule has two halves: one vote per term, and no vote for a server that lacks what you have. If a pair is stuck on the second, ask why S2 lost in the previous step. *The longer log wins* is the wrong answer that sounds right.
 
 With the sliders these settings work: an election timeout from 150 to 300 ms, as the paper recommends; a heartbeat every 50 ms; pre-vote on; exactly-once; ReadIndex.
 
 What people often try first. *A timeout of a second or more*: stable, but the failover takes too long. *A narrow range*: may pass here by luck, and fails in many of the hundred runs. *Lease reads*: they pass here, because all clocks run equally fast; open the slow clock in the Test stage. *Stale reads, because they are fast*: ask which of their screens would show yesterday’s balance.
 
-Quick pairs write the second rule, or make the time without a leader as short as they can while all goals are still met.`,
-    slack: 'Cut the break to three minutes. After ten minutes of work, read the first hint aloud.',
-    more: [secondExercise, sliderTips, operations],
+Quick pairs open “Run your rule 100 times”, write the second rule, or make the time without a leader as short as they can while all goals are still met.`,
+    slack: 'After ten minutes of work, read the first hint aloud.',
+    more: [{ label: 'Run your rule 100 times', steps: [stressTest] }, secondExercise, sliderTips],
     sections: ['rule'],
   },
 ];

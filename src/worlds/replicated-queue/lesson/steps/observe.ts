@@ -14,6 +14,26 @@ const noRetries: RunStep = {
   sections: ['at-most-once'],
 };
 
+const clusterSizeQuestion = 'How many servers may fail in a cluster of six? And if a partition splits it in half?';
+
+const clusterSize: Step = {
+  kind: 'ask',
+  id: 'cluster-size',
+  title: 'Would a sixth server help?',
+  preset: 'partition-3-2',
+  atMs: 1_200,
+  minutes: 4,
+  say: 'Here three of five servers keep committing without the other two.',
+  question: clusterSizeQuestion,
+  removedFields: { 'cluster-size': clusterSizeQuestion },
+  answer:
+    'Still two, because a quorum of six is four. And an even split stops both halves. So run three or five servers, spread over three zones: with two zones, losing the larger one loses the quorum.',
+  misconception: 'One more server means that one more may crash.',
+  notes:
+    'Everyone shows a number with their fingers before anyone talks. Talk in pairs, then hear two or three without judging them. If nobody makes the common mistake, move on. The sixth server costs a copy and an acknowledgement, and gains nothing. Then ask for four servers: they tolerate a single failure.',
+  sections: ['discuss'],
+};
+
 export const observe: readonly Step[] = [
   {
     kind: 'run',
@@ -30,8 +50,9 @@ export const observe: readonly Step[] = [
     sections: ['two-copies', 'kill-two-kill-three'],
     more: [
       {
-        label: 'Quorum loss in Service Fabric',
+        label: 'Six servers, and Service Fabric',
         steps: [
+          clusterSize,
           {
             kind: 'run',
             id: 'service-fabric-failover',
@@ -63,7 +84,7 @@ export const observe: readonly Step[] = [
     title: 'A write on the minority side',
     preset: 'minority-writes',
     showsLogs: true,
-    minutes: 3,
+    minutes: 3.5,
     say: 'The leader and one follower are cut off. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
     notes:
       'Ask: was client 1 ever told “done”? No, so nothing that was promised is lost. All that the client knows is that the outcome is unknown. The optional steps on Figures 7 and 8 are the hardest of the day.',

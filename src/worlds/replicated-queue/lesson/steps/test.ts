@@ -1,39 +1,23 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '../../../../curriculum/step.ts';
 import { preventStaleReads } from '../choices.ts';
 import { readAnOldValue } from '../goals.ts';
 
+const capNotes =
+  'The misconception: you choose two of consistency, availability and partition tolerance for the whole system. See [CAP Twelve Years Later](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/), by Eric Brewer, the author of CAP. Let people choose a read mode for a bank balance, a dashboard and a lock. If all three get the same answer, ask again.';
+
+const cap: RunStep = {
+  kind: 'run',
+  id: 'cap',
+  title: 'Answer anyway?',
+  preset: 'cap-stale',
+  skipsBet: true,
+  minutes: 3.5,
+  say: 'ReadIndex left client 1 without an answer. Now any server may answer a read from its own copy.\n\nBoth clients read and write while the network is split. Watch client 1, on the minority side: do its writes succeed too?',
+  notes: capNotes,
+  sections: ['cap-consistent'],
+};
+
 export const test: readonly Step[] = [
-  {
-    kind: 'test',
-    id: 'stress-test',
-    title: 'A hundred runs',
-    preset: 'stale-read',
-    atMs: 600,
-    minutes: 5,
-    exercise: 'grant-vote',
-    say: 'Now your rule meets a hundred runs with random delays, crashes and network partitions. Surviving *most* of them is the dangerous result: data is lost only on some days. If a run fails, watch which entry disappears.',
-    notes:
-      'Everyone first says how many runs their rule will survive. Watch one run that failed, and press the entry that disappeared.\n\n“A new leader is elected soon” is *liveness*: it depends on settings and on luck. “No acknowledged job is lost” is *safety*: with the rules of Raft it holds in **every** run, with any timeouts. Under *What if*, open *Rules of Raft* and let a pair switch one off: which guarantee is violated?',
-    slack: 'Stress-test one rule, on the wall.',
-    more: [
-      {
-        label: 'If you used the sliders',
-        steps: [
-          {
-            kind: 'read',
-            id: 'stress-test-settings',
-            title: 'Your settings, a hundred times',
-            preset: 'stale-read',
-            atMs: 600,
-            minutes: 3,
-            say: 'Your settings meet each situation a hundred times, with more network jitter and slower disks.',
-            part: 'hundred',
-          },
-        ],
-      },
-    ],
-    sections: ['attack'],
-  },
   {
     kind: 'run',
     id: 'stale-read',
@@ -84,16 +68,14 @@ export const test: readonly Step[] = [
   },
   {
     kind: 'run',
-    id: 'cap',
+    id: 'cap-two-sides',
     title: 'Answer anyway?',
-    preset: 'cap-stale',
-    // The choice before it has shown the answer.
-    skipsBet: true,
-    minutes: 3.5,
-    say: 'ReadIndex left client 1 without an answer. Now any server may answer a read from its own copy.\n\nBoth clients read and write while the network is split. Watch client 1, on the minority side: do its writes succeed too?',
-    notes:
-      'The misconception: you choose two of consistency, availability and partition tolerance for the whole system. See [CAP Twelve Years Later](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/), by Eric Brewer, the author of CAP. Let people choose a read mode for a bank balance, a dashboard and a lock. If all three get the same answer, ask again.',
-    slack: 'Leave out the question.',
+    preset: 'cap-two-sides',
+    minutes: 4,
+    say: 'ReadIndex left client 1 without an answer. Now any server may answer a read from its own copy.\n\nEach client reads and writes once while the network is split.',
+    notes: capNotes,
+    slack: 'Leave out the choice of read modes.',
+    replaces: [cap],
     more: [
       {
         label: 'The other choices in a partition',
@@ -134,6 +116,5 @@ export const test: readonly Step[] = [
         ],
       },
     ],
-    sections: ['cap-consistent'],
   },
 ];

@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest';
+import { isPlayed, type Step } from '../../src/curriculum/step.ts';
+import { workshops } from './support/workshops.ts';
+
+const MAX_STEPS = 17;
+const MAX_QUESTIONS_IN_A_ROW = 2;
+/** The workshops whose main paths follow these rules. */
+const WORKSHOP_IDS = ['04-consensus'];
+
+const isGoal = (step: Step): boolean => step.kind === 'run' && step.goal !== undefined;
+const isBetOrChoice = (step: Step): boolean => isPlayed(step) && !isGoal(step) && !step.skipsBet;
+
+describe.each(WORKSHOP_IDS)('the main path of %s', (id) => {
+  const { main } = workshops.find(({ lesson }) => lesson.id === id)!;
+  const steps = main.map(({ step }) => step);
+
+  it(`has at most ${MAX_STEPS} steps`, () => {
+    expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
+  });
+
+  it(`has at most ${MAX_QUESTIONS_IN_A_ROW} bets or choices in a row`, () => {
+    const endsTooLongRow = (_: Step, index: number) =>
+      index >= MAX_QUESTIONS_IN_A_ROW && steps.slice(index - MAX_QUESTIONS_IN_A_ROW, index + 1).every(isBetOrChoice);
+    expect(steps.filter(endsTooLongRow).map((step) => step.id)).toEqual([]);
+  });
+
+  it('has a goal in its Test stage', () => {
+    expect(main.filter(({ stage, step }) => stage === 'test' && isGoal(step))).not.toEqual([]);
+  });
+});

@@ -2,7 +2,7 @@ import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { RunCondition, Scenario } from '../simulation/scenarios/types.ts';
 
 /** The words of a tuned goal's line about a failed attempt: "Every 3 s, 5 failures  ✕ 9 lost  ✓ 0.6 s wait". */
-export type AttemptText = {
+type AttemptText = {
   /** Takes the controls' values, in the order of `actions`. */
   readonly formatValues: (...values: number[]) => string;
   /** For each figure of `when`. `absent` is for a run in which it has no value: "no leader". */

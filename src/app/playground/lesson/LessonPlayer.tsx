@@ -26,7 +26,7 @@ import { InterludeRun } from './InterludeRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
 import { StillStep } from './StillStep.tsx';
-import { getFirstRun, getPlainRun } from './stepOpening.ts';
+import { getFirstRun } from './stepOpening.ts';
 import { useStepMoves } from './useStepMoves.tsx';
 
 export type LessonPlayerProps = {
@@ -61,9 +61,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     const state = session.getState();
     // After a reload or *Back*, the history entry has the moment at which the user left the run.
     if (bareLink && !isFollowing && getSavedViewMs() === undefined) {
-      // A link to a later stage opens that stage's run, and not its first step's goal or choice.
-      const isStageLink = bareLink.step === undefined && placed.index > 0;
-      const first = isStageLink ? getPlainRun(step, run) : getFirstRun(step, run, content.verdicts);
+      const first = getFirstRun(step, run, content.verdicts);
       const { viewMicros, stageView } = first;
       const isOpen = isSameScenario(state.scenario, first.scenario) && !hasBegun(state) && stageView === undefined;
       if (!isOpen) state.open({ ...first.scenario }, { viewMicros, stageView, isUrlNavigation: true });

@@ -44,7 +44,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'lateHeartbeat',
   ]),
   'timeout-too-long': show('leaderless', 'Somebody always led.', ['leader', 'heartbeat', 'silence']),
-  'tune-timeout-scripted': {
+  'tune-timeout': {
     form: 'lanes',
     rows: 'process',
     kinds: [...FAULTS, 'leader', 'heartbeat', 'lateHeartbeat', 'falseAlarm', 'silence'],

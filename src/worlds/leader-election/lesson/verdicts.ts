@@ -90,7 +90,7 @@ const texts: Verdicts = {
     say: 'A short timeout replaces healthy leaders. A long one keeps jobs waiting after a crash. There is no right number. There is a choice between two mistakes.',
     settings: failureTimeout,
   },
-  'tune-timeout-scripted': {
+  'tune-timeout': {
     result: LEADERLESS,
     tone: 'good',
     concept: 'The timeout trade-off',

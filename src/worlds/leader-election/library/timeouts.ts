@@ -74,7 +74,7 @@ export const timeoutTooLong = leaderElectionScenario('timeout-too-long', {
 });
 
 /** The solution of a goal, which chooses the timeout before the run begins. */
-export const tuneTimeoutScripted = leaderElectionScenario('tune-timeout-scripted', {
+export const tuneTimeout = leaderElectionScenario('tune-timeout', {
   title: 'How long to wait',
   watch: 'Watch the standby’s ring.',
   parameters: { ...twoCoordinators, failureTimeoutMs: 2_500 },

@@ -56,7 +56,7 @@ export const observe: readonly Step[] = [
     kind: 'run',
     id: 'tune-timeout',
     title: 'How long to wait',
-    preset: 'tune-timeout-scripted',
+    preset: 'tune-timeout',
     minutes: 5,
     say: 'Back to plain heartbeats, one a second. Some will come late, and then the leader will crash. After how much silence should the standby take over?',
     goal: tuneTheTimeout,

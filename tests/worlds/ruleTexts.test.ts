@@ -3,10 +3,22 @@ import { expect, test } from 'vitest';
 import { getRuleVersions } from '../../src/worlds/exercise.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 
+/** The versions that no release has had yet, so no device has saved them. */
+const UNRELEASED = [
+  'short-waits',
+  'healthy-at-random',
+  'starts-in-time',
+  'margin-from-answer',
+  'length-first',
+  'sorted-shares',
+];
+
 function hashRules(workshops: readonly number[]): string {
   const rules = exercises
     .filter(({ workshop }) => workshops.includes(workshop))
-    .flatMap((exercise) => getRuleVersions(exercise).map(({ code }) => code));
+    .flatMap((exercise) => getRuleVersions(exercise))
+    .filter(({ id }) => !UNRELEASED.includes(id))
+    .map(({ code }) => code);
   return createHash('sha256').update(rules.join('\n')).digest('hex');
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useContext, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { AskStep, CodeStep, ReadStep, TestStep } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { Exercise, StressTest } from '../../../features/exercises/lazyExercises.ts';
@@ -13,6 +13,7 @@ import {
 } from '../../../features/lessons/stepTask.ts';
 import { useDiffersFromStep } from '../../../features/lessons/stepVersion.ts';
 import { useSessionStore } from '../../../features/panels/useSession.ts';
+import { LiveNotesContext } from '../../../features/presenter/notesContext.ts';
 import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
@@ -57,6 +58,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
+  const liveNotes = useContext(LiveNotesContext);
   const { isFollowing } = useFollowing();
   const participant = useParticipant();
   const isPresenter = usePresenter() !== undefined;
@@ -152,7 +154,12 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
               </Exercise>
             )}
             {step.kind === 'read' && step.part === 'takeaways' && scenario && (
-              <TakeawaysPage {...{ step, content }} title={lessonTitle} isPrivate={!isProjected} />
+              <TakeawaysPage
+                {...{ step, content }}
+                title={lessonTitle}
+                isPrivate={!isProjected}
+                onKeep={liveNotes && (() => liveNotes.execute({ do: 'keep' }))}
+              />
             )}
             {step.kind === 'test' && <StressTest exercise={step.exercise} />}
           </div>

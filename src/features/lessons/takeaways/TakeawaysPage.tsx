@@ -1,10 +1,9 @@
-import { type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Button, DownloadIcon } from '../../../ui/index.ts';
-import { LiveNotesContext } from '../../presenter/notesContext.ts';
 import { Fold } from '../../recipes/Fold.tsx';
 import { RecipeCode, RecipeView } from '../../recipes/RecipeView.tsx';
 import { StackSwitch } from '../../recipes/StackSwitch.tsx';
@@ -17,15 +16,22 @@ import styles from './Takeaways.module.css';
 type TakeawaysPageProps = TakeawaysSource & {
   /** False on the wall, which must not show the trainer's own bets and notes. */
   readonly isPrivate: boolean;
+  /** Saves a live session's record. Only its presenter has one. */
+  readonly onKeep?: (() => void) | undefined;
 };
 
 /** The rest of a workshop's last page, below its checklist. */
-export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPageProps) {
+export default function TakeawaysPage({ isPrivate, onKeep, ...source }: TakeawaysPageProps) {
   const stack = useTechStack();
   const siteUrl = getPermanentUrl('', useLiveSession());
   const isPlainWall = useIsPlainWall();
   const takeaways = collectTakeaways(source, isPrivate);
   const { title, checklist, sections } = takeaways;
+  const keepButton = onKeep && (
+    <Button size={isPlainWall ? undefined : 'small'} icon={<DownloadIcon />} onClick={onKeep}>
+      Keep this workshop
+    </Button>
+  );
   // The playground fills one screen and scrolls inside, so the printer gets a plain copy instead.
   const printout = (
     <article className={styles.printout}>
@@ -61,9 +67,7 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
             </ul>
           </Section>
         </div>
-        <div>
-          <KeepWorkshopButton />
-        </div>
+        <div>{keepButton}</div>
         {createPortal(printout, document.body)}
       </>
     );
@@ -78,7 +82,7 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
           <CopyButton size="small" text={toMarkdown(takeaways, { stack, siteUrl })}>
             Copy as Markdown
           </CopyButton>
-          <KeepWorkshopButton size="small" />
+          {keepButton}
         </div>
         {stack === undefined && <p className={styles.muted}>Choose a stack first, or your copy has no code.</p>}
       </div>
@@ -96,17 +100,6 @@ export default function TakeawaysPage({ isPrivate, ...source }: TakeawaysPagePro
       <PersonalSections {...takeaways} />
       {createPortal(printout, document.body)}
     </div>
-  );
-}
-
-/** Only the presenter of a live session has a record to save. */
-function KeepWorkshopButton({ size }: { readonly size?: 'small' }) {
-  const liveNotes = useContext(LiveNotesContext);
-  if (liveNotes === undefined) return null;
-  return (
-    <Button size={size} icon={<DownloadIcon />} onClick={() => liveNotes.execute({ do: 'keep' })}>
-      Keep this workshop
-    </Button>
   );
 }
 

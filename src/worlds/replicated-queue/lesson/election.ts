@@ -8,7 +8,7 @@ import type { RaftProcess, RaftView } from '../types.ts';
 /** A log's last entry, which is all that a voter compares. */
 export type LogEnd = { readonly index: number; readonly term: Term };
 
-export type Vote = {
+type Vote = {
   readonly isGranted: boolean;
   /** The voter's last entry, if it explains the vote. It is unknown once the winner has overwritten the log. */
   readonly logEnd: LogEnd | undefined;

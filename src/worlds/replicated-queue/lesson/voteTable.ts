@@ -8,7 +8,7 @@ import { drawCell, drawRowName, NAME_WIDTH } from '../../../scene/shapes/logs.ts
 /** A server's part in an election: "no", because "T3 is newer than T2". */
 export type VoteCell = { readonly answer: string; readonly reason?: string | undefined; readonly tone: Tone };
 
-export type VoteRow = {
+type VoteRow = {
   readonly name: string;
   readonly isDead: boolean;
   readonly isLeader: boolean;

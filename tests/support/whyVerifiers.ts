@@ -82,6 +82,8 @@ const COMMON_VERIFIERS: readonly SentenceVerifier[] = [
     ),
   ),
   templateVerifier('{who} became slow {at}: a disk write took {span} instead of {length}', 'slowed'),
+  // A line of the log, which an answer quotes if its world has no reason for a violation.
+  templateVerifier(String.raw`{who} is paused and does not know it \({at}\)`, 'paused'),
   templateVerifier('The next message from {who} was still on its way', 'messageSent'),
   templateVerifier(
     '{who} had sent nothing in the meantime',

@@ -63,16 +63,19 @@ test('on a phone, a tuned goal’s values stay in their place from the text to t
   const { page } = await open('#/learn/03-leader-election?step=tune-timeout', PHONE);
   const value = panel(page).getByRole('button', { name: /^3\ss$/ });
   await value.tap();
-  const box = await value.boundingBox();
-  expect(Math.min(box!.width, box!.height)).toBeGreaterThanOrEqual(44);
+  const { width, height } = (await value.boundingBox())!;
+  expect(Math.min(width, height)).toBeGreaterThanOrEqual(44);
+  // The row, because a button sinks by a pixel while it is pressed.
+  const row = panel(page).getByRole('group', { name: 'Timeout' });
+  const box = await row.boundingBox();
   for (const next of ['Run it', 'Show me']) {
     await tapPrimary(page, 'Run it');
     await primaryButton(page).getByText('Skip to the result').waitFor();
-    expect(await value.boundingBox()).toEqual(box);
+    expect(await row.boundingBox()).toEqual(box);
     expect(await page.getByRole('slider').count()).toBe(0);
     await tapPrimary(page, 'Skip to the result');
     await primaryButton(page).getByText(next).waitFor();
-    expect(await value.boundingBox()).toEqual(box);
+    expect(await row.boundingBox()).toEqual(box);
   }
   expect(await findAccessibilityViolations(page)).toEqual([]);
 });

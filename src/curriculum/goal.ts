@@ -29,7 +29,7 @@ export type Goal = {
   readonly buttonsLabel?: string;
   /** The controls set parameters before the run, and are locked during it. `when` is judged only at the run's end. */
   readonly isTuned?: true;
-  /** Every tuned goal needs it. */
+  /** How a tuned goal words its failed attempts. Required with `isTuned`. */
   readonly attemptText?: AttemptText;
   /** After each press, the run plays for this long, and then stands still. */
   readonly playsForMs?: number;

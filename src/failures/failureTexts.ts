@@ -78,7 +78,7 @@ export type FixText = {
   readonly steps?: string;
   /** What it costs, and how it goes wrong, in whole sentences. */
   readonly price: string;
-  /** A page then warns of it, with the price, before the steps. */
+  /** The page shows a warning and the price before the steps. */
   readonly canLoseData?: true;
 } & (FixCode | { readonly recipe?: undefined; readonly shows?: undefined });
 

@@ -7,7 +7,7 @@ export type JudgedFigure = { readonly figure: string; readonly value: number | u
 
 /** A finished run of a tuned goal. */
 export type TunedAttempt = {
-  /** Those of the controls, in their order. */
+  /** The controls' values, in their order. */
   readonly values: readonly number[];
   /** One for each condition of `when`. */
   readonly figures: readonly JudgedFigure[];

@@ -4,7 +4,7 @@ import { useSession, useSessionStore } from '../../../features/panels/useSession
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 
 export type Tuning = {
-  /** Those of the next run. */
+  /** The controls' values for the next run. */
   readonly parameters: Scenario['parameters'];
   /** They differ from those of the open run. */
   readonly hasChanges: boolean;

@@ -3,7 +3,6 @@ import {
   type ComponentType,
   type KeyboardEvent,
   type ReactNode,
-  useEffect,
   useId,
   useRef,
   useState,
@@ -13,6 +12,7 @@ import { snap } from './decimals.ts';
 import type { NumberFieldProps } from './NumberField.tsx';
 import styles from './Slider.module.css';
 import { positionToValue, type Range, SLIDER_POSITIONS, stepFrom, valueToPosition } from './sliderScale.ts';
+import { useSliderPointer } from './useSliderPointer.ts';
 
 export type SliderProps = {
   readonly label: string;
@@ -35,7 +35,7 @@ export type SliderProps = {
   readonly valueLabels?: { readonly [value: number]: string };
   /** Formats the value for display and for screen readers. Defaults to the number with its unit. */
   readonly format?: (value: number) => string;
-  /** Called continuously during a drag. The last call is followed by `onCommit`. */
+  /** Called continuously during a drag. If the browser cancels the drag, the last call has the value from before it. */
   readonly onChange?: (value: number) => void;
   /**
    * Called once per change: on pointer up, after a pause in key presses, on blur, or when a number is typed. Not called
@@ -115,17 +115,19 @@ export function Slider({
     if (activeInput.current === undefined) commit();
   };
 
-  useEffect(() => {
-    const end = () => {
-      if (activeInput.current === 'pointer') commitRef.current();
-    };
-    window.addEventListener('pointerup', end);
-    window.addEventListener('pointercancel', end);
-    return () => {
-      window.removeEventListener('pointerup', end);
-      window.removeEventListener('pointercancel', end);
-    };
-  }, []);
+  const pointer = useSliderPointer({
+    onStart() {
+      // A cancelled drag must not take back an earlier key press.
+      commit();
+      activeInput.current = 'pointer';
+    },
+    onMove: moveTo,
+    onEnd: commit,
+    onCancel() {
+      moveTo(startValue.current ?? latest.current);
+      commit();
+    },
+  });
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     const steps = STEPS_BY_KEY[event.key];
@@ -160,12 +162,10 @@ export function Slider({
       title={inline && description}
       aria-describedby={description && !inline ? `${id}-about` : undefined}
       disabled={disabled}
-      onPointerDown={() => {
-        activeInput.current = 'pointer';
-      }}
+      onPointerDown={pointer.onPointerDown}
       onChange={(event: ChangeEvent<HTMLInputElement>) => {
         const position = Number(event.target.value);
-        moveTo(isLog ? positionToValue(position, range) : snap(position, range));
+        pointer.onInput(isLog ? positionToValue(position, range) : snap(position, range));
       }}
       onKeyDown={onKeyDown}
       onKeyUp={() => {

@@ -246,6 +246,49 @@ test('a drag that rests acts before its release, and is one undo step', async ({
   expect(await slider(page, 'Message loss').inputValue()).toBe('0');
 });
 
+test('scrolling from a slider’s track leaves it alone, but a tap or a sideways drag moves it', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-raft', { ...PHONE, isMobile: true });
+  const loss = slider(page, 'Message loss');
+  const getTrackPoint = async (fraction: number) => {
+    await loss.scrollIntoViewIfNeeded();
+    const { x, y, width, height } = (await loss.boundingBox())!;
+    return { x: x + width * fraction, y: y + height / 2 };
+  };
+  // The second finger rests for longer than a drag needs to act.
+  for (const holdMs of [0, 400]) {
+    const from = await getTrackPoint(0.8);
+    await swipeByTouch(page, from, { x: from.x - 20, y: from.y - 120 }, holdMs);
+    expect(await loss.inputValue()).toBe('0');
+  }
+  await loss.tap();
+  await expectActions(page, [expect.stringMatching(/messageLoss.*0\.3$/)]);
+  await swipeByTouch(page, await getTrackPoint(0.5), await getTrackPoint(1));
+  await expect.poll(() => getActions(page).at(-1)).toMatch(/messageLoss.*0\.6$/);
+});
+
+test('after a resize, no frame shows the canvas stretched', async ({ open }) => {
+  const page = await openPlaying(open, 'sandbox-raft', LAPTOP);
+  const canvas = page.locator('[data-painted] canvas');
+  const stretched = await canvas.evaluateHandle((element: HTMLCanvasElement) => {
+    const widths: number[] = [];
+    const sample = () => {
+      const isVisible = getComputedStyle(element).visibility === 'visible';
+      if (isVisible && Math.abs(element.width - element.clientWidth) > 1) widths.push(element.clientWidth);
+      requestAnimationFrame(sample);
+    };
+    sample();
+    return widths;
+  });
+  for (const width of [1100, 1300, 1150, 1366]) {
+    const getWidth = () => canvas.evaluate((element: HTMLCanvasElement) => element.width);
+    const before = await getWidth();
+    await page.setViewportSize({ width, height: 650 });
+    await expect.poll(getWidth).not.toBe(before);
+    await canvas.waitFor();
+  }
+  expect(await stretched.jsonValue()).toEqual([]);
+});
+
 test('Share opens the same moment with the same desk, paused, and rewinding moves the controls back', async ({
   open,
 }) => {

@@ -181,8 +181,7 @@ function useCanvas(
       redrawAll,
       onMessage(message) {
         if (message.type === 'painted') handoff.onPainted(message.generation);
-        // 'dropped' or 'ready': a renderer that has just started has no shapes either.
-        else handoff.onCleared();
+        if (message.type === 'redrawn' && message.epoch === client.getEpoch()) handoff.onRedrawn();
       },
       move(svg, before, after) {
         const next = prefersReducedMotion || handoff.isOnCanvas() ? undefined : animateNodeMoves(svg, before, after);

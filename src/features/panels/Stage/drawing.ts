@@ -84,7 +84,8 @@ export type RendererCommand =
   | { readonly type: 'pulses'; readonly pulses: readonly Pulse[] }
   /** Ends all pulses, because no more frames will come for them. */
   | { readonly type: 'clearPulses' }
-  | { readonly type: 'frame'; readonly now: FrameState }
+  /** `epoch` changes with the run and with the stage's size. */
+  | { readonly type: 'frame'; readonly now: FrameState; readonly epoch: number }
   /** Clears everything, for another run. */
   | { readonly type: 'reset' };
 
@@ -93,8 +94,8 @@ export type RendererEvent =
   | { readonly type: 'ready' }
   /** The shapes of this generation are on the canvas. */
   | { readonly type: 'painted'; readonly generation: number }
-  /** The shapes have been removed from the canvas. */
-  | { readonly type: 'dropped' };
+  /** The canvas has the first frame of this epoch, and nothing older. */
+  | { readonly type: 'redrawn'; readonly epoch: number };
 
 type RendererOptions = {
   /** Wall-clock time in milliseconds, for transitions and flows. */
@@ -137,6 +138,7 @@ export function createCanvasRenderer(
   let pulses: readonly (Pulse & { readonly startMs: number })[] = [];
   let scene: CanvasScene | undefined;
   let lastFrame: FrameState | undefined;
+  let drawnEpoch: number | undefined;
 
   function draw(ctx: Context2D, { size, ratio, sprites, gauges, ...rest }: CanvasScene, now: FrameState): void {
     const [widthPx, heightPx] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
@@ -235,7 +237,6 @@ export function createCanvasRenderer(
       case 'clearShapes':
         shapes = undefined;
         if (scene !== undefined && lastFrame !== undefined) draw(ctx, scene, lastFrame);
-        emit({ type: 'dropped' });
         return;
       case 'pulses':
         pulses = [...pulses, ...message.pulses.map((pulse) => ({ ...pulse, startMs: clock() }))];
@@ -245,7 +246,10 @@ export function createCanvasRenderer(
         return;
       case 'frame':
         lastFrame = message.now;
-        if (scene !== undefined) draw(ctx, scene, lastFrame);
+        if (scene === undefined) return;
+        draw(ctx, scene, lastFrame);
+        if (drawnEpoch !== message.epoch) emit({ type: 'redrawn', epoch: message.epoch });
+        drawnEpoch = message.epoch;
         return;
       case 'reset':
         scene = undefined;

@@ -1,6 +1,6 @@
 import textFontUrl from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import monoFontUrl from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
-import { createCanvasRenderer, type RendererCommand } from './drawing.ts';
+import { createCanvasRenderer, type RendererCommand, type RendererEvent } from './drawing.ts';
 
 /* Runs the canvas renderer off the main thread. The first message is the `OffscreenCanvas`. */
 
@@ -33,9 +33,14 @@ async function loadFonts(): Promise<void> {
   await Promise.all(faces.map((font) => font.load()));
 }
 
+/** The page gets a drawing only with the worker's next animation frame, so an event about it must not arrive earlier. */
+function emit(event: RendererEvent): void {
+  requestAnimationFrame(() => setTimeout(() => self.postMessage(event)));
+}
+
 self.addEventListener('message', ({ data }: MessageEvent<OffscreenCanvas | readonly RendererCommand[]>) => {
   if (!(data instanceof OffscreenCanvas)) return data.forEach(enqueue);
-  render = createCanvasRenderer(data, { emit: (message) => self.postMessage(message) });
+  render = createCanvasRenderer(data, { emit });
   loadFonts().then(
     () => render({ type: 'fontsChanged' }),
     () => {},

@@ -45,9 +45,8 @@ export function createShapeHandoff({ stage, updateSvg, clearCanvas }: HandoffOpt
   }
 
   return {
-    /** For another run or stage size. Hides the stale canvas until it has been cleared. */
+    /** For another run or stage size. Hides the stale canvas until it has been redrawn. */
     abandon(): void {
-      if (owner === 'elements') return;
       stage.toggleAttribute('data-outdated', true);
       returnToSvg();
     },
@@ -65,7 +64,7 @@ export function createShapeHandoff({ stage, updateSvg, clearCanvas }: HandoffOpt
           waitForPaint(returnToSvg);
         });
     },
-    onCleared(): void {
+    onRedrawn(): void {
       stage.toggleAttribute('data-outdated', false);
     },
     /** Records the generation in which the shapes were sent to the renderer. */
@@ -74,7 +73,9 @@ export function createShapeHandoff({ stage, updateSvg, clearCanvas }: HandoffOpt
     },
     /** The renderer has painted the shapes of a generation. */
     onPainted(paintedGeneration: number): void {
-      if (paintedGeneration === generation) stage.toggleAttribute('data-painted', true);
+      if (paintedGeneration !== generation) return;
+      stage.toggleAttribute('data-outdated', false);
+      stage.toggleAttribute('data-painted', true);
     },
   };
 }

@@ -98,7 +98,7 @@ function setUpRenderer() {
     show(scene: Partial<CanvasScene>, now: Partial<FrameState> = {}) {
       drawn = [];
       hear({ type: 'scene', scene: { ...SCENE, ...scene } });
-      hear({ type: 'frame', now: { ...NOW, ...now } });
+      hear({ type: 'frame', epoch: 1, now: { ...NOW, ...now } });
       return drawn;
     },
   };
@@ -142,7 +142,7 @@ it('resolves indexes into the previous scene', () => {
   show({ sprites: [CARD, { ...CARD, endMicros: 2_000 }] });
   drawn = [];
   hear({ type: 'scene', scene: { ...SCENE, sprites: [1] } });
-  hear({ type: 'frame', now: NOW });
+  hear({ type: 'frame', epoch: 1, now: NOW });
   expect(drawn).toEqual(['image 15 40']);
 });
 
@@ -155,7 +155,7 @@ it('redraws sprite images when fonts load, and clears the canvas for another run
   expect(images.map(({ closed }) => closed)).toEqual([true, false]);
   hear({ type: 'reset' });
   drawn = [];
-  hear({ type: 'frame', now: NOW });
+  hear({ type: 'frame', epoch: 1, now: NOW });
   expect(drawn).toEqual([]);
   hear({ type: 'evictStamps', ids: [1] });
   expect(images.every(({ closed }) => closed)).toBe(true);
@@ -166,7 +166,7 @@ it('a pulse grows around its node and fades, until it expires or is cancelled', 
   const shapesAfter = (ms: number) => {
     vi.advanceTimersByTime(ms);
     drawn = [];
-    hear({ type: 'frame', now: NOW });
+    hear({ type: 'frame', epoch: 1, now: NOW });
     return drawn.filter((one) => one.startsWith('shape'));
   };
   const pulses = [{ body: { x: 30, y: 30, width: 40, height: 40 }, isRound: true, isCrash: false }];

@@ -130,14 +130,14 @@ it('falls back to the main thread if the worker fails to start, and asks for a f
   const cleared = { type: 'evictStamps', ids: [1] } as const;
   drawing.send(cleared);
   expect(posted).toEqual([offscreen]);
-  drawing.send({ type: 'frame', now: NOW });
-  expect(posted).toEqual([offscreen, [cleared, { type: 'frame', now: NOW }]]);
+  drawing.send({ type: 'frame', epoch: 1, now: NOW });
+  expect(posted).toEqual([offscreen, [cleared, { type: 'frame', epoch: 1, now: NOW }]]);
 
   workers[0]!.dispatchEvent(new Event('error'));
   expect(workers[0]).toHaveProperty('isOver', true);
   await waitFor(() => expect(onAnew).toHaveBeenCalledOnce());
   expect(getContext).toHaveBeenCalledOnce();
-  drawing.send({ type: 'frame', now: NOW });
+  drawing.send({ type: 'frame', epoch: 1, now: NOW });
   expect(posted).toHaveLength(2);
   expect(host.children).toHaveLength(1);
   expect(host.firstElementChild).not.toBe(first);

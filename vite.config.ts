@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { BUILD_TARGETS } from './scripts/browserSupport.ts';
-import { chunkGroups } from './scripts/chunks.ts';
+import { chunkGroups, getChunkFileName } from './scripts/chunks.ts';
 import { headPlugin } from './scripts/head.ts';
 import { getLiveServerUrl } from './scripts/liveServerUrl.ts';
 import { offlinePlugin } from './scripts/offline.ts';
@@ -39,7 +39,7 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     rolldownOptions: {
       checks: { pluginTimings: false },
-      output: { codeSplitting: { groups: chunkGroups } },
+      output: { chunkFileNames: getChunkFileName, codeSplitting: { groups: chunkGroups } },
     },
   },
   worker: {

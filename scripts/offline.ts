@@ -10,7 +10,7 @@ const NOT_PRECACHED = /^(licenses\.md|\.vite\/.*|assets\/(live|EmbedApp|WatchedF
 
 const readText = (file: string) => readFileSync(new URL(file, import.meta.url), 'utf8');
 
-/** Emits `offline.js`, the service worker, with the list of files to precache. */
+/** Emits `offline.js`, the service worker, with the list of files to precache. It and the page get the same build id. */
 export function offlinePlugin(): Plugin {
   return {
     name: 'lockstep:offline',
@@ -27,8 +27,12 @@ export function offlinePlugin(): Plugin {
           const built = bundle[file];
           version.update(file).update(built === undefined ? '' : built.type === 'chunk' ? built.code : built.source);
         }
+        const buildId = version.digest('hex').slice(0, 12);
+        const page = bundle['index.html'];
+        if (page?.type !== 'asset') throw new Error('The build has no index.html.');
+        page.source = String(page.source).replace('<title>', `<meta name="build" content="${buildId}"><title>`);
         const source = [
-          `const VERSION = '${version.digest('hex').slice(0, 12)}';`,
+          `const VERSION = '${buildId}';`,
           `const FILES = ${JSON.stringify(list)};`,
           `const FORWARD = ${JSON.stringify(readText('./forward.js'))};`,
           worker,

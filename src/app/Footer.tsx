@@ -1,7 +1,7 @@
 import { getRepositoryLinks } from '../state/repository.ts';
-import { Button, StatusLine } from '../ui/index.ts';
+import { Button, StatusLine, UpdateButton } from '../ui/index.ts';
 import styles from './Footer.module.css';
-import { usePreloadStatus } from './preload.ts';
+import { preloadPage, usePreloadStatus } from './preload.ts';
 
 /** Links for reporting, fixing and discussing problems. The page sends those sites nothing until someone follows a link. */
 export function Footer({ onHelp }: { readonly onHelp: () => void }) {
@@ -25,9 +25,10 @@ export function Footer({ onHelp }: { readonly onHelp: () => void }) {
       <p>Public domain (CC0). No accounts, no cookies, no tracking.</p>
       <div className={styles.status}>
         <StatusLine>{message}</StatusLine>
-        {action && (
-          <Button size="small" onClick={action.run}>
-            {action.label}
+        {action === 'update' && <UpdateButton size="small" />}
+        {action === 'retry' && (
+          <Button size="small" onClick={preloadPage}>
+            Retry
           </Button>
         )}
       </div>

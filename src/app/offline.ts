@@ -1,4 +1,5 @@
-import { getOwnController, useNewVersion } from '../ui/newVersion.ts';
+import { getOwnController } from '../ui/loadNewVersion.ts';
+import { useNewVersion, waitWhileUpdating } from '../ui/newVersion.ts';
 
 /**
  * Registers the service worker that caches the site for offline use (`scripts/offlineWorker.js`). Resolves to whether
@@ -11,6 +12,7 @@ export async function cacheForOffline(): Promise<boolean | undefined> {
   // Don't cache a page served by `cli/live`: that server is temporary, and another site may later use its origin.
   if (document.documentElement.dataset.site !== undefined) return undefined;
   if (import.meta.env.DEV || serviceWorker === undefined) return false;
+  await waitWhileUpdating();
   const registration = await serviceWorker.register('./offline.js').catch(() => undefined);
   if (registration === undefined) return false;
   const offerUpdate = (worker: ServiceWorker | null) => {
@@ -18,10 +20,13 @@ export async function cacheForOffline(): Promise<boolean | undefined> {
     if (worker !== null && getOwnController() !== undefined) useNewVersion.setState({ isAvailable: true });
   };
   offerUpdate(registration.waiting);
-  registration.addEventListener('updatefound', () => {
+  const watchInstallation = () => {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => installing.state === 'installed' && offerUpdate(installing));
-  });
+  };
+  // The browser looks for an update on each visit, and may have found it already.
+  watchInstallation();
+  registration.addEventListener('updatefound', watchInstallation);
   // After a hard reload the page has no controller, and may be newer than the cache.
   if (getOwnController() === undefined && registration.active !== null) await registration.update().catch(() => {});
   const { installing, waiting, active } = registration;

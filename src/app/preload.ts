@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { loadNewVersion, preloadModules, useNewVersion } from '../ui/index.ts';
+import { preloadModules, useNewVersion } from '../ui/index.ts';
 import { cacheForOffline } from './offline.ts';
 
 type PreloadState = {
@@ -27,24 +27,21 @@ export async function preloadPage(): Promise<void> {
 
 type PreloadStatus = {
   readonly message?: string;
-  readonly action?: { readonly label: string; readonly run: () => void };
+  readonly action?: 'update' | 'retry';
 };
-
-const RETRY = { label: 'Retry', run: preloadPage };
 
 /** What the footer and the help say about preloading. Empty while it is in progress. */
 export function usePreloadStatus(): PreloadStatus {
   const { total, failed, isCached } = usePreload();
   const { isAvailable } = useNewVersion();
-  if (isAvailable)
-    return { message: 'There is a new version of this page.', action: { label: 'Reload', run: loadNewVersion } };
+  if (isAvailable) return { message: 'There is a new version of this page.', action: 'update' };
   if (failed > 0)
     return {
       message: `${failed === 1 ? 'One part' : `${failed} parts`} of ${total} could not be loaded yet.`,
-      action: RETRY,
+      action: 'retry',
     };
   if (isCached === undefined) return {};
   return isCached
     ? { message: 'Everything is loaded. From now on, this page works offline.' }
-    : { message: 'Everything is loaded, but this browser could not keep it for use offline.', action: RETRY };
+    : { message: 'Everything is loaded, but this browser could not keep it for use offline.', action: 'retry' };
 }

@@ -12,7 +12,8 @@ import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ErrorMessage } from './ErrorMessage.tsx';
 import { RestartIcon } from './icons.tsx';
 import { type LazyModule, lazyModule } from './lazyModule.ts';
-import { loadNewVersion, NewVersionError } from './newVersion.ts';
+import { NewVersionError } from './newVersion.ts';
+import { UpdateButton } from './UpdateButton.tsx';
 
 type LazyProps<T> = {
   /** For the loading and error messages, within a sentence: "the charts". */
@@ -160,19 +161,10 @@ function LoadError({ name, error, onRetry }: FailureProps) {
 }
 
 export function NewVersionNotice({ children }: { readonly children: string }) {
-  const [isLoading, setLoading] = useState(false);
-  const reload = () => {
-    setLoading(true);
-    void loadNewVersion();
-  };
   return (
     <ErrorMessage
       title="There is a new version of this page."
-      actions={
-        <Button kind="primary" icon={<RestartIcon />} onClick={reload}>
-          {isLoading ? 'Loading …' : 'Reload'}
-        </Button>
-      }
+      actions={<UpdateButton kind="primary" icon={<RestartIcon />} />}
     >
       <p>{children}</p>
     </ErrorMessage>

@@ -4,7 +4,7 @@ import { useNewVersion } from './newVersion.ts';
 import { useUpdateForLink } from './useUpdateForLink.ts';
 
 /** Holds back the refusal of a link (`children`) until it is clear that no new version will be loaded to open it. */
-export function UpdateGate({ children }: { readonly children: ReactNode }) {
+export function UpdateGate({ children }: { readonly children?: ReactNode }) {
   const status = useUpdateForLink(location.hash);
   const { isAvailable } = useNewVersion();
   if (status === 'checking') return <Progress>Opening the link …</Progress>;

@@ -17,7 +17,7 @@ export { type LazyModule, lazyModule, preloadModules } from './lazyModule.ts';
 export { Menu, MenuButton, type MenuItem, type MenuProps } from './Menu.tsx';
 export * from './moreIcons.tsx';
 export { NumberField } from './NumberField.tsx';
-export { checkForNewVersion, loadNewVersion, NewVersionError, useNewVersion } from './newVersion.ts';
+export { checkForNewVersion, NewVersionError, useNewVersion } from './newVersion.ts';
 export { Panel } from './Panel.tsx';
 export { Popover, PopoverButton } from './Popover.tsx';
 export {
@@ -42,6 +42,7 @@ export {
   type Theme,
   type ThemeChoice,
 } from './theme.ts';
+export { UpdateButton } from './UpdateButton.tsx';
 export { UpdateGate } from './UpdateGate.tsx';
 export { isUnhandledEscape, useEscape } from './useEscape.ts';
 export type { Anchor } from './useFloating.ts';

@@ -1,4 +1,4 @@
-import { checkForNewVersion, NewVersionError } from './newVersion.ts';
+import { checkForNewVersion, NewVersionError, waitWhileUpdating } from './newVersion.ts';
 
 /** Code or data behind a dynamic import. */
 export type LazyModule<T> = {
@@ -41,7 +41,10 @@ export function lazyModule<T>(importModule: () => Promise<T>, { preload = true }
 export async function preloadModules(): Promise<{ readonly total: number; readonly failed: number }> {
   let failed = 0;
   // The loop also visits the modules that a loaded chunk appends.
-  for (const module of modulesToPreload) await module.load().catch(() => failed++);
+  for (const module of modulesToPreload) {
+    await waitWhileUpdating();
+    await module.load().catch(() => failed++);
+  }
   return { total: modulesToPreload.length, failed };
 }
 

@@ -2,8 +2,7 @@ import { create } from 'zustand';
 
 /*
  * A deployment replaces the files on a static host. A tab that was already open then requests chunks that no longer exist, and
- * retrying can't help. And the service worker serves the version that it has cached, however often the page is reloaded,
- * until a newer worker takes over.
+ * retrying can't help.
  */
 
 /** A chunk could not be fetched because the host has a new version of the page. */
@@ -13,75 +12,46 @@ export class NewVersionError extends Error {
   }
 }
 
-/** Whether a new version is known to be available. */
-export const useNewVersion = create(() => ({ isAvailable: false }));
+type NewVersionState = {
+  /** Whether a new version is known to be available. */
+  readonly isAvailable: boolean;
+  readonly loadStatus: 'idle' | 'loading' | 'failed';
+};
 
-/** Identifies this build: its entry script, whose name changes with any of its code. Undefined in the one-file build. */
-export const getBuildId = (): string | undefined =>
-  globalThis.document?.querySelector('script[type="module"][src]')?.getAttribute('src') ?? undefined;
+export const useNewVersion = create<NewVersionState>(() => ({ isAvailable: false, loadStatus: 'idle' }));
 
-/** Asks the host whether it serves another build by now: its HTML then names another entry script. */
+/** A hash of the whole build (`scripts/offline.ts`). Undefined in development and in the one-file build. */
+export const getBuildId = (page: Document | undefined = globalThis.document): string | undefined =>
+  page?.querySelector<HTMLMetaElement>('meta[name="build"]')?.content;
+
+/**
+ * The build id of the page at this URL, or undefined for a page that is not ours, such as a Wi-Fi login. With `no-store`
+ * the host answers. With `no-cache` the service worker may, as it would for a reload.
+ */
+export async function fetchBuildId(cache: 'no-store' | 'no-cache'): Promise<string | undefined> {
+  const response = await fetch(location.href, { cache });
+  if (!response.ok) return undefined;
+  return getBuildId(new DOMParser().parseFromString(await response.text(), 'text/html'));
+}
+
+/** Asks the host whether it serves another build by now. */
 export async function checkForNewVersion(): Promise<boolean> {
   if (useNewVersion.getState().isAvailable) return true;
-  const script = getBuildId();
-  if (script === undefined) return false;
-  try {
-    const response = await fetch(location.href, { cache: 'no-store' });
-    const html = await response.text();
-    // A page without a module is not ours, but for example a Wi-Fi login.
-    if (!response.ok || html.includes(script) || !html.includes('type="module"')) return false;
-  } catch {
-    // Offline: we can't tell.
-    return false;
-  }
+  if (getBuildId() === undefined) return false;
+  const publishedId = await fetchBuildId('no-store').catch(() => undefined);
+  if (publishedId === undefined || publishedId === getBuildId()) return false;
   useNewVersion.setState({ isAvailable: true });
   return true;
 }
 
-/** This copy's service worker, if it controls the page. On a first visit, that of a site in a parent folder may. */
-export function getOwnController(): ServiceWorker | undefined {
-  const controller = navigator.serviceWorker?.controller;
-  return controller && controller.scriptURL === new URL('offline.js', location.href).href ? controller : undefined;
-}
-
-/** Has the service worker, if there is one, cache the new version. Resolves to that version's worker, which is waiting. */
-export async function downloadNewVersion(): Promise<ServiceWorker | undefined> {
-  if (getOwnController() === undefined) return undefined;
-  const registration = await navigator.serviceWorker.getRegistration().catch(() => undefined);
-  if (registration === undefined) return undefined;
-  // Offline, a version that was downloaded earlier will do.
-  if (registration.waiting === null) await registration.update().catch(() => {});
-  if (registration.installing !== null) await waitForState(registration.installing, 'installed');
-  return registration.waiting ?? undefined;
-}
-
-/** Reloads the page, at the same URL, in the newest version that it can get. Other tabs keep running theirs. */
-export async function loadNewVersion(): Promise<void> {
-  await activateAndReload(await downloadNewVersion());
-}
-
-/** The second half of `loadNewVersion`. */
-export async function activateAndReload(worker: ServiceWorker | undefined): Promise<void> {
-  if (worker !== undefined) {
-    worker.postMessage('renew');
-    await waitForState(worker, 'activating');
-  }
-  location.reload();
-}
-
-const WORKER_STATES: readonly ServiceWorkerState[] = [
-  'installing',
-  'installed',
-  'activating',
-  'activated',
-  'redundant',
-];
-
-/** Resolves when the worker has reached or passed a state, or has failed. */
-function waitForState(worker: ServiceWorker, state: ServiceWorkerState): Promise<void> {
-  return new Promise((resolve) => {
-    const check = () => WORKER_STATES.indexOf(worker.state) >= WORKER_STATES.indexOf(state) && resolve();
-    worker.addEventListener('statechange', check);
-    check();
+/** Holds background requests back while a new version loads, because they would keep the old service worker active. */
+export async function waitWhileUpdating(): Promise<void> {
+  if (useNewVersion.getState().loadStatus !== 'loading') return;
+  await new Promise<void>((resolve) => {
+    const unsubscribe = useNewVersion.subscribe(({ loadStatus }) => {
+      if (loadStatus === 'loading') return;
+      unsubscribe();
+      resolve();
+    });
   });
 }

@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'react';
-import { activateAndReload, checkForNewVersion, downloadNewVersion, getBuildId } from './newVersion.ts';
+import { loadNewVersion } from './loadNewVersion.ts';
+import { checkForNewVersion, getBuildId } from './newVersion.ts';
 
 /** After this long, a host that doesn't answer no longer holds the page up. Its answer still counts. */
 const CHECK_TIMEOUT_MS = 2_000;
 
-/** `settled`: this version stays, because there is no other, the host is out of reach, or the page is in use. */
+/** `settled`: this version stays, because there is no other, it can't be loaded, or the page is in use. */
 type UpdateStatus = 'checking' | 'downloading' | 'settled';
 
 let isPageInUse = false;
@@ -35,6 +36,8 @@ export function useUpdateForLink(link: string | undefined): UpdateStatus {
   const [progress, setProgress] = useState<{ readonly link: string; readonly status: UpdateStatus }>();
   useEffect(() => {
     if (link === undefined || getBuildId() === undefined) return;
+    // This version may rewrite the URL meanwhile, without the parts that it doesn't know.
+    const { href } = location;
     let isCancelled = false;
     const report = (status: UpdateStatus) => isCancelled || setProgress({ link, status });
     const timer = setTimeout(() => report('settled'), CHECK_TIMEOUT_MS);
@@ -43,10 +46,12 @@ export function useUpdateForLink(link: string | undefined): UpdateStatus {
       clearTimeout(timer);
       if (isCancelled || !isAvailable || !mayReload()) return report('settled');
       report('downloading');
-      const worker = await downloadNewVersion();
-      if (isCancelled || !mayReload()) return report('settled');
-      history.replaceState({ ...history.state, reloadedBuilds: [...getReloadedBuilds(), getBuildId()] }, '');
-      await activateAndReload(worker);
+      const isReloading = await loadNewVersion({
+        isStillWanted: () => !isCancelled && mayReload(),
+        onBeforeReload: () =>
+          history.replaceState({ ...history.state, reloadedBuilds: [...getReloadedBuilds(), getBuildId()] }, '', href),
+      });
+      if (!isReloading) report('settled');
     };
     void update();
     return () => {

@@ -29,8 +29,8 @@ test('a site with the package links to it, and gives the command for that file',
 });
 
 test('a cached page offers a reload instead of a package that the site has replaced', async () => {
-  document.head.innerHTML = `<meta name="package" content="${FILE}"><script type="module" src="./old.js"></script>`;
-  vi.stubGlobal('fetch', async () => new Response('<script type="module" src="./new.js"></script>'));
+  document.head.innerHTML = `<meta name="package" content="${FILE}"><meta name="build" content="old">`;
+  vi.stubGlobal('fetch', async () => new Response('<meta name="build" content="new">'));
   render(<ForTrainers />);
   await screen.findByRole('button', { name: 'Reload to download it' });
   expect(getLinks()).toEqual([]);

@@ -21,7 +21,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const SUB_PATH = '/some/where/';
 
 /** Builds in a child process: here NODE_ENV is `test`, which would select React's development build. */
-function build(outDir: string): void {
+export function build(outDir: string, root = ROOT): void {
   const { NODE_ENV: _, ...env } = process.env;
   const args = [
     'node_modules/vite/bin/vite.js',
@@ -33,7 +33,7 @@ function build(outDir: string): void {
     '--logLevel',
     'warn',
   ];
-  const { status } = spawnSync(process.execPath, args, { cwd: ROOT, env, stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, args, { cwd: root, env, stdio: 'inherit' });
   if (status !== 0) throw new Error('The page could not be built: the journeys have nothing to walk on.');
 }
 

@@ -234,11 +234,10 @@ describe('lazyModule', () => {
 describe('a page whose files were replaced by a new version', () => {
   /** Mocks the host's response for the page. */
   const serve = (page: () => Promise<Response>) => vi.stubGlobal('fetch', vi.fn(page));
-  const script = Object.assign(document.createElement('script'), { type: 'module' });
-  script.setAttribute('src', './assets/index-old.js');
-  beforeEach(() => document.head.append(script));
+  const buildId = Object.assign(document.createElement('meta'), { name: 'build', content: 'old' });
+  beforeEach(() => document.head.append(buildId));
   afterEach(() => {
-    script.remove();
+    buildId.remove();
     vi.unstubAllGlobals();
   });
   const failingImport = () => Promise.reject(new TypeError('Importing a module script failed.'));
@@ -246,7 +245,9 @@ describe('a page whose files were replaced by a new version', () => {
   it('is not confused with an unreachable host or an unchanged page', async () => {
     serve(() => Promise.reject(new TypeError('offline')));
     await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
-    serve(async () => new Response('<script type="module" src="./assets/index-old.js">'));
+    serve(async () => new Response('<meta name="build" content="old">'));
+    await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
+    serve(async () => new Response('<script type="module" src="/wifi-login.js"></script>'));
     await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
     serve(async () => new Response('Not here', { status: 404 }));
     await expect(lazyModule(failingImport).load()).rejects.toThrow('Importing a module');
@@ -254,7 +255,7 @@ describe('a page whose files were replaced by a new version', () => {
 
   it('shows a notice in place of the component, and offers a reload', async () => {
     vi.spyOn(console, 'warn').mockImplementation(() => {});
-    serve(async () => new Response('<script type="module" src="./assets/index-new.js">'));
+    serve(async () => new Response('<meta name="build" content="new">'));
     const Share = lazyComponent('the share dialog', failingImport);
     render(<Share />);
     expect(await screen.findByText('There is a new version of this page.')).toBeVisible();

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { glossary } from '../../curriculum/glossary.ts';
 import type { ConceptEntry } from '../../curriculum/reference/conceptEntry.ts';
 import { concepts } from '../../curriculum/reference/concepts.ts';
-import { cx, PlayIcon, useUpdateForLink } from '../../ui/index.ts';
+import { cx, PlayIcon, UpdateGate } from '../../ui/index.ts';
 import styles from './ConceptsPage.module.css';
 import page from './page.module.css';
 
@@ -26,7 +26,6 @@ const names = new Map(concepts.map((entry) => [entry.id, entry.name]));
 /** The concepts that the workshops use, and the glossary. A link to a concept scrolls to it and highlights it. */
 export default function ConceptsPage({ concept }: { readonly concept?: string }) {
   const known = concept === undefined || names.has(concept);
-  useUpdateForLink(known ? undefined : concept);
   useEffect(() => {
     if (concept === undefined) return;
     const entry = document.getElementById(toElementId(concept));
@@ -39,10 +38,12 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
         <h1 className={page.title}>Concepts and patterns</h1>
         <p className={page.lead}>What each concept means, when it helps, and what it costs. Nothing here is free.</p>
         {!known && (
-          <p
-            className={styles.unknown}
-            role="alert"
-          >{`There is no concept “${concept}” here. This is the full list.`}</p>
+          <UpdateGate>
+            <p
+              className={styles.unknown}
+              role="alert"
+            >{`There is no concept “${concept}” here. This is the full list.`}</p>
+          </UpdateGate>
         )}
       </header>
       {GROUPS.map((group) => {

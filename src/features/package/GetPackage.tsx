@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { getOtherSiteUrl } from '../../state/absoluteUrl.ts';
 import { to } from '../../state/route.ts';
-import { Button, checkForNewVersion, loadNewVersion, useNewVersion } from '../../ui/index.ts';
+import { checkForNewVersion, UpdateButton, useNewVersion } from '../../ui/index.ts';
 import { packageFile } from './packageFile.prepared.ts';
 
 /** Only `scripts/package.mjs` adds this tag, after it has put the package beside the page. */
@@ -19,10 +19,7 @@ function Download() {
   if (isOutdated)
     return (
       <>
-        This site has a new version of the package.{' '}
-        <Button size="small" onClick={() => void loadNewVersion()}>
-          Reload to download it
-        </Button>
+        This site has a new version of the package. <UpdateButton size="small">Reload to download it</UpdateButton>
       </>
     );
   return (

@@ -89,7 +89,7 @@ test('a tab opened before a deployment announces the new version, and loads it',
     (route) =>
       route.request().url().includes('/assets/')
         ? route.fulfill({ status: 404, body: 'Not here' })
-        : route.fulfill({ contentType: 'text/html', body: '<script type="module" src="./assets/new.js"></script>' }),
+        : route.fulfill({ contentType: 'text/html', body: '<meta name="build" content="new">' }),
   );
   await page.evaluate(() => {
     location.hash = '#/play?s=naive';

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { FAILURE_GROUPS, GROUP_TITLES } from '../../../failures/groups.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { to } from '../../../state/route.ts';
-import { Lazy, lazyModule } from '../../../ui/index.ts';
+import { Lazy, lazyModule, UpdateGate } from '../../../ui/index.ts';
 import { worldIndex } from '../../../worlds/registry/worldIndex.ts';
 import { SearchField } from '../../SearchField.tsx';
 import { CHECK_LINK, IMPORT_LINK } from '../../toolLinks.ts';
@@ -53,9 +53,11 @@ export function FailureIndex({ world, unknown, query }: FailureIndexProps) {
         <h1 className={page.title}>Troubleshoot</h1>
         <p className={page.lead}>Paste an error, or describe what you see. Nothing leaves your browser.</p>
         {unknown && (
-          <p className={styles.unknown} role="alert">
-            {`There is no failure ${describeValue(unknown)} here. This is the full list.`}
-          </p>
+          <UpdateGate>
+            <p className={styles.unknown} role="alert">
+              {`There is no failure ${describeValue(unknown)} here. This is the full list.`}
+            </p>
+          </UpdateGate>
         )}
         <div className={styles.field}>
           <SearchField ref={field} size="large" value={text} onChange={setText} onSubmit={openFirstResult} />

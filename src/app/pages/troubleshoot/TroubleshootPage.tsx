@@ -1,5 +1,4 @@
 import { useEffect } from 'react';
-import { useUpdateForLink } from '../../../ui/index.ts';
 import { worldIndex } from '../../../worlds/registry/worldIndex.ts';
 import { failurePages, failureRedirects } from '../../failurePages.prepared.ts';
 import { FailureIndex } from './FailureIndex.tsx';
@@ -18,7 +17,6 @@ export default function TroubleshootPage({ world, id, query }: TroubleshootPageP
   const redirect = Object.hasOwn(failureRedirects, path) ? failureRedirects[path] : undefined;
   const isIndex = path === '' || worldIndex.some((entry) => entry.world === path);
   const unknown = isIndex || failure || redirect ? undefined : path;
-  useUpdateForLink(unknown);
   useEffect(() => {
     // Replace the entry, so that Back skips the former address.
     if (redirect !== undefined) location.replace(redirect);

@@ -6,7 +6,7 @@ import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { saveWorkshopPlace } from '../../../state/workshopProgress.ts';
-import { Lazy } from '../../../ui/index.ts';
+import { Lazy, UpdateGate } from '../../../ui/index.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { getLessonSteps } from '../../lessons/lessonSteps.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
@@ -63,14 +63,17 @@ function LoadedWorkshop({
     ? { label: `Next: Workshop ${next.number}`, leadsOn: true, onPress: () => openLesson(next.id) }
     : { label: 'All scenarios', leadsOn: true, onPress: () => location.assign('#/scenarios') };
   return (
-    <LessonPlayer
-      lesson={lesson}
-      content={content}
-      placed={placed}
-      menuSlot={menuSlot}
-      finish={finish}
-      getOwner={({ stage }) => ({ id: lesson.id, stage })}
-      bareLink={stepId === undefined && link.isBare ? link : undefined}
-    />
+    <>
+      {isUnknown && <UpdateGate />}
+      <LessonPlayer
+        lesson={lesson}
+        content={content}
+        placed={placed}
+        menuSlot={menuSlot}
+        finish={finish}
+        getOwner={({ stage }) => ({ id: lesson.id, stage })}
+        bareLink={stepId === undefined && link.isBare ? link : undefined}
+      />
+    </>
   );
 }

@@ -43,7 +43,6 @@ export function parseAttemptRows(
         row,
         `the job ends ${formatDuration(msToMicros(startedMs - endedMs))} before it starts. Do ${cells.name('started')} and ${cells.name('ended')} have the same time zone?`,
       );
-    const attemptNumber = Number.parseInt(cells.text('attempt', row), 10);
     const hasFailed = endedMs !== undefined && (cells.failedAtMs(row) ?? 0) >= endedMs;
     return {
       line,
@@ -54,7 +53,7 @@ export function parseAttemptRows(
       endedMs,
       span,
       worker: cells.text('worker', row) || undefined,
-      attemptNumber: Number.isNaN(attemptNumber) ? undefined : attemptNumber,
+      attemptNumber: cells.attemptNumber(row),
       end: cells.end(row, endedMs !== undefined) ?? (hasFailed ? 'failed' : undefined),
       error: cells.errorMessage(row),
     };

@@ -1,3 +1,4 @@
+import { formatCounted } from '../format/format.ts';
 import { describeValue } from '../simulation/scenarios/validation.ts';
 import { type ColumnMapping, type ColumnRole, TIMESTAMP_ROLES } from './columnRoles.ts';
 import {
@@ -41,12 +42,21 @@ export type CellReader = {
   failedAtMs(row: Row): number | undefined;
   errorMessage(row: Row): string | undefined;
   clockFormat(): ClockFormat | undefined;
+  attemptNumber(row: Row): number | undefined;
+  /** One sentence for each column with unreadable cells that were read as empty. It names the first of them. */
+  describeIgnoredCells(): readonly string[];
   error(row: Row, sentence: string, question?: ImportQuestion): LogParseError;
 };
 
 /** Placeholders for a missing timestamp, as written by databases, .NET and programs that use Unix time. */
 const isNullTimestamp = (text: string): boolean =>
   isEmptyCell(text) || /^(?:0|0000-00-00.*|0001-01-01.*|1970-01-01[T ]00:00:00(?:\.0+)?Z?)$/.test(text);
+
+/** Unlike a null, which a waiting or running job has, these stand where a value should be. */
+const isUnavailable = (text: string): boolean => /^(?:n\/a|nan)$/i.test(text);
+
+const parseAttemptNumber = (text: string): number | undefined =>
+  /^\d/.test(text) ? Number.parseInt(text, 10) : undefined;
 
 const UNITS = { seconds: 1_000, milliseconds: 1 };
 
@@ -80,6 +90,18 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
   }
   const resolveDay = createDayResolver(table.rows, timeColumns);
   const unitMs = choices.durationUnit === undefined ? detectUnitMs(getHeader('lasted')) : UNITS[choices.durationUnit];
+  const needsDurations = columns.started === undefined || columns.ended === undefined;
+
+  /** A column needs `isReadable` only if its reader passes over bad values without reporting them. */
+  function describeIgnored(column: number | undefined, expected: string, isReadable = (_value: string) => true) {
+    if (column === undefined || column < 0) return [];
+    const isIgnored = (value: string) => isUnavailable(value) || !(isReadable(value) || isEmptyCell(value));
+    const [first, ...others] = table.rows.filter(({ cells }) => isIgnored(cells[column]!));
+    if (first === undefined) return [];
+    const cell = `${describeValue(table.headers[column])} is ${describeValue(first.cells[column])}`;
+    const more = others.length > 0 ? ` and ${formatCounted(others.length, 'more such cell')}` : '';
+    return [`${table.rowLabel} ${first.line}: ${cell}, which is no ${expected}. We read it${more} as empty.`];
+  }
 
   return {
     text,
@@ -100,6 +122,7 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
       const value = text('lasted', row);
       if (isEmptyCell(value)) return undefined;
       const ms = parseDurationMs(value, unitMs);
+      if (ms === undefined && !needsDurations) return undefined;
       if (ms === undefined) throw refusal(row, `${name('lasted')} is ${describeValue(value)}, which is no duration.`);
       if (ms !== 'unit') return ms;
       throw refusal(row, `${name('lasted')} is ${describeValue(value)}. Are these seconds or milliseconds?`, {
@@ -107,6 +130,21 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
         answers: ['seconds', 'milliseconds'],
       });
     },
+    attemptNumber: (row) => parseAttemptNumber(text('attempt', row)),
+    describeIgnoredCells: () => [
+      ...timeColumns.flatMap((column) => describeIgnored(column, 'date with a time')),
+      ...(timeColumns.includes(failedAtColumn)
+        ? []
+        : describeIgnored(
+            failedAtColumn,
+            'date with a time',
+            (value) => isNullTimestamp(value) || parseTimestampMs(value, order) !== undefined,
+          )),
+      ...(hasErrorOutcome ? [] : describeIgnored(columns.outcome, 'outcome')),
+      ...describeIgnored(columns.event, 'event'),
+      ...describeIgnored(columns.lasted, 'duration', (value) => parseDurationMs(value, unitMs) !== undefined),
+      ...describeIgnored(columns.attempt, 'attempt number', (value) => parseAttemptNumber(value) !== undefined),
+    ],
     eventType: (row) => toEventType(text('event', row)),
     failedAtMs(row) {
       const value = row.cells[failedAtColumn];

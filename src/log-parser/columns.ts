@@ -8,7 +8,7 @@ import {
 import { diagnoseTimestamp, isTimestamp } from './dates.ts';
 import { looksLikeEvents, parseEventType } from './eventTypes.ts';
 import { countValues, findOutcomeColumn, hasProgressEvents, type ValueCounts } from './outcomeColumn.ts';
-import { isErrorColumn, isLevelColumn } from './outcomes.ts';
+import { isEmptyCell, isErrorColumn, isLevelColumn } from './outcomes.ts';
 import type { Table } from './table.ts';
 
 /** A column, as shown to the user for confirmation. */
@@ -34,12 +34,19 @@ function sampleColumns(table: Table): ColumnSamples {
   return samples;
 }
 
-function possibleRoles(values: readonly string[]): readonly ColumnRole[] {
-  if (values.length === 0) return [];
+const NUMBER_ROLES: readonly ColumnRole[] = ['job', 'attempt', 'lasted', 'worker', 'outcome'];
+const TEXT_ROLES: readonly ColumnRole[] = ['job', 'worker', 'outcome', 'error', 'event'];
+
+/** Half of the values are enough for a role, so that a bad cell is reported with its line and doesn't hide its column. */
+function possibleRoles(sample: readonly string[]): readonly ColumnRole[] {
+  if (sample.length === 0) return [];
+  const values = sample.filter((value) => !isEmptyCell(value));
+  if (values.length === 0) return TEXT_ROLES;
   const timestamps = values.filter((value) => isTimestamp(value) || diagnoseTimestamp(value) !== undefined);
   if (timestamps.length >= values.length / 2) return TIMESTAMP_ROLES;
-  const isNumber = values.every((value) => /^\d/.test(value));
-  return isNumber ? ['job', 'attempt', 'lasted', 'worker', 'outcome'] : ['job', 'worker', 'outcome', 'error', 'event'];
+  const numbers = values.filter((value) => /^\d/.test(value));
+  if (numbers.length === sample.length) return NUMBER_ROLES;
+  return numbers.length >= values.length / 2 ? [...new Set([...NUMBER_ROLES, ...TEXT_ROLES])] : TEXT_ROLES;
 }
 
 type ColumnCandidate = RoleCandidate & { readonly column: number };
@@ -84,7 +91,10 @@ export function detectColumns(table: Table): ColumnMapping {
   const counts = countValues(table);
   const event =
     findEventColumn(candidates, found, values) ?? findEndEventColumn(table, counts, candidates, found, values);
-  const mapping = withOutcome(counts, asEventColumns(found, event, firstNestedColumn) ?? asAttemptColumns(found));
+  const mapping = withOutcome(
+    counts,
+    asEventColumns(found, event, firstNestedColumn) ?? withEnd(asAttemptColumns(found), candidates, values),
+  );
   const errors = named.filter(
     ({ role, column }) => role === 'error' && !hasRole(mapping, column) && values[column]!.length > 0,
   );
@@ -94,6 +104,13 @@ export function detectColumns(table: Table): ColumnMapping {
 }
 
 const hasRole = (mapping: ColumnMapping, column: number): boolean => Object.values(mapping).includes(column);
+
+/** A table of attempts needs ends or durations. If no values fit, the name decides, so that the error names a cell. */
+function withEnd(mapping: ColumnMapping, candidates: readonly ColumnCandidate[], values: ColumnSamples): ColumnMapping {
+  if (mapping.ended !== undefined || mapping.lasted !== undefined) return mapping;
+  const ends = candidates.filter(({ role }) => role === 'ended' || role === 'lasted');
+  return { ...mapping, ...assignRoles(ends.filter(({ column }) => !values[column]!.every(isEmptyCell))) };
+}
 
 const findUnusedOutcomes = (counts: readonly ValueCounts[], mapping: ColumnMapping): number | undefined =>
   findOutcomeColumn(

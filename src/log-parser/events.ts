@@ -58,9 +58,9 @@ function parseEvents(table: Table, cells: CellReader, report: ReportBuilder, war
       `${cells.name('event')} never says that a job ended: expected words such as done, completed or failed.`,
       word === undefined ? undefined : { about: 'word', word, answers: ['arrived', 'started', 'done', 'failed'] },
     );
-  if (unknown.length > 0)
+  if (firstUnknown !== undefined)
     warnings.push(
-      `We don’t know what ${describeValue(word)} means, and leave out ${formatCounted(unknown.length, 'row')} with such words.`,
+      `${table.rowLabel} ${firstUnknown.line}: we don’t know what ${describeValue(word)} means, and leave out ${formatCounted(unknown.length, 'row')} with such words.`,
     );
   const unique = removeDuplicates(
     events,

@@ -41,6 +41,7 @@ export function parseTableAttempts(
   for (const line of otherLines) report.skip('are not JSON', line, table.otherLines?.failures.has(line));
   const parseRows = columns.event === undefined ? parseAttemptRows : parseEventRows;
   const attempts = parseRows(table, columns, cells, report, warnings);
+  warnings.push(...cells.describeIgnoredCells());
   return {
     attempts,
     clockFormat: cells.clockFormat(),
